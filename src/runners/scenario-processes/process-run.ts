@@ -16,8 +16,8 @@ const lateHopsMax = 10;
 /** One run on real processes. */
 export interface ProcessRunResult {
   readonly result: RunResult;
-  /** The first timing assumption that the machine broke. */
-  readonly brokenTiming: string | undefined;
+  /** Why the run does not count, if the machine was too slow for it. */
+  readonly tooSlow: string | undefined;
   /** Why it ended before it could be judged, if a process was lost. */
   readonly lostProcess: string | undefined;
   /** It was stopped from outside. */
@@ -65,11 +65,21 @@ class ProcessRun {
     return {
       result,
       lostProcess,
-      brokenTiming: relay.timing.broken,
+      tooSlow: this.#tooSlow(result.violations.length > 0),
       wasCancelled: this.#wasCancelled,
       lagMs: (relay.timing.lagUs * this.#options.timeScale) / microseconds,
       unfinishedClients: relay.world.workload.scripts.filter(({ over }) => !over).length,
     };
+  }
+
+  /**
+   * In a synchronous model, a late step invalidates the run. Partial synchrony allows delays for a while, but a property
+   * may assume when they end, so there a violation is in doubt.
+   */
+  #tooSlow(isViolated: boolean): string | undefined {
+    const { broken, overload } = this.#relay.timing;
+    if (isViolated) return broken;
+    return (this.#options.input.model.timing === "synchronous" ? broken : undefined) ?? overload;
   }
 
   get #prospect(): Prospect {
@@ -103,9 +113,8 @@ class ProcessRun {
       remaining = recorder.stillOwed(remaining, this.#prospect, false);
       return remaining.length === 0;
     });
-    const isSlow = this.#relay.timing.lagUs > deadlineUs(setup, 1);
     const keepsCalling = this.#relay.calls.lastCallAtUs > deadlineUs(setup, extensionFactor / 2);
-    return ended === "budget" || isSlow || keepsCalling ? [] : recorder.stillOwed(remaining, this.#prospect, true);
+    return ended === "budget" || keepsCalling ? [] : recorder.stillOwed(remaining, this.#prospect, true);
   }
 
   /** On a busy machine, the end of the window may come before messages that a final check of a property counts on. */
@@ -126,7 +135,7 @@ class ProcessRun {
       const { isStill } = relay;
       if (this.#judgeUpTo(isStill ? Number.POSITIVE_INFINITY : Math.min(endUs, relay.reachedUs))) return "violated";
       this.#wasCancelled = this.#isCancelled();
-      if (this.#wasCancelled || relay.lostProcess() !== undefined) return "budget";
+      if (this.#wasCancelled || (relay.lostProcess() ?? this.#tooSlow(false)) !== undefined) return "budget";
       if (isStill || isOver()) return "quiet";
       if (this.#judgedUs >= endUs) return "patience";
       if (recorder.processed > input.eventsMax) return "budget";

@@ -15,7 +15,6 @@ import { ProcessPool } from "./process-pool.ts";
 import { type Findings, processReport } from "./process-report.ts";
 import { type ProcessRunResult, runOnProcesses } from "./process-run.ts";
 import { forRealProcesses, inputOf } from "./real-setup.ts";
-import { lagUsMaxOf } from "./scaled-clock.ts";
 
 /** The real lag that a time scale leaves room for, where the model bounds delays. A machine that is not busy has less. */
 const lagMsUsual = 50;
@@ -25,15 +24,7 @@ const slowdownFactor = 3;
 const screenedSeedsMax = 2_000;
 const beatMs = 100;
 
-const roomyScaleOf = (prepared: Prepared): number =>
-  Math.max(1, Math.ceil((lagMsUsual * 1_000) / lagUsMaxOf(prepared)));
-
-/**
- * In a synchronous model, a late step invalidates the run. Partial synchrony allows delays for a while, but a property
- * may assume when they end, so only a violation is in doubt.
- */
-const isTooSlow = ({ model }: Prepared, { brokenTiming, result }: ProcessRunResult): boolean =>
-  brokenTiming !== undefined && (model.timing === "synchronous" || result.violations.length > 0);
+const roomyScaleOf = ({ dials }: Prepared): number => Math.ceil(lagMsUsual / Math.max(1, dials.delayMsMax));
 
 /** Runs one seed after the other on real processes, until one violates a property or cannot be judged. */
 class ProcessSearch {
@@ -59,9 +50,9 @@ class ProcessSearch {
     const run = await this.#runInTime(source);
     if (run === undefined) return false;
     const isViolated = run.result.violations.length > 0;
-    if (isTooSlow(this.#prepared, run))
-      findings.undecided = `the machine broke a timing assumption: ${run.brokenTiming}. Try a --time-scale above ${findings.timeScale}, or a machine that is less busy`;
-    else if (!isViolated && run.lostProcess !== undefined) findings.undecided = run.lostProcess;
+    if (!isViolated && run.lostProcess !== undefined) findings.undecided = run.lostProcess;
+    else if (run.tooSlow !== undefined)
+      findings.undecided = `the machine broke a timing assumption: ${run.tooSlow}. Try a --time-scale above ${findings.timeScale}, or a machine that is less busy`;
     else if (isViolated || !run.wasCancelled) {
       findings.totals.add(source, run.result);
       // Only the traces of the first run and of a violating one are shown.
@@ -78,7 +69,7 @@ class ProcessSearch {
       const run = await this.#run(source);
       const mayRepeat = findings.repetitions < repetitionsMax && this.#site.timeScale === undefined;
       if (run === undefined || run.lostProcess !== undefined || run.wasCancelled) return run;
-      if (!mayRepeat || !isTooSlow(this.#prepared, run)) return run;
+      if (!mayRepeat || run.tooSlow === undefined) return run;
       findings.repetitions++;
       findings.timeScale = Math.max(findings.timeScale * slowdownFactor, roomyScaleOf(this.#prepared));
     }

@@ -1,5 +1,5 @@
 import type { Message } from "../../model/index.ts";
-import { grouped } from "../../model/text/numbers.ts";
+import { deadlineUs } from "../../simulate/engine/liveness.ts";
 import type { SimulatedNode } from "../../simulate/engine/simulated-node.ts";
 import { microseconds } from "../../simulate/engine/virtual-time.ts";
 import type { World } from "../../simulate/engine/world.ts";
@@ -7,7 +7,7 @@ import type { Entry } from "./relay-agenda.ts";
 import type { StepBegin } from "./relay-protocol.ts";
 import { lagUsMaxOf } from "./scaled-clock.ts";
 
-const msText = (us: number): string => `${grouped(Math.ceil(us / 100) / 10)} ms`;
+const msText = (us: number): string => `${Math.ceil(us / 100) / 10} ms`;
 
 /** Notices when the machine is slower than the scenario's timing model allows. Planned pauses do not count. */
 export class TimingMonitor {
@@ -21,6 +21,15 @@ export class TimingMonitor {
   constructor(world: World) {
     this.#world = world;
     this.#lagUsMax = lagUsMaxOf(world.input);
+  }
+
+  /**
+   * In every model, a lag that uses up much of the liveness timeout makes a run useless. It rarely recovers, since
+   * timeouts then add retries to the load.
+   */
+  get overload(): string | undefined {
+    const limitUs = deadlineUs(this.#world.input.setup, 1) / 4;
+    return this.lagUs > limitUs ? `it fell ${msText(this.lagUs)} behind the scenario` : undefined;
   }
 
   get #isBounded(): boolean {
@@ -39,8 +48,8 @@ export class TimingMonitor {
     const { nodes, input } = this.#world;
     const { name, pausedUntil } = nodes[to]!;
     const resumedUs = pausedUntil > 0 ? pausedUntil + this.#lagUsMax : 0;
-    const deadlineUs = Math.max(dueUs, madeUs + input.dials.delayMsMax * microseconds, resumedUs);
-    if (this.#isBounded && atUs > deadlineUs)
-      this.broken ??= `a message from ${nodes[from]!.name} to ${name} took ${msText(atUs - madeUs)}, and the model allows ${msText(deadlineUs - madeUs)}`;
+    const latestUs = Math.max(dueUs, madeUs + input.dials.delayMsMax * microseconds, resumedUs);
+    if (this.#isBounded && atUs > latestUs)
+      this.broken ??= `a message from ${nodes[from]!.name} to ${name} took ${msText(atUs - madeUs)}, and the model allows ${msText(latestUs - madeUs)}`;
   }
 }

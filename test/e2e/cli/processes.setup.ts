@@ -17,7 +17,7 @@ export const onProcesses = async (...args: readonly string[]) => {
 };
 
 /**
- * Writes a scenario of two processes. Every 20 ms, p0 sends the next number to p1, which stores it. p1 indicates its
+ * Writes a scenario of two processes. Every 20 ms, p0 sends the next number to p1, which stores the highest. p1 indicates its
  * process id and what it has stored when it starts, and each number that it receives.
  */
 export const numbersFile = ({ onNumber = "", timing = "asynchronous", plan = "[]" }): string => {
@@ -32,7 +32,7 @@ export const numbersFile = ({ onNumber = "", timing = "asynchronous", plan = "[]
       start: (_s, io) => io.up.started(process.pid, io.disk.last.value ?? -1),
       upon: {
         request: { send: (_s, io, number) => io.links.send(1, number) },
-        links: { deliver(_s, io, _from, number) { ${onNumber}; io.disk.last.set(number); io.up.got(number); } },
+        links: { deliver(_s, io, _from, number) { ${onNumber}; io.disk.last.set(Math.max(number, io.disk.last.value ?? -1)); io.up.got(number); } },
       },
     };
     const calls = Array.from({ length: 40 }, (_, number) => ({ request: "send", args: [number], afterMs: 20 }));

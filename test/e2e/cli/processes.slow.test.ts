@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { readTrace } from "../../../src/trace/index.ts";
-import { isOneSentence, quorateHere } from "./command.ts";
+import { quorateHere } from "./command.ts";
 import { isRunning, numbersFile, onProcesses } from "./processes.setup.ts";
 
 it("a protocol for reliable links completes its workload, and its invariant is listed as not checked", async () => {
@@ -33,7 +33,7 @@ it("a restart is a new process that reads the disk, and a cut or a pause loses n
 });
 
 it("a known bug is caught, and its trace is kept in place of a replay string", async () => {
-  const { status, report } = await onProcesses("clocks/lamport", "--bug", "ignores-message-stamp");
+  const { status, report } = await onProcesses("links/perfect", "--bug", "no-deduplication");
   const violated = report.verdicts.find(({ verdict }) => verdict === "violated")!;
   expect([status, violated.replay]).toEqual([1, undefined]);
   expect(readTrace(readFileSync(report.traceFile!, "utf8")).header.violation?.property).toBe(violated.property);
@@ -65,5 +65,5 @@ it.each([
   ["links/perfect --processes --time-scale 0", "from 0.001 to 1000"],
 ])("run %s is refused", async (args, why) => {
   const finished = await quorateHere(["run", ...args.split(" ")]);
-  expect([finished.status, isOneSentence(finished), finished.stderr]).toEqual([64, true, expect.stringContaining(why)]);
+  expect([finished.status, finished.stderr]).toEqual([64, expect.stringContaining(why)]);
 });

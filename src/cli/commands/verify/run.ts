@@ -73,13 +73,14 @@ const secondsExhaustiveDefault = 60;
 const runsForBug = 10_000;
 const secondsForBug = 60;
 const runsOnProcesses = 8;
+const runsForBugOnProcesses = 50;
 const newRunsSeconds = 15;
 const secondsOnProcesses = 180;
 
 /** Defaults to 1,000 runs or 10 s. If only one bound is given, the other does not apply. */
 const boundsOf = ({ runs, seconds, exhaustive, bug, processes }: RunFlags): Pick<RunTask, "runs" | "seconds"> => {
   if (runs !== undefined || seconds !== undefined) return { runs, seconds };
-  if (processes === true) return { runs: runsOnProcesses, seconds: secondsOnProcesses };
+  if (processes === true) return { runs: bug === undefined ? runsOnProcesses : runsForBugOnProcesses, seconds: secondsOnProcesses };
   if (bug !== undefined && exhaustive !== true) return { runs: runsForBug, seconds: secondsForBug };
   return exhaustive === true ? { seconds: secondsExhaustiveDefault } : { runs: runsDefault, seconds: secondsDefault };
 };
@@ -108,8 +109,8 @@ const canShareRuns = !("deno" in process.versions);
 const teamOf = ({ workers = defaultWorkers(), exhaustive }: RunFlags): RunTask["team"] =>
   workers === 1 || !canShareRuns || exhaustive === true ? undefined : { name: randomUUID(), workers };
 
-const processesOf = ({ processes, timeScale, runs, seconds }: RunFlags): RunTask["processes"] =>
-  processes === true ? { timeScale, ...((runs ?? seconds) === undefined && { newRunsSeconds }) } : undefined;
+const processesOf = ({ processes, timeScale, runs, seconds, bug }: RunFlags): RunTask["processes"] =>
+  processes === true ? { timeScale, ...((runs ?? seconds ?? bug) === undefined && { newRunsSeconds }) } : undefined;
 
 const taskOf = (scenario: ScenarioReference, flags: RunFlags): RunTask => ({
   kind: "run",
