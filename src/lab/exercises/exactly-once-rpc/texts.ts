@@ -11,7 +11,7 @@ processes run \`client\`, and have at most one call pending.
 - Indication \`result(list)\`: the pending call has completed.
 
 If a client crashes, its pending call is abandoned. That call gets no result,
-and may take effect once or not at all. \`io.incarnation\` grows with each restart.
+and may take effect once or not at all. \`io.incarnation\` counts the restarts.
 
 The disk writes of one handler are atomic, and its messages leave only after
 they are durable. In stage 4, a reply arrives within 50 ms.`;

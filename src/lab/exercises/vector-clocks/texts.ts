@@ -1,8 +1,8 @@
 export const task: string = `Give each event a vector, so that comparing two vectors tells whether one event
-happened before the other. An event is a request \`local\`, a request \`send\`, or an
-indication \`deliver\`. Event a happened before b if a precedes b in one process,
-if a sends the message that b delivers, or if a chain of such steps leads from a
-to b. Otherwise, unless b happened before a, they are concurrent.
+happened before the other. An event is a request \`local\`, a request \`send\`, or
+an indication \`deliver\`. Event a happened before b if a precedes b in one
+process, if a sends the message that b delivers, or if a chain of such steps
+leads from a to b. If neither happened before the other, they are concurrent.
 
 A vector is an array with one integer for each process. V ≤ W if no entry of V
 is greater than that of W, and V < W if also V ≠ W.
