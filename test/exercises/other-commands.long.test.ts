@@ -34,8 +34,9 @@ it("replays the counterexample of a grade", () => {
 });
 
 it("runs and explores a hand-in with the workloads of its exercise", () => {
-  const file = writeHandIn(folder, "silent.ts", replaced(eager, [["to !== from", "from === io.self"]]));
-  expect(quorate(["run", file, "--runs", "50", "--set", "stage=no-faults"]).status).toBe(0);
+  const correct = writeHandIn(folder, "eager.ts", eager);
+  expect(quorate(["run", correct, "--runs", "50", "--set", "stage=no-faults"]).status).toBe(0);
+  const file = writeHandIn(folder, "silent.ts", replaced(eager, [["to !== from", "to < 2"]]));
   const { status, stdout } = quorate(["explore", file]);
   expect([status, stdout]).toEqual([1, expect.stringContaining("Agreement (RB4) is violated")]);
   expect(stdout).toContain("stage=exhaustive");

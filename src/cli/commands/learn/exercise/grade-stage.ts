@@ -128,7 +128,7 @@ const randomGrade = async (grading: Grading, stage: Stage, runs: number): Promis
  * With a bound on timeouts, the search can't decide liveness for a solution that retries. So a liveness violation fails
  * this stage, but only safety has to be proved.
  */
-const exhaustiveGrade = async (grading: Grading, { exhaustive }: Exercise): Promise<Judged> => {
+const exhaustiveGrade = async (grading: Grading, { exhaustive, model }: Exercise): Promise<Judged> => {
   const report = await searchStates(grading);
   const failed = failure(report, grading, `explore ${shellWord(grading.file)}`);
   if (failed !== undefined) return failed;
@@ -139,7 +139,11 @@ const exhaustiveGrade = async (grading: Grading, { exhaustive }: Exercise): Prom
       summary: `no violation, but there are more than ${grouped(exhaustive.bounds.statesMax)} states. Keep less in the state, and send fewer messages`,
     };
   const open = verdicts.filter(({ kind, verdict }) => kind === "liveness" && verdict === "unknown");
-  const notes = open.length === 0 ? [] : ["liveness in runs that never end"];
+  const notes = [
+    ...(open.length === 0 ? [] : ["liveness in runs that never end"]),
+    // The explorer's reliable network delivers every message. Random runs also lose those of a crashed sender.
+    ...(model.network === "reliable" ? ["messages that are lost because their sender crashes"] : []),
+  ];
   return (
     undecided(verdicts.filter((verdict) => !open.includes(verdict))) ??
     passed(`no violation in all ${counted(distinct, "state")} of ${exhaustive.text}`, [...notesOf(report), ...notes])
