@@ -78,18 +78,19 @@ const register: Module<Spec> = {
 const consensus: Module<{
   provides: Consensus;
   uses: { register: Register; news: Links<string> };
-  state: { decision: string | null };
-  timers: { again: [value: string, waitMs: number] };
+  state: { decision: string | null; value: string; waitMs: number };
+  timers: { again: [] };
 }> = {
   name: "consensus",
   source: "Lamport 2001",
-  init: () => ({ decision: null }),
+  init: () => ({ decision: null, value: "", waitMs: 80 }),
   upon: {
     request: {
       propose(s, io, value) {
         if (s.decision !== null) return io.up.decide(s.decision);
         io.register.attempt(value);
-        io.timers.again.set({ from: 80, to: 160 }, value, 80);
+        s.value = value;
+        io.timers.again.set({ from: 80, to: 160 });
       },
     },
     register: {
@@ -105,9 +106,10 @@ const consensus: Module<{
       },
     },
     timer: {
-      again(_s, io, value, waitMs) {
-        io.register.attempt(value);
-        io.timers.again.set({ from: waitMs, to: 2 * waitMs }, value, Math.min(2 * waitMs, 640));
+      again(s, io) {
+        io.register.attempt(s.value);
+        s.waitMs = Math.min(2 * s.waitMs, 640);
+        io.timers.again.set({ from: s.waitMs, to: 2 * s.waitMs });
       },
     },
   },
