@@ -13,13 +13,13 @@ type Entries = readonly (readonly [term: number, command: string | null])[];
 interface Durable {
   readonly term: number;
   readonly vote: number;
-  readonly log: Entries;
+  readonly entries: Entries;
 }
 
 type Message = { readonly term: number } & (
   | { type: "elect"; last: number; length: number }
   | { type: "vote" }
-  | { type: "log"; log: Entries; committed: number }
+  | { type: "log"; entries: Entries; committed: number }
   | { type: "have"; length: number }
 );
 
@@ -40,13 +40,13 @@ interface Spec {
 type Io = IO<Spec>;
 
 const write = (io: Io, change: Partial<Durable>): void => io.disk.all.set({ ...io.disk.all.value, ...change });
-const lastTerm = (log: Entries): number => log.at(-1)?.[0] ?? 0;
+const lastTerm = (entries: Entries): number => entries.at(-1)?.[0] ?? 0;
 const wait = (io: Io): void => io.timers.tick.set({ from: 200, to: 400 });
-const isNewer = (last: number, length: number, log: Entries): boolean =>
-  (last - lastTerm(log) || length - log.length) >= 0;
+const isNewer = (last: number, length: number, entries: Entries): boolean =>
+  (last - lastTerm(entries) || length - entries.length) >= 0;
 
 const commit = (s: State, io: Io, length: number): void => {
-  for (const [, command] of io.disk.all.value.log.slice(s.committed, length))
+  for (const [, command] of io.disk.all.value.entries.slice(s.committed, length))
     if (command !== null) io.up.apply(command);
   s.committed = Math.max(s.committed, length);
 };
@@ -57,36 +57,36 @@ const tick = (s: State, io: Io): void => {
     s.voters = [io.self];
     wait(io);
   } else io.timers.tick.set(40);
-  const { term, log } = io.disk.all.value;
+  const { term, entries } = io.disk.all.value;
   const message: Message =
     s.lengths === null
-      ? { type: "elect", term, last: lastTerm(log), length: log.length }
-      : { type: "log", term, log, committed: s.committed };
+      ? { type: "elect", term, last: lastTerm(entries), length: entries.length }
+      : { type: "log", term, entries, committed: s.committed };
   for (const to of io.nodes) if (to !== io.self) io.links.send(to, message);
 };
 
 const receive = (s: State, io: Io, from: number, m: Message): void => {
-  const { term, vote, log } = io.disk.all.value;
-  if (m.type === "elect" && (vote === -1 || vote === from) && isNewer(m.last, m.length, log)) {
+  const { term, vote, entries } = io.disk.all.value;
+  if (m.type === "elect" && (vote === -1 || vote === from) && isNewer(m.last, m.length, entries)) {
     write(io, { vote: from });
     wait(io);
     io.links.send(from, { type: "vote", term });
   } else if (m.type === "vote" && s.voters.length > 0 && !s.voters.includes(from)) {
     if (2 * s.voters.push(from) <= io.nodes.length) return;
     Object.assign(s, { voters: [], lengths: new Map() });
-    write(io, { log: [...log, [term, null]] });
+    write(io, { entries: [...entries, [term, null]] });
     io.up.elected(term);
     tick(s, io);
   } else if (m.type === "log") {
     s.voters = [];
     wait(io);
-    if (!isNewer(term, m.log.length, log)) return;
-    if (lastTerm(log) < term || m.log.length > log.length) write(io, { log: m.log });
+    if (!isNewer(term, m.entries.length, entries)) return;
+    if (lastTerm(entries) < term || m.entries.length > entries.length) write(io, { entries: m.entries });
     commit(s, io, m.committed);
-    io.links.send(from, { type: "have", term, length: m.log.length });
+    io.links.send(from, { type: "have", term, length: m.entries.length });
   } else if (m.type === "have" && s.lengths !== null) {
     s.lengths.set(from, Math.max(m.length, s.lengths.get(from) ?? 0));
-    const sorted = [log.length, ...s.lengths.values()].sort((a, b) => b - a);
+    const sorted = [entries.length, ...s.lengths.values()].sort((a, b) => b - a);
     commit(s, io, sorted[Math.floor(io.nodes.length / 2)] ?? 0);
   }
 };
@@ -94,14 +94,14 @@ const receive = (s: State, io: Io, from: number, m: Message): void => {
 const raft: Module<Spec> = {
   name: "Raft with whole logs",
   source: "Ongaro and Ousterhout 2014",
-  disk: { all: { term: 0, vote: -1, log: [] } },
+  disk: { all: { term: 0, vote: -1, entries: [] } },
   init: () => ({ voters: [], lengths: null, committed: 0 }),
   start: (_s, io) => wait(io),
   upon: {
     request: {
       submit(s, io, command) {
-        const { term, log } = io.disk.all.value;
-        if (s.lengths !== null) write(io, { log: [...log, [term, command]] });
+        const { term, entries } = io.disk.all.value;
+        if (s.lengths !== null) write(io, { entries: [...entries, [term, command]] });
       },
     },
     links: {
