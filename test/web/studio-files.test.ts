@@ -188,7 +188,7 @@ describe("a hand-in", () => {
     write(name, `let first: string | undefined;\n${sharing}`);
     await says(page, "(C4) is violated");
     write(name, replaced(solution, [["  upon: {", "  start: (_s, io) => io.disk.accepted.set(null),\n  upon: {"]]));
-    await says(page, /no longer violates.*but this run fails/);
+    await says(page, /no longer violates.*\(C4\), but this run fails/);
     expect(await page.getByLabel("stage").inputValue()).toBe("faults");
     expect(await hashOf(page)).toBe(await replayedHash(page));
   });

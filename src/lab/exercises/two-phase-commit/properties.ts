@@ -2,7 +2,7 @@ import { type AnyProperty, type PropertyEvent, property } from "../../../check/i
 import { describe, type NodeId } from "../../../model/index.ts";
 import { firstWaiting, noProgress, type Progress, trackProgress } from "../pending-requests.ts";
 
-export const coordinatorId: NodeId = 0;
+const coordinatorId: NodeId = 0;
 
 const decides = ({ kind, name }: PropertyEvent): boolean => kind === "indication" && name === "decide";
 const votes = ({ kind, name, args }: PropertyEvent, vote: string): boolean =>
