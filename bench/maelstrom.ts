@@ -33,7 +33,8 @@ const request = (node: ChildProcessWithoutNullStreams, body: object): boolean =>
 
 const startNodes = async (count: number, mode: string): Promise<readonly ChildProcessWithoutNullStreams[]> => {
   const names = Array.from({ length: count }, (_, at) => `n${at}`);
-  const nodes = names.map(() => spawn(process.execPath, [program, mode]));
+  // Like the nodes of the command, each has its own session, which Linux schedules as a group.
+  const nodes = names.map(() => spawn(process.execPath, [program, mode], { detached: true }));
   for (const [at, node] of nodes.entries()) {
     node.stdin.on("error", () => undefined);
     request(node, { type: "init", node_id: names[at], node_ids: names });
