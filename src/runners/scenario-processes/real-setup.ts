@@ -7,7 +7,7 @@ import { behavioursDefault } from "../../simulate/faults/fault-plan.ts";
 import type { Prepared, Setup } from "../../simulate/index.ts";
 import { usage } from "../cli-error.ts";
 
-export const processesMax = 32;
+const processesMax = 32;
 
 /** Twins would be two processes with one address. Full, restored and torn disks would need a file system of our own. */
 const realBudget = (budget: FaultBudget = {}): FaultBudget => ({
