@@ -126,6 +126,9 @@ export const decideByLassos = (
   );
 };
 
+/** Fairness delivers every message of a reliable network. Random runs also lose those of a crashed sender. */
+export const lostWithSenderText = "messages that are lost because their sender crashes";
+
 const provenIn = (searched: LivenessSearch): LivenessFinding => {
   const { exploration, search, property } = searched;
   const exercised = exploration.monitor.exercised(0);
@@ -133,7 +136,9 @@ const provenIn = (searched: LivenessSearch): LivenessFinding => {
   const { id, kind, text } = property;
   const { distinct } = search;
   const strength = { by: "exhaustive", states: distinct } as const;
-  return { verdict: { property: id, kind, text, verdict: "holds", strength, exercised }, distinct };
+  const { network, crashesMax } = exploration.resolved;
+  const caveat = network !== "set" && crashesMax > 0 ? { notTried: lostWithSenderText } : {};
+  return { verdict: { property: id, kind, text, verdict: "holds", strength, exercised, ...caveat }, distinct };
 };
 
 const reportLasso = (stateGraph: StateGraph, { entry, tour }: Lasso): LivenessFinding => {

@@ -53,6 +53,15 @@ describe("philosophers (a livelock in a cycle)", () => {
   });
 });
 
+it("a proof with crashes on a reliable network says that the messages of a crashed sender were never lost", () => {
+  const broadcast = findScenario("broadcast/best-effort")!;
+  const { verdicts } = search(broadcast, { n: 2, messages: 1 }, { crashesMax: 1 }, { network: "reliable" });
+  expect(verdicts.find(({ property }) => property === "BEB1")).toMatchObject({
+    verdict: "holds",
+    notTried: "messages that are lost because their sender crashes",
+  });
+});
+
 describe("fair loss", () => {
   it("a fair-loss network eventually delivers a message that is retransmitted forever", () => {
     expect(judged(search(insistingScenario), "HEARD")).toBe("holds");

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Verdict } from "../../../../check/index.ts";
 import { thrownId } from "../../../../check/properties/thrown-id.ts";
+import { lostWithSenderText } from "../../../../explore/liveness/lassos.ts";
 import { shellWord } from "../../../../host/shell-word.ts";
 import type { Exercise, Stage } from "../../../../lab/exercises/exercise.ts";
 import { counted, grouped } from "../../../../model/text/numbers.ts";
@@ -141,8 +142,7 @@ const exhaustiveGrade = async (grading: Grading, { exhaustive, model }: Exercise
   const open = verdicts.filter(({ kind, verdict }) => kind === "liveness" && verdict === "unknown");
   const notes = [
     ...(open.length === 0 ? [] : ["liveness in runs that never end"]),
-    // The explorer's reliable network delivers every message. Random runs also lose those of a crashed sender.
-    ...(model.network === "reliable" ? ["messages that are lost because their sender crashes"] : []),
+    ...(model.network === "reliable" ? [lostWithSenderText] : []),
   ];
   return (
     undecided(verdicts.filter((verdict) => !open.includes(verdict))) ??
