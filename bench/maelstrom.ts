@@ -21,7 +21,7 @@ const [challengeSeconds, challengeNodes, latencyMs] = [30, 25, 100];
 const test = (
   options: string,
   mode: string,
-): { folder: string; statistics: { messages: { servers: { received: number } } } } => {
+): { folder: string; statistics: { lag: { p99: number }; messages: { servers: { received: number } } } } => {
   const args = [command, "maelstrom", "test", "--json", "--store", store, ...options.split(" ")];
   return JSON.parse(
     spawnSync(process.execPath, [...args, "--bin", process.execPath, program, mode], { encoding: "utf8" }).stdout,
@@ -76,8 +76,8 @@ const relayedDelays = async (): Promise<string> => {
   return logs;
 };
 
-const routedDelays = (): string => {
-  const folder = join(test("--challenge 3d", "timed").folder, "node-logs");
+const delaysIn = (runFolder: string): string => {
+  const folder = join(runFolder, "node-logs");
   return readdirSync(folder)
     .map((name) => readFileSync(join(folder, name), "utf8"))
     .join("\n");
@@ -92,7 +92,8 @@ const added = (logs: string, quantile: number): number => {
 const load = loadavg()[0]!;
 const bounced = test(`-w echo --node-count 2 --rate 100 --time-limit ${bounceSeconds}`, "bounce");
 const [rate, peerRate] = [bounced.statistics.messages.servers.received / bounceSeconds, await pipedRate()];
-const [routed, relayed] = [routedDelays(), await relayedDelays()];
+const challenge = test("--challenge 3d", "timed");
+const [routed, relayed] = [delaysIn(challenge.folder), await relayedDelays()];
 rmSync(store, { recursive: true });
 
 const measurements: readonly Measurement[] = [
@@ -108,6 +109,7 @@ const measurements: readonly Measurement[] = [
     unit: "ms",
     beside: `${figure(added(routed, quantile) / added(relayed, quantile))} × the ${figure(added(relayed, quantile))} ms of a bare relay`,
   })),
+  { what: "of that, the router's own lag, p99", measured: challenge.statistics.lag.p99, unit: "ms" },
 ];
 console.log(
   process.argv.includes("--json") ? JSON.stringify({ measurements }, null, 2) : measurementsText(measurements),

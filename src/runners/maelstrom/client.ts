@@ -27,8 +27,9 @@ const shown = (body: Fields): string => {
 };
 
 /** A request that did not succeed. The message is a predicate about the node. */
-export class RequestFailure extends Error {
-  override readonly name: string = "RequestFailure";
+export class NodeRequestError extends Error {
+  override readonly name: string = "NodeRequestError";
+  readonly code: "NODE_REQUEST" = "NODE_REQUEST";
   /** The error in the history: `timeout`, `malformed reply`, or the name of a code. */
   readonly label: string;
   readonly isDefinite: boolean;
@@ -40,16 +41,16 @@ export class RequestFailure extends Error {
   }
 }
 
-const failureOf = (type: string, shape: ReplyShape | undefined, reply: Fields): RequestFailure | undefined => {
+const failureOf = (type: string, shape: ReplyShape | undefined, reply: Fields): NodeRequestError | undefined => {
   if (reply["type"] === "error") {
     const { code } = reply;
     const name = definiteErrors.get(code);
     const other = code === 13 ? "crash" : Number.isInteger(code) ? `code ${code}` : "no code";
-    return new RequestFailure(name ?? other, name !== undefined, `answered ${type} with ${shown(reply)}`);
+    return new NodeRequestError(name ?? other, name !== undefined, `answered ${type} with ${shown(reply)}`);
   }
   const why = replyError(type, shape ?? {}, shape === undefined ? { type: reply["type"] } : reply);
   if (why === undefined) return undefined;
-  return new RequestFailure("malformed reply", false, `answered ${type} with ${shown(reply)}, but ${why}`);
+  return new NodeRequestError("malformed reply", false, `answered ${type} with ${shown(reply)}, but ${why}`);
 };
 
 export interface Request {
@@ -85,7 +86,7 @@ export class Client implements Endpoint {
     this.#settle(id, body);
   }
 
-  /** Returns the body of the reply. Throws `RequestFailure` for an error, a malformed reply or a timeout. */
+  /** Returns the body of the reply. Throws `NodeRequestError` for an error, a malformed reply or a timeout. */
   async request({ body, reply: shape, timeoutMs = 5_000 }: Request): Promise<Fields> {
     const id = ++this.#lastId;
     const replied = new Promise<Fields | undefined>((resolve) => this.#pending.set(id, resolve));
@@ -100,7 +101,7 @@ export class Client implements Endpoint {
     const reply = await replied;
     if (reply === undefined) {
       const hint = this.#stray === undefined ? "" : `. It sent ${this.#stray}, but "in_reply_to" must be ${id}`;
-      throw new RequestFailure("timeout", false, `did not answer ${body.type} within ${timeoutMs / 1_000} s${hint}`);
+      throw new NodeRequestError("timeout", false, `did not answer ${body.type} within ${timeoutMs / 1_000} s${hint}`);
     }
     const failure = failureOf(body.type, shape, reply);
     if (failure !== undefined) throw failure;

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import type { ProcessEnd } from "../processes/supervised-process.ts";
-import { Client, type Request, RequestFailure } from "./client.ts";
+import { Client, NodeRequestError, type Request } from "./client.ts";
 import { bodyOf, envelopeOf } from "./envelope.ts";
 import { exactText } from "./exact-json.ts";
 import type { PlannedFault } from "./fault-plan.ts";
@@ -151,7 +151,7 @@ export class Cluster {
       await this.clients[this.#nodes.indexOf(node)]!.request(request);
       return isCurrent();
     } catch (thrown) {
-      if (!(thrown instanceof RequestFailure)) throw thrown;
+      if (!(thrown instanceof NodeRequestError)) throw thrown;
       const isSilent = thrown.label === "timeout" && !thrown.message.includes("in_reply_to");
       const remedy = isSilent ? " Read standard input line by line, end each reply with a newline, and flush it." : "";
       if (isCurrent()) this.#fail(node, `${thrown.message}.${remedy}`);

@@ -1,4 +1,4 @@
-import { type Client, RequestFailure } from "./client.ts";
+import { type Client, NodeRequestError } from "./client.ts";
 import { exactText } from "./exact-json.ts";
 import type { Call } from "./workloads/workload.ts";
 
@@ -76,11 +76,11 @@ export class Recorder {
       const result = await perform(client);
       // The final reads come after the limit, and must not grow without one of their own.
       if (this.#length > 4 * historyLengthMax)
-        throw new RequestFailure("not recorded", false, `answered ${f} after the history was full`);
+        throw new NodeRequestError("not recorded", false, `answered ${f} after the history was full`);
       record("ok", result);
       return true;
     } catch (thrown) {
-      if (!(thrown instanceof RequestFailure)) throw thrown;
+      if (!(thrown instanceof NodeRequestError)) throw thrown;
       const { label: error, isDefinite, message } = thrown;
       record(isDefinite && this.#trustsErrors ? "fail" : "info", value, error);
       if (this.#examples.size < examplesMax && !this.#examples.has(`${f} ${error}`))

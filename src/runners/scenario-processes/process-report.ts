@@ -93,7 +93,8 @@ export const processReport = (searched: Searched, findings: Findings): RunReport
   const shown = (runs.find(({ result }) => result.violations.length > 0) ?? runs[0])?.result;
   const trace = shown && (task.trace || shown.violations.length > 0) ? traceOf(prepared, shown) : undefined;
   const { id: scenario, title } = loaded.scenario;
-  const isCut = task.runs !== undefined && totals.runs < task.runs && totals.runs > 0 && undecided === undefined && !clock.stopped;
+  const isCut =
+    task.runs !== undefined && totals.runs < task.runs && totals.runs > 0 && undecided === undefined && !clock.stopped;
   return {
     scenario,
     title,

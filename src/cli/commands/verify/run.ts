@@ -80,7 +80,8 @@ const secondsOnProcesses = 180;
 /** Defaults to 1,000 runs or 10 s. If only one bound is given, the other does not apply. */
 const boundsOf = ({ runs, seconds, exhaustive, bug, processes }: RunFlags): Pick<RunTask, "runs" | "seconds"> => {
   if (runs !== undefined || seconds !== undefined) return { runs, seconds };
-  if (processes === true) return { runs: bug === undefined ? runsOnProcesses : runsForBugOnProcesses, seconds: secondsOnProcesses };
+  if (processes === true)
+    return { runs: bug === undefined ? runsOnProcesses : runsForBugOnProcesses, seconds: secondsOnProcesses };
   if (bug !== undefined && exhaustive !== true) return { runs: runsForBug, seconds: secondsForBug };
   return exhaustive === true ? { seconds: secondsExhaustiveDefault } : { runs: runsDefault, seconds: secondsDefault };
 };
