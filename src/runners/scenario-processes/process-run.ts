@@ -65,7 +65,7 @@ class ProcessRun {
     return {
       result,
       lostProcess,
-      tooSlow: this.#tooSlow(result.violations.length > 0),
+      tooSlow: this.#tooSlow(result),
       wasCancelled: this.#wasCancelled,
       lagMs: (relay.timing.lagUs * this.#options.timeScale) / microseconds,
       unfinishedClients: relay.world.workload.scripts.filter(({ over }) => !over).length,
@@ -73,13 +73,17 @@ class ProcessRun {
   }
 
   /**
-   * In a synchronous model, a late step invalidates the run. Partial synchrony allows delays for a while, but a property
-   * may assume when they end, so there a violation is in doubt.
+   * In a synchronous model, a late step invalidates the run. Partial synchrony allows delays for a while, so a run that
+   * ends well counts. But a safety property may assume when they end, and progress requires that they do.
    */
-  #tooSlow(isViolated: boolean): string | undefined {
-    const { broken, overload } = this.#relay.timing;
-    if (isViolated) return broken;
-    return (this.#options.input.model.timing === "synchronous" ? broken : undefined) ?? overload;
+  #tooSlow({ ended, overdue, violations }: Pick<RunResult, "ended" | "overdue" | "violations">): string | undefined {
+    const { broken, unstable, overload } = this.#relay.timing;
+    const { model, setup } = this.#options.input;
+    if (model.timing === "synchronous" && broken !== undefined) return broken;
+    if (ended !== "patience") return violations.length > 0 ? broken : overload;
+    // A run with an "eventually always" property always lasts until the liveness timeout.
+    const isAsExpected = setup.properties.some(({ lasting }) => lasting) && overdue.length + violations.length === 0;
+    return (isAsExpected ? undefined : unstable) ?? overload;
   }
 
   get #prospect(): Prospect {
@@ -107,6 +111,7 @@ class ProcessRun {
   async #neverMet(pending: readonly Owed[]): Promise<readonly Owed[]> {
     const { recorder } = this.#judge;
     const { setup } = this.#options.input;
+    if (this.#relay.timing.unstable !== undefined) return [];
     recorder.close();
     let remaining = pending;
     const ended = await this.#follow(deadlineUs(setup, extensionFactor), () => {
@@ -130,12 +135,13 @@ class ProcessRun {
   async #follow(endUs: number, isOver: () => boolean): Promise<RunResult["ended"]> {
     const relay = this.#relay;
     const { recorder, input } = relay.world;
+    const soFar = { ended: "budget", overdue: [], violations: [] } as const;
     for (;;) {
       await sleep(pollMs);
       const { isStill } = relay;
       if (this.#judgeUpTo(isStill ? Number.POSITIVE_INFINITY : Math.min(endUs, relay.reachedUs))) return "violated";
       this.#wasCancelled = this.#isCancelled();
-      if (this.#wasCancelled || (relay.lostProcess() ?? this.#tooSlow(false)) !== undefined) return "budget";
+      if (this.#wasCancelled || (relay.lostProcess() ?? this.#tooSlow(soFar)) !== undefined) return "budget";
       if (isStill || isOver()) return "quiet";
       if (this.#judgedUs >= endUs) return "patience";
       if (recorder.processed > input.eventsMax) return "budget";

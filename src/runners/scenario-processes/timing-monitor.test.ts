@@ -3,7 +3,11 @@ import { TimingMonitor } from "./timing-monitor.ts";
 
 const monitorOf = (timing: string, pausedUntil = 0) => {
   const nodes = ["p0", "p1"].map((name) => ({ name, pausedUntil }));
-  const monitor = new TimingMonitor({ nodes, input: { model: { timing }, dials: { delayMsMax: 10 } } } as never);
+  const monitor = new TimingMonitor({
+    nodes,
+    healed: true,
+    input: { model: { timing }, dials: { delayMsMax: 10 } },
+  } as never);
   return { monitor, node: nodes[1] as never };
 };
 const sentAt5 = { item: { from: 0, to: 1 }, madeUs: 5_000, dueUs: 7_000 } as never;
@@ -29,4 +33,12 @@ it.each([
   const { monitor, node } = monitorOf("unknown-bound", pausedUntil);
   monitor.step(node, { dueUs: 1_000, lagUs });
   expect(monitor.broken !== undefined).toBe(isBroken);
+});
+
+it("delays count as unstable if more than one step in twenty is late after the fault window", () => {
+  const { monitor, node } = monitorOf("eventually-synchronous");
+  for (let step = 0; step < 20; step++) monitor.step(node, { dueUs: 0, lagUs: step === 0 ? 20_000 : 0 });
+  expect(monitor.unstable).toBeUndefined();
+  monitor.step(node, { dueUs: 0, lagUs: 20_000 });
+  expect(monitor.unstable).toContain("2 of 21 steps");
 });

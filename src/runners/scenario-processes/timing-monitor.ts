@@ -7,6 +7,8 @@ import type { Entry } from "./relay-agenda.ts";
 import type { StepBegin } from "./relay-protocol.ts";
 import { lagUsMaxOf } from "./scaled-clock.ts";
 
+const lateShareMax = 0.05;
+
 const msText = (us: number): string => `${Math.ceil(us / 100) / 10} ms`;
 
 /** Notices when the machine is slower than the scenario's timing model allows. Planned pauses do not count. */
@@ -17,6 +19,7 @@ export class TimingMonitor {
   lagUs = 0;
   readonly #world: World;
   readonly #lagUsMax: number;
+  readonly #afterWindow = { steps: 0, late: 0 };
 
   constructor(world: World) {
     this.#world = world;
@@ -32,6 +35,13 @@ export class TimingMonitor {
     return this.lagUs > limitUs ? `it fell ${msText(this.lagUs)} behind the scenario` : undefined;
   }
 
+  /** Defined if the delays did not become bounded after the fault window. A few late steps cannot prevent progress. */
+  get unstable(): string | undefined {
+    const { steps, late } = this.#afterWindow;
+    if (late <= lateShareMax * steps) return undefined;
+    return `after the faults had ended, ${late} of ${steps} steps began more than ${msText(this.#lagUsMax)} late`;
+  }
+
   get #isBounded(): boolean {
     return this.#lagUsMax > 0;
   }
@@ -39,7 +49,12 @@ export class TimingMonitor {
   step(node: SimulatedNode, { dueUs, lagUs }: Pick<StepBegin, "dueUs" | "lagUs">): void {
     const unplannedUs = dueUs + lagUs - Math.max(dueUs, node.pausedUntil);
     this.lagUs = Math.max(this.lagUs, unplannedUs);
-    if (this.#isBounded && unplannedUs > this.#lagUsMax)
+    const isLate = this.#isBounded && unplannedUs > this.#lagUsMax;
+    if (this.#world.healed) {
+      this.#afterWindow.steps++;
+      this.#afterWindow.late += Number(isLate);
+    }
+    if (isLate)
       this.broken ??= `a step of ${node.name} began ${msText(unplannedUs)} late, and the model allows ${msText(this.#lagUsMax)}`;
   }
 

@@ -28,11 +28,11 @@ export const numbersFile = ({ onNumber = "", timing = "asynchronous", plan = "[]
     import { property } from "quorate/check";
     import { scenario } from "quorate/simulate";
     const numbers = {
-      name: "numbers", source: "a test", disk: { last: "record" }, init: () => ({}),
-      start: (_s, io) => io.up.started(process.pid, io.disk.last.value ?? -1),
+      name: "numbers", source: "a test", disk: { last: -1 }, init: () => ({}),
+      start: (_s, io) => io.up.started(process.pid, io.disk.last.value),
       upon: {
         request: { send: (_s, io, number) => io.links.send(1, number) },
-        links: { deliver(_s, io, _from, number) { ${onNumber}; io.disk.last.set(Math.max(number, io.disk.last.value ?? -1)); io.up.got(number); } },
+        links: { deliver(_s, io, _from, number) { ${onNumber}; io.disk.last.set(Math.max(number, io.disk.last.value)); io.up.got(number); } },
       },
     };
     const calls = Array.from({ length: 40 }, (_, number) => ({ request: "send", args: [number], afterMs: 20 }));
