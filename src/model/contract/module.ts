@@ -109,8 +109,13 @@ export type IO<S extends Spec> = {
   /** The processes in this module's group, including itself, ascending. */
   readonly nodes: readonly NodeId[];
   readonly incarnation: number;
+  /** A record may have a field named `log`, if it has other fields too. */
   readonly disk: {
-    readonly [K in keyof S["disk"]]: S["disk"][K] extends Log<infer E> ? LogIO<E> : RecordIO<S["disk"][K]>;
+    readonly [K in keyof S["disk"]]: S["disk"][K] extends Log<infer E>
+      ? keyof S["disk"][K] extends "log"
+        ? LogIO<E>
+        : RecordIO<S["disk"][K]>
+      : RecordIO<S["disk"][K]>;
   };
   readonly timers: { readonly [K in keyof S["timers"]]: TimerIO<Extract<Args<S["timers"][K]>, readonly unknown[]>> };
   /** Runs a handler of `upon.durable` once all previous writes of this process are durable. Lost in a crash. */
@@ -150,7 +155,13 @@ export interface Module<S extends Spec> {
    */
   readonly marks?: readonly string[];
   /** The initial value of each record, or `"log"` for a log. */
-  readonly disk?: { readonly [K in keyof S["disk"]]: S["disk"][K] extends Log<unknown> ? "log" : S["disk"][K] };
+  readonly disk?: {
+    readonly [K in keyof S["disk"]]: S["disk"][K] extends Log<unknown>
+      ? keyof S["disk"][K] extends "log"
+        ? "log"
+        : S["disk"][K]
+      : S["disk"][K];
+  };
   /** The volatile state at boot: plain data, newly created at each call. */
   init(site: Site): S["state"];
   /** Called at boot and reboot. `io.disk` holds the durable data. Modules below start first. */

@@ -69,3 +69,17 @@ const talk = channel<"question", "reply">("talk");
 export const rightEnd: Bound<Port> = stack(asks(), { server: talk.caller });
 // @ts-expect-error the wrong end of a channel
 export const wrongEnd: Bound<Port> = stack(asks(), { server: talk.callee });
+
+export const recordWithALog: Module<{
+  provides: Port;
+  uses: Record<never, never>;
+  state: Record<never, never>;
+  disk: { saved: { term: number; log: readonly string[] } };
+}> = {
+  name: "a record with a field named log",
+  source: "a test",
+  disk: { saved: { term: 0, log: [] } },
+  init: () => ({}),
+  start: (_s, io) => io.disk.saved.set({ ...io.disk.saved.value, term: 1 }),
+  upon: { request: {} },
+};

@@ -4,9 +4,9 @@ import { basename, dirname } from "node:path";
 import vm from "node:vm";
 import type { Plugin } from "esbuild";
 import type { HandInExports } from "../../lab/exercises/hand-in.ts";
+import { evaluateHandIn, importRule, type TopLevel } from "../../lab/exercises/toolkit.ts";
 import { isError } from "../../model/plain/realm.ts";
 import { withEsbuild } from "../user-files/esbuild-service.ts";
-import { importRule, requireToolkit } from "./toolkit.ts";
 
 /** A hand-in that is ready to run. */
 export interface CompiledHandIn {
@@ -31,8 +31,15 @@ const oneFile = (path: string): Plugin => ({
   },
 });
 
-/** A bundle without exports has none of the getters that would make each evaluation many times slower. */
-const bundle = async (path: string, names: readonly string[]): Promise<string> => {
+/**
+ * Compiles a file to the expression of its `TopLevel`, after a prefix. A bundle without exports has none of the getters
+ * that would make each evaluation many times slower.
+ */
+export const bundleHandIn = async (
+  path: string,
+  names: readonly string[],
+  prefix: string,
+): Promise<{ readonly code: string; readonly map: string }> => {
   const fields = names.map((name) => `${name}: file.${name}`).join(", ");
   const { outputFiles } = await withEsbuild(({ build }) =>
     build({
@@ -43,19 +50,20 @@ const bundle = async (path: string, names: readonly string[]): Promise<string> =
       format: "cjs",
       target: "es2023",
       tsconfigRaw: {},
-      sourcemap: "inline",
+      outfile: "bundle.out",
+      sourcemap: "external",
       sourcesContent: false,
       logLevel: "silent",
-      banner: { js: '"use strict"; (require, $handOver) => {' },
+      banner: { js: `${prefix} (require, $handOver) => {` },
       footer: { js: "}" },
       plugins: [oneFile(path)],
     }),
   );
-  return outputFiles[0]!.text;
+  const output = (extension: string): string => outputFiles.find((file) => file.path.endsWith(extension))!.text;
+  return { code: output(".out"), map: output(".out.map") };
 };
 
-const locator = (code: string, file: string): CompiledHandIn["locate"] => {
-  const payload = Buffer.from(code.slice(code.lastIndexOf(",") + 1), "base64").toString();
+const locator = (payload: string, file: string): CompiledHandIn["locate"] => {
   const map = new SourceMap(JSON.parse(payload) as SourceMapPayload);
   const place = (frame: string, line: string, column: string): string => {
     const entry = map.findEntry(Number(line) - 1, Number(column) - 1);
@@ -74,17 +82,7 @@ export const compileHandIn = async (
   names: readonly string[],
   realm: vm.Context,
 ): Promise<CompiledHandIn> => {
-  const code = await bundle(path, names);
-  const run = vm.runInContext(code, realm, { filename: scriptName }) as (
-    require: typeof requireToolkit,
-    handOver: (exports: HandInExports) => void,
-  ) => void;
-  const evaluate = (): HandInExports => {
-    let exports: HandInExports = {};
-    run(requireToolkit, (given) => {
-      exports = given;
-    });
-    return exports;
-  };
-  return { evaluate, locate: locator(code, basename(path)) };
+  const { code, map } = await bundleHandIn(path, names, '"use strict";');
+  const topLevel = vm.runInContext(code, realm, { filename: scriptName }) as TopLevel;
+  return { evaluate: () => evaluateHandIn(topLevel), locate: locator(map, basename(path)) };
 };

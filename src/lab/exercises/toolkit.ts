@@ -11,6 +11,7 @@ import {
   shared,
   stack,
 } from "../../model/index.ts";
+import type { HandInExports } from "./hand-in.ts";
 
 /** What a hand-in may import, besides types: the means to write a protocol, but no finished one. */
 const toolkit = { among, assert, byKey, channel, clone, equal, majorityOf, many, network, shared, stack };
@@ -38,7 +39,19 @@ const library = new Proxy(tools, {
 });
 
 /** The `require` of a hand-in. */
-export const requireToolkit: (specifier: unknown) => object = Object.freeze((specifier: unknown) => {
+const requireToolkit: (specifier: unknown) => object = Object.freeze((specifier: unknown) => {
   if (specifier === "quorate") return library;
   throw new Error(`it imports "${String(specifier)}", but ${importRule}`);
 });
+
+/** The top level of a compiled hand-in, as a function. */
+export type TopLevel = (require: typeof requireToolkit, handOver: (exports: HandInExports) => void) => void;
+
+/** Runs the top level of a hand-in anew, and returns its exports. */
+export const evaluateHandIn = (topLevel: TopLevel): HandInExports => {
+  let exports: HandInExports = {};
+  topLevel(requireToolkit, (given) => {
+    exports = given;
+  });
+  return exports;
+};
