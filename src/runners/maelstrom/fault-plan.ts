@@ -38,10 +38,11 @@ const planOf = (kind: FaultKind, { seed, nodes, faultIntervalMs, timeLimitMs }: 
   const draws = new Draws(seed, kind);
   const pause = (): number => 2 * faultIntervalMs * draws.fraction();
   const plan: PlannedFault[] = [];
-  // The first fault comes early, so that even a short run has one.
+  // The first fault comes early, and lasts, so that even a short run has one that matters.
   let from = Math.min(faultIntervalMs, timeLimitMs / 4) * draws.fraction();
   while (from < timeLimitMs && plan.length < faultsMax) {
-    const span = { from, until: Math.min(from + pause(), timeLimitMs) };
+    const lengthMs = Math.max(pause(), plan.length === 0 ? faultIntervalMs / 2 : 0);
+    const span = { from, until: Math.min(from + lengthMs, timeLimitMs) };
     const order = draws.shuffled(nodes);
     plan.push(
       kind === "partition"

@@ -25,6 +25,8 @@ export interface Findings {
   timeScale: number;
   /** Runs that were repeated more slowly. */
   repetitions: number;
+  /** By property: its violation in a run that does not count, although the model may allow that run. */
+  readonly doubts: Map<string, string>;
   /** Why a run could not be judged. */
   undecided: string | undefined;
 }
@@ -42,10 +44,11 @@ interface Searched {
 const sliceFor = ({ trace }: RunResult, { events }: Violation, kind: Verdict["kind"]): ReadonlySet<number> =>
   sliceOf(trace!, events, kind);
 
-const verdictsOf = ({ prepared, task, clock }: Searched, { totals, runs, undecided }: Findings): readonly Verdict[] => {
+const verdictsOf = ({ prepared, task, clock }: Searched, findings: Findings): readonly Verdict[] => {
+  const { totals, runs, undecided, doubts, timeScale } = findings;
   const last = runs.at(-1)?.result;
   const cut = `${clock.stopped ? "a signal" : "the time limit"} came before the end of the first run`;
-  const why = undecided ?? (last === undefined ? cut : undefined);
+  const whyNone = undecided ?? (last === undefined ? cut : undefined);
   return [...prepared.setup.properties, ...implicitProperties(totals)].map((property): Verdict => {
     const options = { enumeration: null, code: task.code };
     // A seed does not replay a real run.
@@ -55,6 +58,8 @@ const verdictsOf = ({ prepared, task, clock }: Searched, { totals, runs, undecid
       const events = countEvents(last!.trace!, sliceFor(last!, violation, property.kind));
       return { ...verdict, clause: violation.clause, strength: { by: "counterexample", events } };
     }
+    const doubt = doubts.get(property.id);
+    const why = doubt === undefined ? whyNone : `${doubt}. Try a --time-scale of ${timeScale} or more`;
     if (why === undefined) return verdict;
     const { notTried: _notTried, adversaryIn: _adversaryIn, ...known } = verdict;
     return { ...known, verdict: "unknown", clause: why, strength: { by: "budget", runs: totals.runs } };

@@ -73,17 +73,21 @@ class ProcessRun {
   }
 
   /**
-   * In a synchronous model, a late step invalidates the run. Partial synchrony allows delays for a while, so a run that
-   * ends well counts. But a safety property may assume when they end, and progress requires that they do.
+   * In a synchronous model, a late step invalidates the run. Partial synchrony allows delays for a while, and safety must
+   * survive them. But a property that reads the time may assume when they end, and progress requires that they do.
    */
   #tooSlow({ ended, overdue, violations }: Pick<RunResult, "ended" | "overdue" | "violations">): string | undefined {
     const { broken, unstable, overload } = this.#relay.timing;
     const { model, setup } = this.#options.input;
     if (model.timing === "synchronous" && broken !== undefined) return broken;
-    if (ended !== "patience") return violations.length > 0 ? broken : overload;
+    const unsafe = violations.filter(({ property }) =>
+      setup.properties.every(({ id, kind }) => id !== property || kind === "safety"),
+    );
+    if (unsafe.length > 0)
+      return unsafe.some(({ property }) => this.#judge.timeReaders.has(property)) ? broken : undefined;
     // A run with an "eventually always" property always lasts until the liveness timeout.
-    const isAsExpected = setup.properties.some(({ lasting }) => lasting) && overdue.length + violations.length === 0;
-    return (isAsExpected ? undefined : unstable) ?? overload;
+    const isLong = ended === "patience" && !setup.properties.some(({ lasting }) => lasting);
+    return (isLong || overdue.length + violations.length > 0 ? unstable : undefined) ?? overload;
   }
 
   get #prospect(): Prospect {

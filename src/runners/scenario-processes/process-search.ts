@@ -41,7 +41,14 @@ class ProcessSearch {
     this.#isCancelled = isCancelled;
     const liveness = prepared.setup.properties.flatMap(({ id, kind }) => (kind === "liveness" ? id : []));
     const timeScale = site.timeScale ?? (prepared.model.timing === "synchronous" ? roomyScaleOf(prepared) : 1);
-    this.findings = { totals: new CampaignTotals(liveness), runs: [], timeScale, repetitions: 0, undecided: undefined };
+    this.findings = {
+      totals: new CampaignTotals(liveness),
+      runs: [],
+      timeScale,
+      repetitions: 0,
+      doubts: new Map(),
+      undecided: undefined,
+    };
   }
 
   /** Returns whether the search can go on. */
@@ -68,6 +75,9 @@ class ProcessSearch {
     for (;;) {
       const run = await this.#run(source);
       const mayRepeat = findings.repetitions < repetitionsMax && this.#site.timeScale === undefined;
+      if (run?.tooSlow !== undefined && this.#prepared.model.timing !== "synchronous")
+        for (const { property, clause } of run.result.violations)
+          findings.doubts.set(property, `a run violated it (${clause}), but ${run.tooSlow}`);
       if (run === undefined || run.lostProcess !== undefined || run.wasCancelled) return run;
       if (!mayRepeat || run.tooSlow === undefined) return run;
       findings.repetitions++;

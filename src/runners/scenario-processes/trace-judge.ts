@@ -3,6 +3,7 @@ import type { TraceEvent } from "../../model/index.ts";
 import { Recorder } from "../../simulate/engine/recorder.ts";
 import type { RunInput } from "../../simulate/engine/run-input.ts";
 import type { Fault } from "../../simulate/faults/fault.ts";
+import { notingTimeReads } from "./time-readers.ts";
 
 const observedAs: { readonly [kind: string]: PropertyEvent["kind"] } = {
   call: "request",
@@ -17,12 +18,15 @@ const observedAs: { readonly [kind: string]: PropertyEvent["kind"] } = {
 /** Shows the events of a merged trace to a scenario's properties, as the simulator does with its own. */
 export class TraceJudge {
   readonly recorder: Recorder;
+  /** The ids of the properties that have read a time. */
+  readonly timeReaders: Set<string> = new Set();
   readonly #traitors: ReadonlySet<number>;
 
   constructor({ setup: { properties, processes }, model, parameters }: RunInput, plan: readonly Fault[]) {
     const site = { nodes: [...processes.keys()], model, parameters };
     const names = processes.map(({ name }) => name);
-    this.recorder = new Recorder(properties, site, { trace: true, cover: "outside", names });
+    const watched = properties.map((property) => notingTimeReads(property, this.timeReaders));
+    this.recorder = new Recorder(watched, site, { trace: true, cover: "outside", names });
     this.#traitors = new Set(plan.flatMap((fault) => (fault.kind === "byzantine" ? fault.node : [])));
   }
 

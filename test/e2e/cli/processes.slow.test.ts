@@ -49,12 +49,18 @@ it("a synchronous run in which a process stalls is undecided, and says why", asy
   expect([status, report.verdicts[0]!.clause]).toEqual([2, expect.stringContaining("broke a timing assumption")]);
 });
 
-it.each([
-  ["throws", 'throw new Error("no")', 1, "process p1 throws: no (numbers.ts:"],
-  ["exits", 'console.error("bye"); process.exit(3)', 2, "p1 exited with code 3, after printing: bye"],
-])("a handler that %s gives a sentence", async (_what, onNumber, exitCode, sentence) => {
-  const { status, report } = await onProcesses(numbersFile({ onNumber }));
-  expect([status, report.verdicts.at(-1)!.clause]).toEqual([exitCode, expect.stringContaining(sentence)]);
+it("partial synchrony allows a stall, so a violation after it counts", async () => {
+  const onNumber =
+    'if (number > 3) throw new Error("no"); Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60)';
+  const { status, report } = await onProcesses(numbersFile({ onNumber, timing: "eventually-synchronous" }));
+  expect([status, report.processes.repetitions]).toEqual([1, 0]);
+  expect(report.verdicts.at(-1)!.clause).toContain("process p1 throws: no (numbers.ts:");
+});
+
+it("a handler that exits gives a sentence with its last lines", async () => {
+  const { status, report } = await onProcesses(numbersFile({ onNumber: 'console.error("bye"); process.exit(3)' }));
+  expect(status).toBe(2);
+  expect(report.verdicts[0]!.clause).toContain("p1 exited with code 3, after printing: bye");
 });
 
 it.each([

@@ -58,6 +58,20 @@ export const cases: Cases = {
       property: "StateMachineSafety",
     },
     {
+      name: "counts a duplicated vote twice",
+      of: "figure-2.ts",
+      replaces: [["s.votes.add(from).size", "s.votes.add(-s.votes.size).size"]],
+      stage: "faults",
+      property: "ElectionSafety",
+    },
+    {
+      name: "commits after any one acknowledgement",
+      of: "figure-2.ts",
+      replaces: [["2 * holders > io.nodes.length", "holders >= 2"]],
+      stage: "faults",
+      property: "StateMachineSafety",
+    },
+    {
       name: "counts votes of an earlier term",
       of: "figure-2.ts",
       replaces: [['m.kind === "Vote" && isCurrent', 'm.kind === "Vote"']],

@@ -14,7 +14,7 @@ exercise \`reliable-broadcast\` into the file, as a lower module of the stack.
 Export a stack as \`protocol\`. Every process runs it.
 
 - Request \`broadcast(message)\`: send a text to all processes, including this
-  one. No process broadcasts the same text twice. The next request may come
+  one. No two requests of a run have the same text. The next request may come
   before the process has delivered its previous message.
 - Indication \`deliver(origin, message)\`: \`origin\` is the process that broadcast
   the message, not the one that relayed it.`;

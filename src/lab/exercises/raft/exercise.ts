@@ -36,6 +36,14 @@ const workloadOf =
 const variantOf = (protocol: AnyBound, draw: Draw): ReturnType<NonNullable<Setup["swarm"]>> => {
   const servers = (retryMs: number) => peers(requests.faults.length, withClient(protocol, retryMs));
   if (draw.chance("figure 8", 0.25)) return { processes: servers(figure8RetryMs), workload: figure8Workload };
+  // Among three servers, any one vote or acknowledgement makes a majority, so a wrong count shows only among more.
+  if (draw.chance("five servers", 0.2))
+    return {
+      processes: peers(5, withClient(protocol, retryMsUsual)),
+      workload: workloadOf("faults", [3, 3, 3, 3, 3], 1_200),
+      faults: { crashes: 1, partitions: 4, forms: ["full"] },
+      dials: { duplication: 0.5, syncMsMax: 60 },
+    };
   return {
     processes: servers(draw.pick("retry", [retryMsUsual, 600])),
     workload: workloadOf("faults", requests.faults, draw.pick("pause", [300, 50])),

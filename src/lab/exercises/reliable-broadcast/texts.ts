@@ -7,7 +7,7 @@ number of processes may crash, and there is no failure detector.
 Export a stack as \`protocol\`. Every process runs it.
 
 - Request \`broadcast(message)\`: send a text to all processes, including this
-  one. No process broadcasts the same text twice.
+  one. No two requests of a run have the same text.
 - Indication \`deliver(origin, message)\`: \`origin\` is the process that broadcast
   the message, not the one that relayed it.
 

@@ -60,10 +60,12 @@ class Kafka implements Workload {
     let keys = [...this.#sent.keys()];
     let isAssigned = false;
     while (scheduler.now < until && keys.some((key) => this.#isBehind(seen, key))) {
+      const before = String([...seen.values()]);
       isAssigned = isAssigned || (await perform(this.#assign(keys, true)));
       isAssigned = isAssigned && (await perform(this.#poll(seen)));
       if (!isAssigned) keys = this.#behind(this.#polled);
-      if (keys.some((key) => this.#isBehind(seen, key))) await scheduler.sleep(finalPollPauseMs);
+      // A node may return few records at a time.
+      if (String([...seen.values()]) === before) await scheduler.sleep(finalPollPauseMs);
     }
   }
 

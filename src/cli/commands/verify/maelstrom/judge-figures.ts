@@ -2,6 +2,7 @@ import type { Outcome } from "../../../../check/index.ts";
 import { counted, grouped } from "../../../../model/text/numbers.ts";
 import type { FailureExample } from "../../../../runners/maelstrom/recorder.ts";
 import type { Lag } from "../../../../runners/maelstrom/scheduler.ts";
+import type { TestSettings } from "../../../../runners/maelstrom/settings.ts";
 import type { Thresholds } from "./challenges.ts";
 import type { Statistics } from "./statistics.ts";
 
@@ -69,8 +70,24 @@ const below = (id: string, what: string, measured: number, limit: number, unit: 
 };
 
 /** The limits of challenges 3d and 3e. On each hop a message waits for the runner, and about as long for its node. */
-export const judgeThresholds = (limits: Thresholds, statistics: Statistics, latencyMs: number): readonly Finding[] => {
+export const judgeThresholds = (
+  limits: Thresholds,
+  statistics: Statistics,
+  settings: TestSettings,
+): readonly Finding[] => {
   const { messages, elements, lag } = statistics;
+  const { latencyMs, rate, timeLimitMs } = settings;
+  const traffic = below(
+    "messages",
+    "Messages per operation",
+    messages.servers.perOperation,
+    limits.messagesPerOperation,
+    "",
+    0,
+  );
+  // A runner that stalls sends fewer requests, while periodic messages go on.
+  const lacksRequests =
+    lag.max >= stallMsMin / 2 && messages.servers.sent < (limits.messagesPerOperation * rate * timeLimitMs) / 1_000;
   const latency = (id: string, what: string, quantile: number, limit: number, lagOver: (hops: number) => number) => {
     const measured = elements?.stableLatencies?.[quantile];
     if (measured === undefined) return { id, title: what, outcome: "unknown", cases: 0 } as const;
@@ -78,7 +95,7 @@ export const judgeThresholds = (limits: Thresholds, statistics: Statistics, late
     return measured - lagOver(Math.ceil(measured / latencyMs)) < limit ? excusedByLag(finding, lag) : finding;
   };
   return [
-    below("messages", "Messages per operation", messages.servers.perOperation, limits.messagesPerOperation, "", 0),
+    lacksRequests ? excusedByLag(traffic, lag) : traffic,
     latency("median-latency", "Median latency", 0.5, limits.medianMs, (hops) => hops * lag.p99),
     latency("maximum-latency", "Maximum latency", 1, limits.maxMs, (hops) => (hops - 1) * lag.p99 + lag.max),
   ];

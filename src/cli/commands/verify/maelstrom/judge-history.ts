@@ -15,6 +15,7 @@ import { setStatistics } from "../../../../runners/maelstrom/set-statistics.ts";
 import type { WorkloadName } from "../../../../runners/maelstrom/settings.ts";
 import { type Claim, claimOf, holdHistory } from "../check/hold-history.ts";
 import { parseHistory } from "../check/parse-history.ts";
+import { withoutIgnoredReads } from "./ignored-reads.ts";
 
 const budget = {
   seconds: 60,
@@ -76,12 +77,14 @@ const ofCounter: MaelstromVerdict = ({ events, recheck }) => {
 /** Maelstrom does not ask whether a key was really missing, or a precondition really false. */
 const ofRegisters: MaelstromVerdict = ({ recheck }) => recheck((event) => ({ ...event, error: undefined }));
 
+export const afterFinalPolls = "although the clients polled for 10 s at the end";
+
 /** The final polls had their time, so a record that none of them shows counts as lost. */
 const ofLogs: MaelstromVerdict = ({ strict, events }) => {
   const hasSent = events.some(({ f, type }) => f === "send" && type === "ok");
   const unseen = /no poll shows (?:a record|.*, which may be lost)/.exec(strict.reason ?? "")?.[0];
   if (unseen === undefined || !hasSent) return strict;
-  return { verdict: "violated", reason: `${unseen}, although the clients polled for 10 s at the end` };
+  return { verdict: "violated", reason: `${unseen}, ${afterFinalPolls}` };
 };
 
 /** The anomalies that Elle does not hold against this model. */
@@ -89,15 +92,20 @@ const stricterAnomalies = (consistency: string): readonly AnomalyKind[] =>
   /atomic|snapshot|serializable/.test(consistency) ? [] : ["unexpected-element", "own-write", "internal"];
 
 /** Elle passes a history in which it finds no anomaly, and takes mutual overwrites for a cycle of versions. */
-const ofTransactions: MaelstromVerdict = ({ strict, consistency }) => {
-  const { verdict, reason = "", culprit, anomalies = [] } = strict;
+const byElle = (checked: RecordedVerdict): RecordedVerdict => {
+  const { verdict, reason = "" } = checked;
   if (reason.startsWith("a write was dirty")) return { verdict: "violated", reason };
-  if (verdict === "unknown") return reason.endsWith("cannot be inferred") ? holds : strict;
+  return verdict === "unknown" && reason.endsWith("cannot be inferred") ? holds : checked;
+};
+
+const ofTransactions: MaelstromVerdict = ({ strict, consistency, events, recheck }) => {
   const ignored: readonly unknown[] = stricterAnomalies(consistency);
-  if (!ignored.includes(culprit?.anomaly)) return strict;
+  if (!ignored.includes(strict.culprit?.anomaly)) return byElle(strict);
   const forbidden = anomaliesForbiddenBy(consistency as ConsistencyModel);
-  const other = anomalies.find(({ kind }) => forbidden.has(kind as AnomalyKind) && !ignored.includes(kind));
-  return other === undefined ? holds : { verdict: "violated", reason: other.sentence };
+  const other = strict.anomalies?.find(({ kind }) => forbidden.has(kind as AnomalyKind) && !ignored.includes(kind));
+  if (other !== undefined) return { verdict: "violated", reason: other.sentence };
+  // The check ended at the ignored anomaly, before its last steps.
+  return byElle(recheck(withoutIgnoredReads(events)));
 };
 
 const rules: { readonly [Name in WorkloadName]: readonly [model: string, title: string, MaelstromVerdict] } = {

@@ -22,7 +22,11 @@ const judge = (workload: WorkloadName, calls: readonly Call[], flags: Partial<Te
     messages: { clients: { sent: 0, received: 0 }, servers: { sent, received: sent } },
     lag: { median: lagMs, p99: lagMs, max: lagMs },
   } as unknown as TestRun;
-  return judgeRun({ workload, latencyMs: 100, recoveryMs: 10_000 } as TestSettings, flags as TestFlags, run);
+  return judgeRun(
+    { workload, rate: 100, timeLimitMs: 20_000, latencyMs: 100, recoveryMs: 10_000 } as TestSettings,
+    flags as TestFlags,
+    run,
+  );
 };
 
 const final = { final: true };
@@ -31,6 +35,7 @@ const timeout = { type: "info", error: "timeout" } as const;
 it.each([
   [399, 0, 119, "holds holds holds"],
   [399, 0, 120, "violated holds holds"],
+  [399, 8_000, 120, "unknown holds holds"],
   [400, 0, 0, "holds violated holds"],
   [600, 1, 0, "holds violated unknown"],
   [420, 10, 0, "holds unknown holds"],
@@ -141,4 +146,26 @@ it.each([
 ])("half of the calls time out: availability %f with a lag of %i ms %s", async (availability, lagMs, outcome) => {
   const calls = [1, 2, 3, 4].map((at): Call => [at, at, "generate", at, at > 2 ? timeout : {}]);
   expect((await judge("unique-ids", calls, { availability }, lagMs)).outcome).toBe(outcome);
+});
+
+it.each([
+  [false, "holds"],
+  [true, "violated"],
+])("a transaction that misses its own write does not hide a dirty write (%s)", async (isDirty, outcome) => {
+  const both = (at: number, client: number, operations: unknown[][]): Call => [at, client, "txn", operations];
+  const calls = [
+    both(1, 0, [
+      ["r", 1, isDirty ? 2 : null],
+      ["w", 1, 1],
+    ]),
+    both(1, 1, [
+      ["r", 1, 1],
+      ["w", 1, 2],
+    ]),
+    both(2, 0, [
+      ["w", 5, 1],
+      ["r", 5, null],
+    ]),
+  ];
+  expect((await judge("txn-rw-register", calls, { consistencyModels: ["read-uncommitted"] })).outcome).toBe(outcome);
 });

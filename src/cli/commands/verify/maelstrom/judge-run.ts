@@ -17,7 +17,7 @@ import {
   judgeThresholds,
   stallMsMin,
 } from "./judge-figures.ts";
-import { type HistoryJudgement, judgeHistory, readEvents } from "./judge-history.ts";
+import { afterFinalPolls, type HistoryJudgement, judgeHistory, readEvents } from "./judge-history.ts";
 import { type Statistics, statisticsOf } from "./statistics.ts";
 import type { TestFlags } from "./test-flags.ts";
 
@@ -54,9 +54,11 @@ const historyFinding = (
   const { consistency } = claim;
   const finding = { id: consistency, title, outcome: verdict.verdict, cases: statistics.succeeded };
   const explained: Finding = { ...finding, sentence: sentenceOf(verdict) };
-  // Only a verdict on final reads depends on the time that the nodes had.
+  // Only a verdict on final reads or polls depends on the time that the nodes had.
   const wasRushed =
-    consistency === "final-interval" && statistics.lag.max >= Math.max(stallMsMin, settings.recoveryMs / 2);
+    consistency === "final-interval"
+      ? statistics.lag.max >= Math.max(stallMsMin, settings.recoveryMs / 2)
+      : verdict.reason?.endsWith(afterFinalPolls) === true && statistics.lag.max >= stallMsMin;
   return wasRushed ? excusedByLag(explained, statistics.lag) : explained;
 };
 
@@ -67,7 +69,7 @@ const figureFindings = (settings: TestSettings, flags: TestFlags, run: TestRun, 
   return [
     judgeSuccess(statistics, run.examples),
     ...(share === undefined ? [] : [judgeAvailability(share, statistics, run.examples)]),
-    ...(thresholds === undefined ? [] : judgeThresholds(thresholds, statistics, settings.latencyMs)),
+    ...(thresholds === undefined ? [] : judgeThresholds(thresholds, statistics, settings)),
   ];
 };
 

@@ -43,7 +43,7 @@ const notTried = ({ settings, run }: JudgedRun): readonly string[] => {
   ];
 };
 
-const notesOf = ({ settings, run, statistics, findings }: JudgedRun): readonly string[] => {
+const notesOf = ({ settings, run, statistics, findings, judgements }: JudgedRun): readonly string[] => {
   if (run.ending.kind !== "complete") return [];
   const { fullAt } = run.trace;
   const rate = statistics.operations / (settings.timeLimitMs / 1_000);
@@ -64,6 +64,9 @@ const notesOf = ({ settings, run, statistics, findings }: JudgedRun): readonly s
     ...faultKinds
       .filter((kind) => settings.faults.includes(kind) && run.injected[kind] === 0)
       .map((kind) => `No ${kind} was injected, although --nemesis names it.`),
+    ...(statistics.elements?.lost.length === 0 && judgements.some(({ verdict }) => verdict.verdict === "violated")
+      ? ["Maelstrom counts an element as lost only if the last final read lacks it. Here every final read counts."]
+      : []),
     ...(isSlow
       ? [`Only ${counted(Math.round(rate), "request")} a second could be sent: the replies or this machine were slow.`]
       : []),
