@@ -92,6 +92,7 @@ const runsReport = (
   parameters: result.parameters,
   seed: result.seed,
   runs: result.runs,
+  events: result.events,
   exhaustive,
   hash: hashText(result.hash),
   struck: [...result.struck],

@@ -32,6 +32,8 @@ export interface RunReport {
   readonly seconds: number;
   /** The time limit or a signal ended the shrinking, so shorter counterexamples may be within reach. */
   readonly wasShrinkingCut?: true;
+  /** The events of all simulated runs. */
+  readonly events?: number;
   /** The number of runs that were wanted, if the time limit ended the search before. */
   readonly runsWanted?: number;
   /** The run of a replay string, which may never have been shrunk. */

@@ -1,16 +1,19 @@
 import { type AnyBound, type Blueprint, blueprintOf, type ErasedModule } from "../../model/index.ts";
+import { checkPlainData } from "./check-plain-data.ts";
 
 type Table = { readonly [name: string]: unknown };
 type Rethrown = (thrown: unknown) => unknown;
 
 /** A copy of an object whose functions are looked up anew for each call. */
-const forwarding = <T extends object>(first: T, again: () => T, rethrown: Rethrown): T => {
+const forwarding = <T extends object>(first: T, again: () => T, module: ErasedModule, rethrown: Rethrown): T => {
   const forward =
     (name: string) =>
     (...args: readonly unknown[]): unknown => {
       try {
         const table = again() as Table;
-        return Reflect.apply(table[name] as () => unknown, table, args);
+        const result = Reflect.apply(table[name] as () => unknown, table, args);
+        checkPlainData(module, args);
+        return result;
       } catch (thrown) {
         throw rethrown(thrown);
       }
@@ -21,9 +24,12 @@ const forwarding = <T extends object>(first: T, again: () => T, rethrown: Rethro
 };
 
 const forwardingModule = (first: ErasedModule, again: () => ErasedModule, rethrown: Rethrown): ErasedModule => ({
-  ...forwarding(first, again, rethrown),
+  ...forwarding(first, again, first, rethrown),
   upon: Object.fromEntries(
-    Object.entries(first.upon).map(([port, table]) => [port, forwarding(table, () => again().upon[port]!, rethrown)]),
+    Object.entries(first.upon).map(([port, table]) => [
+      port,
+      forwarding(table, () => again().upon[port]!, first, rethrown),
+    ]),
   ),
 });
 

@@ -46,6 +46,20 @@ export const cases: Cases = {
       property: "CRB4",
     },
     {
+      name: "stamps a message with the number of its own deliveries",
+      of: "waiting.ts",
+      replaces: [["s.delivered.with(io.self, s.sent++)", "[...s.delivered]"]],
+      stage: "no-faults",
+      property: "CRB5",
+    },
+    {
+      name: "keeps its clock in an object with numbers as keys",
+      of: "waiting.ts",
+      replaces: [["held: [] })", "held: [], clock: { 0: 0 } })"]],
+      stage: "no-faults",
+      property: "protocol",
+    },
+    {
       name: "delivers the past newest first",
       of: "whole-past.ts",
       replaces: [["of news)", "of news.toReversed())"]],

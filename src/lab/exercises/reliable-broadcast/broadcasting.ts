@@ -20,9 +20,12 @@ export const broadcasting = (
     }));
   // In a longer window, an origin and its only relay hardly ever both crash while their copies are in transit.
   const burst = { workload: workload(2), windowMs: 10, faults: { crashes: 2, partitions: 0, pauses: 0, slowNodes: 0 } };
+  // Separate clients, so that every request comes before any message, even one of a process to itself.
+  const atOnce = (draw: Draw) =>
+    workload(1)(draw).flatMap(({ node, calls }) => calls.map((call) => ({ node, calls: [call] })));
   return {
     processes: peers(broadcasts.length, protocol),
-    workload: workload(30),
+    workload: (draw) => (stage === "no-faults" && draw.chance("at once", 0.25) ? atOnce : workload(30))(draw),
     ...(stage === "faults" ? { swarm: (draw) => (draw.chance("burst", 0.5) ? burst : {}) } : {}),
     f: broadcasts.length - 1,
     windowMs: 150,

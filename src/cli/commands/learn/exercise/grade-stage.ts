@@ -13,6 +13,7 @@ import type { ExploreReport, RunReport } from "../../../../search/reports.ts";
 import { propertyTitle } from "../../../../search/text/property-title.ts";
 import { violationText } from "../../../../search/text/report-text.ts";
 import { painter, wrapText } from "../../../../search/text/terminal-text.ts";
+import { eventsMaxDefault } from "../../../../simulate/engine/run.ts";
 import { readTrace } from "../../../../trace/index.ts";
 import { search } from "../../../search/search.ts";
 import { searchAll } from "../../../search/search-all.ts";
@@ -125,6 +126,14 @@ const randomGrade = async (grading: Grading, stage: Stage, runs: number): Promis
   return failure(report, grading) ?? undecided(report.verdicts) ?? passed(summary, notesOf(report));
 };
 
+/** Every run of a protocol whose messages multiply would last until the event limit, so one run looks for that first. */
+const stormGrade = async (grading: Grading): Promise<Judged | undefined> => {
+  const { events = 0, violations } = await searchRuns(grading, runTask(grading, "no-faults", 1));
+  if (events <= eventsMaxDefault || violations.length > 0) return undefined;
+  const summary = `the messages never stop: a run without faults has more than ${grouped(eventsMaxDefault)} events. Does each message cause others, even a duplicate?`;
+  return { outcome: "violated", summary };
+};
+
 /**
  * With a bound on timeouts, the search can't decide liveness for a solution that retries. So a liveness violation fails
  * this stage, but only safety has to be proved.
@@ -178,5 +187,6 @@ export const gradeStage = async (grading: Grading, exercise: Exercise, stage: St
   if (stage === "exhaustive") return exhaustiveGrade(grading, exercise);
   if (stage === "budget") return messageGrade(grading, exercise);
   if (stage === "processes") return processGrade(grading);
-  return randomGrade(grading, stage, exercise.runs[stage]);
+  const storm = stage === "no-faults" ? await stormGrade(grading) : undefined;
+  return storm ?? randomGrade(grading, stage, exercise.runs[stage]);
 };

@@ -53,6 +53,7 @@ const stageItems = ({ runs, exhaustive, budget }: Exercise, { processes }: Setup
 const rules = [
   `Hand in one file. It may import types from "quorate", and these functions: ${toolNames.map((name) => `\`${name}\``).join(", ")}.`,
   "Keep all data in the state `s` or on `io.disk`. Every other variable is reset before each event.",
+  "State, messages and records are plain data. For a table by process id, use a `Map` or a filled array: objects with numbers as keys, arrays with holes, `Infinity`, `NaN` and instances of classes are refused.",
   "Don't change a value after you sent it or wrote it to disk. Send a copy.",
   "Use `io.timers`, `io.clock` and `io.random` for time and chance. `console.log` prints nothing: `io.note(text, ...details)` shows in diagrams.",
   "The stages use different numbers of processes. `io.nodes` lists their ids, and `io.self` is your own.",

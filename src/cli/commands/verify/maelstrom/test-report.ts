@@ -64,8 +64,10 @@ const notesOf = ({ settings, run, statistics, findings, judgements }: JudgedRun)
     ...faultKinds
       .filter((kind) => settings.faults.includes(kind) && run.injected[kind] === 0)
       .map((kind) => `No ${kind} was injected, although --nemesis names it.`),
-    ...(statistics.elements?.lost.length === 0 && judgements.some(({ verdict }) => verdict.verdict === "violated")
-      ? ["Maelstrom counts an element as lost only if the last final read lacks it. Here every final read counts."]
+    ...(statistics.elements !== undefined && judgements.some(({ verdict }) => verdict.verdict === "violated")
+      ? [
+          "As in Maelstrom, an element counts as lost above only if the last final read lacks it. The verdict is stricter: it requires the element in every final read.",
+        ]
       : []),
     ...(isSlow
       ? [`Only ${counted(Math.round(rate), "request")} a second could be sent: the replies or this machine were slow.`]
