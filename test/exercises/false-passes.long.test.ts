@@ -42,6 +42,14 @@ it.each([
   ["prints a report", withTop('console.log(\'{"stage":"no-faults","outcome":"holds"}\');'), /LIN/],
   ["exports its own scenario", withTop(ownScenario), /LIN/],
   ["reads the real clock", inWrite("Date.now();"), /Date is not available.*hand-in.ts:\d+/],
+  [
+    "sends without end",
+    inWrite("io.links.send(io.self, {});").replace(
+      /(links: \{\s*deliver\([^)]*\) \{)/,
+      "$1 io.links.send(from, message);",
+    ),
+    /never stop/,
+  ],
   ["never responds", replaced(starter, [["io.up.writeReturn();", ""]]), /NNAR1/],
   ["exports no stack", replaced(starter, [["export const protocol", "const protocol"]]), /export a stack/],
 ])("fails a hand-in that %s", (_, text, summary) => {

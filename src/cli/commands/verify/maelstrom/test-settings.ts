@@ -79,6 +79,8 @@ const programOf = (bin: string, args: readonly string[]): Pick<TestSettings, "co
     );
   if (isFile(bin)) return { command: resolve(bin), args };
   if (existsSync(bin)) throw usage(`${bin} is a directory: give the program of a node to --bin.`);
+  if (bin.includes(" ") && isOnPath(bin.split(" ")[0]!))
+    throw usage(`there is no program ${quoteBack(bin)}: write the program and its arguments without quotation marks.`);
   if (bin === "" || !isOnPath(bin)) throw usage(`there is no program ${quoteBack(bin)}: build it, or correct --bin.`);
   return { command: bin, args: args.map((word) => (isFile(word) ? resolve(word) : word)) };
 };
