@@ -73,7 +73,7 @@ const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as
 /** What the commands of the last `sh` block printed, for the `text output` block that follows it. */
 let printed = "";
 
-/** These run until Ctrl-C or need a cluster. `test/e2e/service/readme.slow.test.ts` runs those in the README. */
+/** These run until Ctrl-C or need a cluster or a user's program. `test/e2e/service/readme.slow.test.ts` runs those in the README. */
 const clusterCommands: ReadonlySet<string> = new Set([
   "up",
   "serve",
@@ -89,9 +89,10 @@ const clusterCommands: ReadonlySet<string> = new Set([
   "certs",
   "recover",
   "mark-restored",
+  "maelstrom",
 ]);
 /** Cluster commands that have subcommands. */
-const commandGroups: ReadonlySet<string> = new Set(["kv", "lease", "member", "log"]);
+const commandGroups: ReadonlySet<string> = new Set(["kv", "lease", "member", "log", "maelstrom"]);
 const helpTexts = new Map<string, ReturnType<typeof run>>();
 
 const helpOf = (folder: string, args: readonly string[]): ReturnType<typeof run> => {
@@ -171,10 +172,12 @@ function checkBlock(folder: string, block: Block, blocks: readonly Block[]): rea
       return [checkJson(block.text) ?? []].flat();
     case "text":
       return block.isOutput ? [checkOutput(block.text) ?? []].flat() : [];
+    // The one Python block is run by test/e2e/maelstrom/long-runs.long.test.ts.
+    case "python":
     case "mermaid":
       return [];
     default:
-      return [`has the language "${block.language}": use ts, sh, json, mermaid or text`];
+      return [`has the language "${block.language}": use ts, sh, json, python, mermaid or text`];
   }
 }
 

@@ -1,5 +1,7 @@
+import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { runNode } from "./run.ts";
+import { quorateHere } from "../cli/command.ts";
+import { runNode, store } from "./run.ts";
 
 it.each([
   ["1", "echo", ""],
@@ -28,3 +30,10 @@ it.each(["lin-kv", "kafka", "txn-list-append", "txn-rw-register", "unique-ids"])
   },
   120_000,
 );
+
+it("the Python node of the guide passes challenge 1", async () => {
+  const guide = readFileSync(new URL("../../../docs/guides/maelstrom.md", import.meta.url), "utf8");
+  const [, code] = /```python\n([^`]*)```/.exec(guide)!;
+  const args = ["maelstrom", "test", "--store", store, "--challenge", "1", "--bin", "python3", "--", "-c", code!];
+  expect(await quorateHere(args)).toMatchObject({ status: 0, stdout: expect.stringContaining("Challenge 1 passed") });
+});
