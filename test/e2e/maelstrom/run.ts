@@ -1,10 +1,10 @@
 import { rmSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { afterAll } from "vitest";
 import { quorateHere, scratchFolder } from "../cli/command.ts";
 
 export const store: string = scratchFolder();
-afterAll(() => rmSync(store, { recursive: true, force: true }));
+// Test files share this module, so the folder must outlast each of them.
+process.once("exit", () => rmSync(store, { recursive: true, force: true }));
 
 export const nodeFile: string = fileURLToPath(new URL("node.mjs", import.meta.url));
 

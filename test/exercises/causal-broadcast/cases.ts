@@ -21,7 +21,7 @@ export const cases: Cases = {
       name: "forgets its own messages that it has not delivered yet",
       of: "waiting.ts",
       replaces: [["s.delivered.with(io.self, s.sent++)", "[...s.delivered]"]],
-      stage: "faults",
+      stage: "no-faults",
       property: "CRB5",
     },
     {
@@ -44,13 +44,6 @@ export const cases: Cases = {
       replaces: [["if (to !== io.self)", "if (to !== io.self && _from === message.origin)"]],
       stage: "faults",
       property: "CRB4",
-    },
-    {
-      name: "stamps a message with the number of its own deliveries",
-      of: "waiting.ts",
-      replaces: [["s.delivered.with(io.self, s.sent++)", "[...s.delivered]"]],
-      stage: "no-faults",
-      property: "CRB5",
     },
     {
       name: "keeps its clock in an object with numbers as keys",
