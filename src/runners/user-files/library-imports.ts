@@ -32,7 +32,7 @@ export const libraryPath = (specifier: string, folder: string): string | undefin
 };
 
 /** Where the studio serves a file of this package. */
-export const urlOf = (path: string): string => `/${relative(dist, path).replaceAll("\\", "/")}`;
+const urlOf = (path: string): string => `/${relative(dist, path).replaceAll("\\", "/")}`;
 
 /** Keeps this package out of a bundle: a second copy would have its own classes and state. */
 export const libraryImports = (platform: Platform): Plugin => ({
