@@ -90,6 +90,11 @@ class ProcessRun {
     return (isLong || overdue.length + violations.length > 0 ? unstable : undefined) ?? overload;
   }
 
+  #isAbandoned(): boolean {
+    const tooSlow = this.#tooSlow({ ended: "budget", overdue: [], violations: [] });
+    return this.#wasCancelled || (this.#relay.lostProcess() ?? tooSlow) !== undefined;
+  }
+
   get #prospect(): Prospect {
     return { ...prospectOf(this.#relay.world), at: this.#judgedUs / microseconds };
   }
@@ -98,7 +103,8 @@ class ProcessRun {
     const { recorder } = this.#judge;
     const { workload, input } = this.#relay.world;
     const ended = await this.#follow(deadlineUs(input.setup, 1), () => this.#isQuiescent());
-    if (ended === "violated") return this.#result(ended, false);
+    // The final checks of properties would take the messages that an abandoned run lacks for lost.
+    if (ended === "violated" || this.#isAbandoned()) return this.#result(ended, false);
     const misspelling = ended === "budget" ? undefined : workload.findMisspelling();
     if (misspelling !== undefined) throw new UsageError(misspelling);
     const isJudged = ended !== "budget" && this.#relay.faults.withinTolerance;
@@ -139,13 +145,12 @@ class ProcessRun {
   async #follow(endUs: number, isOver: () => boolean): Promise<RunResult["ended"]> {
     const relay = this.#relay;
     const { recorder, input } = relay.world;
-    const soFar = { ended: "budget", overdue: [], violations: [] } as const;
     for (;;) {
       await sleep(pollMs);
       const { isStill } = relay;
       if (this.#judgeUpTo(isStill ? Number.POSITIVE_INFINITY : Math.min(endUs, relay.reachedUs))) return "violated";
       this.#wasCancelled = this.#isCancelled();
-      if (this.#wasCancelled || (relay.lostProcess() ?? this.#tooSlow(soFar)) !== undefined) return "budget";
+      if (this.#isAbandoned()) return "budget";
       if (isStill || isOver()) return "quiet";
       if (this.#judgedUs >= endUs) return "patience";
       if (recorder.processed > input.eventsMax) return "budget";

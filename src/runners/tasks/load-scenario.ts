@@ -7,7 +7,6 @@ import { nearest, quoteBack } from "../../model/text/nearest.ts";
 import { upgradeScenario } from "../../replication/upgrade/upgrade.scenario.ts";
 import type { AnyScenario, RunOptions, Scenario, Setup } from "../../simulate/index.ts";
 import { usage } from "../cli-error.ts";
-import { exerciseOf, loadHandIn } from "../hand-ins/load-hand-in.ts";
 import { importUserFile, registerLoader } from "../user-files/import-user-file.ts";
 import { isModulePath } from "../user-files/module-path.ts";
 import type { ScenarioReference } from "../workers/search-task.ts";
@@ -82,6 +81,8 @@ const loadFile = async (path: string, name: string | undefined): Promise<Loaded>
     throw usage(`${path} is not a file: give the path of a .ts file that exports a scenario.`);
   if (!isModulePath(full) && extname(full) !== "")
     throw usage(`${path} is not a module: give the path of a .ts, .mts, .js or .mjs file that exports a scenario.`);
+  // Scenarios of the lab need neither the exercises nor the packages that compile a file.
+  const { exerciseOf, loadHandIn } = await import("../hand-ins/load-hand-in.ts");
   const exercise = exerciseOf(full);
   if (exercise !== undefined) {
     const { scenario, hash } = await loadHandIn(exercise, full);
