@@ -4,6 +4,13 @@ import { startQuorate } from "./command.ts";
 import { isRunning, numbersFile, onProcesses } from "./processes.setup.ts";
 
 const refused = ["consensus/raft-explored"];
+/** As in the simulator, a client of the first waits forever, and the others end with their fault window. */
+const neverComplete = [
+  "replication/cap",
+  "consensus/raft-safety",
+  "consensus/raft-swarm",
+  "consensus/raft-one-at-a-time",
+];
 
 it.each(scenarios.map(({ id }) => id).filter((id) => !refused.includes(id)))(
   "%s completes its workload on real processes, violates nothing, and has a property that holds",
@@ -11,7 +18,8 @@ it.each(scenarios.map(({ id }) => id).filter((id) => !refused.includes(id)))(
     const { report } = await onProcesses(id, "--runs", "4");
     expect(report.verdicts.filter(({ verdict }) => verdict === "violated")).toEqual([]);
     expect(report.verdicts.map(({ verdict }) => verdict)).toContain("holds");
-    expect(report.processes.unfinishedRuns).toBeLessThan(report.processes.seeds.length);
+    if (!neverComplete.includes(id))
+      expect(report.processes.unfinishedRuns).toBeLessThan(report.processes.seeds.length);
   },
 );
 
