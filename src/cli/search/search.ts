@@ -57,9 +57,7 @@ const attempt = async (task: RunTask | ReplayTask, stepSeconds: number, file?: F
   );
   const line = new ProgressLine(progressText(task, pulse));
   const endWorkers =
-    task.kind === "run" && task.team !== undefined && task.processes === undefined
-      ? addWorkers(task, task.team, pulse, stepSeconds)
-      : undefined;
+    task.kind === "run" && task.team !== undefined ? addWorkers(task, task.team, pulse, stepSeconds) : undefined;
   try {
     const answer = await pool.run(task, {
       pulse,

@@ -107,8 +107,10 @@ const shardOf = ({ shard, seed, runs }: RunFlags): Partial<Pick<RunTask, "seed" 
 /** Workers of one campaign poll a BroadcastChannel, which Deno does not support. */
 const canShareRuns = !("deno" in process.versions);
 
-const teamOf = ({ workers = defaultWorkers(), exhaustive }: RunFlags): RunTask["team"] =>
-  workers === 1 || !canShareRuns || exhaustive === true ? undefined : { name: randomUUID(), workers };
+const teamOf = ({ workers = defaultWorkers(), exhaustive, processes }: RunFlags): RunTask["team"] =>
+  workers === 1 || !canShareRuns || exhaustive === true || processes === true
+    ? undefined
+    : { name: randomUUID(), workers };
 
 const processesOf = ({ processes, timeScale, runs, seconds, bug }: RunFlags): RunTask["processes"] =>
   processes === true ? { timeScale, ...((runs ?? seconds ?? bug) === undefined && { newRunsSeconds }) } : undefined;
