@@ -69,7 +69,10 @@ const relayedDelays = async (): Promise<string> => {
       const to = nodes[Number(/"dest":"n(\d+)"/.exec(line)?.[1])];
       if (to !== undefined) setTimeout(() => to.stdin.write(`${line}\n`), latencyMs);
     });
-    request(node, { type: "topology" });
+  }
+  for (let sent = 0; sent < 12 * challengeNodes; sent++) {
+    request(nodes[sent % challengeNodes]!, { type: "read" });
+    await sleep(10);
   }
   await sleep(challengeSeconds * 1_000);
   for (const node of nodes) node.kill();

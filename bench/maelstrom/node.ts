@@ -1,45 +1,48 @@
-// A node that only makes traffic. `bounce` returns each message of its peer. `timed` sends messages at a steady rate, and
-// logs how long those of its peers took.
+// A node that only makes traffic: it passes on each message of a peer. With `timed` it logs how long they took. It blocks
+// on its pipes, since 25 event loops with streams and timers would keep two cores busy, and the bench would time those.
+import { readSync, writeSync } from "node:fs";
+
 const [, , mode] = process.argv;
-const inFlight = 500;
-/** Each of 25 nodes sends 120 a second: the 30 messages per operation that challenge 3d allows. */
-const sendEveryMs = 1_000 / 120;
+/** With a latency of 100 ms, 12 for each of 25 nodes are the 30 messages per operation that challenge 3d allows. */
+const inFlight = mode === "timed" ? 12 : 500;
+const delaysPerLine = 100;
 
 interface Message {
-  readonly src: string;
   readonly body: { type: string; msg_id?: number; node_id?: string; node_ids?: string[]; echo?: string; at?: number };
+  readonly src: string;
 }
 
 let self = "";
 let peers: readonly string[] = [];
-let delays: string[] = [];
+const delays: string[] = [];
 const nowMs = (): number => Number(process.hrtime.bigint() / 1_000n) / 1_000;
 const line = (dest: string, body: object): string => `${JSON.stringify({ src: self, dest, body })}\n`;
-const ball = { type: "ball", messages: [1, 2, 3, 4, 5, 6, 7, 8] };
+const messages = [1, 2, 3, 4, 5, 6, 7, 8];
+const ball = (): string =>
+  line(peers[Math.floor(Math.random() * peers.length)]!, {
+    type: "ball",
+    messages,
+    at: mode === "timed" ? nowMs() : undefined,
+  });
 
-const startTimers = (): void => {
-  let sent = 0;
-  const send = (): boolean => process.stdout.write(line(peers[sent++ % peers.length]!, { ...ball, at: nowMs() }));
-  setInterval(send, sendEveryMs);
-  setInterval(() => {
-    console.error(delays.join(" "));
-    delays = [];
-  }, 1_000);
-};
+let unsent = inFlight;
 
 const answer = ({ src, body: { type, msg_id: id, node_id: name, node_ids: names, echo, at } }: Message): string => {
-  if (at !== undefined) delays.push((nowMs() - at).toFixed(2));
-  if (type === "ball") return at === undefined ? line(src, ball) : "";
+  if (at !== undefined && delays.push((nowMs() - at).toFixed(2)) === delaysPerLine)
+    writeSync(2, `${delays.splice(0).join(" ")}\n`);
+  if (type === "ball") return ball();
   if (type === "init") [self, peers] = [name!, names!.filter((one) => one !== name)];
-  if (type === "topology") startTimers();
   const reply = line(src, { type: `${type}_ok`, in_reply_to: id, echo, messages: type === "read" ? [] : undefined });
-  return type === "init" && mode === "bounce" ? reply + line(peers[0]!, ball).repeat(inFlight) : reply;
+  // A timed node adds one message for each request, so that they are spread over time.
+  const count = mode === "bounce" ? unsent : Math.min(unsent, type === "read" || type === "broadcast" ? 1 : 0);
+  unsent -= count;
+  return reply + Array.from({ length: count }, ball).join("");
 };
 
+const buffer = Buffer.alloc(1 << 16);
 let rest = "";
-process.stdin.setEncoding("utf8").on("data", (chunk: string) => {
-  const lines = (rest + chunk).split("\n");
+for (let length = readSync(0, buffer); length > 0; length = readSync(0, buffer)) {
+  const lines = (rest + buffer.toString("latin1", 0, length)).split("\n");
   rest = lines.pop()!;
-  const output = lines.map((one) => answer(JSON.parse(one))).join("");
-  if (output !== "") process.stdout.write(output);
-});
+  writeSync(1, lines.map((one) => answer(JSON.parse(one))).join(""));
+}
