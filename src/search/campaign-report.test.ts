@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import { findScenario } from "../lab/index.ts";
 import { type CampaignResult, type Draw, prepare } from "../simulate/index.ts";
 import { ordered, searchAndReport } from "./campaign-report.ts";
+import { drawnOptions } from "./drawn-options.ts";
 import { effortOf, reportText, violationText } from "./text/report-text.ts";
 import { painter, plainTerminal } from "./text/terminal-text.ts";
 
@@ -81,4 +82,14 @@ it("the list of further violations fits the terminal", () => {
   const [, list] = reportText({ ...reportOn("links/perfect"), violations }, plainTerminal).split("\n\nAlso violated");
   expect(list).toContain("Property19");
   expect(`Also violated${list}`.split("\n").filter(({ length }) => length > 80)).toEqual([]);
+});
+
+it("a report stays data if the swarm picks a function", () => {
+  const prepared = prepare(findScenario("consensus/paxos")!);
+  const swarm = (draw: Draw) => draw.pick("variant", [() => ({ windowMs: draw.pick("window", [500]) })])();
+  const watched = { ...prepared, setup: { ...prepared.setup, swarm } };
+  expect(drawnOptions(watched, { kind: "seed", seed: 1, edits: [] })).toEqual([
+    ["variant", "alternative 1 of 1"],
+    ["window", 500],
+  ]);
 });

@@ -3,6 +3,11 @@ import { type Draw, type Prepared, type RunSource, runOnce } from "../simulate/i
 /** The options that one run drew, by name. */
 export type DrawnOptions = readonly (readonly [string, unknown])[];
 
+const isData = (value: unknown, depthLeft = 8): boolean =>
+  typeof value === "object" && value !== null
+    ? depthLeft > 0 && Object.values(value).every((part) => isData(part, depthLeft - 1))
+    : typeof value !== "function" && typeof value !== "symbol";
+
 const noting = (draw: Draw, seen: [string, unknown][]): Draw => {
   const note = <T>(name: string, value: T): T => {
     seen.push([name, value]);
@@ -12,7 +17,12 @@ const noting = (draw: Draw, seen: [string, unknown][]): Draw => {
     below: (name, alternatives) => note(name, draw.below(name, alternatives)),
     between: (name, from, to) => note(name, draw.between(name, from, to)),
     chance: (name, probability) => note(name, draw.chance(name, probability)),
-    pick: (name, from) => note(name, draw.pick(name, from)),
+    pick: (name, from) => {
+      const picked = draw.pick(name, from);
+      // Reports go to other threads and into JSON, where a stack or a function can't follow.
+      note(name, isData(picked) ? picked : `alternative ${from.indexOf(picked) + 1} of ${from.length}`);
+      return picked;
+    },
     pause: (name, alternatives) => note(name, draw.pause(name, alternatives)),
   };
 };

@@ -38,6 +38,13 @@ describe("exercise start", () => {
   });
 });
 
+it("grades a file in UTF-16 with any extension", async () => {
+  const path = join(folder, "ann.TXT");
+  writeFileSync(path, Buffer.from(`\ufeff${vectorClocksExercise.starter}`, "utf16le"));
+  const { stdout } = await quorate(["exercise", "check", path, "--json"]);
+  expect(JSON.parse(stdout).handIns[0].stages[0]).toMatchObject({ result: "failed", property: expect.any(String) });
+});
+
 it.each([
   [["start", "vector-clock"], 'Did you mean "vector-clocks"?'],
   [["check", "absent.ts"], "there is no file absent.ts"],

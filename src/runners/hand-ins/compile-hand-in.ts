@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { SourceMap, type SourceMapPayload } from "node:module";
 import { basename, dirname } from "node:path";
 import vm from "node:vm";
@@ -7,6 +6,7 @@ import type { HandInExports } from "../../lab/exercises/hand-in.ts";
 import { evaluateHandIn, importRule, type TopLevel } from "../../lab/exercises/toolkit.ts";
 import { isError } from "../../model/plain/realm.ts";
 import { withEsbuild } from "../user-files/esbuild-service.ts";
+import { handInText } from "./hand-in-text.ts";
 
 /** A hand-in that is ready to run. */
 export interface CompiledHandIn {
@@ -27,7 +27,7 @@ const oneFile = (path: string): Plugin => ({
       if (specifier === "quorate") return { external: true };
       return { errors: [{ text: `it imports "${specifier}", but ${importRule}` }] };
     });
-    build.onLoad({ filter: /^/ }, () => ({ contents: readFileSync(path), loader: "ts" }));
+    build.onLoad({ filter: /^/ }, () => ({ contents: handInText(path), loader: "ts" }));
   },
 });
 

@@ -1,4 +1,4 @@
-import { readFileSync, realpathSync } from "node:fs";
+import { realpathSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import type { Exercise } from "../../lab/exercises/exercise.ts";
 import { declaredExercise, handInScenario, stackOf } from "../../lab/exercises/hand-in.ts";
@@ -9,10 +9,11 @@ import { hashOfProgram } from "../user-files/build-bundle.ts";
 import { loadError } from "../user-files/load-error.ts";
 import { closedRealm } from "./closed-realm.ts";
 import { compileHandIn } from "./compile-hand-in.ts";
+import { handInBytesMax, handInText } from "./hand-in-text.ts";
 
 /** The exercise for which a file is a hand-in, or undefined. */
 export const exerciseOf = (path: string): Exercise | undefined =>
-  findExercise(declaredExercise(readFileSync(path, "utf8")));
+  statSync(path).size > handInBytesMax ? undefined : findExercise(declaredExercise(handInText(path)));
 
 /** The exercise's scenario with the stacks of a hand-in, and the hash of the file. Throws a usage error. */
 export const loadHandIn = async (

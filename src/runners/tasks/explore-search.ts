@@ -18,13 +18,13 @@ import { drawViolation, rowsShownOfMany } from "../../search/draw-violation.ts";
 import { bugNamed, bugReportOf } from "../../search/find-bug.ts";
 import type { ReferenceModel } from "../../search/reference-models.ts";
 import type { ExploreReport } from "../../search/reports.ts";
-import { type Prepared, prepare, UsageError } from "../../simulate/index.ts";
+import { type Prepared, UsageError } from "../../simulate/index.ts";
 import { withViolation, writeTrace } from "../../trace/index.ts";
 import { type ExploreTask, pulseGenerated, pulseOpen, type SearchNote } from "../workers/search-task.ts";
 import { bugSearches } from "./bug-searches.ts";
-import { asReplayable, type Loaded } from "./load-scenario.ts";
+import type { Loaded } from "./load-scenario.ts";
 import { makingWorkloads, WorkloadsError } from "./making-workloads.ts";
-import { mutantOf } from "./mutants.ts";
+import { prepareTask } from "./prepare-task.ts";
 import { noteOf } from "./run-search.ts";
 import { SearchClock } from "./search-clock.ts";
 
@@ -86,14 +86,6 @@ const optionsOf = (
     ...recommended,
     ...chosenOptions(task),
   };
-};
-
-const prepareTask = (loaded: Loaded, { set, change, mutant }: ExploreTask): Prepared => {
-  const scenario = asReplayable(loaded);
-  if (loaded.exercise !== undefined) return prepare(scenario, { stage: "exhaustive", ...set }, change);
-  if (mutant === undefined) return prepare(scenario, set, change);
-  const { parameters = {}, model = {}, rules } = mutantOf(mutant);
-  return prepare(scenario, { ...parameters, ...set }, { ...model, ...change }, { rules, mutant });
 };
 
 const drawn = (runs: readonly ExploredRun[], { drawing }: ExploreTask): readonly DrawnViolation[] =>
@@ -181,7 +173,10 @@ export const searchStates = (
   pulse: Int32Array,
   note: (note: SearchNote) => void,
 ): ExploreReport => {
-  const prepared = prepareTask(loaded, task);
+  const prepared = prepareTask(
+    loaded,
+    loaded.exercise === undefined ? task : { ...task, set: { stage: "exhaustive", ...task.set } },
+  );
   const before = noteOf(loaded, prepared);
   note(before);
   const violated = new Map<string, { readonly property: string; readonly clause: string }>();

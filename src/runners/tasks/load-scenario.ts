@@ -79,8 +79,6 @@ const loadFile = async (path: string, name: string | undefined): Promise<Loaded>
     throw usage(`there is no file ${path}: give the path of a file, or an id from \`quorate lab\`.`);
   if (!statSync(full).isFile())
     throw usage(`${path} is not a file: give the path of a .ts file that exports a scenario.`);
-  if (!isModulePath(full) && extname(full) !== "")
-    throw usage(`${path} is not a module: give the path of a .ts, .mts, .js or .mjs file that exports a scenario.`);
   // Scenarios of the lab need neither the exercises nor the packages that compile a file.
   const { exerciseOf, loadHandIn } = await import("../hand-ins/load-hand-in.ts");
   const exercise = exerciseOf(full);
@@ -88,6 +86,8 @@ const loadFile = async (path: string, name: string | undefined): Promise<Loaded>
     const { scenario, hash } = await loadHandIn(exercise, full);
     return { scenario: scenario as unknown as Scenario, replayId: `file:${hash}`, file: path, exercise };
   }
+  if (!isModulePath(full) && extname(full) !== "")
+    throw usage(`${path} is not a module: give the path of a .ts, .mts, .js or .mjs file that exports a scenario.`);
   registerLoader();
   const { exports, hash } = await loadWithoutGlobals(() => importUserFile(full, basename(path)));
   const exported = chooseExport(exports, name, path);

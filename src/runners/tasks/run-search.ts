@@ -112,6 +112,9 @@ const untilFound = ({ violates }: KnownBug): RandomSearchOptions => ({
   until: { isWanted: (property) => violates.includes(property), runsAfter: runsAfterFound },
 });
 
+/** The further runs may give a violation that shrinks better. */
+const anyViolation = { isWanted: (): boolean => true, runsAfter: 400 };
+
 const clockOf = (pulse: Int32Array, { seconds, shrinkSeconds }: RunTask): SearchClock =>
   new SearchClock(
     pulse,
@@ -159,6 +162,7 @@ export const searchRuns = (
   const clock = clockOf(pulse, task);
   const options: RandomSearchOptions = {
     ...clock.options(),
+    ...(task.endsAtViolation === true ? { until: anyViolation } : {}),
     ...(bug === undefined ? {} : untilFound(bug)),
     ...campaignOf(loaded, task, bug),
     ...(task.team === undefined ? {} : { computed: receiveRuns(task.team) }),

@@ -54,6 +54,8 @@ export interface RunTask extends Common {
   readonly seconds?: number | undefined;
   /** Time for shrinking all violations. Absent: it follows `seconds`. */
   readonly shrinkSeconds?: number | undefined;
+  /** End soon after any property is violated. */
+  readonly endsAtViolation?: boolean;
   readonly exhaustive: boolean;
   readonly drawing: Drawing;
   readonly trace: boolean;

@@ -1,6 +1,9 @@
 import { parentPort } from "node:worker_threads";
 import { pulseBeat, type TaskMessage, type TaskReply } from "./worker-pool.ts";
 
+/** Saved before a protocol is loaded, which takes it away. */
+const { nextTick } = process;
+
 /** What a task can use besides its input. */
 export interface TaskSite {
   /** Shared with the caller of the task. The worker counts heartbeats in the first word. */
@@ -20,14 +23,14 @@ export const serveTasks = (answer: (input: unknown, site: TaskSite) => Promise<u
   port.on("message", ({ input, pulse }: TaskMessage) => {
     // The first heartbeat: the thread runs and its modules are loaded. From now on, silence counts.
     Atomics.add(pulse, pulseBeat, 1);
-    answer(input, { pulse, note: (note) => say({ kind: "note", note }) }).then(
-      (value) => say({ kind: "answer", answer: value }),
-      (error: unknown) => {
+    answer(input, { pulse, note: (note) => say({ kind: "note", note }) })
+      .then((value) => say({ kind: "answer", answer: value }))
+      .catch((error: unknown) => {
         // Thrown outside of the promise, so that it ends the worker and the pool receives it.
-        process.nextTick(() => {
-          throw error;
+        nextTick(() => {
+          // A DOMException, as for an answer that can't be copied, would arrive without its message.
+          throw error instanceof DOMException ? new Error(error.message) : error;
         });
-      },
-    );
+      });
   });
 };

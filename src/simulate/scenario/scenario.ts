@@ -160,7 +160,9 @@ export interface Setup {
    * take precedence. Put the simplest alternative first in each draw, because shrinking prefers it. Exhaustive searches
    * and the list of declared faults ignore `swarm`.
    */
-  readonly swarm?: (draw: Draw) => Partial<Pick<Setup, "processes" | "workload" | "faults" | "windowMs" | "dials">>;
+  readonly swarm?: (
+    draw: Draw,
+  ) => Partial<Pick<Setup, "processes" | "workload" | "faults" | "plan" | "windowMs" | "dials">>;
   /** Limits on the randomly injected faults. */
   readonly faults?: FaultBudget;
   /** Faults at fixed times, in addition to the random ones. */

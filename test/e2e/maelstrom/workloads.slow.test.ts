@@ -74,9 +74,9 @@ it("a killed node starts again with init, and a counter in seq-kv survives that"
 it("a seed repeats the requests", async () => {
   const requests = async (seed: number): Promise<readonly string[]> => {
     await runNode("echo", `--node-count 1 --seed ${seed}`);
-    return readFileSync(latest("history.jsonl"), "utf8")
-      .match(/Please echo \d+/g)!
-      .slice(0, 8);
+    // How calls and replies interleave depends on real time.
+    const calls = readFileSync(latest("history.jsonl"), "utf8").match(/"invoke".*Please echo \d+/g)!;
+    return calls.slice(0, 4).map((call) => /Please echo \d+/.exec(call)![0]);
   };
   const first = await requests(5);
   expect(await requests(5)).toEqual(first);

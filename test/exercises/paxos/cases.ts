@@ -62,6 +62,13 @@ export const cases: Cases = {
       property: "C4",
     },
     {
+      name: "counts acceptances of an earlier ballot",
+      of: "classic.ts",
+      replaces: [["m.ballot !== ballot", '(m.kind === "promise" && m.ballot !== ballot)']],
+      stage: "faults",
+      property: "C4",
+    },
+    {
       name: "does not raise its promise when it accepts",
       of: "classic.ts",
       replaces: [["io.disk.promised.set(ballot);", 'if (m.kind === "prepare") io.disk.promised.set(ballot);']],

@@ -1,9 +1,10 @@
 import { type AnyProperty, property } from "../../../check/index.ts";
-import type { Draw, Script } from "../../../simulate/index.ts";
+import type { Draw, Script, Setup } from "../../../simulate/index.ts";
 import { consensusSafety } from "../../../textbook/consensus/properties.ts";
 import type { Exercise, Stage } from "../exercise.ts";
 import { firstWaiting, noProgress, type Progress, trackProgress } from "../pending-requests.ts";
 import { peers, unguessable } from "../workloads.ts";
+import { overtakingProposer, wanderingProposer } from "./schedules.ts";
 import { starter, task } from "./texts.ts";
 
 /** The proposals of each process. One that follows a crash replaces the interrupted one. */
@@ -49,6 +50,13 @@ const workloadOf = (draw: Draw, stage: Stage): readonly Script[] => {
   }));
 };
 
+/** Safety is at risk only until a value is chosen. Many losses and quick restarts make the most of that time. */
+const drawVariant: NonNullable<Setup["swarm"]> = (draw) => {
+  if (draw.chance("wandering proposer", 0.2)) return wanderingProposer(draw);
+  if (draw.chance("overtaking proposer", 0.1)) return overtakingProposer(draw);
+  return { faults: draw.pick("crashes", [{ crashes: 6 }, { crashes: 20, downMsMax: 5 }]) };
+};
+
 export const paxosExercise: Exercise<"protocol"> = {
   name: "paxos",
   title: "Paxos: agree on one value",
@@ -65,14 +73,13 @@ export const paxosExercise: Exercise<"protocol"> = {
     faults: { crashes: 6 },
     windowMs: 1_000,
     dials: { gstMs: 0 },
-    // Safety is at risk only until a value is chosen. Many losses and quick restarts make the most of that time.
     ...(stage === "faults" && {
       windowMs: 300,
       dials: { gstMs: 300, chaosDelayMsMax: 100, loss: 0.3, duplication: 0.3 },
-      swarm: (draw) => ({ faults: draw.pick("crashes", [{ crashes: 6 }, { crashes: 20, downMsMax: 5 }]) }),
+      swarm: drawVariant,
     }),
   }),
-  runs: { "no-faults": 100, faults: 5_000 },
+  runs: { "no-faults": 100, faults: 7_000 },
   exhaustive: {
     text: "2 processes that both propose",
     bounds: { crashesMax: 1, timeoutsMax: 0, statesMax: 500_000, sync: "at once", network: "multiset" },

@@ -1,4 +1,4 @@
-import { readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { errorText } from "../../../../host/error-text.ts";
 import { stages } from "../../../../lab/exercises/exercise.ts";
@@ -6,6 +6,7 @@ import { declaredExercise } from "../../../../lab/exercises/hand-in.ts";
 import { findExercise } from "../../../../lab/exercises/index.ts";
 import { quoteBack } from "../../../../model/text/nearest.ts";
 import { builtFile } from "../../../../runners/built-files.ts";
+import { handInBytesMax, handInText } from "../../../../runners/hand-ins/hand-in-text.ts";
 import { endText, type ProcessEnd, SupervisedProcess } from "../../../../runners/processes/supervised-process.ts";
 import type { Grade, StageGrade } from "./grade.ts";
 import type { Grading } from "./grade-stage.ts";
@@ -22,8 +23,6 @@ export interface GradingSite extends Omit<Grading, "file"> {
   readonly onStage: (grade: StageGrade) => void;
 }
 
-const sourceBytesMax = 1_000_000;
-
 type Declared =
   | { readonly kind: "hand-in"; readonly name: string }
   | { readonly kind: "refused"; readonly why: string };
@@ -34,8 +33,8 @@ const declaredBy = (file: string, wanted: string | undefined): Declared => {
   try {
     const stats = statSync(file);
     if (!stats.isFile()) return refused("it is not a file");
-    if (stats.size > sourceBytesMax) return refused("it is larger than 1 MB");
-    const name = declaredExercise(readFileSync(file, "utf8"));
+    if (stats.size > handInBytesMax) return refused("it is larger than 1 MB");
+    const name = declaredExercise(handInText(file));
     if (name === undefined) return refused('it lacks the line `export const exercise = "NAME";` of its starting file');
     if (findExercise(name) === undefined) return refused(`there is no exercise ${quoteBack(name)}`);
     if (wanted !== undefined && name !== wanted) return refused(`it solves ${name}, not ${wanted}`);

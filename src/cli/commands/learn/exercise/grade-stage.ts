@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import type { Verdict } from "../../../../check/index.ts";
 import { thrownId } from "../../../../check/properties/thrown-id.ts";
 import { lostWithSenderText } from "../../../../explore/liveness/lassos.ts";
@@ -6,6 +5,7 @@ import { shellWord } from "../../../../host/shell-word.ts";
 import type { Exercise, Stage } from "../../../../lab/exercises/exercise.ts";
 import { counted, grouped } from "../../../../model/text/numbers.ts";
 import { codeVersion } from "../../../../runners/code-version.ts";
+import { handInText } from "../../../../runners/hand-ins/hand-in-text.ts";
 import { lostExploration } from "../../../../runners/workers/lost-exploration.ts";
 import type { ExploreTask, RunTask } from "../../../../runners/workers/search-task.ts";
 import type { Drawing } from "../../../../search/draw-violation.ts";
@@ -46,6 +46,7 @@ const runTask = (grading: Grading, stage: Stage, runs: number): RunTask => ({
   seed: 1,
   runs,
   shrinkSeconds,
+  endsAtViolation: true,
   exhaustive: false,
   trace: false,
 });
@@ -85,7 +86,7 @@ const variable = /^(?:(?:let|var) |const \w+(?:: [^=]+)? = (?:new (?:Map|Set)(?:
 /** No diagram shows that a variable has lost its value. */
 const variableHint = (file: string, width: number): string => {
   const line =
-    readFileSync(file, "utf8")
+    handInText(file)
       .split("\n")
       .findIndex((text) => variable.test(text)) + 1;
   const hint = `Line ${line} declares a variable outside the state. It is reset before each event: keep data in \`s\`.`;

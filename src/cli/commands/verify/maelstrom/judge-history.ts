@@ -74,17 +74,31 @@ const ofCounter: MaelstromVerdict = ({ events, recheck }) => {
   return recheck((event) => (isEarlyAnswer(event) ? { ...event, type: "info", value: null } : event), "interval");
 };
 
-/** Maelstrom does not ask whether a key was really missing, or a precondition really false. */
-const ofRegisters: MaelstromVerdict = ({ recheck }) => recheck((event) => ({ ...event, error: undefined }));
+/** Maelstrom does not ask whether a key was really missing, or a precondition really false. A read of null always fits. */
+const ofRegisters: MaelstromVerdict = ({ recheck }) =>
+  recheck((event) => {
+    const isEmptyRead = event.f === "read" && event.type === "ok" && event.value === null;
+    return { ...event, type: isEmptyRead ? "fail" : event.type, error: undefined };
+  });
 
 export const afterFinalPolls = "although the clients polled for 10 s at the end";
 
-/** The final polls had their time, so a record that none of them shows counts as lost. */
+/** Whether the last of a client's final polls still returned records. */
+const wasStillPolling = (events: readonly HistoryEvent[]): boolean => {
+  const start = events.findIndex((event) => event["seek-to-beginning"] === true);
+  const polls = start < 0 ? [] : events.slice(start).filter(({ f, type }) => f === "poll" && type === "ok");
+  const lastPolls = new Map(polls.map(({ process, value }) => [process, value as readonly [["poll", object]]]));
+  return [...lastPolls.values()].some(([[, logs]]) => Object.values(logs).some((records) => records?.length > 0));
+};
+
+/** If the final polls had all the time that they needed, a record that none of them shows counts as lost. */
 const ofLogs: MaelstromVerdict = ({ strict, events }) => {
   const hasSent = events.some(({ f, type }) => f === "send" && type === "ok");
   const unseen = /no poll shows (?:a record|.*, which may be lost)/.exec(strict.reason ?? "")?.[0];
   if (unseen === undefined || !hasSent) return strict;
-  return { verdict: "violated", reason: `${unseen}, ${afterFinalPolls}` };
+  if (!wasStillPolling(events)) return { verdict: "violated", reason: `${unseen}, ${afterFinalPolls}` };
+  const remedy = "return more records for each poll, or lower --rate";
+  return { verdict: "unknown", reason: `the time for the final polls ended before they had read every log: ${remedy}` };
 };
 
 /** The anomalies that Elle does not hold against this model. */

@@ -9,7 +9,7 @@ type Call = readonly [at: number, client: number, f: string, value: unknown, mor
 
 const judge = (workload: WorkloadName, calls: readonly Call[], flags: Partial<TestFlags> = {}, lagMs = 0, sent = 0) => {
   const history = calls.flatMap(([at, client, f, value, more]): HistoryEvent[] => {
-    const event = { process: `c${client}@n${client}`, f, at, value, final: more?.final };
+    const event = { process: `c${client}@n${client}`, f, at, value, final: more?.final, key: more?.key };
     return [
       { ...event, type: "invoke", value: f === "read" ? null : value },
       { ...event, type: "ok", ...more },
@@ -125,6 +125,17 @@ it.each<[string, WorkloadName, Call[], string, string | undefined]>([
     undefined,
   ],
   [
+    "a register that reads as null after a write",
+    "lin-kv",
+    [
+      [1, 0, "write", 1, { key: 0 }],
+      [2, 0, "read", null, { key: 0 }],
+      [3, 0, "read", 1, { key: 0 }],
+    ],
+    "holds",
+    "violated",
+  ],
+  [
     "an echo that times out",
     "echo",
     [
@@ -168,4 +179,25 @@ it.each([
     ]),
   ];
   expect((await judge("txn-rw-register", calls, { consistencyModels: ["read-uncommitted"] })).outcome).toBe(outcome);
+});
+
+it.each([
+  ["still return records", [[0, 7]], "unknown"],
+  ["return nothing", [], "violated"],
+])("a record is unseen when the final polls end and %s", async (_what, records, outcome) => {
+  const send = (offset: number): Call => [
+    1,
+    0,
+    "send",
+    [["send", "1", 7 + offset]],
+    { value: [["send", "1", [offset, 7 + offset]]] },
+  ];
+  const calls: Call[] = [
+    send(0),
+    send(1),
+    [2, 0, "poll", [["poll"]], { value: [["poll", { 1: [[0, 7]] }]] }],
+    [3, 1, "assign", ["1"], { "seek-to-beginning": true }],
+    [4, 1, "poll", [["poll"]], { value: [["poll", { 1: records }]] }],
+  ];
+  expect((await judge("kafka", calls)).outcome).toBe(outcome);
 });

@@ -1,0 +1,11 @@
+import { readFileSync } from "node:fs";
+import { shownEncoding } from "../../host/files/text-encoding.ts";
+
+/** No larger file is a hand-in. */
+export const handInBytesMax = 1_000_000;
+
+/** The source of a hand-in. Some editors and shells on Windows save UTF-16. */
+export const handInText = (path: string): string => {
+  const bytes = readFileSync(path);
+  return new TextDecoder(shownEncoding(bytes) ?? "utf-8").decode(bytes);
+};
