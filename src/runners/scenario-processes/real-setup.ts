@@ -23,11 +23,24 @@ const isOnlySimulated = (fault: Fault): boolean =>
   fault.kind === "set-back" ||
   (fault.kind === "byzantine" && fault.behaviour === "twins");
 
-const withRealFaults = ({ swarm, faults }: Setup): Pick<Setup, "faults" | "swarm"> => ({
+const refusal = (name: string, why: string): Error => usage(`${name} cannot run on real processes: ${why}.`);
+
+const refuseSimulatedFaults = (plan: Setup["plan"], name: string): void => {
+  const fault = plan?.find(isOnlySimulated);
+  if (fault === undefined) return;
+  const what = fault.kind === "byzantine" ? "twins" : fault.kind;
+  throw refusal(
+    name,
+    `its plan has the fault ${what}, which only the simulator can inject. Run it without --processes`,
+  );
+};
+
+const withRealFaults = ({ swarm, faults }: Setup, name: string): Pick<Setup, "faults" | "swarm"> => ({
   faults: realBudget(faults),
   ...(swarm && {
     swarm: (draw) => {
       const drawn = swarm(draw);
+      refuseSimulatedFaults(drawn.plan, name);
       return { ...drawn, faults: realBudget({ ...faults, ...drawn.faults }) };
     },
   }),
@@ -39,21 +52,17 @@ const withRealFaults = ({ swarm, faults }: Setup): Pick<Setup, "faults" | "swarm
  */
 export const forRealProcesses = (prepared: Prepared, name: string): Prepared => {
   const { setup } = prepared;
-  const refusal = (why: string): Error => usage(`${name} cannot run on real processes: ${why}.`);
   const { length } = setup.processes;
   if (length > processesMax)
-    throw refusal(`it has ${length}, and the limit is ${processesMax}. Choose fewer with --set`);
-  const fault = setup.plan?.find(isOnlySimulated);
-  if (fault !== undefined)
-    throw refusal(
-      `its plan has the fault ${fault.kind === "byzantine" ? "twins" : fault.kind}, which only the simulator can inject. Run it without --processes`,
-    );
+    throw refusal(name, `it has ${length}, and the limit is ${processesMax}. Choose fewer with --set`);
+  refuseSimulatedFaults(setup.plan, name);
   const properties = setup.properties.filter(({ inspect }) => inspect === undefined);
   if (properties.length === 0)
     throw refusal(
+      name,
       "all its properties inspect the global state, which only the simulator has. Run it without --processes",
     );
-  return { ...prepared, setup: { ...setup, ...withRealFaults(setup), properties } };
+  return { ...prepared, setup: { ...setup, ...withRealFaults(setup, name), properties } };
 };
 
 /** The variant that a seed draws. The relay and each process compute the same. */

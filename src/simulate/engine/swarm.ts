@@ -1,5 +1,8 @@
 import { windowMsDefault } from "../faults/fault-plan.ts";
+import type { Setup } from "../scenario/scenario.ts";
 import { dialNames, dialsOf, dialsOfRun } from "../scenario/settings.ts";
+import { UsageError } from "../scenario/usage-error.ts";
+import { setupErrors } from "../scenario/validate-setup.ts";
 import { drawFrom } from "../scenario/workload.ts";
 import type { RunInput } from "./run-input.ts";
 
@@ -15,6 +18,14 @@ const withWindow = (input: RunInput): RunInput => {
   return { ...input, setup: { ...setup, windowMs: Math.max(setup.windowMs ?? windowMsDefault, dials.gstMs) } };
 };
 
+const variantOf = (setup: Setup, drawn: ReturnType<NonNullable<Setup["swarm"]>>): Setup => {
+  const variant = { ...setup, ...drawn, faults: { ...setup.faults, ...drawn.faults } };
+  if (drawn.plan === undefined) return variant;
+  const errors = setupErrors(variant);
+  if (errors.length > 0) throw new UsageError(`the plan that swarm drew is not valid: ${errors.join("; ")}`);
+  return { ...variant, plan: [...(setup.plan ?? []), ...drawn.plan] };
+};
+
 /**
  * Swarm testing: draws this run's variant of the setup (`Setup.swarm`) and of the simulator settings (`knobs`).
  * Settings that the user set override those from `swarm`. An exhaustive run keeps its input unchanged.
@@ -28,7 +39,7 @@ export const drawSwarmVariant = (input: RunInput): RunInput => {
   const dials = dialsOf(input.dials as never, drawn.dials, userSettings(input), { windowMs: input.dials.windowMs });
   return withWindow({
     ...input,
-    setup: { ...setup, ...drawn, faults: { ...setup.faults, ...drawn.faults } },
+    setup: variantOf(setup, drawn),
     dials: dialsOfRun(dials, choices),
   });
 };

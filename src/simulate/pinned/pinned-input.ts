@@ -49,9 +49,13 @@ export const pinnedInput = (
     throw new UsageError(
       "this run has steps of more processes than the scenario has; search again with these settings",
     );
+  // The faults that `swarm` planned were written down like the random ones.
+  const plan = input.setup.plan?.filter(
+    (fault) => given.setup.plan?.includes(fault) || !replacedFaults.includes(fault.kind),
+  );
   return {
     ...input,
-    setup: pinnedSetup(input.setup, windowUs),
+    setup: pinnedSetup({ ...input.setup, ...(plan && { plan }) }, windowUs),
     choices: withoutTimingDraws(input.choices),
     agenda: new PinnedAgenda(steps, input),
   };

@@ -53,7 +53,7 @@ const scripted = (prepared: Prepared, recorded: RecordedSteps): Prepared => {
   const workload: Setup["workload"] = () => scriptsOf(recorded, names);
   const plan = steps.flatMap((step) => (step.step === "fault" ? [step.fault] : []));
   const { swarm, ...setup } = prepared.setup;
-  const drawn = swarm === undefined ? {} : { swarm: (draw: Draw) => ({ ...swarm(draw), workload }) };
+  const drawn = swarm === undefined ? {} : { swarm: (draw: Draw) => ({ ...swarm(draw), workload, plan: [] }) };
   // The steps of a harsh run can go on after the scenario's own liveness timeout.
   const patienceMs = Math.max(setup.patienceMs ?? livenessTimeoutMsDefault, steps.at(-1)?.ms ?? 0);
   return { ...prepared, setup: { ...setup, ...drawn, workload, plan, patienceMs } };

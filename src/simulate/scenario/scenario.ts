@@ -157,8 +157,8 @@ export interface Setup {
   /**
    * Swarm testing: draws a variant of the setup for each run, since many small, different configurations find bugs that
    * one large configuration hides. Replacement stacks must use the same modules and ports. Settings that the user set
-   * take precedence. Put the simplest alternative first in each draw, because shrinking prefers it. Exhaustive searches
-   * and the list of declared faults ignore `swarm`.
+   * take precedence, and a `plan` is added to the setup's. Put the simplest alternative first in each draw, because
+   * shrinking prefers it. Exhaustive searches and the list of declared faults ignore `swarm`.
    */
   readonly swarm?: (
     draw: Draw,

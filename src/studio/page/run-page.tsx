@@ -28,7 +28,7 @@ import { VerdictBanner } from "./verdict-banner.tsx";
 import { ViewBar } from "./view-bar.tsx";
 
 const aboutTraces =
-  "A trace shows less than a run that is repeated here: no states, no linearization points, and it cannot be changed. For those, open its replay string.";
+  "A trace shows less than a run that is repeated here: no states, no linearization points, and it cannot be changed. A simulated run has a replay string, which opens it with those.";
 
 /** Keeps the address of the page at the run that it shows, so that it can be shared and reloaded. */
 const useLink = (store: RunStore): ReadonlySignal<string> => {
