@@ -2,7 +2,7 @@ import { rmSync } from "node:fs";
 import { afterAll, expect, it } from "vitest";
 import { atomicRegisterExercise } from "../../src/lab/exercises/atomic-register/exercise.ts";
 import { quorate, scratchFolder } from "../e2e/cli/command.ts";
-import { replaced, writeHandIn } from "./cases.ts";
+import { replaced, solutionText, writeHandIn } from "./cases.ts";
 import { firstNotPassed, type GradeJson } from "./grading.ts";
 
 const folder = scratchFolder();
@@ -77,4 +77,21 @@ it.each([
 
 it("leaves a hand-in undecided if the time limit ends its grading", () => {
   expect(gradeOf(inWrite("for (;;);"), ["--seconds", "1"])).toMatchObject({ status: 2, result: "undecided" });
+});
+
+it.each([
+  [
+    "tests its state with instanceof",
+    replaced(solutionText("reliable-broadcast", "eager.ts"), [
+      ["const key = `${message", "if (!(s.seen instanceof Set)) s.seen = new Set();\nconst key = `${message"],
+    ]),
+  ],
+  [
+    "waits for a timer before its first ballot",
+    replaced(solutionText("paxos", "classic.ts"), [
+      ["        prepare(s, io);", "io.timers.retry.set({ from: 1, to: 20 });"],
+    ]),
+  ],
+])("passes a correct hand-in that %s", (_, text) => {
+  expect(gradeOf(text).status).toBe(0);
 });

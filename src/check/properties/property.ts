@@ -8,6 +8,7 @@ export type PropertyKind = "safety" | "liveness";
 
 /** An event that a property observes: a request or indication at its port, or a lifecycle event of a node. */
 export interface PropertyEvent {
+  /** No run produces `end-of-script`. Use the final check of a property for what must hold at the end. */
   readonly kind: "request" | "indication" | "boot" | "crash" | "recover" | "end-of-script";
   readonly event: EventId;
   readonly node: NodeId;

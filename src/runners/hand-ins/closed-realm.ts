@@ -1,11 +1,14 @@
 import vm from "node:vm";
 import { remedies } from "../tasks/forbidden-globals.ts";
 
+/** The host copies states and messages with its own classes, and `instanceof` must hold for the copies too. */
+const dataClasses = [Object, Array, Map, Set, Uint8Array];
+
 /**
  * Runs inside the new realm. `console` is silent: a search calls handlers millions of times, and the output belongs to
  * the report. Freezing leaves no global object in which processes could share data.
  */
-const setUp = `"use strict"; ({ time, chance, timers }, clone) => {
+const setUp = `"use strict"; ({ time, chance, timers }, clone, outer) => {
   const refusal = (name, remedy) => function () {
     throw new Error(name + " is not available in protocols: " + remedy);
   };
@@ -15,6 +18,13 @@ const setUp = `"use strict"; ({ time, chance, timers }, clone) => {
     globalThis[name] = refusal(name, timers);
   globalThis.console = Object.fromEntries(Object.keys(console).map((name) => [name, () => {}]));
   globalThis.structuredClone = (value) => clone(value);
+  const isInstance = Function.prototype[Symbol.hasInstance];
+  for (const twin of outer)
+    Object.defineProperty(globalThis[twin.name], Symbol.hasInstance, {
+      value(value) {
+        return isInstance.call(this, value) || (this === globalThis[twin.name] && value instanceof twin);
+      },
+    });
   const seen = new Set();
   const freeze = (value) => {
     if (Object(value) !== value || seen.has(value)) return;
@@ -34,6 +44,6 @@ export const closedRealm = (): vm.Context => {
   // The global object of an ordinary context can't be frozen. The types of Node 20 lack the constant.
   const plainGlobal = Reflect.get(vm.constants, "DONT_CONTEXTIFY") as unknown as vm.Context;
   const realm = vm.createContext(plainGlobal, { codeGeneration: { strings: false, wasm: false } });
-  vm.runInContext(setUp, realm, { filename: "node:closed-realm" })(remedies, structuredClone);
+  vm.runInContext(setUp, realm, { filename: "node:closed-realm" })(remedies, structuredClone, dataClasses);
   return realm;
 };

@@ -29,6 +29,8 @@ export interface Findings {
   readonly doubts: Map<string, string>;
   /** Why a run could not be judged. */
   undecided: string | undefined;
+  /** The seed of a run that the time limit or a signal stopped. */
+  cutSeed: number | undefined;
 }
 
 interface Searched {
@@ -45,7 +47,7 @@ const sliceFor = ({ trace }: RunResult, { events }: Violation, kind: Verdict["ki
   sliceOf(trace!, events, kind);
 
 const verdictsOf = ({ prepared, task, clock }: Searched, findings: Findings): readonly Verdict[] => {
-  const { totals, runs, undecided, doubts, timeScale } = findings;
+  const { totals, runs, undecided, doubts, timeScale, cutSeed } = findings;
   const last = runs.at(-1)?.result;
   const cut = `${clock.stopped ? "a signal" : "the time limit"} came before the end of the first run`;
   const whyNone = undecided ?? (last === undefined ? cut : undefined);
@@ -60,7 +62,12 @@ const verdictsOf = ({ prepared, task, clock }: Searched, findings: Findings): re
     }
     const doubt = doubts.get(property.id);
     const why = doubt === undefined ? whyNone : `${doubt}. Try a --time-scale of ${timeScale} or more`;
-    if (why === undefined) return verdict;
+    if (why === undefined && cutSeed === undefined) return verdict;
+    if (why === undefined)
+      return {
+        ...verdict,
+        notTried: [verdict.notTried, `the end of the run with seed ${cutSeed}`].filter(Boolean).join(", "),
+      };
     const { notTried: _notTried, adversaryIn: _adversaryIn, ...known } = verdict;
     return { ...known, verdict: "unknown", clause: why, strength: { by: "budget", runs: totals.runs } };
   });

@@ -22,6 +22,8 @@ export interface ProcessRunResult {
   readonly lostProcess: string | undefined;
   /** It was stopped from outside. */
   readonly wasCancelled: boolean;
+  /** The real time that it took. */
+  readonly elapsedMs: number;
   /** The longest real time that a step began after it was due. */
   readonly lagMs: number;
   /** Clients at running processes that had not finished their scripts. */
@@ -54,6 +56,7 @@ class ProcessRun {
 
   async run(): Promise<ProcessRunResult> {
     const relay = this.#relay;
+    const startedAt = performance.now();
     let result: RunResult;
     let lostProcess: string | undefined;
     try {
@@ -67,6 +70,7 @@ class ProcessRun {
       lostProcess,
       tooSlow: this.#tooSlow(result),
       wasCancelled: this.#wasCancelled,
+      elapsedMs: performance.now() - startedAt,
       lagMs: (relay.timing.lagUs * this.#options.timeScale) / microseconds,
       unfinishedClients: relay.world.workload.scripts.filter(({ over }) => !over).length,
     };

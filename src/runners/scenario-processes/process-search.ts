@@ -22,6 +22,8 @@ const lagMsUsual = 50;
 const repetitionsMax = 2;
 const slowdownFactor = 3;
 const screenedSeedsMax = 2_000;
+/** A run that is stopped after so many times the duration of the longest complete one leaves the verdicts open. */
+const hangingFactor = 3;
 const beatMs = 100;
 
 const roomyScaleOf = ({ dials }: Prepared): number => Math.ceil(lagMsUsual / Math.max(1, dials.delayMsMax));
@@ -33,6 +35,7 @@ class ProcessSearch {
   readonly #site: ProcessSite;
   readonly #pool: ProcessPool;
   readonly #isCancelled: () => boolean;
+  #longestMs = 0;
 
   constructor(prepared: Prepared, site: ProcessSite, pool: ProcessPool, isCancelled: () => boolean) {
     this.#prepared = prepared;
@@ -48,6 +51,7 @@ class ProcessSearch {
       repetitions: 0,
       doubts: new Map(),
       undecided: undefined,
+      cutSeed: undefined,
     };
   }
 
@@ -65,9 +69,19 @@ class ProcessSearch {
       // Only the traces of the first run and of a violating one are shown.
       const isShown = isViolated || findings.runs.length === 0;
       findings.runs.push({ ...run, source, result: isShown ? run.result : { ...run.result, trace: null } });
+      this.#longestMs = Math.max(this.#longestMs, run.elapsedMs);
       return !isViolated;
-    }
+    } else if (findings.runs.length > 0) this.#noteCut(run, source);
     return false;
+  }
+
+  /** Most searches with a time limit end in the middle of a run. But that must not hide one that hangs. */
+  #noteCut({ result, elapsedMs }: ProcessRunResult, source: RunSource): void {
+    const { findings } = this;
+    const seed = source.kind === "seed" ? source.seed : 0;
+    findings.cutSeed = seed;
+    if (result.overdue.length > 0 || elapsedMs > hangingFactor * this.#longestMs)
+      findings.undecided = `the run with seed ${seed} may hang: it was stopped after ${(elapsedMs / 1_000).toFixed(1)} s. Repeat it with --seed ${seed} --runs 1`;
   }
 
   async #runInTime(source: RunSource): Promise<ProcessRunResult | undefined> {

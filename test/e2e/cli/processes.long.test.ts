@@ -1,6 +1,7 @@
+import { join } from "node:path";
 import { expect, it } from "vitest";
 import { scenarios } from "../../../src/lab/index.ts";
-import { startQuorate } from "./command.ts";
+import { scratchFolder, startQuorate } from "./command.ts";
 import { isRunning, numbersFile, onProcesses } from "./processes.setup.ts";
 
 const refused = ["consensus/raft-explored"];
@@ -61,4 +62,14 @@ it.each(["SIGINT", "SIGKILL"] as const)("no process outlives a command that gets
   child.kill(signal);
   expect((await finished).status).toBe(signal === "SIGINT" ? 130 : null);
   await expect.poll(() => isRunning(pid)).toBe(false);
+});
+
+it("a run that hangs until the time limit leaves the verdict undecided, although the run before it passed", async () => {
+  const marker = JSON.stringify(join(scratchFolder(), "first run"));
+  const onNumber = `const fs = process.getBuiltinModule("node:fs");
+    if (number === 0 && fs.existsSync(${marker})) for (;;);
+    fs.writeFileSync(${marker}, "")`;
+  const { report } = await onProcesses(numbersFile({ onNumber }), "--seconds", "20", "--step-seconds", "60");
+  expect(report.processes.seeds).toHaveLength(1);
+  expect(report.verdicts).toMatchObject([{ verdict: "unknown", clause: expect.stringContaining("may hang") }]);
 });

@@ -4,6 +4,13 @@ export const cases: Cases = {
   solutions: ["figure-2.ts", "whole-log.ts"],
   mistakes: [
     {
+      name: "keeps its match indexes when it is elected again",
+      of: "figure-2.ts",
+      replaces: [["match: io.nodes.map(() => 0)", "match: io.nodes.map((node) => s.match[node] ?? 0)"]],
+      stage: "faults",
+      property: "StateMachineSafety",
+    },
+    {
       name: "the leader applies a command without replicating it",
       of: "figure-2.ts",
       replaces: [["s.match.filter((index) => index >= n).length + 1", "io.nodes.length"]],

@@ -5,6 +5,7 @@ import { peers, unguessable } from "../workloads.ts";
 import { withClient } from "./client.ts";
 import { figure8EndMs, figure8Partitions, figure8RetryMs, figure8Workload } from "./figure-8.ts";
 import { electionSafety, progress, stateMachineSafety, validity } from "./properties.ts";
+import { secondReign, secondReignRetryMs } from "./second-reign.ts";
 import { starter, task } from "./texts.ts";
 
 /** The requests of the client at each server. */
@@ -71,8 +72,10 @@ export const raftExercise: Exercise<"protocol"> = {
     windowMs: stage === "processes" ? 2_000 : 500,
     dials: { gstMs: 0 },
     ...(stage === "faults" && {
-      swarm: (draw) => variantOf(protocol, draw),
-      plan: figure8Partitions,
+      swarm: (draw) =>
+        draw.chance("second reign", 0.05)
+          ? { ...secondReign, processes: peers(5, withClient(protocol, secondReignRetryMs)) }
+          : { ...variantOf(protocol, draw), plan: figure8Partitions },
       windowMs: figure8EndMs,
       // With slow disks and one server down, votes can split for many terms.
       patienceMs: 25_000,

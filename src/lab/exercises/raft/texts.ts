@@ -32,7 +32,8 @@ The rules:
    commits up to the leader's commit index, but not beyond the entries that the
    message confirms.
 6. The leader commits an entry of its own term once a majority has it. Entries
-   of earlier terms are committed only with such an entry.
+   of earlier terms are committed only with such an entry. It counts only what
+   followers have confirmed in this term.
 
 Hints:
 

@@ -54,11 +54,11 @@ const runTask = (grading: Grading, stage: Stage, runs: number): RunTask => ({
 const searchRuns = async (grading: Grading, task: RunTask): Promise<RunReport> =>
   (await search(task, grading.stepSeconds, grading.file)).report;
 
-const searchStates = async (grading: Grading): Promise<ExploreReport> => {
+const searchStates = async (grading: Grading, timeouts: number): Promise<ExploreReport> => {
   const task: ExploreTask = {
     ...commonTask(grading, "exhaustive"),
     kind: "explore",
-    budgets: {},
+    budgets: { timeouts },
     seconds: exploreSeconds,
     megabytes: exploreMegabytes,
     order: "breadth-first",
@@ -135,13 +135,26 @@ const stormGrade = async (grading: Grading): Promise<Judged | undefined> => {
   return { outcome: "violated", summary };
 };
 
+/** For a solution that waits for a timer before it does anything: one for each of two rivals. */
+const startingTimeouts = 2;
+
+const isIdle = ({ verdicts, violations, cut }: ExploreReport): boolean =>
+  violations.length === 0 &&
+  cut !== "states" &&
+  verdicts.some(({ kind, exercised }) => kind === "safety" && exercised === 0);
+
 /**
  * With a bound on timeouts, the search can't decide liveness for a solution that retries. So a liveness violation fails
  * this stage, but only safety has to be proved.
  */
 const exhaustiveGrade = async (grading: Grading, { exhaustive, model }: Exercise): Promise<Judged> => {
-  const report = await searchStates(grading);
-  const failed = failure(report, grading, `explore ${shellWord(grading.file)}`);
+  let timeouts = exhaustive.bounds.timeoutsMax;
+  let report = await searchStates(grading, timeouts);
+  if (isIdle(report)) {
+    timeouts += startingTimeouts;
+    report = await searchStates(grading, timeouts);
+  }
+  const failed = failure(report, grading, `explore ${shellWord(grading.file)} --timeouts ${timeouts}`);
   if (failed !== undefined) return failed;
   const { verdicts, distinct, cut } = report;
   if (cut === "states")

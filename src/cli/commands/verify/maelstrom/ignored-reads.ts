@@ -35,3 +35,17 @@ export const withoutIgnoredReads = (events: readonly HistoryEvent[]): ((event: H
     return keeps === undefined ? event : { ...event, value: operationsOf(event).filter((_, at) => keeps[at]) };
   };
 };
+
+/** Describes a read of what its own transaction appends only later. Elle counts that as G1c, and so does not ignore it. */
+export const futureRead = (events: readonly HistoryEvent[]): string | undefined => {
+  for (const event of events.filter(({ type }) => type === "ok")) {
+    const operations = operationsOf(event);
+    for (const [at, [f, key, element]] of operations.entries()) {
+      const showsIt = ([other, otherKey, list]: Operation): boolean =>
+        other === "r" && otherKey === key && Array.isArray(list) && list.includes(element);
+      if (f === "append" && operations.slice(0, at).some(showsIt))
+        return `a transaction of ${event.process} reads ${element} from key ${key} before it appends it`;
+    }
+  }
+  return undefined;
+};

@@ -15,7 +15,7 @@ import { setStatistics } from "../../../../runners/maelstrom/set-statistics.ts";
 import type { WorkloadName } from "../../../../runners/maelstrom/settings.ts";
 import { type Claim, claimOf, holdHistory } from "../check/hold-history.ts";
 import { parseHistory } from "../check/parse-history.ts";
-import { withoutIgnoredReads } from "./ignored-reads.ts";
+import { futureRead, withoutIgnoredReads } from "./ignored-reads.ts";
 
 const budget = {
   seconds: 60,
@@ -47,18 +47,23 @@ interface Case {
 type MaelstromVerdict = (history: Case) => RecordedVerdict;
 
 const holds: RecordedVerdict = { verdict: "holds" };
+const noFinalAnswer: RecordedVerdict = { verdict: "unknown", reason: "no final read was answered" };
+const hasFinalAnswer = (events: readonly HistoryEvent[]): boolean =>
+  events.some(({ final, type }) => final === true && type === "ok");
 const same: MaelstromVerdict = ({ strict }) => strict;
 
-/** Maelstrom ignores what a read shows twice, what no client added, and reads without an answer. */
+/** Maelstrom ignores what a read shows twice, what no client added, the errors of additions, and reads without an answer. */
 const ofSet: MaelstromVerdict = ({ events, recheck }) => {
   const added = new Set<unknown>();
   const verdict = recheck((event) => {
     if (event.f !== "read") added.add(event.value);
+    if (event.f !== "read" && event.type === "fail") return { ...event, type: "info" };
     if (event.f !== "read" || event.type !== "ok") return event;
     return { ...event, value: [...new Set(event.value as readonly unknown[])].filter((one) => added.has(one)) };
   });
   if (verdict.verdict === "violated") return verdict;
   const { lost, stable } = setStatistics(events);
+  if (lost.length === 0 && !hasFinalAnswer(events)) return noFinalAnswer;
   if (lost.length === 0) return stable > 0 ? holds : { verdict: "unknown", reason: "no read showed any element" };
   return {
     verdict: "violated",
@@ -68,8 +73,7 @@ const ofSet: MaelstromVerdict = ({ events, recheck }) => {
 
 /** Maelstrom looks only at the final reads, and at each alone. */
 const ofCounter: MaelstromVerdict = ({ events, recheck }) => {
-  if (!events.some(({ final, type }) => final === true && type === "ok"))
-    return { verdict: "unknown", reason: "no final read was answered" };
+  if (!hasFinalAnswer(events)) return noFinalAnswer;
   const isEarlyAnswer = ({ f, type, final }: HistoryEvent): boolean => f === "read" && type === "ok" && final !== true;
   return recheck((event) => (isEarlyAnswer(event) ? { ...event, type: "info", value: null } : event), "interval");
 };
@@ -118,15 +122,19 @@ const ofTransactions: MaelstromVerdict = ({ strict, consistency, events, recheck
   const forbidden = anomaliesForbiddenBy(consistency as ConsistencyModel);
   const other = strict.anomalies?.find(({ kind }) => forbidden.has(kind as AnomalyKind) && !ignored.includes(kind));
   if (other !== undefined) return { verdict: "violated", reason: other.sentence };
+  const future = forbidden.has("G1c") ? futureRead(events) : undefined;
+  if (future !== undefined) return { verdict: "violated", reason: future };
   // The check ended at the ignored anomaly, before its last steps.
-  return byElle(recheck(withoutIgnoredReads(events)));
+  const rest = byElle(recheck(withoutIgnoredReads(events)));
+  if (rest.verdict !== "unknown") return rest;
+  return { verdict: "unknown", reason: `${strict.culprit!.sentence}. Without such reads, ${rest.reason}` };
 };
 
 const rules: { readonly [Name in WorkloadName]: readonly [model: string, title: string, MaelstromVerdict] } = {
   echo: ["echo", "Each reply repeats its request", same],
   "unique-ids": ["unique-ids", "Ids are unique", same],
-  broadcast: ["broadcast", "Every message reaches every node", ofSet],
-  "g-set": ["g-set", "Every element reaches every node", ofSet],
+  broadcast: ["broadcast", "Every final answer has every message", ofSet],
+  "g-set": ["g-set", "Every final answer has every element", ofSet],
   "g-counter": ["g-counter", "The final reads show the sum", ofCounter],
   "pn-counter": ["g-counter", "The final reads show the sum", ofCounter],
   "lin-kv": ["kv", "Linearizability", ofRegisters],

@@ -136,6 +136,28 @@ it.each<[string, WorkloadName, Call[], string, string | undefined]>([
     "violated",
   ],
   [
+    "a set that answers no final read",
+    "g-set",
+    [
+      [1, 0, "add", 1],
+      [2, 0, "read", [1]],
+      [3, 0, "read", null, { ...final, ...timeout }],
+    ],
+    "unknown",
+    undefined,
+  ],
+  [
+    "an element that was refused, and is read",
+    "g-set",
+    [
+      [1, 0, "add", 1],
+      [1, 1, "add", 2, { type: "fail" }],
+      [2, 0, "read", [1, 2], final],
+    ],
+    "holds",
+    "violated",
+  ],
+  [
     "an echo that times out",
     "echo",
     [
@@ -200,4 +222,23 @@ it.each([
     [4, 1, "poll", [["poll"]], { value: [["poll", { 1: records }]] }],
   ];
   expect((await judge("kafka", calls)).outcome).toBe(outcome);
+});
+
+it.each([
+  ["read-uncommitted", "holds"],
+  ["read-committed", "violated"],
+] as const)("a transaction reads its own later append: %s %s", async (model, outcome) => {
+  const calls: Call[] = [
+    [
+      1,
+      0,
+      "txn",
+      [
+        ["r", 1, [1]],
+        ["append", 1, 1],
+      ],
+    ],
+    [2, 0, "txn", [["r", 1, [1]]]],
+  ];
+  expect((await judge("txn-list-append", calls, { consistencyModels: [model] })).outcome).toBe(outcome);
 });
