@@ -1,4 +1,6 @@
 import { readFileSync } from "node:fs";
+import { relative } from "node:path";
+import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { quorateHere } from "../cli/command.ts";
 import { runNode, store } from "./run.ts";
@@ -36,4 +38,10 @@ it("the Python node of the guide passes challenge 1", async () => {
   const [, code] = /```python\n([^`]*)```/.exec(guide)!;
   const args = ["maelstrom", "test", "--store", store, "--challenge", "1", "--bin", "python3", "--", "-c", code!];
   expect(await quorateHere(args)).toMatchObject({ status: 0, stdout: expect.stringContaining("Challenge 1 passed") });
+});
+
+it("finds a script by its relative path if its interpreter is a path too", async () => {
+  const script = relative(".", fileURLToPath(new URL("node.mjs", import.meta.url)));
+  const args = ["maelstrom", "test", "--store", store, "-w", "echo", "--time-limit", "1", "--node-count", "1"];
+  expect(await quorateHere([...args, "--bin", process.execPath, script, "echo"])).toMatchObject({ status: 0 });
 });

@@ -4,6 +4,13 @@ export const cases: Cases = {
   solutions: ["figure-2.ts", "whole-log.ts"],
   mistakes: [
     {
+      name: "counts a confirmation of an earlier term",
+      of: "figure-2.ts",
+      replaces: [['m.kind === "Appended" && isCurrent', 'm.kind === "Appended" && (isCurrent || m.isOk)']],
+      stage: "faults",
+      property: "protocol",
+    },
+    {
       name: "keeps its match indexes when it is elected again",
       of: "figure-2.ts",
       replaces: [["match: io.nodes.map(() => 0)", "match: io.nodes.map((node) => s.match[node] ?? 0)"]],

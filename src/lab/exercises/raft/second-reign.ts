@@ -6,6 +6,8 @@
 // 3. That leader replaces the entries of p0.
 // 4. p0 is elected again, and 5. copies a new entry to p3 alone. With what p1 had, that looks like a majority.
 // 6. p1, p2 and p4 commit another entry.
+//
+// Copies of the answers of p1 may arrive as late as the fifth phase.
 import type { NodeId } from "../../../model/index.ts";
 import type { Draw, Fault, Script, Setup } from "../../../simulate/index.ts";
 import { unguessable } from "../workloads.ts";
@@ -53,5 +55,5 @@ export const secondReign: ReturnType<NonNullable<Setup["swarm"]>> = {
   plan,
   windowMs: phases.at(-1)![0],
   faults: { crashes: 0, partitions: 0, pauses: 0, slowNodes: 0, slowDisks: 0 },
-  dials: { knobs: "as set", gstMs: 0, loss: 0, duplication: 0 },
+  dials: { knobs: "as set", gstMs: 0, loss: 0, duplication: 0.5, copyDelayMsMax: 2_500 },
 };

@@ -40,7 +40,7 @@ const stageItems = ({ runs, exhaustive, budget }: Exercise, { processes }: Setup
   const { crashesMax, timeoutsMax, statesMax } = exhaustive.bounds;
   const texts = {
     "no-faults": `${grouped(runs["no-faults"])} random runs in which messages are only delayed and reordered.`,
-    faults: `${grouped(runs.faults)} random runs of ${processes.length} processes, with the faults of the model.`,
+    faults: `${grouped(runs.faults)} random runs, most of ${processes.length} processes, with the faults of the model.`,
     exhaustive: `Every order of events for ${exhaustive.text}, with at most ${crashesMax} crash${crashesMax === 1 ? "" : "es"} and ${counted(timeoutsMax, "timeout")}. With more than ${grouped(statesMax)} states, the stage is undecided.`,
     budget: `At most ${counted(budget.messagesMax, "message")} for ${budget.text}, without faults and with delays of 1 to 10 ms. Messages of a process to itself are free.`,
     processes: "Your code runs as operating-system processes, with sockets, disks and real faults.",

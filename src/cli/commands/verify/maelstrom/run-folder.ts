@@ -87,7 +87,7 @@ const violationOf = (judged: JudgedRun, events: readonly TraceEvent[]): TraceVio
   if (finding === undefined) return undefined;
   const culprit = judged.judgements.find(({ claim }) => claim.consistency === finding.id)?.verdict.culprit;
   const involved = culprit === undefined ? [] : eventsOf(culprit, judged.run, events);
-  return { property: finding.title, kind: "safety", clause: finding.sentence ?? "", events: involved };
+  return { property: `The rule “${finding.title}”`, kind: "safety", clause: finding.sentence ?? "", events: involved };
 };
 
 const headerOf = (judged: JudgedRun, events: readonly TraceEvent[]): TraceHeader => {

@@ -77,12 +77,14 @@ const programOf = (bin: string, args: readonly string[]): Pick<TestSettings, "co
     throw usage(
       `${bin} is not executable: run \`chmod +x ${bin}\`, or name its interpreter, as in --bin python3 ${bin}.`,
     );
-  if (isFile(bin)) return { command: resolve(bin), args };
+  // Nodes run in another directory.
+  const absolute = args.map((word) => (isFile(word) ? resolve(word) : word));
+  if (isFile(bin)) return { command: resolve(bin), args: absolute };
   if (existsSync(bin)) throw usage(`${bin} is a directory: give the program of a node to --bin.`);
   if (bin.includes(" ") && isOnPath(bin.split(" ")[0]!))
     throw usage(`there is no program ${quoteBack(bin)}: write the program and its arguments without quotation marks.`);
   if (bin === "" || !isOnPath(bin)) throw usage(`there is no program ${quoteBack(bin)}: build it, or correct --bin.`);
-  return { command: bin, args: args.map((word) => (isFile(word) ? resolve(word) : word)) };
+  return { command: bin, args: absolute };
 };
 
 /** Web pages turn `--` into a dash. Such a word would go to the program, and the test would run without the option. */
