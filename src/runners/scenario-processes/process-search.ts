@@ -81,7 +81,7 @@ class ProcessSearch {
     const seed = source.kind === "seed" ? source.seed : 0;
     findings.cutSeed = seed;
     if (result.overdue.length > 0 || elapsedMs > hangingFactor * this.#longestMs)
-      findings.undecided = `the run with seed ${seed} may hang: it was stopped after ${(elapsedMs / 1_000).toFixed(1)} s. Repeat it with --seed ${seed} --runs 1`;
+      findings.undecided = `the run with seed ${seed} may hang: it was stopped after ${(elapsedMs / 1_000).toFixed(1)} s. Repeat the search with --runs ${findings.runs.length + 1} in place of --seconds`;
   }
 
   async #runInTime(source: RunSource): Promise<ProcessRunResult | undefined> {

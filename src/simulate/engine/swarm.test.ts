@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { findScenario } from "../../lab/index.ts";
-import { type Fault, prepare, runOnce } from "../index.ts";
+import { type Fault, prepare, runOnce, saveRun } from "../index.ts";
 
 const prepared = prepare(findScenario("consensus/paxos")!);
 const crash = (node: number, at: number): Fault => ({ kind: "crash", node, at, recoverAt: at + 1 });
@@ -15,4 +15,12 @@ it("a plan that the swarm draws is added to the scenario's", () => {
 
 it("a drawn plan that names no process is refused", () => {
   expect(() => runWith([crash(99, 7)])).toThrow("a fault names process 99");
+});
+
+it("a run with more processes than the setup is not saved as steps", () => {
+  const setup = {
+    ...prepared.setup,
+    swarm: () => ({ processes: [...prepared.setup.processes, prepared.setup.processes[0]!] }),
+  };
+  expect(() => saveRun({ ...prepared, setup }, { kind: "seed", seed: 1, edits: [] }, "C4")).toThrow("more processes");
 });

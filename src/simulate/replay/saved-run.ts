@@ -3,8 +3,9 @@ import { warnOfUnknownOptions } from "../../model/arguments/unknown-options.ts";
 import { type Decision, type Edit, edited, recording, type SystemModel, seeded } from "../../model/index.ts";
 import { fromJson, toJson } from "../../trace/index.ts";
 import type { Violation } from "../engine/recorder.ts";
-import { runWith } from "../engine/run.ts";
+import { runInputOf, runWith } from "../engine/run.ts";
 import type { RunResult, RunSource } from "../engine/run-input.ts";
+import { drawSwarmVariant } from "../engine/swarm.ts";
 import { TimedAgenda } from "../engine/timed-agenda.ts";
 import { type Prepared, prepare } from "../scenario/prepare.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
@@ -64,6 +65,13 @@ export const stepsOf = (
 export const saveRun = (prepared: Prepared, source: RunSource, property: string): SavedRun => {
   if (source.kind !== "seed")
     throw new UsageError("a run from an exhaustive search cannot be saved as steps; search with random seeds");
+  const { processes } = drawSwarmVariant(
+    runInputOf(prepared, source, edited(seeded(source.seed), source.edits), {}),
+  ).setup;
+  if (processes.length > prepared.setup.processes.length)
+    throw new UsageError(
+      "a run whose swarm drew more processes than the setup has cannot be saved as steps: keep its replay string",
+    );
   const violationOf = ({ violations }: RunResult): Violation | undefined =>
     violations.find((violation) => violation.property === property);
   const run = (recorded: RecordedSteps, skips: boolean) =>

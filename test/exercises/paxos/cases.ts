@@ -69,6 +69,16 @@ export const cases: Cases = {
       property: "C4",
     },
     {
+      name: "counts acceptances of an earlier ballot, and waits before each proposal",
+      of: "classic.ts",
+      replaces: [
+        ["m.ballot !== ballot", '(m.kind === "promise" && m.ballot !== ballot)'],
+        ["        prepare(s, io);", "io.timers.retry.set({ from: 100, to: 200 });"],
+      ],
+      stage: "faults",
+      property: "C4",
+    },
+    {
       name: "does not raise its promise when it accepts",
       of: "classic.ts",
       replaces: [["io.disk.promised.set(ballot);", 'if (m.kind === "prepare") io.disk.promised.set(ballot);']],

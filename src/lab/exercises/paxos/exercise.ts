@@ -4,7 +4,7 @@ import { consensusSafety } from "../../../textbook/consensus/properties.ts";
 import type { Exercise, Stage } from "../exercise.ts";
 import { firstWaiting, noProgress, type Progress, trackProgress } from "../pending-requests.ts";
 import { peers, unguessable } from "../workloads.ts";
-import { overtakingProposer, wanderingProposer } from "./schedules.ts";
+import { overtakingProposer, restartingAcceptor, wanderingProposer } from "./schedules.ts";
 import { starter, task } from "./texts.ts";
 
 /** The proposals of each process. One that follows a crash replaces the interrupted one. */
@@ -52,8 +52,9 @@ const workloadOf = (draw: Draw, stage: Stage): readonly Script[] => {
 
 /** Safety is at risk only until a value is chosen. Many losses and quick restarts make the most of that time. */
 const drawVariant: NonNullable<Setup["swarm"]> = (draw) => {
-  if (draw.chance("wandering proposer", 0.2)) return wanderingProposer(draw);
-  if (draw.chance("overtaking proposer", 0.1)) return overtakingProposer(draw);
+  if (draw.chance("wandering proposer", 0.4)) return wanderingProposer(draw);
+  if (draw.chance("overtaking proposer", 0.2)) return overtakingProposer(draw);
+  if (draw.chance("restarting acceptor", 0.15)) return restartingAcceptor(draw);
   return { faults: draw.pick("crashes", [{ crashes: 6 }, { crashes: 20, downMsMax: 5 }]) };
 };
 
@@ -79,7 +80,7 @@ export const paxosExercise: Exercise<"protocol"> = {
       swarm: drawVariant,
     }),
   }),
-  runs: { "no-faults": 100, faults: 7_000 },
+  runs: { "no-faults": 100, faults: 10_000 },
   exhaustive: {
     text: "2 processes that both propose",
     bounds: { crashesMax: 1, timeoutsMax: 0, statesMax: 500_000, sync: "at once", network: "multiset" },

@@ -167,9 +167,14 @@ const exhaustiveGrade = async (grading: Grading, { exhaustive, model }: Exercise
     ...(open.length === 0 ? [] : ["liveness in runs that never end"]),
     ...(model.network === "reliable" ? [lostWithSenderText] : []),
   ];
+  const more =
+    timeouts === exhaustive.bounds.timeoutsMax ? "" : `, with ${timeouts} timeouts, since it waits for a timer`;
   return (
     undecided(verdicts.filter((verdict) => !open.includes(verdict))) ??
-    passed(`no violation in all ${counted(distinct, "state")} of ${exhaustive.text}`, [...notesOf(report), ...notes])
+    passed(`no violation in all ${counted(distinct, "state")} of ${exhaustive.text}${more}`, [
+      ...notesOf(report),
+      ...notes,
+    ])
   );
 };
 

@@ -90,9 +90,9 @@ export const afterFinalPolls = "although the clients polled for 10 s at the end"
 /** Whether the last of a client's final polls still returned records. */
 const wasStillPolling = (events: readonly HistoryEvent[]): boolean => {
   const start = events.findIndex((event) => event["seek-to-beginning"] === true);
-  const polls = start < 0 ? [] : events.slice(start).filter(({ f, type }) => f === "poll" && type === "ok");
-  const lastPolls = new Map(polls.map(({ process, value }) => [process, value as readonly [["poll", object]]]));
-  return [...lastPolls.values()].some(([[, logs]]) => Object.values(logs).some((records) => records?.length > 0));
+  const polls = start < 0 ? [] : events.slice(start).filter(({ f, type }) => f === "poll" && type !== "invoke");
+  const lastPolls = new Map(polls.map(({ process, value }) => [process, value as readonly [["poll", object?]]]));
+  return [...lastPolls.values()].some(([[, logs = {}]]) => Object.values(logs).some((records) => records?.length > 0));
 };
 
 /** If the final polls had all the time that they needed, a record that none of them shows counts as lost. */

@@ -204,9 +204,10 @@ it.each([
 });
 
 it.each([
-  ["still return records", [[0, 7]], "unknown"],
-  ["return nothing", [], "violated"],
-])("a record is unseen when the final polls end and %s", async (_what, records, outcome) => {
+  ["still return records", [[0, 7]], [], "unknown"],
+  ["return nothing", [], [], "violated"],
+  ["fail after one with records", [[0, 7]], [[5, 1, "poll", [["poll"]], timeout] as Call], "violated"],
+])("a record is unseen when the final polls end and %s", async (_what, records, later, outcome) => {
   const send = (offset: number): Call => [
     1,
     0,
@@ -220,6 +221,7 @@ it.each([
     [2, 0, "poll", [["poll"]], { value: [["poll", { 1: [[0, 7]] }]] }],
     [3, 1, "assign", ["1"], { "seek-to-beginning": true }],
     [4, 1, "poll", [["poll"]], { value: [["poll", { 1: records }]] }],
+    ...later,
   ];
   expect((await judge("kafka", calls)).outcome).toBe(outcome);
 });

@@ -77,8 +77,9 @@ const programOf = (bin: string, args: readonly string[]): Pick<TestSettings, "co
     throw usage(
       `${bin} is not executable: run \`chmod +x ${bin}\`, or name its interpreter, as in --bin python3 ${bin}.`,
     );
-  // Nodes run in another directory.
-  const absolute = args.map((word) => (isFile(word) ? resolve(word) : word));
+  // Nodes run in another directory. A plain word after a program is more likely its subcommand than a file.
+  const isPath = (word: string): boolean => isFile(word) && (!isFile(bin) || /[./\\]/.test(word));
+  const absolute = args.map((word) => (isPath(word) ? resolve(word) : word));
   if (isFile(bin)) return { command: resolve(bin), args: absolute };
   if (existsSync(bin)) throw usage(`${bin} is a directory: give the program of a node to --bin.`);
   if (bin.includes(" ") && isOnPath(bin.split(" ")[0]!))
