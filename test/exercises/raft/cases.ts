@@ -4,6 +4,18 @@ export const cases: Cases = {
   solutions: ["figure-2.ts", "whole-log.ts"],
   mistakes: [
     {
+      name: "commits beyond a short message, and steps back to any refused index",
+      of: "figure-2.ts",
+      replaces: [
+        ["length: log.end - previous", "length: Math.min(1, log.end - previous)"],
+        ["Math.min(m.commit, confirmed)", "Math.min(m.commit, log.end)"],
+        ["m.index === s.sent[from] && m.index > 0", "s.sent[from]! > 0"],
+        ["s.sent[from]--;", "s.sent[from] = Math.max(0, m.index - 1);"],
+      ],
+      stage: "faults",
+      property: "StateMachineSafety",
+    },
+    {
       name: "counts a confirmation of an earlier term",
       of: "figure-2.ts",
       replaces: [['m.kind === "Appended" && isCurrent', 'm.kind === "Appended" && (isCurrent || m.isOk)']],

@@ -1,11 +1,13 @@
 import type { AnyBound } from "../../../model/index.ts";
-import type { Draw, Script, Setup } from "../../../simulate/index.ts";
+import type { Draw, Script } from "../../../simulate/index.ts";
 import type { Exercise, Stage } from "../exercise.ts";
 import { peers, unguessable } from "../workloads.ts";
 import { withClient } from "./client.ts";
 import { figure8EndMs, figure8Partitions, figure8RetryMs, figure8Workload } from "./figure-8.ts";
+import { phasesRetryMs, type Variant } from "./phases.ts";
 import { electionSafety, progress, stateMachineSafety, validity } from "./properties.ts";
-import { secondReign, secondReignRetryMs } from "./second-reign.ts";
+import { secondReign } from "./second-reign.ts";
+import { staleRefusal } from "./stale-refusal.ts";
 import { starter, task } from "./texts.ts";
 
 /** The requests of the client at each server. */
@@ -33,8 +35,14 @@ const workloadOf =
       })),
     }));
 
+const plannedVariantOf = (protocol: AnyBound, draw: Draw): Variant | undefined => {
+  const server = withClient(protocol, phasesRetryMs);
+  if (draw.chance("second reign", 0.05)) return { ...secondReign, processes: peers(5, server) };
+  return draw.chance("stale refusal", 0.1) ? { ...staleRefusal, processes: peers(3, server) } : undefined;
+};
+
 /** Slow disks and rare retries keep entries on a minority while leaders change. */
-const variantOf = (protocol: AnyBound, draw: Draw): ReturnType<NonNullable<Setup["swarm"]>> => {
+const variantOf = (protocol: AnyBound, draw: Draw): Variant => {
   const servers = (retryMs: number) => peers(requests.faults.length, withClient(protocol, retryMs));
   if (draw.chance("figure 8", 0.25)) return { processes: servers(figure8RetryMs), workload: figure8Workload };
   // Among three servers, any one vote or acknowledgement makes a majority, so a wrong count shows only among more.
@@ -72,17 +80,14 @@ export const raftExercise: Exercise<"protocol"> = {
     windowMs: stage === "processes" ? 2_000 : 500,
     dials: { gstMs: 0 },
     ...(stage === "faults" && {
-      swarm: (draw) =>
-        draw.chance("second reign", 0.05)
-          ? { ...secondReign, processes: peers(5, withClient(protocol, secondReignRetryMs)) }
-          : { ...variantOf(protocol, draw), plan: figure8Partitions },
+      swarm: (draw) => plannedVariantOf(protocol, draw) ?? { ...variantOf(protocol, draw), plan: figure8Partitions },
       windowMs: figure8EndMs,
       // With slow disks and one server down, votes can split for many terms.
       patienceMs: 25_000,
       dials: { gstMs: 1_000, chaosDelayMsMax: 150 },
     }),
   }),
-  runs: { "no-faults": 50, faults: 2_000 },
+  runs: { "no-faults": 50, faults: 2_200 },
   exhaustive: {
     text: "2 servers and one request",
     bounds: { crashesMax: 1, timeoutsMax: 2, statesMax: 500_000, sync: "at once", network: "multiset" },

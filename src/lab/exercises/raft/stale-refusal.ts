@@ -1,0 +1,26 @@
+// A follower must not commit beyond what a message confirms. That matters only if a leader steps back too far, as after
+// the refusal of an old request. So these runs have three servers and only planned partitions.
+//
+// 1. p0 leads, and all get its entry. 2. p1 is elected, and 3. appends an entry alone, while the others commit another.
+// 4. p1 learns the new term from p2. Its answer to a copy of a request of the first phase reaches p0. 5. All are linked.
+import { inPhases, type Phases, requestsAt, type Variant } from "./phases.ts";
+
+const phases: Phases = [
+  [1_000, ["01", "02"]],
+  [1_100, ["12"]],
+  [1_500, ["12", "01"]],
+  [2_200, ["02"]],
+  [2_700, ["012"]],
+];
+
+const { plan = [], ...settings } = inPhases(phases, 3, 2_200);
+
+export const staleRefusal: Variant = {
+  ...settings,
+  plan: [
+    ...plan,
+    { kind: "partition", form: "one-way", at: 1_100, until: 1_500, left: [0], right: [1] },
+    { kind: "partition", form: "one-way", at: 2_200, until: 2_400, left: [0], right: [1] },
+  ],
+  workload: (draw) => [requestsAt(draw, 0, [900, 2_100]), requestsAt(draw, 1, [1_510])],
+};
