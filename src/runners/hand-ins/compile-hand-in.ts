@@ -83,6 +83,8 @@ export const compileHandIn = async (
   realm: vm.Context,
 ): Promise<CompiledHandIn> => {
   const { code, map } = await bundleHandIn(path, names, '"use strict";');
-  const topLevel = vm.runInContext(code, realm, { filename: scriptName }) as TopLevel;
+  // The debugger, which finds the line of an endless loop, reads only a map within the code.
+  const mapped = `${code}\n//# sourceMappingURL=data:application/json;base64,${Buffer.from(map).toString("base64")}`;
+  const topLevel = vm.runInContext(mapped, realm, { filename: scriptName }) as TopLevel;
   return { evaluate: () => evaluateHandIn(topLevel), locate: locator(map, basename(path)) };
 };
