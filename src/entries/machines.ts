@@ -6,6 +6,7 @@
 
 export {
   type LongPolling,
+  type MachineOnVolume,
   MachineStateError,
   type Part,
   type Parts,
@@ -16,6 +17,8 @@ export {
   type StateMachine,
   type StateSize,
   type Turn,
+  type Volume,
+  withFiles,
 } from "../replication/index.ts";
 
 // The key-value store.

@@ -71,6 +71,7 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
           this.#transport.flush();
         },
         failed,
+        files: resources.fileStore,
       },
       log.image,
       records.incarnation,
@@ -322,7 +323,7 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
     this.#steps.stop();
     this.#monitor.stop();
     clearInterval(this.#certificateTimer);
-    await Promise.all([this.#transport.close(false), this.#log.abandon()]);
+    await Promise.all([this.#transport.close(false), this.#log.abandon(), this.#resources.fileStore?.abandon()]);
     await this.#resources.lock.release();
   }
 }

@@ -3,6 +3,7 @@ import { type DirectoryIdentity, identify } from "./directory/directory-identity
 import { DirectoryLock } from "./directory/directory-lock.ts";
 import { HostRecords } from "./directory/host-records.ts";
 import { NeededFeatures } from "./directory/needed-features.ts";
+import { NodeFileStore } from "./files/node-file-store.ts";
 import type { NodeHostOptions, StorageOptions } from "./node-host-options.ts";
 import { type Credentials, readCredentials } from "./tls/credentials.ts";
 import { WriteAheadLog } from "./wal/write-ahead-log.ts";
@@ -21,6 +22,8 @@ export interface NodeResources {
   readonly credentials: Credentials | null;
   readonly log: WriteAheadLog;
   readonly records: HostRecords;
+  /** Undefined if the file system can't be read synchronously. */
+  readonly fileStore: NodeFileStore | undefined;
   /** Sets the listener of the log. Earlier events are ignored. */
   readonly listenToLog: (listener: LogListener) => void;
 }
@@ -29,6 +32,17 @@ export interface NodeResources {
 export const releaseResources = async (lock: DirectoryLock, log: WriteAheadLog | null): Promise<void> => {
   await log?.abandon();
   await lock.release();
+};
+
+/** The log and the files may each lack space. It is back when neither does. */
+const spaceReporter = ({ onEvent }: NodeHostOptions): ((who: "log" | "files", cause: Error | null) => void) => {
+  const lacking = new Set<string>();
+  return (who, cause) => {
+    if (cause === null) lacking.delete(who);
+    else lacking.add(who);
+    if (cause !== null) onEvent?.({ kind: "space low", cause });
+    else if (lacking.size === 0) onEvent?.({ kind: "space back" });
+  };
 };
 
 /** Locks the directory, checks its identity, reads credentials and log, and records the boot. A failure unlocks it. */
@@ -44,22 +58,32 @@ export const acquireResources = async (options: NodeHostOptions, storage: Storag
     if (lock.narrow !== null) options.onEvent?.({ kind: "lock narrow", cause: lock.narrow });
     const credentials = security.kind === "tls" ? await readCredentials(security, cluster, self) : null;
     const needed = new NeededFeatures(storage.files, directory, identity, options.featureOf);
+    const onSpace = spaceReporter(options);
     log = await WriteAheadLog.open({
       directory: join(options.directory, "log"),
       ...storage,
       before: () => needed.pending,
       onDurable: (position) => listener?.onDurable(position),
       onFailure: (error) => listener?.onFailure(error),
-      onSpaceLow: (cause) => options.onEvent?.({ kind: "space low", cause }),
-      onSpaceBack: () => options.onEvent?.({ kind: "space back" }),
+      onSpaceLow: (cause) => onSpace("log", cause),
+      onSpaceBack: () => onSpace("log", null),
       onTornTail: (file, bytes) => options.onEvent?.({ kind: "torn tail cut", file, bytes }),
     });
     signal?.throwIfAborted();
     const records = await HostRecords.open(log);
+    const { files } = storage;
+    const fileStore =
+      files.readNow &&
+      (await NodeFileStore.open({
+        directory: join(directory, "files"),
+        files: files as Required<typeof files>,
+        onFailure: (error) => listener?.onFailure(error),
+        onSpace: (cause) => onSpace("files", cause),
+      }));
     const listenToLog = (next: LogListener): void => {
       listener = next;
     };
-    return { lock, identity, needed, credentials, log, records, listenToLog };
+    return { lock, identity, needed, credentials, log, records, fileStore, listenToLog };
   } catch (error) {
     await releaseResources(lock, log);
     throw error;

@@ -1,3 +1,4 @@
+import type { FileStore } from "../model/files/file-store.ts";
 import {
   type ChannelTable,
   clone,
@@ -41,6 +42,7 @@ export interface StepIO {
   readonly flush: () => void;
   /** A handler or a listener threw. No further calls follow. */
   readonly failed: (error: unknown) => void;
+  readonly files?: FileStore | undefined;
 }
 
 const messageOf = (
@@ -182,6 +184,7 @@ export class NodeSteps {
       random: (_path, _name, below) => Math.floor(Math.random() * below),
       ...authenticatorOf(self, signing),
       note: traced ? (path, text) => void this.#record("note", -1, path, text) : undefined,
+      files: this.#io.files,
       mark: onMark,
       observe: onInside,
     };

@@ -2,11 +2,27 @@ import { aFunction, aText, checkFields, type Expected, optional } from "../model
 
 const aVersion: Expected = { words: "a number", accepts: (value) => typeof value === "number" };
 
+const aSlicing: Expected = {
+  words: "an object with view, slice and restore",
+  accepts: (value) => ["view", "slice", "restore"].every((name) => typeof Object(value)[name] === "function"),
+};
+const neededOnVolume = { hash: aFunction, slicing: aSlicing, checkpointing: aSlicing };
+
 /** Validates a state machine at run time, for callers in JavaScript. @throws ArgumentError. */
-export const checkMachine = (call: string, machine: unknown): void =>
+export const checkMachine = (call: string, machine: unknown, isOnVolume = false): void =>
   checkFields(
     call,
     machine,
-    { name: aText, version: aVersion, init: aFunction, apply: aFunction, query: aFunction, hash: optional(aFunction) },
-    `${call}({ name: "counter", version: 1, init, apply, query })`,
+    {
+      name: aText,
+      version: aVersion,
+      init: aFunction,
+      apply: aFunction,
+      query: aFunction,
+      hash: optional(aFunction),
+      ...(isOnVolume && neededOnVolume),
+    },
+    isOnVolume
+      ? `${call}((volume) => ({ name: "notes", version: 1, init, apply, query, hash, slicing, checkpointing }))`
+      : `${call}({ name: "counter", version: 1, init, apply, query })`,
   );

@@ -54,6 +54,9 @@ export type Entry =
 /** The feature that adds leases and a change history to the key-value store. */
 export const coordinationFeature = "coordination";
 
+/** The feature that lets snapshots refer to files. */
+export const checkpointsFeature = "checkpoints";
+
 /**
  * For each kind of entry, the feature that a replica needs to apply it, or null if every release can. A release without
  * the feature would skip the entry and diverge.
@@ -75,7 +78,12 @@ export const isKnownEntry = ({ kind }: Entry): boolean => Object.hasOwn(entryFea
 interface StoredValue {
   readonly kind?: unknown;
   readonly command?: Entry;
-  readonly chunk?: { readonly kind?: unknown; readonly chunk?: unknown; readonly timeline?: Timeline };
+  readonly chunk?: {
+    readonly kind?: unknown;
+    readonly chunk?: unknown;
+    readonly timeline?: Timeline;
+    readonly isCheckpoint?: true;
+  };
 }
 
 /** The feature that a release needs to read a stored value, or undefined if every release can. */
@@ -83,6 +91,7 @@ export const featureOfStored = (value: unknown): string | undefined => {
   const { kind, command, chunk } = (value ?? {}) as StoredValue;
   // Raft stores a snapshot chunk in the field `chunk`, beside its checksum.
   if (chunk?.kind === "machine" && Object.hasOwn(Object(chunk.chunk), "coordination")) return coordinationFeature;
+  if (chunk?.isCheckpoint === true) return checkpointsFeature;
   if (chunk?.timeline !== undefined) return epochsFeature;
   return kind === "command" && command !== undefined ? (entryFeatures[command.kind] ?? undefined) : undefined;
 };

@@ -5,8 +5,9 @@ export type { Service, ServiceClientOptions, ServiceClientRules } from "./client
 export { commandBytesMax } from "./client/client-state.ts";
 export * from "./client/service-client.ts";
 export * from "./entry.ts";
+export type { Volume } from "./files/volume.ts";
+export { withFiles } from "./files/with-files.ts";
 export * from "./outcome.ts";
-
 export * from "./replica/hash-reports.ts";
 export type { ReplicaOptions, ReplicaRules } from "./replica/replica-options.ts";
 export * from "./replica/replica-port.ts";

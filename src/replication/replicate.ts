@@ -251,6 +251,7 @@ const setupOf = <State, Command, Answer, Query, Result>(
       ...(variant.crashes > usual.crashes && { downMsMax: 40 }),
       fullDisks: variant.diskFaults,
       slowDisks: variant.diskFaults,
+      ...(machine.onVolume && { badReads: variant.diskFaults }),
       partitions: 3,
     },
   });

@@ -100,6 +100,7 @@ export const replicatedService = <State, Command, Answer, Query, Result>(
     passMs,
     commandsMax: limits.commandsMax,
     setting: machine.setting,
+    checkpoints: machine.onVolume && (options.replica?.checkpoints ?? "always"),
     rules,
   });
   const host = machineHost(machine, { limits, hashEvery, rules });
@@ -148,6 +149,7 @@ const serviceOptions: KnownOptions<ServiceOptions> = {
     snapshotEvery: true,
     tells: true,
     epochs: true,
+    checkpoints: true,
     forwarding: { requestsMax: true, bytesMax: true },
   },
   client: { timeoutMs: true, retryMs: true, spreadsQueries: true, togetherMax: true },

@@ -1,4 +1,5 @@
 import { clone, hashPlain53, PlainDataError, refusalOf } from "../model/index.ts";
+import type { Volume } from "./files/volume.ts";
 
 /** The context of a command: its position in the log, and the time that the log records. */
 export interface Turn {
@@ -173,6 +174,28 @@ export interface StateMachine<State, Command, Answer, Query = never, Result = ne
    * promise.
    */
   readonly answersArePlain?: true;
+  /** Set by `withFiles`. A replica that has files runs the result in place of this state machine. */
+  onVolume?(volume: Volume): MachineOnVolume<State, Command, Answer, Query, Result>;
+}
+
+/** A state machine whose state refers to the files of a volume. */
+export interface MachineOnVolume<State, Command, Answer, Query = never, Result = never>
+  extends StateMachine<State, Command, Answer, Query, Result> {
+  /**
+   * Saves and restores the state without the content of the files, which the replica keeps and sends with it. Chunks may
+   * contain file numbers and offsets. `slice` may also write files of its own. The checkpoint keeps them,
+   * so remove each once it is written, and again once `restore` has read it.
+   */
+  readonly checkpointing: Slicing<State>;
+  /** Chunks with the content, for replicas that lack the files. */
+  readonly slicing: Slicing<State>;
+  /** Must not read files. */
+  hash(state: State): number;
+  /**
+   * Does a small part of local upkeep, such as moving live data out of a file that is mostly garbage. It must not change
+   * what clients can observe. Returns whether there is more to do.
+   */
+  maintain?(state: State): boolean;
 }
 
 /** Thrown if the state of a state machine is not plain data, so that no replica can hash it or take a snapshot. */

@@ -2,7 +2,8 @@ import type { StateMachine } from "./state-machine.ts";
 
 /**
  * Returns a state machine with some members replaced. The members are listed one by one, because spreading an object
- * would drop the methods of a class. Add every new member of `StateMachine` here.
+ * would drop the methods of a class. Add every new member of `StateMachine` here. Only `onVolume` is dropped,
+ * since its result would lack the changes.
  */
 export const wrappedMachine = <State, Command, Answer, Query, Result>(
   machine: StateMachine<State, Command, Answer, Query, Result>,

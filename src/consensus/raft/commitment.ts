@@ -5,6 +5,7 @@ import type { Settings } from "./raft-options.ts";
 import type { RaftIO, RaftState } from "./raft-state.ts";
 import { answerReads } from "./read-index.ts";
 import type { LogIndex } from "./replicated-log.ts";
+import { awaitsFiles } from "./snapshot-files.ts";
 
 /**
  * Indicates committed entries to the user in order, up to the limit per step. The rest follows in later steps: after a
@@ -15,7 +16,7 @@ export const applyCommitted = (
   io: RaftIO,
   { appliedPerStepMax, appliedBytesPerStepMax, bytesOf, rules }: Settings,
 ): void => {
-  if (s.handover !== null) return;
+  if (s.handover !== null || awaitsFiles(io)) return;
   const { entries } = io.disk;
   const committed = rules.mayApply(s.commitIndex, lastLogIndex(io));
   assert(s.lastApplied <= committed, "only committed entries are applied");

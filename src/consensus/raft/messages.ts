@@ -1,3 +1,4 @@
+import type { SnapshotFiles } from "../../model/files/checked-file.ts";
 import type { NodeId } from "../../model/index.ts";
 import type { Configuration } from "./configuration.ts";
 import type { LogIndex, Term } from "./replicated-log.ts";
@@ -20,6 +21,8 @@ export interface SnapshotHead {
   readonly chunks: number;
   /** Computed over the checksums of all chunks: two replicas may split the same state differently. */
   readonly checksum: number;
+  /** The files that the chunks refer to. Releases before 0.3.0 would ignore them. */
+  readonly files?: SnapshotFiles;
 }
 
 /** A chunk with its checksum, as stored and sent. */
@@ -73,7 +76,7 @@ export interface AppendEntriesReply {
   readonly round: number;
 }
 
-/** A chunk of a snapshot. */
+/** A chunk of a snapshot. Numbers after those of its chunks carry pieces of its files, as bytes. */
 export interface InstallSnapshot<Chunk> {
   readonly kind: "InstallSnapshot";
   readonly term: Term;

@@ -1,3 +1,5 @@
+import type { FileHead } from "../../model/files/checked-file.ts";
+import type { FileStore } from "../../model/files/file-store.ts";
 import type { IO, Log, NodeId } from "../../model/index.ts";
 import type { Sessions } from "../../textbook/links/session-link.ts";
 import type { Configuration, MembershipChange } from "./configuration.ts";
@@ -14,6 +16,18 @@ export interface TermAndVote {
 export interface StoredSnapshot {
   readonly head: SnapshotHead;
   readonly from: number;
+  /** Where this process keeps the files of the head. */
+  readonly folder?: string;
+}
+
+/** The files of the incoming snapshot, as far as they have arrived from the leader of a term. */
+export interface ReceivedFiles {
+  readonly term: Term;
+  readonly folder: string;
+  readonly heads: FileHead[];
+  pieces: number;
+  /** The number of the sync that began after the last piece. */
+  sync: number | null;
 }
 
 /** AppendEntries messages in flight to one follower. */
@@ -179,6 +193,11 @@ export interface RaftState {
   saving: Saving | null;
   /** The checksum of the first chunks of the incoming snapshot. Kept up to date, since old chunks may be on disk only. */
   received: { count: number; checksum: number } | null;
+  receivedFiles?: ReceivedFiles | null;
+  /** How many folders this incarnation has begun for such files. */
+  folders?: number;
+  /** Files that the user has dropped, and a snapshot still needs. */
+  unusedFiles?: readonly string[];
   /** The latest leadership indication. */
   said: { readonly role: Role; readonly term: Term; readonly leader: NodeId | null };
 }
@@ -195,6 +214,7 @@ export interface RaftSpec<Command, Chunk> {
     /** The snapshot being received from a leader, with the chunks so far. */
     incoming: StoredSnapshot | null;
     chunks: Log<CheckedChunk<Chunk>>;
+    files: FileStore | null;
   };
   timers: {
     /** No message from a leader for the minimum election timeout. */
@@ -213,7 +233,7 @@ export interface RaftSpec<Command, Chunk> {
     /** A request to the leader wasn't answered. */
     read: [serial: number];
   };
-  later: { stored: [term: Term, index: LogIndex]; saved: [index: LogIndex] };
+  later: { stored: [term: Term, index: LogIndex]; saved: [index: LogIndex]; unneeded: [names: readonly string[]] };
 }
 
 /** Commands and chunks are opaque inside the protocol. */

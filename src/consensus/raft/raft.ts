@@ -1,3 +1,4 @@
+import { hostFiles } from "../../model/files/file-store.ts";
 import type { Module, NodeId } from "../../model/index.ts";
 import { configurationOf, isVoter, membersOf } from "./configuration.ts";
 import { onDiskSpace, seekSpace } from "./disk-space.ts";
@@ -12,6 +13,7 @@ import { askLeader, giveUpAsking, read } from "./read-index.ts";
 import { receive } from "./receive.ts";
 import { flush, hasNothingToSend, onCommitPatience, onHeartbeat, onSession, onStored } from "./replication.ts";
 import { awaitElection, enterTerm, hearLeader, missLeader } from "./roles.ts";
+import { cutFiles, dropFiles, removeFiles, sweepFiles } from "./snapshot-files.ts";
 import { beginHandover, handOn } from "./snapshot-handover.ts";
 import { endIdleTransfers } from "./snapshot-sending.ts";
 import { cleanSnapshots, saveSnapshot } from "./snapshot-store.ts";
@@ -59,6 +61,7 @@ const boot = (s: RaftState, io: RaftIO, settings: Settings): void => {
   s.votedFor = termAndVote.value.votedFor;
   if (entries.end === 0) entries.cutBefore(1);
   cleanSnapshots(io);
+  cutFiles(io);
   if (snapshot.value !== null) {
     s.lastIncludedIndex = snapshot.value.head.lastIncludedIndex;
     s.lastIncludedTerm = snapshot.value.head.lastIncludedTerm;
@@ -137,7 +140,14 @@ export const raft = <Command, Chunk>(options: RaftOptions<Command> = {}): Raft<C
     name: "Raft",
     source: "Ongaro and Ousterhout 2014; Ongaro 2014",
     marks,
-    disk: { termAndVote: { term: 0, votedFor: null }, entries: "log", snapshot: null, incoming: null, chunks: "log" },
+    disk: {
+      termAndVote: { term: 0, votedFor: null },
+      entries: "log",
+      snapshot: null,
+      incoming: null,
+      chunks: "log",
+      files: hostFiles,
+    },
     init: initialState,
     start: (s, io) => boot(s, io, settings),
     settled(s, io) {
@@ -154,6 +164,10 @@ export const raft = <Command, Chunk>(options: RaftOptions<Command> = {}): Raft<C
         changeMembers: (s, io, id, change) => changeMembers(s, io, settings, id, change),
         saveSnapshot: (s, io, index, number, chunk, isLast) =>
           saveSnapshot(s, io, settings, index, number, { chunk, isLast }),
+        saveWithFiles: (s, io, index, number, chunk, files) =>
+          saveSnapshot(s, io, settings, index, number, { chunk, isLast: true, files }),
+        dropFiles,
+        sweepFiles: (_s, io) => sweepFiles(io),
       },
       sessions: {
         deliver: (s, io, from, message) => receive(s, io, settings, from, message),
@@ -191,6 +205,7 @@ export const raft = <Command, Chunk>(options: RaftOptions<Command> = {}): Raft<C
       durable: {
         stored: (s, io, term, index) => onStored(s, io, settings, term, index),
         saved: (_s, io, index) => io.up.snapshotSaved(index),
+        unneeded: (_s, io, names) => removeFiles(io, names),
       },
     },
   };

@@ -1,3 +1,4 @@
+import type { LocalFiles } from "../../model/files/checked-file.ts";
 import type { NodeId, Port } from "../../model/index.ts";
 import type { Configuration, MembershipChange } from "./configuration.ts";
 
@@ -61,6 +62,10 @@ export type Role = "follower" | "pre-candidate" | "candidate" | "leader";
  * chunks, each in a separate step: number 0 means to discard all state, and after the last one the state is that of
  * `index`. While a snapshot is being restored, no entries are indicated and no reads are answered.
  *
+ * **Files.** The last chunk may name durable files that belong to the snapshot. The log keeps them, sends them to other
+ * processes, and names them with the first chunk that it restores. From then on the user may append to them, and must drop
+ * them in the end.
+ *
  * The user of the log must not write to disk in the steps of these handlers if the leader should send entries in
  * parallel with its own disk write: its messages would wait for those writes.
  *
@@ -88,6 +93,12 @@ export interface ReplicatedLog<Command, Chunk> extends Port {
     readonly changeMembers: (id: RequestId, change: MembershipChange) => void;
     /** Chunk `number` of a snapshot of the state right after `index`. This process must have indicated that index. */
     readonly saveSnapshot: (index: LogIndex, number: number, chunk: Chunk, isLast: boolean) => void;
+    /** In place of `saveSnapshot`, for the last chunk of a snapshot that refers to files. They must be durable. */
+    readonly saveWithFiles?: (index: LogIndex, number: number, chunk: Chunk, files: LocalFiles) => void;
+    /** Removes these files as soon as no snapshot needs them. Not every log supports files. */
+    readonly dropFiles?: (names: readonly string[]) => void;
+    /** At the start, before any file is written: removes all files that are not part of the snapshot. */
+    readonly sweepFiles?: () => void;
   };
   readonly indications: {
     /** The proposal is in the log of this process, the leader. It isn't committed yet. */
@@ -103,6 +114,8 @@ export interface ReplicatedLog<Command, Chunk> extends Port {
     readonly readReady: (id: RequestId, index: LogIndex) => void;
     /** The next chunk of a snapshot of the state right after `index`. */
     readonly restored: (index: LogIndex, number: number, chunk: Chunk, isLast: boolean) => void;
+    /** In place of `restored`, for the first chunk of a snapshot that refers to files. */
+    readonly restoredWithFiles?: (index: LogIndex, chunk: Chunk, isLast: boolean, files: LocalFiles) => void;
     /** This process has saved a snapshot of `index`: it is complete and durable. */
     readonly snapshotSaved: (index: LogIndex) => void;
     /** The role of this process, or its known term or leader, has changed. */

@@ -3,6 +3,7 @@ import { configurationOfServer, forgetBefore, termAt } from "./log.ts";
 import type { InstallSnapshot } from "./messages.ts";
 import type { Settings } from "./raft-options.ts";
 import type { RaftIO, RaftState, StoredSnapshot } from "./raft-state.ts";
+import { addPiece, dropUnseenFiles, receivedFilesOf } from "./snapshot-files.ts";
 import { beginHandover } from "./snapshot-handover.ts";
 import { abandonUnfinished, chained, checksumOf, forgetOldChunks, takeSnapshot } from "./snapshot-store.ts";
 
@@ -46,6 +47,7 @@ const install = (s: RaftState, io: RaftIO, { rules }: Settings, incoming: Stored
     s.configurations.length = 1;
     s.storedIndex = rules.storedAfterCut(s.storedIndex, lastIncludedIndex);
   }
+  dropUnseenFiles(s, io);
   io.disk.incoming.set(null);
   s.received = null;
   takeSnapshot(s, io, incoming);
@@ -66,6 +68,28 @@ const incomingFor = (s: RaftState, io: RaftIO, { head }: InstallSnapshot<unknown
   return begun;
 };
 
+/**
+ * Receives a piece of the snapshot's files. The last one is not confirmed until the files are durable, so the leader
+ * repeats it until then.
+ */
+const onPiece = (
+  s: RaftState,
+  io: RaftIO,
+  settings: Settings,
+  leader: NodeId,
+  m: InstallSnapshot<unknown>,
+  incoming: StoredSnapshot,
+): void => {
+  const { head, number, checked } = m;
+  const received = receivedFilesOf(s, io, head.files!);
+  const isNext = number === head.chunks + received.pieces && checksumOf(checked.chunk) === checked.checksum;
+  if (!isNext || !addPiece(io, received, head.files!, checked.chunk as Uint8Array))
+    return answer(s, io, leader, m, head.chunks + received.pieces);
+  s.receivedFiles = null;
+  install(s, io, settings, { ...incoming, folder: received.folder });
+  answerMatch(s, io, leader, head.lastIncludedIndex);
+};
+
 /** Receives a chunk of the leader's snapshot. */
 export const onInstallSnapshot = (
   s: RaftState,
@@ -79,6 +103,7 @@ export const onInstallSnapshot = (
   const incoming = incomingFor(s, io, m);
   const { chunks } = io.disk;
   const received = chunks.end - incoming.from;
+  if (head.files !== undefined && received === head.chunks) return onPiece(s, io, settings, leader, m, incoming);
   if (number !== received || checksumOf(checked.chunk) !== checked.checksum) {
     return answer(s, io, leader, m, received);
   }
@@ -89,6 +114,7 @@ export const onInstallSnapshot = (
     abandonUnfinished(s, io);
     return answer(s, io, leader, m, 0);
   }
+  if (head.files !== undefined) return answer(s, io, leader, m, head.chunks);
   install(s, io, settings, incoming);
   assert(s.lastIncludedIndex === head.lastIncludedIndex, "the snapshot that came is the one that is installed");
   answerMatch(s, io, leader, head.lastIncludedIndex);

@@ -1,8 +1,9 @@
 import type { NodeId } from "../../model/index.ts";
-import type { InstallSnapshotReply } from "./messages.ts";
+import type { CheckedChunk, InstallSnapshotReply } from "./messages.ts";
 import type { Settings } from "./raft-options.ts";
-import type { Progress, RaftIO, RaftState } from "./raft-state.ts";
-import { forgetOldChunks } from "./snapshot-store.ts";
+import type { Progress, RaftIO, RaftState, StoredSnapshot } from "./raft-state.ts";
+import { filesOf, pieceAt, pieceCount } from "./snapshot-files.ts";
+import { checksumOf, forgetOldChunks } from "./snapshot-store.ts";
 
 /** The log doesn't reach back to a follower's position, so it receives the snapshot instead. */
 export const beginTransfer = (s: RaftState, io: RaftIO, progress: Progress): void => {
@@ -13,15 +14,22 @@ export const beginTransfer = (s: RaftState, io: RaftIO, progress: Progress): voi
   progress.transfer = { snapshot, next: 0, acknowledged: 0, acknowledgedBefore: 0 };
 };
 
+const chunkAt = (io: RaftIO, snapshot: StoredSnapshot, number: number): CheckedChunk<unknown> => {
+  const { head, from } = snapshot;
+  if (number < head.chunks) return io.disk.chunks.at(from + number);
+  const chunk = pieceAt(io, filesOf(snapshot)!, number - head.chunks);
+  return { chunk, checksum: checksumOf(chunk) };
+};
+
 /** Sends chunks up to the in-flight limit. */
 export const sendChunks = (s: RaftState, io: RaftIO, { chunksInFlightMax }: Settings, progress: Progress): void => {
   const { transfer } = progress;
   if (transfer === null) return;
-  const { head, from } = transfer.snapshot;
-  const end = Math.min(head.chunks, transfer.acknowledged + chunksInFlightMax);
+  const { head } = transfer.snapshot;
+  const end = Math.min(head.chunks + pieceCount(io, transfer.snapshot), transfer.acknowledged + chunksInFlightMax);
   while (transfer.next < end) {
     const number = transfer.next++;
-    const checked = io.disk.chunks.at(from + number);
+    const checked = chunkAt(io, transfer.snapshot, number);
     io.sessions.send(progress.node, { kind: "InstallSnapshot", term: s.currentTerm, head, number, checked });
   }
 };

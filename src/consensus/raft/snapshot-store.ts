@@ -1,8 +1,10 @@
+import type { LocalFiles } from "../../model/files/checked-file.ts";
 import { hashPlain, hashWord } from "../../model/index.ts";
 import { forgetBefore, termAt } from "./log.ts";
 import type { Settings } from "./raft-options.ts";
 import type { RaftIO, RaftState, StoredSnapshot } from "./raft-state.ts";
 import type { LogIndex } from "./replicated-log.ts";
+import { abandonReceivedFiles, collectFiles } from "./snapshot-files.ts";
 
 /**
  * The checksum of a chunk. The log's checksum doesn't replace it: that one covers the file content, so it misses
@@ -34,11 +36,12 @@ export const cleanSnapshots = (io: RaftIO): void => {
 export const abandonUnfinished = (s: RaftState, io: RaftIO): void => {
   s.saving = null;
   s.received = null;
+  abandonReceivedFiles(s, io);
   if (io.disk.incoming.value !== null) io.disk.incoming.set(null);
   dropUnfinished(io);
 };
 
-/** Deletes chunks of older snapshots, except those still being sent to a follower. */
+/** Deletes chunks and files of older snapshots, except those still being sent to a follower. */
 export const forgetOldChunks = (s: RaftState, io: RaftIO): void => {
   const { snapshot, chunks } = io.disk;
   if (snapshot.value === null) return;
@@ -48,6 +51,7 @@ export const forgetOldChunks = (s: RaftState, io: RaftIO): void => {
     if (transfer !== null && transfer !== undefined) from = Math.min(from, transfer.snapshot.from);
   }
   if (from > chunks.first) chunks.cutBefore(from);
+  collectFiles(s, io);
 };
 
 /** The configuration that applied at an index. */
@@ -102,7 +106,7 @@ export const saveSnapshot = (
   settings: Settings,
   index: LogIndex,
   number: number,
-  { chunk, isLast }: { readonly chunk: unknown; readonly isLast: boolean },
+  { chunk, isLast, files }: { readonly chunk: unknown; readonly isLast: boolean; readonly files?: LocalFiles },
 ): void => {
   const lastIncludedTerm = termAt(s, io, index);
   const isPossible = index > s.lastIncludedIndex && index <= s.lastApplied && lastIncludedTerm !== null;
@@ -130,8 +134,9 @@ export const saveSnapshot = (
     configuration,
     chunks: number + 1,
     checksum: saving.checksum,
+    ...(files && { files: { lastFile: files.lastFile, heads: files.heads } }),
   };
-  takeSnapshot(s, io, { head, from: saving.from });
+  takeSnapshot(s, io, { head, from: saving.from, ...(files && { folder: files.folder }) });
   forgetOldChunks(s, io);
   forgetEntries(s, io, settings, index);
   io.whenDurable.saved(index);

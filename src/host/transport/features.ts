@@ -33,6 +33,7 @@ const features: readonly Feature[] = [
       "Leaders may log epochs, which make ids unique and carry restores. Clients and followers may declare restores.",
     since: "0.3.0",
   },
+  { name: "checkpoints", allows: "Snapshots may refer to files, which follow their chunks.", since: "0.3.0" },
 ];
 
 /** The names of all features of this release. */

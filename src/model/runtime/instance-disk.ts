@@ -1,5 +1,6 @@
 import { assert } from "../assert.ts";
 import type { LogIO, RecordIO } from "../contract/module.ts";
+import { type FileStore, hostFiles } from "../files/file-store.ts";
 import { type Append, entryAt, type LogImage, logImage, moduleImage } from "./disk-image.ts";
 import type { Instance } from "./instance.ts";
 import type { MachineContext } from "./machine-context.ts";
@@ -86,14 +87,29 @@ class DiskLog implements LogIO<unknown> {
   }
 }
 
+/** The files of the host, which all instances share. */
+class HostFiles {
+  readonly #machine: MachineContext;
+
+  constructor(machine: MachineContext) {
+    this.#machine = machine;
+  }
+
+  get value(): FileStore | null {
+    return this.#machine.host.files ?? null;
+  }
+}
+
+const makeCell = (machine: MachineContext, instance: Instance, name: string, initial: unknown): object => {
+  if (initial === hostFiles) return new HostFiles(machine);
+  return initial === "log" ? new DiskLog(machine, instance, name) : new DiskRecord(machine, instance, name, initial);
+};
+
 /** The declared records and logs of an instance, by name. */
 export const makeDisk = (machine: MachineContext, instance: Instance): object => {
   const declared = instance.module.disk;
   if (declared === undefined) return {};
   return Object.fromEntries(
-    Object.entries(declared).map(([name, initial]) => [
-      name,
-      initial === "log" ? new DiskLog(machine, instance, name) : new DiskRecord(machine, instance, name, initial),
-    ]),
+    Object.entries(declared).map(([name, initial]) => [name, makeCell(machine, instance, name, initial)]),
   );
 };

@@ -1,4 +1,5 @@
 import type { ClockKind, Delay, Signed } from "../contract/module.ts";
+import type { FileStore } from "../files/file-store.ts";
 import type { Frame } from "./disk-image.ts";
 import type { TimerBox } from "./instance.ts";
 
@@ -20,6 +21,8 @@ export interface NodeHost {
   sign(body: unknown): Signed<unknown>;
   /** Whether the named signer signed it. */
   verify(signed: Signed<unknown>): boolean;
+  /** Absent if the host keeps no files. */
+  readonly files?: FileStore | undefined;
   /** Absent if notes aren't recorded. Then no text is created. */
   readonly note?: ((path: string, text: string, detail: readonly unknown[]) => void) | undefined;
   /** A rare path was taken. Absent if marks aren't counted. */

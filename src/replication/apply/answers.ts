@@ -1,8 +1,10 @@
+import { pinOf } from "../files/file-table.ts";
 import { plainBytes } from "../plain-bytes.ts";
 import type { Part } from "../state-machine.ts";
 import { callMachine } from "./call-machine.ts";
 import { dropHeld, hold, wake, wakeConcerned } from "./held-queries.ts";
 import type { Answered, Answering, Host, HostIO, Settings } from "./host-options.ts";
+import { pinnedTable, settingsOn } from "./hosted-files.ts";
 import { isAnswerTooLarge, isExhausted, type Meter, newMeter } from "./work.ts";
 
 /** The fixed cost of a query, outside the state machine. */
@@ -16,7 +18,7 @@ const answer = (
   io: HostIO,
   { machine, slicing }: Settings,
   id: number,
-  { index, view, query, cursor }: Answering<unknown, unknown>,
+  { index, view, query, cursor, pin }: Answering<unknown, unknown>,
   meter: Meter,
 ): Answered<unknown> => {
   const { parts } = machine;
@@ -32,7 +34,8 @@ const answer = (
   meter.spent += queryWork + work;
   if (isAnswerTooLarge(result, work)) return { kind: "too large" };
   if (next !== null) {
-    s.answering.set(id, { index, view: cursor === null ? slicing.view(view) : view, query, cursor: next });
+    const pinned = s.table && { pin: pin ?? pinOf(s.table) };
+    s.answering.set(id, { index, view: cursor === null ? slicing.view(view) : view, query, cursor: next, ...pinned });
     io.mark("an answer in parts");
   }
   return { kind: "answer", result, isLast: next === null };
@@ -80,10 +83,12 @@ export const wakeQueries = (s: Host, io: HostIO, { machine }: Settings, position
 export const answerFurther = (s: Host, io: HostIO, settings: Settings, id: number): void => {
   const { held, index, data: view } = s;
   if (held.waiting.has(id)) wake(held, settings.machine.polling!, id, heldPosition(s, settings)!);
-  const answering = held.woken.has(id) ? { index, view, query: held.woken.get(id), cursor: null } : s.answering.get(id);
+  const answering: Answering<unknown, unknown> | undefined = held.woken.has(id)
+    ? { index, view, query: held.woken.get(id), cursor: null }
+    : s.answering.get(id);
   if (answering === undefined) return;
   dropHeld(held, id);
   const meter = newMeter();
-  const part = answer(s, io, settings, id, answering, meter);
+  const part = answer(s, io, settingsOn(io, settings, pinnedTable(s, answering.pin)), id, answering, meter);
   io.up.further(id, answering.index, part, meter.spent);
 };

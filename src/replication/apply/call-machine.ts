@@ -12,11 +12,15 @@ export const machineFailed = { kind: "machine failed" } as const;
 
 /**
  * Rethrows errors that reveal a defect of the state machine: a state that is not plain data, or a nondeterministic call
- * that the simulator caught. A "machine failed" answer would hide them.
+ * that the simulator caught. A "machine failed" answer would hide them. A storage error is rethrown too: other
+ * replicas would give another answer.
  */
 const rethrowFault = (name: string, error: unknown): void => {
   if (error instanceof MachineStateError) throw error;
-  if (isError(error) && (error as { readonly code?: unknown }).code === "FORBIDDEN_GLOBAL")
+  if (!isError(error)) return;
+  const { code } = error as { readonly code?: unknown };
+  if (code === "STORAGE_FAILED" || code === "LOG_CORRUPT") throw error;
+  if (code === "FORBIDDEN_GLOBAL")
     throw new Error(`the machine "${name}" is not deterministic: ${error.message}`, { cause: error });
 };
 

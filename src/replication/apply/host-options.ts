@@ -1,7 +1,11 @@
+import type { LocalFiles } from "../../model/files/checked-file.ts";
+import type { FileStore } from "../../model/files/file-store.ts";
 import type { IO, Port } from "../../model/index.ts";
 import type { End, Entry, MemberAddress } from "../entry.ts";
+import type { FileTable, Pin } from "../files/file-table.ts";
+import type { Volume } from "../files/volume.ts";
 import type { ClientSessions, SessionLimits } from "../sessions/client-sessions.ts";
-import type { Slicing, StateHash, StateMachine, StateSize } from "../state-machine.ts";
+import type { MachineOnVolume, Slicing, StateHash, StateMachine, StateSize } from "../state-machine.ts";
 import type { HeldQueries } from "./held-queries.ts";
 import type { IncomingSnapshot, OutgoingSnapshot, ServiceData, SnapshotChunk } from "./service-snapshot.ts";
 
@@ -20,6 +24,8 @@ export type Answered<Result> =
  */
 export interface HostedMachine<Answer, Query, Result> extends Port {
   readonly requests: {
+    /** Before the first entry: keeps the state on files from now on, if the state machine and the host can. */
+    readonly openFiles?: () => void;
     /** Applies the next entry. Indexes must increase. */
     readonly apply: (index: number, entry: Entry) => void;
     /**
@@ -33,12 +39,14 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
     readonly drop: (id: number) => void;
     /** Requests a `hashNow` indication. */
     readonly askHash: () => void;
-    /** Starts a snapshot of the current state, and abandons any snapshot in progress. */
-    readonly snapshot: () => void;
+    /** Starts a snapshot of the current state, and abandons any snapshot in progress. It is a checkpoint if that is allowed and the state has files. */
+    readonly snapshot: (mayBeCheckpoint?: boolean) => void;
     /** Requests the next chunk of the snapshot in progress. */
     readonly slice: () => void;
     /** Restores a chunk of a snapshot. Chunks must arrive in order. The last one replaces the state. */
     readonly restore: (index: number, number: number, chunk: SnapshotChunk, isLast: boolean) => void;
+    /** In place of `restore`, for the first chunk of a checkpoint. */
+    readonly restoreWithFiles?: (index: number, header: SnapshotChunk, files: LocalFiles) => void;
   };
   readonly indications: {
     /** An entry was applied. */
@@ -61,6 +69,10 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
     readonly further: (id: number, index: number, answer: Answered<Result>, work?: number) => void;
     /** A chunk of the snapshot of the state right after `index`. */
     readonly sliced: (index: number, number: number, chunk: SnapshotChunk, isLast: boolean) => void;
+    /** In place of `sliced`, for the last chunk of a checkpoint. Its files are durable. */
+    readonly slicedWithFiles?: (index: number, number: number, chunk: SnapshotChunk, files: LocalFiles) => void;
+    /** Neither the state nor a view of it refers to these files any longer. */
+    readonly unusedFiles?: (names: readonly string[]) => void;
     /** A snapshot was restored. It has the state right after `index`, at the service time `timeMs`. */
     readonly restored: (index: number, timeMs: number) => void;
   };
@@ -108,6 +120,7 @@ export interface Answering<State, Query> {
   readonly view: State;
   readonly query: Query;
   readonly cursor: unknown;
+  readonly pin?: Pin | undefined;
 }
 
 /** The replicated state, and the local state of queries and snapshots. */
@@ -127,21 +140,35 @@ export interface HostState<State, Answer, Query> extends ServiceData<State, Answ
   incoming: IncomingSnapshot<State, Answer> | null;
   answering: Map<number, Answering<State, Query>>;
   readonly held: HeldQueries<Query>;
+  /** The files of `data`. This and the following fields are absent if the state is kept in memory. */
+  table?: FileTable;
+  /** The tables of replaced states, while views read their files. */
+  retired?: readonly FileTable[];
+  /** How many tables this incarnation has made. */
+  folders?: number;
+  isMaintaining?: boolean;
 }
 
 export type HostSpec<State, Answer, Query, Result> = {
   provides: HostedMachine<Answer, Query, Result>;
   uses: Record<never, never>;
   state: HostState<State, Answer, Query>;
+  disk: { files: FileStore | null };
+  timers: { slice: []; maintain: [] };
 };
 
 /** States, commands, queries and answers are opaque inside the host. */
 export type Host = HostState<unknown, unknown, unknown>;
 export type HostIO = IO<HostSpec<unknown, unknown, unknown, unknown>>;
 
+type AnyOnVolume = MachineOnVolume<unknown, unknown, unknown, unknown, unknown>;
+
 /** The state machine, and the options with their defaults filled in. */
 export interface Settings extends Omit<MachineHostOptions, "rules"> {
-  readonly machine: StateMachine<unknown, unknown, unknown, unknown, unknown>;
+  readonly machine: StateMachine<unknown, unknown, unknown, unknown, unknown> & Pick<AnyOnVolume, "maintain">;
   readonly slicing: Slicing<unknown>;
+  /** Present once the state machine is on a volume. */
+  readonly checkpointing?: Slicing<unknown>;
+  readonly onVolume: ((volume: Volume) => AnyOnVolume) | undefined;
   readonly rules: HostRules;
 }

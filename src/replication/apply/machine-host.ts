@@ -1,9 +1,18 @@
-import type { Module } from "../../model/index.ts";
+import { hostFiles } from "../../model/files/file-store.ts";
+import { assert, type Module } from "../../model/index.ts";
 import { hashOrFault, type StateMachine, sizeOrNull, slicingOf } from "../state-machine.ts";
 import { answerFurther, answerQueries } from "./answers.ts";
 import { apply } from "./apply.ts";
 import { dropHeld, noHeldQueries } from "./held-queries.ts";
-import { type HostSpec, hostRules, type MachineHostOptions, type Settings } from "./host-options.ts";
+import {
+  type Host,
+  type HostIO,
+  type HostSpec,
+  hostRules,
+  type MachineHostOptions,
+  type Settings,
+} from "./host-options.ts";
+import { maintain, maintainSoon, newTable, reportUnusedFiles, settingsOn } from "./hosted-files.ts";
 import { beginSnapshot, restoreChunk, sliceSnapshot } from "./snapshots.ts";
 
 const marks: readonly string[] = [
@@ -13,6 +22,46 @@ const marks: readonly string[] = [
   "a session expires",
   "an answer in parts",
 ];
+
+/** Replaces the initial state in memory by one on files, if the state machine and the host can keep them. */
+const moveToFiles = (s: Host, io: HostIO, settings: Settings): void => {
+  assert(s.index === 0 && s.table === undefined, "files are opened once, before the first entry");
+  if (settings.onVolume === undefined || io.disk.files.value === null) return;
+  s.table = newTable(s, io);
+  s.data = settingsOn(io, settings, s.table).machine.init();
+};
+
+const handlersOf = (settings: Settings): Module<HostSpec<unknown, unknown, unknown, unknown>>["upon"] => {
+  const of = (s: Host, io: HostIO): Settings => settingsOn(io, settings, s.table);
+  return {
+    request: {
+      apply(s, io, index, entry) {
+        apply(s, io, of(s, io), index, entry);
+        if (s.table !== undefined) maintainSoon(s, io, of(s, io));
+      },
+      openFiles: (s, io) => moveToFiles(s, io, settings),
+      query: (s, io, first, queries, workMax) => answerQueries(s, io, of(s, io), first, queries, workMax),
+      more: (s, io, id) => answerFurther(s, io, of(s, io), id),
+      drop(s, _io, id) {
+        s.answering.delete(id);
+        dropHeld(s.held, id);
+      },
+      askHash(s, io) {
+        const { machine } = of(s, io);
+        if (s.lastHash?.index !== s.index) s.lastHash = { index: s.index, hash: hashOrFault(machine, s.data) };
+        io.up.hashNow(s.index, s.lastHash.hash, sizeOrNull(machine, s.data));
+      },
+      snapshot: (s, io, mayBeCheckpoint = false) => beginSnapshot(s, of(s, io), mayBeCheckpoint),
+      slice: (s, io) => sliceSnapshot(s, io, of(s, io)),
+      restore: (s, io, index, _number, chunk, isLast) => restoreChunk(s, io, of(s, io), index, chunk, isLast),
+      restoreWithFiles: (s, io, index, header, files) => restoreChunk(s, io, of(s, io), index, header, false, files),
+    },
+    timer: {
+      slice: (s, io) => sliceSnapshot(s, io, of(s, io)),
+      maintain: (s, io) => maintain(s, io, of(s, io)),
+    },
+  };
+};
 
 /**
  * Applies the entries of a log to a state machine. A retried command may be in the log several times. Only its first
@@ -29,6 +78,7 @@ export const machineHost = <State, Command, Answer, Query, Result>(
   const settings: Settings = {
     machine,
     slicing: slicingOf(machine),
+    onVolume: machine.onVolume?.bind(machine),
     limits,
     hashEvery,
     rules: { ...hostRules, ...rules },
@@ -50,24 +100,11 @@ export const machineHost = <State, Command, Answer, Query, Result>(
       answering: new Map(),
       held: noHeldQueries(),
     }),
-    upon: {
-      request: {
-        apply: (s, io, index, entry) => apply(s, io, settings, index, entry),
-        query: (s, io, first, queries, workMax) => answerQueries(s, io, settings, first, queries, workMax),
-        more: (s, io, id) => answerFurther(s, io, settings, id),
-        drop(s, _io, id) {
-          s.answering.delete(id);
-          dropHeld(s.held, id);
-        },
-        askHash(s, io) {
-          if (s.lastHash?.index !== s.index) s.lastHash = { index: s.index, hash: hashOrFault(machine, s.data) };
-          io.up.hashNow(s.index, s.lastHash.hash, sizeOrNull(machine, s.data));
-        },
-        snapshot: (s) => beginSnapshot(s, settings),
-        slice: (s, io) => sliceSnapshot(s, io, settings),
-        restore: (s, io, index, _number, chunk, isLast) => restoreChunk(s, io, settings, index, chunk, isLast),
-      },
-    },
+    ...(settings.onVolume && {
+      disk: { files: hostFiles },
+      whenever: reportUnusedFiles,
+    }),
+    upon: handlersOf(settings),
   };
   return host as unknown as Module<HostSpec<State, Answer, Query, Result>>;
 };

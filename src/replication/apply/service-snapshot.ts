@@ -1,4 +1,6 @@
+import type { FileHead } from "../../model/files/checked-file.ts";
 import type { MemberAddress } from "../entry.ts";
+import type { FileTable, Pin } from "../files/file-table.ts";
 import { plainBytes } from "../plain-bytes.ts";
 import { type ClientSession, type ClientSessions, copySessions } from "../sessions/client-sessions.ts";
 import type { Slicing } from "../state-machine.ts";
@@ -25,9 +27,19 @@ export type SnapshotChunk =
       readonly timeMs: number;
       readonly addresses: ReadonlyMap<number, MemberAddress>;
       readonly timeline?: Timeline;
+      /** The state machine's chunks refer to files. */
+      readonly isCheckpoint?: true;
     }
   | { readonly kind: "sessions"; readonly sessions: ClientSessions<unknown> }
   | { readonly kind: "machine"; readonly chunk: unknown };
+
+/** The files of a checkpoint in progress. */
+export interface Checkpoint {
+  /** As they were at its start, and what its chunks have added. What later commands append is left out. */
+  readonly heads: Map<number, FileHead>;
+  /** Its last chunk, and the number of the sync that it waits for. */
+  last: { readonly number: number; readonly chunk: SnapshotChunk; readonly sync: number } | null;
+}
 
 /** A snapshot in progress: an immutable view of the state, and the position of the next chunk. */
 export interface OutgoingSnapshot<State> extends ServiceData<State, unknown> {
@@ -35,11 +47,15 @@ export interface OutgoingSnapshot<State> extends ServiceData<State, unknown> {
   number: number;
   /** The cursor of the state machine's next chunk. */
   cursor: string | null;
+  readonly pin?: Pin;
+  readonly checkpoint?: Checkpoint;
 }
 
 /** A snapshot that is being restored. The old state stays in use until the last chunk has arrived. */
 export interface IncomingSnapshot<State, Answer> extends ServiceData<State, Answer> {
   readonly version: number;
+  readonly table?: FileTable;
+  readonly isCheckpoint?: true;
 }
 
 /** The name and version of a state machine. */
@@ -92,10 +108,18 @@ export const nextChunk = <State>(
   slicing: Slicing<State>,
   { name, version }: MachineVersion,
 ): { readonly chunk: SnapshotChunk; readonly isLast: boolean } => {
-  const { sessions, addresses, timeMs, timeline } = taking;
+  const { sessions, addresses, timeMs, timeline, checkpoint } = taking;
   if (taking.number++ === 0)
     return {
-      chunk: { kind: "service", machine: name, version, timeMs, addresses, ...(timeline && { timeline }) },
+      chunk: {
+        kind: "service",
+        machine: name,
+        version,
+        timeMs,
+        addresses,
+        ...(timeline && { timeline }),
+        ...(checkpoint && { isCheckpoint: true }),
+      },
       isLast: false,
     };
   if (sessions.size > 0) return { chunk: { kind: "sessions", sessions: takeSessionChunk(sessions) }, isLast: false };
@@ -122,8 +146,16 @@ export const beginRestore = <State, Answer>(
       `the snapshot is of ${chunk.machine}, version ${chunk.version}; this replica runs ${name}, version ${version}: ` +
         "start it with the program that the other replicas run",
     );
-  const { timeMs, addresses, timeline = null } = chunk;
-  return { data, sessions: new Map(), addresses: new Map(addresses), timeMs, timeline, version: chunk.version };
+  const { timeMs, addresses, timeline = null, isCheckpoint } = chunk;
+  return {
+    data,
+    sessions: new Map(),
+    addresses: new Map(addresses),
+    timeMs,
+    timeline,
+    version: chunk.version,
+    ...(isCheckpoint && { isCheckpoint }),
+  };
 };
 
 /** Adds a chunk that follows the header. */

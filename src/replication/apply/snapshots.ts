@@ -1,23 +1,41 @@
+import type { LocalFiles } from "../../model/files/checked-file.ts";
 import { assert } from "../../model/index.ts";
+import { pinOf } from "../files/file-table.ts";
 import { heldPosition, wakeQueries } from "./answers.ts";
+import { beginCheckpoint, sliceCheckpoint } from "./checkpoints.ts";
 import type { Host, HostIO, Settings } from "./host-options.ts";
+import { newTable, retireTable, settingsOn } from "./hosted-files.ts";
 import {
   addChunk,
   beginRestore,
   type IncomingSnapshot,
   nextChunk,
   type SnapshotChunk,
+  SnapshotVersionError,
   takeSnapshot,
 } from "./service-snapshot.ts";
 
-export const beginSnapshot = (s: Host, { rules, slicing }: Settings): void => {
-  s.taking = takeSnapshot({ ...s, sessions: rules.kept(s.sessions) }, s.index, slicing);
+export const beginSnapshot = (s: Host, { rules, slicing, checkpointing }: Settings, mayBeCheckpoint: boolean): void => {
+  const { table } = s;
+  const isCheckpoint = mayBeCheckpoint && table !== undefined;
+  const taking = takeSnapshot(
+    { ...s, sessions: rules.kept(s.sessions) },
+    s.index,
+    isCheckpoint ? checkpointing! : slicing,
+  );
+  s.taking = {
+    ...taking,
+    ...(table && { pin: pinOf(table) }),
+    ...(isCheckpoint && { checkpoint: beginCheckpoint(table) }),
+  };
 };
 
 /** Emits the next chunk of the snapshot in progress. */
-export const sliceSnapshot = (s: Host, io: HostIO, { machine, slicing }: Settings): void => {
+export const sliceSnapshot = (s: Host, io: HostIO, settings: Settings): void => {
   const { taking } = s;
   if (taking === null) return;
+  if (taking.checkpoint !== undefined) return sliceCheckpoint(s, io, settings, taking);
+  const { machine, slicing } = settings;
   const { index, number } = taking;
   const { chunk, isLast } = nextChunk(taking, slicing, machine);
   if (isLast) s.taking = null;
@@ -30,8 +48,10 @@ const installSnapshot = (
   io: HostIO,
   { machine }: Settings,
   index: number,
-  { data, sessions, addresses, timeMs, timeline }: IncomingSnapshot<unknown, unknown>,
+  { data, sessions, addresses, timeMs, timeline, table }: IncomingSnapshot<unknown, unknown>,
 ): void => {
+  retireTable(s, s.table);
+  if (table !== undefined) s.table = table;
   s.data = data;
   s.sessions = sessions;
   s.addresses = addresses;
@@ -46,23 +66,47 @@ const installSnapshot = (
   io.up.addresses(new Map(addresses));
 };
 
-/** Restores one chunk of a snapshot. */
-export const restoreChunk = (
+/** Begins a restore, on other files than those of the present state. */
+const beginIncoming = (
   s: Host,
   io: HostIO,
   settings: Settings,
+  header: SnapshotChunk & { readonly kind: "service" },
+  files: LocalFiles | undefined,
+): void => {
+  retireTable(s, s.incoming?.table);
+  const table = s.table && newTable(s, io, files);
+  const { machine, rules } = settingsOn(io, settings, table);
+  s.incoming = {
+    ...beginRestore(header, machine, rules.restoredInto(machine.init(), s.data)),
+    ...(table && { table }),
+  };
+  if (header.isCheckpoint === true && (table === undefined || files === undefined))
+    throw new SnapshotVersionError(
+      `the snapshot of ${header.machine} refers to files, but this replica's state machine keeps none: ` +
+        "start it with the program that the other replicas run",
+    );
+};
+
+/** Restores one chunk of a snapshot. `files` come with the header of a checkpoint. */
+export const restoreChunk = (
+  s: Host,
+  io: HostIO,
+  present: Settings,
   index: number,
   chunk: SnapshotChunk,
   isLast: boolean,
+  files?: LocalFiles,
 ): void => {
-  const { machine, slicing, rules } = settings;
   s.taking = null;
-  if (chunk.kind === "service") s.incoming = beginRestore(chunk, machine, rules.restoredInto(machine.init(), s.data));
+  if (chunk.kind === "service") beginIncoming(s, io, present, chunk, files);
   assert(s.incoming !== null, "a snapshot starts with its header");
-  if (chunk.kind !== "service") addChunk(s.incoming, chunk, slicing);
+  const settings = settingsOn(io, present, s.incoming.table);
+  if (chunk.kind !== "service")
+    addChunk(s.incoming, chunk, s.incoming.isCheckpoint ? settings.checkpointing! : settings.slicing);
   if (!isLast) return;
   assert(index >= s.index, "a snapshot never takes the state back");
-  const position = heldPosition(s, settings);
+  const position = heldPosition(s, present);
   installSnapshot(s, io, settings, index, s.incoming);
   wakeQueries(s, io, settings, position);
 };

@@ -51,6 +51,11 @@ export interface ReplicaOptions {
    * support for them. By default they do so only if the log already has an epoch.
    */
   readonly epochs?: "always" | "announced";
+  /**
+   * For a state machine with files, when snapshots refer to the files instead of copying their content: `always` (the
+   * default), or once every member has `announced` support for that.
+   */
+  readonly checkpoints?: "always" | "announced" | undefined;
   readonly rules?: Partial<ReplicaRules>;
 }
 

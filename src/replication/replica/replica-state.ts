@@ -108,6 +108,8 @@ export interface ReplicaState<Query> {
   /** The index of the last durable snapshot, and of the snapshot in progress. */
   snapshotAt: number;
   takingAt: number | null;
+  /** It has taken or restored a checkpoint. */
+  hasCheckpoint?: true;
   /** The number of chunks in the last snapshot, as a measure of the state's size. */
   chunks: number;
   readonly hashes: HashReports;

@@ -19,7 +19,7 @@ import {
 import { newReplica, setDiskSpace, takeBatch } from "./replica-state.ts";
 import { redirect, refuseQueries } from "./replies.ts";
 import { countTime } from "./service-time.ts";
-import { countEntry, onRestored, onSliced, onSnapshotChunk, onSnapshotSaved } from "./snapshots.ts";
+import { countEntry, onRestored, onSliced, onSnapshotChunk, onSnapshotSaved, openFiles } from "./snapshots.ts";
 import { onHashed, onPeerHash, reportStatus } from "./status.ts";
 
 /** The log refused a request: an operation, a proposal or a read. */
@@ -64,6 +64,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
     source: "Ongaro 2014, chapter 6",
     marks,
     init: newReplica,
+    ...(settings.checkpoints && { start: (_s, io) => openFiles(io) }),
     settled(s, io) {
       proposeCommands(s, io, settings);
       requestReadIndex(s, io);
@@ -90,6 +91,8 @@ export const serviceReplica = <Command, Answer, Query, Result>(
         readReady: onReadReady,
         leadership: (s, io, role, term, leader) => onLeadership(s, io, settings, role, term, leader),
         restored: onSnapshotChunk,
+        restoredWithFiles: (s, io, index, chunk, isLast, files) =>
+          onSnapshotChunk(s, io, index, 0, chunk, isLast, files),
         snapshotSaved: (s, _io, index) => onSnapshotSaved(s, index),
         membership(s, _io, configuration) {
           s.configuration = configuration;
@@ -112,6 +115,8 @@ export const serviceReplica = <Command, Answer, Query, Result>(
         woken: onDue,
         further: onPart,
         sliced: onSliced,
+        slicedWithFiles: (s, io, index, number, chunk, files) => onSliced(s, io, index, number, chunk, true, files),
+        unusedFiles: (_s, io, names) => io.log.dropFiles!(names),
         restored: onRestored,
       },
       peers: { deliver: onPeerHash },

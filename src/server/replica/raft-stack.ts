@@ -59,6 +59,7 @@ export const raftHostOptions = (
   });
   const replica = {
     epochs: needsEpochs ? "always" : "announced",
+    checkpoints: "announced",
     ...(snapshotEvery !== undefined && { snapshotEvery }),
   } as const;
   return {

@@ -38,6 +38,14 @@ export const watchedMachine = (
   };
   const { parts } = machine;
   return wrappedMachine(machine, {
+    ...(machine.onVolume && {
+      onVolume(volume) {
+        const own = machine.onVolume!(volume);
+        const { slicing, checkpointing } = own;
+        const upkeep = own.maintain && { maintain: own.maintain.bind(own) };
+        return { ...watchedMachine(own, report), hash: own.hash.bind(own), slicing, checkpointing, ...upkeep };
+      },
+    }),
     apply: (state, command, turn) => watched(() => machine.apply(state, command, turn)),
     query: (state, query) => watched(() => machine.query(state, query)),
     ...(parts === undefined

@@ -1,5 +1,7 @@
+import { thrownId } from "../../check/properties/thrown-id.ts";
 import { type Delay, type Frame, markName, type NodeHost, type TimerBox } from "../../model/index.ts";
 import { signSymbolically, verifySymbolically } from "../faults/adversary.ts";
+import { SimulatedFiles } from "./simulated-files.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
 import { microseconds } from "./virtual-time.ts";
 import type { World } from "./world.ts";
@@ -18,6 +20,12 @@ export const simulatedHost = (world: World, getNode: () => SimulatedNode): NodeH
     random: (path, what, below) => random(world, getNode(), path, what, below),
     sign: (body) => signSymbolically(getNode().id, body),
     verify: verifySymbolically,
+    get files() {
+      const node = getNode();
+      // An exhaustive run would branch on every byte of a torn file.
+      if (world.input.schedule === "timed") node.files ??= filesOf(world, node);
+      return node.files ?? undefined;
+    },
     mark: (module, name) => {
       if (getNode().behaviour === null) recorder.mark(markName(module, name));
     },
@@ -31,9 +39,24 @@ export const simulatedHost = (world: World, getNode: () => SimulatedNode): NodeH
   };
 };
 
+const filesOf = ({ agenda, input, recorder }: World, node: SimulatedNode): SimulatedFiles =>
+  new SimulatedFiles({
+    defects: node,
+    syncUsMax: input.dials.syncMsMax * microseconds,
+    nowUs: () => agenda.now,
+    draw: (name, count, alternatives) => input.choices.below(name, node.id, count, alternatives),
+    strike: (fault) => recorder.strike(fault),
+    blame: (predicate) => recorder.fail(thrownId, `process ${node.name} ${predicate}`),
+    halt() {
+      node.hasStorageFailed = true;
+      node.outputsLeft = 0;
+    },
+  });
+
 const write = (world: World, node: SimulatedNode, frame: Frame, position: number): void => {
   const { agenda, reporter, recorder, cause } = world;
   const { dials, schedule, choices } = world.input;
+  if (node.hasStorageFailed) return;
   reporter.event("disk", node, "write", frame, cause);
   if (node.diskFull) {
     // A failed write crashes the node at the end of the step, and no further output leaves it.

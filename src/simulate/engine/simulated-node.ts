@@ -13,6 +13,7 @@ import type { Behaviour } from "../faults/fault.ts";
 import type { SettleItem, SyncItem } from "./agenda.ts";
 import type { NodeClock } from "./node-clock.ts";
 import { SimulatedDisk } from "./simulated-disk.ts";
+import type { SimulatedFiles } from "./simulated-files.ts";
 
 /** Checks that protocols obey the rules of the programming model. */
 export interface Laws {
@@ -68,6 +69,12 @@ export class SimulatedNode {
   slowdown = 1;
   diskSlowdown = 1;
   diskFull = false;
+  /** Created when a module first asks for it. */
+  files: SimulatedFiles | null = null;
+  /** Reads of its files fail, or return a flipped bit. */
+  hasBadReads = false;
+  /** The current step has met a storage error, which ends the incarnation. */
+  hasStorageFailed = false;
   /** The most recent restore of its disk from a copy. */
   lastRestore: readonly [copiedAtUs: number, restoredAtUs: number] | null = null;
   settleScheduled = false;
@@ -107,6 +114,7 @@ export class SimulatedNode {
   /** Starts a new incarnation from the contents of the disk. */
   reboot(): void {
     this.incarnation++;
+    this.hasStorageFailed = false;
     this.up = true;
     this.outputsLeft = -1;
     this.settleScheduled = false;
@@ -123,6 +131,7 @@ export class SimulatedNode {
       const scaled = (ms: number): number => ms * timerFactor;
       const host: NodeHost = {
         ...this.#host,
+        files: undefined,
         write: (_frame, position) => gate.advance(position),
         arm: (box, delay) =>
           this.#host.arm(

@@ -74,7 +74,7 @@ export class StepRunner {
   /** An exception from a correct node's protocol, or a state that is not plain data, is reported as a violation. */
   #reportException(node: SimulatedNode, thrown: unknown): void {
     if (thrown instanceof PropertyError || thrown instanceof AgendaFullError) throw thrown;
-    if (node.behaviour !== null) return;
+    if (node.behaviour !== null || node.hasStorageFailed) return;
     this.#world.recorder.fail(thrownId, `process ${node.name} throws: ${thrownText(thrown)}`);
   }
 }

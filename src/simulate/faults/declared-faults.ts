@@ -52,7 +52,7 @@ export const declaredFaults = (prepared: Prepared): readonly string[] => {
     ...onlyIf(allowed["full-disk"] > 0, "failed write"),
     ...onlyIf(allowed["slow-disk"] > 0 && writes, "slow-disk"),
     ...onlyIf(allowed.partition > 0 && sends, ...partitionFaults(nodes.length, budget)),
-    ...(["pause", "slow", "clock-step", "clock-drift", "leap-second", "set-back"] as const).filter(
+    ...(["pause", "slow", "clock-step", "clock-drift", "leap-second", "set-back", "bad-reads"] as const).filter(
       (kind) => allowed[kind] > 0,
     ),
   ];

@@ -1,4 +1,5 @@
 import { copyImage, type DiskImage, type NodeId } from "../../model/index.ts";
+import type { FilesImage } from "../engine/simulated-files.ts";
 import type { SimulatedNode } from "../engine/simulated-node.ts";
 import { microseconds } from "../engine/virtual-time.ts";
 import type { World } from "../engine/world.ts";
@@ -18,10 +19,10 @@ export class FaultInjector {
   /** Number of planned faults that have not begun or have not ended. */
   #unfinished = 0;
   #crashesLeft: number;
-  /** Nodes that crashed while their disk was full. */
-  readonly #crashedOnFullDisk = new Set<NodeId>();
+  /** Nodes that crashed while their disk was full or unreadable. */
+  readonly #crashedOnBadDisk = new Set<NodeId>();
   /** The disk copies of the `set-back` faults in progress. */
-  readonly #copies = new Map<Fault, readonly DiskImage[]>();
+  readonly #copies = new Map<Fault, readonly (readonly [DiskImage, FilesImage | undefined])[]>();
 
   constructor(world: World, network: SimulatedNetwork, restart: (node: SimulatedNode) => void) {
     this.#world = world;
@@ -81,10 +82,13 @@ export class FaultInjector {
       case "full-disk":
         node!.diskFull = true;
         break;
+      case "bad-reads":
+        node!.hasBadReads = true;
+        break;
       case "set-back":
         this.#copies.set(
           fault,
-          fault.nodes.map((id) => copyImage(nodes[id]!.disk.durable)),
+          fault.nodes.map((id) => [copyImage(nodes[id]!.disk.durable), nodes[id]!.files?.durable]),
         );
         break;
       case "partition":
@@ -100,7 +104,8 @@ export class FaultInjector {
     reporter.fault(fault, "end");
     if (fault.kind === "slow") nodes[fault.node]!.slowdown = 1;
     else if (fault.kind === "slow-disk") this.#endSlowDisk(nodes[fault.node]!);
-    else if (fault.kind === "full-disk") this.#endFullDisk(nodes[fault.node]!);
+    else if (fault.kind === "full-disk") this.#mendDisk(nodes[fault.node]!, "diskFull");
+    else if (fault.kind === "bad-reads") this.#mendDisk(nodes[fault.node]!, "hasBadReads");
     else if (fault.kind === "set-back") this.#setBack(fault);
     else if (fault.kind === "partition") this.#network.partition(fault, -1);
   }
@@ -111,7 +116,9 @@ export class FaultInjector {
     const running = nodes.filter(({ up }) => up);
     for (const node of running) this.#halt(node, "");
     for (const [at, node] of nodes.entries()) {
-      node.disk.restore(this.#copies.get(fault)![at]!);
+      const [image, files = new Map()] = this.#copies.get(fault)![at]!;
+      node.disk.restore(image);
+      node.files?.restore(files);
       node.lastRestore = [Math.floor(fault.at * microseconds), Math.ceil(fault.until * microseconds)];
     }
     this.#copies.delete(fault);
@@ -128,10 +135,10 @@ export class FaultInjector {
     agenda.push(readyAt, node.syncItem);
   }
 
-  /** Restarts the node if it crashed while its disk was full. */
-  #endFullDisk(node: SimulatedNode): void {
-    node.diskFull = false;
-    if (this.#crashedOnFullDisk.delete(node.id)) this.recover(node);
+  /** Restarts the node if it crashed while its disk had the defect. */
+  #mendDisk(node: SimulatedNode, defect: "diskFull" | "hasBadReads"): void {
+    node[defect] = false;
+    if (this.#crashedOnBadDisk.delete(node.id)) this.recover(node);
   }
 
   #beginCrash(fault: Extract<Fault, { readonly kind: "crash" }>, node: SimulatedNode): void {
@@ -147,7 +154,7 @@ export class FaultInjector {
   crash(node: SimulatedNode, recoverAt?: number): void {
     const { agenda, input, recorder } = this.#world;
     recorder.strike("crash");
-    if (node.diskFull) this.#crashedOnFullDisk.add(node.id);
+    if (node.diskFull || node.hasBadReads) this.#crashedOnBadDisk.add(node.id);
     this.#halt(node, "");
     if (!crashesRecover(input.model, input.setup.faults)) this.#stop(node);
     else if (recoverAt !== undefined) agenda.push(recoverAt * microseconds, { kind: "recover", node: node.id });
@@ -279,6 +286,7 @@ export class FaultInjector {
     if (unsynced > kept) recorder.strike("unsynced write lost");
     if (torn > 0) recorder.strike("step torn apart");
     node.disk.crash(kept, torn);
+    node.files?.crash();
     return unsynced - kept;
   }
 }

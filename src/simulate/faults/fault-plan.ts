@@ -91,6 +91,7 @@ export const faultLimits = ({ model, budget, f }: PlanSite): { readonly [K in Fa
     slow: allowsDelays ? (budget.slowNodes ?? 1) : 0,
     "slow-disk": allowsDelays ? (budget.slowDisks ?? (crashesRecover(model, budget) ? 1 : 0)) : 0,
     "full-disk": model.nodes === "crash-recovery" ? (budget.fullDisks ?? 0) : 0,
+    "bad-reads": model.nodes === "crash-recovery" ? (budget.badReads ?? 0) : 0,
     "set-back": model.nodes === "crash-recovery" ? (budget.setBacks ?? 0) : 0,
     "clock-step": clockSteps,
     "clock-drift": budget.clockDrifts ?? 0,
@@ -149,6 +150,7 @@ const drawFault = (kind: Fault["kind"], site: PlanSite, draw: PlanDraw, victims:
     case "slow-disk":
       return { kind, at, until, node, factor: draw.chance(0.2) ? stallFactor : 2 + draw.below(49) };
     case "full-disk":
+    case "bad-reads":
       return { kind, at, until, node };
     case "set-back":
       return { kind, at, until, nodes: [...victims] };
@@ -184,6 +186,7 @@ export const faultKinds: readonly Fault["kind"][] = [
   "clock-drift",
   "leap-second",
   "set-back",
+  "bad-reads",
 ];
 
 /** Lies are the point of a Byzantine model, so few of its runs go without them. */

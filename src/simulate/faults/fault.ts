@@ -56,6 +56,8 @@ export type Fault =
     }
   /** Writes fail, and the first failed write crashes the node. */
   | { readonly kind: "full-disk"; readonly at: number; readonly until: number; readonly node: NodeId }
+  /** Reads of a state machine's files fail or return a flipped bit. A node that notices crashes until the fault ends. */
+  | { readonly kind: "bad-reads"; readonly at: number; readonly until: number; readonly node: NodeId }
   /** The disks of these nodes are copied at `at`. At `until` they all crash, and restart from the copies. */
   | { readonly kind: "set-back"; readonly at: number; readonly until: number; readonly nodes: readonly NodeId[] }
   /** The wall clock jumps by `byMs`; the monotonic clock does not. */
@@ -88,6 +90,8 @@ export interface FaultBudget {
   readonly slowNodes?: number;
   readonly slowDisks?: number;
   readonly fullDisks?: number;
+  /** Maximum number of periods in which a node's files can't be read. */
+  readonly badReads?: number;
   /** Maximum number of restores. A restore resets the disks of all candidates to an earlier moment of the run. */
   readonly setBacks?: number;
   /**

@@ -1,0 +1,201 @@
+import { join } from "node:path";
+import type { FileStore } from "../../model/files/file-store.ts";
+import { extended, type GrowingBytes, noBytes } from "../../model/files/growing-bytes.ts";
+import { type DiskFullError, LogCorruptError } from "../errors.ts";
+import { FullDiskWait } from "../wal/full-disk-wait.ts";
+import type { Files, LogFile } from "./files.ts";
+import { storageError } from "./node-files.ts";
+
+/** Appended bytes are written once there are so many, or after this time. Each write is a sync, so fewer are better. */
+const writeBytes = 1024 * 1024;
+const writeAfterMs = 200;
+const backlogBytesMax = 16 * 1024 * 1024;
+
+export interface FileStoreOptions {
+  readonly directory: string;
+  readonly files: Files & Required<Pick<Files, "readNow">>;
+  /** Must stop the node before it returns. */
+  readonly onFailure: (error: Error) => void;
+  /** A write waits for space, or with null, no longer does. */
+  readonly onSpace: (lack: DiskFullError | null) => void;
+}
+
+/** A file: its first `written` bytes are on disk, and `queued` and `buffered` follow them. */
+interface OpenFile {
+  written: number;
+  readonly queued: Uint8Array[];
+  buffered: GrowingBytes;
+  length: number;
+}
+
+const fileOf = (length: number): OpenFile => ({ written: length, queued: [], buffered: noBytes(), length });
+
+/** The files of a node, in a directory. Changes reach the disk one after the other, off the event loop. */
+export class NodeFileStore implements FileStore {
+  readonly blockBytes = 1_024;
+  readonly #options: FileStoreOptions;
+  readonly #open = new Map<string, OpenFile>();
+  readonly #fullDisk: FullDiskWait;
+  #work: Promise<void> = Promise.resolve();
+  #timer: NodeJS.Timeout | undefined;
+  #bufferedBytes = 0;
+  #queuedBytes = 0;
+  #syncs = 0;
+  #synced = 0;
+  #hasDirectory = false;
+  #lacksSpace = false;
+  #isOver = false;
+
+  private constructor(options: FileStoreOptions) {
+    this.#options = options;
+    this.#fullDisk = new FullDiskWait((lack) => this.#noteSpace(lack));
+    this.#fullDisk.set(true);
+  }
+
+  /** Lists the files. The directory is created only when something is written. */
+  static async open(options: FileStoreOptions): Promise<NodeFileStore> {
+    const store = new NodeFileStore(options);
+    for (const name of await options.files.list(options.directory))
+      store.#open.set(name, fileOf(await store.#using(name, (file) => file.size())));
+    return store;
+  }
+
+  get synced(): number {
+    return this.#synced;
+  }
+
+  get isBacklogged(): boolean {
+    return this.#queuedBytes > backlogBytesMax;
+  }
+
+  names(): readonly string[] {
+    return [...this.#open.keys()];
+  }
+
+  lengthOf(name: string): number {
+    return this.#open.get(name)?.length ?? 0;
+  }
+
+  append(name: string, bytes: Uint8Array): void {
+    const file = this.#open.get(name) ?? fileOf(0);
+    if (file.length === 0) this.#open.set(name, file);
+    file.buffered = extended(file.buffered, bytes);
+    file.length += bytes.length;
+    this.#bufferedBytes += bytes.length;
+    if (this.#bufferedBytes >= writeBytes) this.#flush();
+    else this.#timer ??= setTimeout(() => this.#flush(), writeAfterMs).unref();
+  }
+
+  read(name: string, offset: number, length: number): Uint8Array {
+    const { written, queued, buffered, length: fileLength } = this.#open.get(name) ?? fileOf(0);
+    const end = Math.max(offset, Math.min(fileLength, offset + length));
+    const onDisk = offset < written ? this.#readNow(name, offset, Math.min(end, written) - offset) : new Uint8Array(0);
+    if (end <= written || offset + onDisk.length < written) return onDisk;
+    const bytes = new Uint8Array(end - offset);
+    bytes.set(onDisk);
+    let start = written;
+    for (const part of [...queued, buffered.bytes.subarray(0, buffered.length)]) {
+      const [from, to] = [Math.max(start, offset), Math.min(start + part.length, end)];
+      if (from < to) bytes.set(part.subarray(from - start, to - start), from - offset);
+      start += part.length;
+    }
+    return bytes;
+  }
+
+  /** Only for a file to which this process has not appended yet. */
+  truncate(name: string, length: number): void {
+    this.#open.set(name, fileOf(length));
+    this.#enqueue(name, () => this.#using(name, (file) => file.truncate(length)));
+  }
+
+  remove(name: string): void {
+    if (this.#open.delete(name)) this.#enqueue(name, () => this.#options.files.remove(this.#pathOf(name)));
+  }
+
+  sync(): number {
+    const number = ++this.#syncs;
+    this.#flush();
+    this.#enqueue("", async () => {
+      // Each write was durable. Removing a file that doesn't exist makes the names durable too.
+      await this.#options.files.remove(this.#pathOf("none"));
+      this.#synced = number;
+    });
+    return number;
+  }
+
+  damaged(name: string, offset: number): never {
+    throw this.#fail(new LogCorruptError(this.#pathOf(name), offset, "the file is too short, or a checksum is wrong"));
+  }
+
+  /** Ends after the current write, like a crash. What no checkpoint includes is made again from the log. */
+  async abandon(): Promise<void> {
+    this.#isOver = true;
+    clearTimeout(this.#timer);
+    this.#fullDisk.set(false);
+    await this.#work;
+  }
+
+  #pathOf(name: string): string {
+    return join(this.#options.directory, name);
+  }
+
+  #readNow(name: string, offset: number, length: number): Uint8Array {
+    try {
+      return this.#options.files.readNow(this.#pathOf(name), offset, length);
+    } catch (cause) {
+      throw this.#fail(storageError("read", this.#pathOf(name), cause));
+    }
+  }
+
+  async #using<T>(name: string, use: (file: LogFile) => Promise<T>): Promise<T> {
+    const file = await this.#options.files.open(this.#pathOf(name));
+    try {
+      return await use(file);
+    } finally {
+      await file.close();
+    }
+  }
+
+  #flush(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    this.#bufferedBytes = 0;
+    for (const [name, file] of this.#open) if (file.buffered.length > 0) this.#write(name, file);
+  }
+
+  #write(name: string, file: OpenFile): void {
+    const bytes = file.buffered.bytes.subarray(0, file.buffered.length);
+    file.buffered = noBytes();
+    file.queued.push(bytes);
+    this.#queuedBytes += bytes.length;
+    this.#enqueue(name, async () => {
+      if (this.#open.get(name) === file) await this.#using(name, (disk) => disk.writeDurably(bytes, file.written));
+      file.written += file.queued.shift()!.length;
+      this.#queuedBytes -= bytes.length;
+    });
+  }
+
+  #enqueue(name: string, change: () => Promise<void>): void {
+    const { files, directory } = this.#options;
+    const attempt = async (): Promise<void> => {
+      if (!this.#hasDirectory) await files.makeDirectory(directory);
+      this.#hasDirectory = true;
+      await change();
+      this.#noteSpace(null);
+    };
+    this.#work = this.#work
+      .then(() => (this.#isOver ? undefined : this.#fullDisk.write(this.#pathOf(name), attempt)))
+      .catch((error: Error) => void this.#fail(error));
+  }
+
+  #noteSpace(lack: DiskFullError | null): void {
+    if (this.#lacksSpace !== (lack !== null)) this.#options.onSpace(lack);
+    this.#lacksSpace = lack !== null;
+  }
+
+  #fail(error: Error): Error {
+    if (!this.#isOver) this.#options.onFailure(error);
+    this.#isOver = true;
+    return error;
+  }
+}

@@ -1,0 +1,105 @@
+/*
+ * A file in which every byte is covered by a checksum. Each full block is followed by its CRC-32, in four bytes, least
+ * significant first. The CRC of the last, incomplete block is in the file's head. So a head describes a prefix that can be
+ * read and verified however much is appended later. A CRC starts from the numbers of its file and block, so that a block
+ * in the wrong place is detected too.
+ */
+import { assert } from "../assert.ts";
+import { hashWord } from "../plain/hash.ts";
+import { crc32 } from "./crc32.ts";
+import type { FileStore } from "./file-store.ts";
+
+/** A prefix of a file. `length` and all offsets count the content, without the checksums. */
+export interface FileHead {
+  readonly file: number;
+  readonly length: number;
+  readonly tailSum: number;
+}
+
+/** The files that belong to a snapshot. */
+export interface SnapshotFiles {
+  /** No file has a higher number, nor had one. */
+  readonly lastFile: number;
+  readonly heads: readonly FileHead[];
+}
+
+/** Files at one process. Their `folder` tells them from files with the same numbers that belong to another state. */
+export interface LocalFiles extends SnapshotFiles {
+  readonly folder: string;
+}
+
+const sumBytes = 4;
+
+export const fileName = (folder: string, file: number): string => `${folder}-${file}`;
+
+const firstSum = (file: number, block: number): number => hashWord(hashWord(0x510e_527f, file), block) >>> 0;
+
+export const emptyHead = (file: number): FileHead => ({ file, length: 0, tailSum: firstSum(file, 0) });
+
+/** The size of so much content with its checksums. */
+const storedLength = (length: number, blockBytes: number): number =>
+  length + sumBytes * Math.floor(length / blockBytes);
+
+/** Appends to a file that ends at `head`. Returns its new head. */
+export const appendChecked = (store: FileStore, folder: string, head: FileHead, bytes: Uint8Array): FileHead => {
+  const { blockBytes } = store;
+  const { file } = head;
+  let { length, tailSum } = head;
+  if (bytes.length === 0) return head;
+  const size = storedLength(length + bytes.length, blockBytes) - storedLength(length, blockBytes);
+  const stored = size === bytes.length ? bytes : new Uint8Array(size);
+  for (let from = 0, to = 0; from < bytes.length; ) {
+    const count = Math.min(bytes.length - from, blockBytes - (length % blockBytes));
+    tailSum = crc32(tailSum, bytes, from, from + count);
+    if (stored !== bytes) stored.set(bytes.subarray(from, from + count), to);
+    from += count;
+    to += count;
+    length += count;
+    if (length % blockBytes !== 0) break;
+    for (let byte = 0; byte < sumBytes; byte++) stored[to++] = tailSum >>> (8 * byte);
+    tailSum = firstSum(file, length / blockBytes);
+  }
+  store.append(fileName(folder, file), stored);
+  return { file, length, tailSum };
+};
+
+const sumAt = (bytes: Uint8Array, at: number): number =>
+  (bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)) >>> 0;
+
+/** Reads a range within `head`, and verifies the blocks that it touches. Damage ends the process. */
+export const readChecked = (
+  store: FileStore,
+  folder: string,
+  head: FileHead,
+  offset: number,
+  length: number,
+): Uint8Array => {
+  const { blockBytes } = store;
+  const [name, end] = [fileName(folder, head.file), offset + length];
+  assert(offset >= 0 && length >= 0 && end <= head.length, "a read lies within its file");
+  const content = new Uint8Array(length);
+  if (length === 0) return content;
+  const first = offset - (offset % blockBytes);
+  const last = Math.min(head.length, Math.ceil(end / blockBytes) * blockBytes);
+  const start = storedLength(first, blockBytes);
+  const size = storedLength(last, blockBytes) - start;
+  const stored = store.read(name, start, size);
+  if (stored.length < size) store.damaged(name, start + stored.length);
+  for (let from = first, at = 0; from < last; from += blockBytes, at += blockBytes + sumBytes) {
+    const count = Math.min(blockBytes, last - from);
+    const expected = count === blockBytes ? sumAt(stored, at + count) : head.tailSum;
+    if (crc32(firstSum(head.file, from / blockBytes), stored, at, at + count) !== expected)
+      store.damaged(name, start + at);
+    const [low, high] = [Math.max(from, offset), Math.min(from + count, end)];
+    content.set(stored.subarray(at + low - from, at + high - from), low - offset);
+  }
+  return content;
+};
+
+/** After a crash: removes what follows `head`. A file that is too short ends the process. */
+export const cutToHead = (store: FileStore, folder: string, head: FileHead): void => {
+  const name = fileName(folder, head.file);
+  const [wanted, found] = [storedLength(head.length, store.blockBytes), store.lengthOf(name)];
+  if (found < wanted) store.damaged(name, found);
+  if (found > wanted) store.truncate(name, wanted);
+};

@@ -1,0 +1,29 @@
+/**
+ * Append-only files that a host keeps beside a process's records and logs. They are outside the laws of `io.disk`: no
+ * output waits for them, and after a crash each file may have lost, torn or regained anything since the last completed
+ * `sync`. So a record must say which files count, and how long they are.
+ */
+export interface FileStore {
+  /** The bytes that one checksum covers. It is part of the format, and so the same at all replicas. */
+  readonly blockBytes: number;
+  /** The highest number of a `sync` that has completed. */
+  readonly synced: number;
+  /** So much waits for the disk that nothing more should be appended for now. */
+  readonly isBacklogged: boolean;
+  names(): readonly string[];
+  /** 0 if there is no such file. */
+  lengthOf(name: string): number;
+  /** Copies the bytes to the end of a file, which it creates if needed. They can be read at once. */
+  append(name: string, bytes: Uint8Array): void;
+  /** Returns fewer bytes if the file ends. If the disk fails, it ends the process and throws. */
+  read(name: string, offset: number, length: number): Uint8Array;
+  truncate(name: string, length: number): void;
+  remove(name: string): void;
+  /** Begins to make all changes so far durable. Returns a number for `synced`. */
+  sync(): number;
+  /** Ends the process, because durable bytes are wrong or missing. No output of the current step leaves it. */
+  damaged(name: string, offset: number): never;
+}
+
+/** Declares an entry of a module's `disk` whose value is the host's store, or null if the host has none. */
+export const hostFiles: FileStore | null = Object.freeze({}) as FileStore;

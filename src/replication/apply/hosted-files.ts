@@ -1,0 +1,62 @@
+import type { LocalFiles } from "../../model/files/checked-file.ts";
+import { type FileTable, type Pin, removeAll, tableOf, takeUnused, volumeOf } from "../files/file-table.ts";
+import type { Host, HostIO, Settings } from "./host-options.ts";
+
+/** Only a cache: a state machine that is built again behaves the same. */
+const built = new WeakMap<FileTable, Settings>();
+
+/** The settings with the state machine on the files of a table, if there is one. */
+export const settingsOn = (io: HostIO, settings: Settings, table: FileTable | undefined): Settings => {
+  if (table === undefined) return settings;
+  const known = built.get(table);
+  if (known !== undefined) return known;
+  const { onVolume } = settings;
+  const machine = onVolume!(volumeOf(io.disk.files.value!, table));
+  const own = { ...settings, machine, slicing: machine.slicing, checkpointing: machine.checkpointing };
+  built.set(table, own);
+  return own;
+};
+
+/** The table that a view reads. */
+export const pinnedTable = ({ table, retired = [] }: Host, pin: Pin | undefined): FileTable | undefined =>
+  pin && [table!, ...retired].find(({ folder }) => folder === pin.folder);
+
+/** A table for the files of a checkpoint, or an empty one. */
+export const newTable = (s: Host, io: HostIO, files?: LocalFiles): FileTable => {
+  s.folders = (s.folders ?? 0) + 1;
+  return tableOf(files ?? { folder: `${io.incarnation}m${s.folders}`, lastFile: 0, heads: [] });
+};
+
+/** The state that uses a table is discarded. Views of it may go on. */
+export const retireTable = (s: Host, table: FileTable | undefined): void => {
+  if (table === undefined) return;
+  removeAll(table);
+  s.retired = [...(s.retired ?? []), table];
+};
+
+/** Reports the files that neither the state nor a view refers to any longer. */
+export const reportUnusedFiles = (s: Host, io: HostIO): void => {
+  const { table, retired = [] } = s;
+  if (table === undefined || table.removed.size + retired.length === 0) return;
+  const pins = [s.taking, ...s.answering.values()].flatMap((view) => view?.pin ?? []);
+  const names = [table, ...retired].flatMap((each) => takeUnused(each, pins));
+  s.retired = retired.filter(({ folder }) => pins.some((pin) => pin.folder === folder));
+  if (names.length > 0) io.up.unusedFiles!(names);
+};
+
+/** How often work that waits for the disk looks again. */
+export const diskPollMs = 5;
+/** The pause between two parts of upkeep, in which the replica serves its clients. */
+const maintainPauseMs = 1;
+
+export const maintainSoon = (s: Host, io: HostIO, { machine }: Settings): void => {
+  if (machine.maintain === undefined || s.isMaintaining === true) return;
+  s.isMaintaining = true;
+  io.timers.maintain.set(maintainPauseMs);
+};
+
+export const maintain = (s: Host, io: HostIO, settings: Settings): void => {
+  if (io.disk.files.value!.isBacklogged) return io.timers.maintain.set(diskPollMs);
+  s.isMaintaining = false;
+  if (settings.machine.maintain!(s.data)) maintainSoon(s, io, settings);
+};

@@ -1,0 +1,94 @@
+import { describe, expect, it } from "vitest";
+import type { RaftState, StoredSnapshot } from "../../consensus/raft/raft-state.ts";
+import { filesOf } from "../../consensus/raft/snapshot-files.ts";
+import { fileName } from "../../model/files/checked-file.ts";
+import type { ErasedModule, NodeMachine } from "../../model/index.ts";
+import { searchedSource } from "../../simulate/harsh/harsh-source.ts";
+import { prepare, runOnce } from "../../simulate/index.ts";
+import type { Host } from "../apply/host-options.ts";
+import { replicate } from "../replicate.ts";
+import type { ServiceOptions } from "../replicated-service.ts";
+import { liveHeads } from "./file-table.ts";
+import { notesMachine } from "./test-support/notes.ts";
+
+const scenarioWith = (options: ServiceOptions) =>
+  prepare(
+    replicate(notesMachine(1_200), options).scenario({
+      id: "test/notes",
+      title: "Notes in files",
+      callsEach: 0,
+      calls: (draw, client, call) =>
+        draw.chance("reads", 0.3)
+          ? { kind: "query", query: null }
+          : {
+              kind: "execute",
+              command: {
+                key: draw.pick("key", ["a", "b", "c"]),
+                text: `${client}.${call}`.padEnd(draw.pick("size", [7, 400, 1_300]), "x"),
+              },
+            },
+    }),
+  );
+
+/** A replica hears that all others know checkpoints only when it restarts, so both kinds of snapshots meet. */
+const learnsAtRestart = (correct: ErasedModule) =>
+  ({
+    ...correct,
+    start(s: { features: Map<number, string[]> }, io: { incarnation: number }) {
+      if (io.incarnation > 0) for (const peer of [0, 1, 2]) s.features.set(peer, ["checkpoints"]);
+      correct.start!(s as never, io as never);
+    },
+  }) as unknown as ErasedModule;
+
+/** Returns how many files there are. A replica that is in a transfer or has a write pending may have more. */
+const expectNoLeftover = (machine: NodeMachine): number => {
+  const raft = machine.at("replica.log")!.state as RaftState;
+  const { table, incoming, taking, answering } = machine.at("replica.machine")!.state as Host;
+  const isInTransfer = raft.receivedFiles || raft.leading?.progress.some((progress) => progress?.transfer);
+  if (isInTransfer || incoming || taking || answering.size > 0 || machine.issued > machine.gate.durable) return 0;
+  const saved = filesOf(machine.disk.get("replica.log")!.records.get("snapshot") as StoredSnapshot);
+  const needed = [
+    ...[...liveHeads(table!).keys()].map((file) => fileName(table!.folder, file)),
+    ...(saved?.heads ?? []).map(({ file }) => fileName(saved!.folder, file)),
+  ];
+  const names = machine.host.files!.names();
+  expect(names.filter((name) => !needed.includes(name))).toEqual([]);
+  return names.length;
+};
+
+const runs = process.env["QUORATE_CAMPAIGN"] === undefined ? 60 : 2_000;
+
+describe.each([
+  ["with checkpoints", scenarioWith({})],
+  ["in an upgrade", scenarioWith({ replica: { checkpoints: "announced" }, rules: { replica: learnsAtRestart } })],
+])("a service with files %s", (_name, prepared) => {
+  it("keeps its promises under torn files, bad reads, full disks and crashes", () => {
+    const seen = new Set<string>();
+    for (let seed = 1; seed <= runs; seed++) {
+      const { violations, overdue, struck, marks } = runOnce(prepared, searchedSource(seed));
+      expect({ seed, violations, overdue }).toEqual({ seed, violations: [], overdue: [] });
+      for (const name of [...struck.keys(), ...marks.keys()]) seen.add(name);
+    }
+    const faults = ["file torn", "file set back", "failed read", "damage detected", "failed write"];
+    expect([...seen]).toEqual(expect.arrayContaining([...faults, expect.stringContaining("installs a snapshot")]));
+  }, 1_200_000);
+
+  it("has no hidden state", () => {
+    for (const seed of [1, 2, 3]) {
+      const hashWith = (rebuild: boolean) =>
+        runOnce(prepared, searchedSource(seed), { laws: { rebuild, freeze: true } }).hash;
+      expect(hashWith(true)).toBe(hashWith(false));
+    }
+  });
+
+  it("removes the files that neither its state nor its snapshot needs", () => {
+    let checked = 0;
+    for (let seed = 1; seed <= 20; seed++) {
+      const machines = new Map<number, NodeMachine>();
+      const afterStep = (_event: number, node: number, machine: unknown) => machines.set(node, machine as NodeMachine);
+      runOnce(prepared, searchedSource(seed), { afterStep });
+      for (const node of [0, 1, 2]) checked += expectNoLeftover(machines.get(node)!);
+    }
+    expect(checked).toBeGreaterThan(30);
+  });
+});

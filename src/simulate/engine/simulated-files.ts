@@ -1,0 +1,158 @@
+import type { FileStore } from "../../model/files/file-store.ts";
+import { extended, type GrowingBytes, noBytes, sliceOfBytes } from "../../model/files/growing-bytes.ts";
+
+/** Files by name. */
+export type FilesImage = ReadonlyMap<string, GrowingBytes>;
+
+/** The node that has the files, and its run. */
+export interface FilesSite {
+  readonly defects: { readonly diskFull: boolean; readonly diskSlowdown: number; readonly hasBadReads: boolean };
+  readonly syncUsMax: number;
+  nowUs(): number;
+  draw(name: string, count: number, alternatives: number): number;
+  strike(fault: string): void;
+  /** Reports a violation by the protocol. */
+  blame(predicate: string): void;
+  /** The node crashes at the end of this step, which writes and sends nothing. */
+  halt(): void;
+}
+
+interface Sync {
+  readonly number: number;
+  readonly image: FilesImage;
+  readonly startUs: number;
+  readonly durationUs: number;
+}
+
+/** Files are synced less often than the log, and take longer. */
+const syncFactor = 4;
+
+const whole = (bytes: Uint8Array): GrowingBytes => ({ bytes, length: bytes.length });
+
+/**
+ * The files of a simulated node. A crash decides for each file that has changed since the last sync whether it is as it
+ * was then, as it is now, or torn: cut anywhere in between, and perhaps followed by garbage.
+ */
+export class SimulatedFiles implements FileStore {
+  /** Small, so that short runs cross many blocks. */
+  readonly blockBytes = 16;
+  readonly #site: FilesSite;
+  #seen = new Map<string, GrowingBytes>();
+  #durable: FilesImage = new Map();
+  #pending: Sync[] = [];
+  #synced = 0;
+  #syncs = 0;
+  #draws = 0;
+
+  constructor(site: FilesSite) {
+    this.#site = site;
+  }
+
+  get synced(): number {
+    this.#completeSyncs();
+    return this.#synced;
+  }
+
+  get isBacklogged(): boolean {
+    return this.#site.defects.diskFull && this.#seen.size > 0;
+  }
+
+  /** The contents that are guaranteed to survive a crash. */
+  get durable(): FilesImage {
+    this.#completeSyncs();
+    return this.#durable;
+  }
+
+  names(): readonly string[] {
+    return [...this.#seen.keys()];
+  }
+
+  lengthOf(name: string): number {
+    return this.#seen.get(name)?.length ?? 0;
+  }
+
+  append(name: string, bytes: Uint8Array): void {
+    this.#seen.set(name, extended(this.#seen.get(name) ?? noBytes(), bytes));
+  }
+
+  read(name: string, offset: number, length: number): Uint8Array {
+    const bytes = sliceOfBytes(this.#seen.get(name) ?? noBytes(), offset, length);
+    if (!this.#site.defects.hasBadReads || bytes.length === 0) return bytes;
+    if (this.#draw("bad read", 2) === 0) this.#fail("failed read");
+    const bit = this.#draw("flipped bit", 8 * bytes.length);
+    bytes[bit >>> 3]! ^= 1 << (bit & 7);
+    return bytes;
+  }
+
+  truncate(name: string, length: number): void {
+    this.#seen.set(name, whole(sliceOfBytes(this.#seen.get(name)!, 0, length)));
+  }
+
+  remove(name: string): void {
+    this.#seen.delete(name);
+  }
+
+  sync(): number {
+    const durationUs = (this.#draw("sync of files", 64) / 64) * syncFactor * this.#site.syncUsMax;
+    this.#pending.push({ number: ++this.#syncs, image: new Map(this.#seen), startUs: this.#site.nowUs(), durationUs });
+    return this.#syncs;
+  }
+
+  /** Without a fault, only the protocol can have lost the bytes. */
+  damaged(name: string, offset: number): never {
+    if (!this.#site.defects.hasBadReads) this.#site.blame(`relies on byte ${offset} of file ${name}, which is lost`);
+    return this.#fail("damage detected");
+  }
+
+  crash(): void {
+    const { durable } = this;
+    const left = new Map<string, GrowingBytes>();
+    for (const name of new Set([...durable.keys(), ...this.#seen.keys()])) {
+      const content = this.#afterCrash(durable.get(name), this.#seen.get(name));
+      if (content !== undefined) left.set(name, content);
+    }
+    this.restore(left);
+  }
+
+  /** Replaces the contents. The node must be down. */
+  restore(image: FilesImage): void {
+    // Without their room, which other versions may share.
+    this.#seen = new Map([...image].map(([name, content]) => [name, whole(sliceOfBytes(content, 0, content.length))]));
+    this.#durable = new Map(this.#seen);
+    this.#pending = [];
+  }
+
+  #afterCrash(durable: GrowingBytes | undefined, seen: GrowingBytes | undefined): GrowingBytes | undefined {
+    if (durable === seen) return seen;
+    const fate = this.#draw("fate of a file", seen === undefined ? 2 : 4);
+    if (fate === 0) return seen;
+    this.#site.strike(fate === 1 ? "file set back" : "file torn");
+    if (fate === 1) return durable;
+    const { bytes, length } = seen!;
+    let safe = 0;
+    while (safe < Math.min(length, durable?.length ?? 0) && bytes[safe] === durable!.bytes[safe]) safe++;
+    const torn = bytes.slice(0, length);
+    const cut = safe + this.#draw("tear", length - safe + 1);
+    return whole(fate === 2 ? torn.slice(0, cut) : torn.fill(0xa5, cut));
+  }
+
+  #completeSyncs(): void {
+    const { diskFull, diskSlowdown } = this.#site.defects;
+    for (let [next] = this.#pending; next !== undefined && !diskFull; [next] = this.#pending) {
+      if (this.#site.nowUs() < next.startUs + next.durationUs * diskSlowdown) return;
+      this.#durable = next.image;
+      this.#synced = next.number;
+      this.#pending.shift();
+    }
+  }
+
+  #draw(name: string, alternatives: number): number {
+    return alternatives <= 1 ? 0 : this.#site.draw(name, this.#draws++, alternatives);
+  }
+
+  #fail(what: string): never {
+    this.#site.strike(what);
+    this.#site.halt();
+    throw Object.assign(new Error(`the storage has failed: ${what}`), { code: "STORAGE_FAILED" });
+  }
+}
