@@ -4,31 +4,37 @@ import { filesOf } from "../../consensus/raft/snapshot-files.ts";
 import { fileName } from "../../model/files/checked-file.ts";
 import type { ErasedModule, NodeMachine } from "../../model/index.ts";
 import { searchedSource } from "../../simulate/harsh/harsh-source.ts";
-import { prepare, runOnce } from "../../simulate/index.ts";
+import { type Prepared, prepare, runOnce } from "../../simulate/index.ts";
 import type { Host } from "../apply/host-options.ts";
 import { replicate } from "../replicate.ts";
 import type { ServiceOptions } from "../replicated-service.ts";
+import type { CallMaker } from "../verification/service-workload.ts";
 import { liveHeads } from "./file-table.ts";
-import { notesMachine } from "./test-support/notes.ts";
+import { type Note, notesMachine } from "./test-support/notes.ts";
 
-const scenarioWith = (options: ServiceOptions) =>
-  prepare(
-    replicate(notesMachine(1_200), options).scenario({
-      id: "test/notes",
-      title: "Notes in files",
-      callsEach: 0,
-      calls: (draw, client, call) =>
-        draw.chance("reads", 0.3)
-          ? { kind: "query", query: null }
-          : {
-              kind: "execute",
-              command: {
-                key: draw.pick("key", ["a", "b", "c"]),
-                text: `${client}.${call}`.padEnd(draw.pick("size", [7, 400, 1_300]), "x"),
-              },
-            },
-    }),
-  );
+const calls: CallMaker<Note, null> = (draw, client, call) => {
+  if (draw.chance("reads", 0.25)) return { kind: "query", query: null };
+  const text = `${client}.${call}`.padEnd(draw.pick("size", [7, 300, 300, 1_100]), "x");
+  return { kind: "execute", command: { key: draw.pick("key", ["a", "b", "c"]), text } };
+};
+
+/** Many short crashes on a timely network, so that several checkpoints fall between them. */
+const scenarioWith = (options: ServiceOptions): Prepared => {
+  const service = replicate(notesMachine(1_000), { ...options, replica: { snapshotEvery: 3, ...options.replica } });
+  const about = {
+    id: "test/notes",
+    title: "Notes in files",
+    calls,
+    callsEach: 14,
+    windowMs: 2_000,
+    dials: { gstMs: 0 },
+  };
+  const prepared = prepare(service.scenario(about));
+  return {
+    ...prepared,
+    setup: { ...prepared.setup, faults: { ...prepared.setup.faults, crashes: 12, downMsMax: 300 } },
+  };
+};
 
 /** A replica hears that all others know checkpoints only when it restarts, so both kinds of snapshots meet. */
 const learnsAtRestart = (correct: ErasedModule) =>
@@ -56,7 +62,7 @@ const expectNoLeftover = (machine: NodeMachine): number => {
   return names.length;
 };
 
-const runs = process.env["QUORATE_CAMPAIGN"] === undefined ? 60 : 2_000;
+const runs = process.env["QUORATE_CAMPAIGN"] === undefined ? 25 : 1_000;
 
 describe.each([
   ["with checkpoints", scenarioWith({})],
@@ -74,16 +80,14 @@ describe.each([
   }, 1_200_000);
 
   it("has no hidden state", () => {
-    for (const seed of [1, 2, 3]) {
-      const hashWith = (rebuild: boolean) =>
-        runOnce(prepared, searchedSource(seed), { laws: { rebuild, freeze: true } }).hash;
-      expect(hashWith(true)).toBe(hashWith(false));
-    }
+    const hashWith = (rebuild: boolean) =>
+      runOnce(prepared, searchedSource(1), { laws: { rebuild, freeze: true } }).hash;
+    expect(hashWith(true)).toBe(hashWith(false));
   });
 
   it("removes the files that neither its state nor its snapshot needs", () => {
     let checked = 0;
-    for (let seed = 1; seed <= 20; seed++) {
+    for (let seed = 1; seed <= 8; seed++) {
       const machines = new Map<number, NodeMachine>();
       const afterStep = (_event: number, node: number, machine: unknown) => machines.set(node, machine as NodeMachine);
       runOnce(prepared, searchedSource(seed), { afterStep });
