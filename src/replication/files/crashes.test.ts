@@ -26,13 +26,13 @@ const scenarioWith = (options: ServiceOptions): Prepared => {
     title: "Notes in files",
     calls,
     callsEach: 14,
-    windowMs: 2_000,
+    windowMs: 1_500,
     dials: { gstMs: 0 },
   };
   const prepared = prepare(service.scenario(about));
   return {
     ...prepared,
-    setup: { ...prepared.setup, faults: { ...prepared.setup.faults, crashes: 12, downMsMax: 300 } },
+    setup: { ...prepared.setup, faults: { ...prepared.setup.faults, crashes: 12, badReads: 6, downMsMax: 300 } },
   };
 };
 

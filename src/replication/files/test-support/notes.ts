@@ -69,7 +69,7 @@ const checkpointingOn = (volume: Volume): Slicing<Notes> => ({
   },
 });
 
-export const notesOn = (volume: Volume, fileBytes: number): MachineOnVolume<Notes, Note, string, null, string> => ({
+const notesOn = (volume: Volume, fileBytes: number): MachineOnVolume<Notes, Note, string, null, string> => ({
   name: "notes",
   version: 1,
   init: () => ({ places: new Map(), files: [], room: 0 }),
