@@ -2,6 +2,7 @@ import { assert, type NodeId } from "../../model/index.ts";
 import type { Settings } from "./raft-options.ts";
 import type { RaftIO, RaftState } from "./raft-state.ts";
 import type { RequestId, Term } from "./replicated-log.ts";
+import { collectFiles } from "./snapshot-files.ts";
 
 /** Indicates the leadership if it has changed. */
 export const sayLeadership = (s: RaftState, io: RaftIO): void => {
@@ -62,6 +63,8 @@ const abdicate = (s: RaftState, io: RaftIO): void => {
   const { leading } = s;
   if (leading === null) return;
   s.leading = null;
+  // Its transfers have ended.
+  collectFiles(s, io);
   io.timers.heartbeat.cancel();
   io.timers.commit.cancel();
   io.timers.quorum.cancel();

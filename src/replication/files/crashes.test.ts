@@ -46,20 +46,19 @@ const learnsAtRestart = (correct: ErasedModule) =>
     },
   }) as unknown as ErasedModule;
 
-/** Returns how many files there are. A replica that is in a transfer or has a write pending may have more. */
-const expectNoLeftover = (machine: NodeMachine): number => {
+/** The files that neither state nor snapshot needs; undefined while a transfer, a view or a write may need more. */
+const leftoversOf = (machine: NodeMachine): readonly string[] | undefined => {
   const raft = machine.at("replica.log")!.state as RaftState;
   const { table, incoming, taking, answering } = machine.at("replica.machine")!.state as Host;
   const isInTransfer = raft.receivedFiles || raft.leading?.progress.some((progress) => progress?.transfer);
-  if (isInTransfer || incoming || taking || answering.size > 0 || machine.issued > machine.gate.durable) return 0;
+  if (isInTransfer || incoming || taking || answering.size > 0 || machine.issued > machine.gate.durable)
+    return undefined;
   const saved = filesOf(machine.disk.get("replica.log")!.records.get("snapshot") as StoredSnapshot);
   const needed = [
     ...[...liveHeads(table!).keys()].map((file) => fileName(table!.folder, file)),
     ...(saved?.heads ?? []).map(({ file }) => fileName(saved!.folder, file)),
   ];
-  const names = machine.host.files!.names();
-  expect(names.filter((name) => !needed.includes(name))).toEqual([]);
-  return names.length;
+  return machine.host.files!.names().filter((name) => !needed.includes(name));
 };
 
 const runs = process.env["QUORATE_CAMPAIGN"] === undefined ? 25 : 1_000;
@@ -86,13 +85,20 @@ describe.each([
   });
 
   it("removes the files that neither its state nor its snapshot needs", () => {
-    let checked = 0;
-    for (let seed = 1; seed <= 8; seed++) {
-      const machines = new Map<number, NodeMachine>();
-      const afterStep = (_event: number, node: number, machine: unknown) => machines.set(node, machine as NodeMachine);
+    let longest = 0;
+    for (let seed = 1; seed <= runs / 4; seed++) {
+      // For each leftover, the steps that its replica has taken since.
+      const ages = new Map<string, number>();
+      const afterStep = (_event: number, node: number, machine: unknown): void => {
+        for (const name of (node < 3 && leftoversOf(machine as NodeMachine)) || []) {
+          ages.set(`${node} ${name}`, (ages.get(`${node} ${name}`) ?? 0) + 1);
+        }
+      };
       runOnce(prepared, searchedSource(seed), { afterStep });
-      for (const node of [0, 1, 2]) checked += expectNoLeftover(machines.get(node)!);
+      longest = Math.max(longest, ...ages.values());
     }
-    expect(checked).toBeGreaterThan(30);
-  });
+    // The files of a transfer that has ended wait for the leader's next check of its quorum.
+    expect(longest).toBeGreaterThan(0);
+    expect(longest).toBeLessThan(100);
+  }, 1_200_000);
 });
