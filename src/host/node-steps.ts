@@ -184,7 +184,7 @@ export class NodeSteps {
       random: (_path, _name, below) => Math.floor(Math.random() * below),
       ...authenticatorOf(self, signing),
       note: traced ? (path, text) => void this.#record("note", -1, path, text) : undefined,
-      files: this.#io.files,
+      files: () => this.#io.files,
       mark: onMark,
       observe: onInside,
     };

@@ -96,7 +96,7 @@ class HostFiles {
   }
 
   get value(): FileStore | null {
-    return this.#machine.host.files ?? null;
+    return this.#machine.host.files?.() ?? null;
   }
 }
 

@@ -21,8 +21,8 @@ export interface NodeHost {
   sign(body: unknown): Signed<unknown>;
   /** Whether the named signer signed it. */
   verify(signed: Signed<unknown>): boolean;
-  /** Absent if the host keeps no files. */
-  readonly files?: FileStore | undefined;
+  /** The node's files, if the host keeps any. */
+  readonly files?: (() => FileStore | undefined) | undefined;
   /** Absent if notes aren't recorded. Then no text is created. */
   readonly note?: ((path: string, text: string, detail: readonly unknown[]) => void) | undefined;
   /** A rare path was taken. Absent if marks aren't counted. */

@@ -58,7 +58,9 @@ const leftoversOf = (machine: NodeMachine): readonly string[] | undefined => {
     ...[...liveHeads(table!).keys()].map((file) => fileName(table!.folder, file)),
     ...(saved?.heads ?? []).map(({ file }) => fileName(saved!.folder, file)),
   ];
-  return machine.host.files!.names().filter((name) => !needed.includes(name));
+  return machine.host.files!()!
+    .names()
+    .filter((name) => !needed.includes(name));
 };
 
 const runs = process.env["QUORATE_CAMPAIGN"] === undefined ? 25 : 1_000;

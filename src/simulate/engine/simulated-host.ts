@@ -20,7 +20,7 @@ export const simulatedHost = (world: World, getNode: () => SimulatedNode): NodeH
     random: (path, what, below) => random(world, getNode(), path, what, below),
     sign: (body) => signSymbolically(getNode().id, body),
     verify: verifySymbolically,
-    get files() {
+    files: () => {
       const node = getNode();
       // An exhaustive run would branch on every byte of a torn file.
       if (world.input.schedule === "timed") node.files ??= filesOf(world, node);
