@@ -1,13 +1,12 @@
-import type { LongPolling } from "../../replication/state-machine.ts";
 import { keyValueAt, modRevisionAt } from "../backend/leaf-values.ts";
-import { countBelow, treeFind } from "../backend/tree.ts";
+import { treeFind } from "../backend/tree.ts";
 import type { Bytes } from "../kv/bytes.ts";
 import { type KeyValueState, withLease } from "../kv/key-value-state.ts";
 import type { KeyValue } from "../kv/key-value-types.ts";
 import { compactedBefore, refusal } from "../kv/refusal.ts";
 import { liesIn, spanOf } from "../kv/span.ts";
-import type { ChangesRequest, StoreEvent, StoreQuery, StoreResult } from "../leases/coordination-types.ts";
-import { isDeletionAt, recentRevision, replacedAt, revisionAt, visitChanges } from "./history.ts";
+import type { ChangesRequest, StoreEvent, StoreResult } from "../leases/coordination-types.ts";
+import { isDeletionAt, replacedAt, revisionAt, visitChanges } from "./history.ts";
 
 /** Bytes of one result, about. A revision is never split. */
 const resultBytesMax = 1_048_576;
@@ -55,32 +54,4 @@ export const changesAfter = (state: KeyValueState, request: ChangesRequest, even
     return true;
   });
   return { kind: "changes", events, until };
-};
-
-/** Watches wait at a replica until one of their keys changes. */
-export const watchPolling: LongPolling<KeyValueState, StoreQuery, StoreResult> = {
-  isEmpty: (result) => result.kind === "changes" && result.events.length === 0,
-  position: ({ revision }) => revision,
-  resumed: (query, after) => ({ ...(query as ChangesRequest), after }),
-  topicOf(query) {
-    const { key, end = "" } = (query as ChangesRequest).keys;
-    return end === "" ? key : null;
-  },
-  changesSince({ history }, position) {
-    const changed: Bytes[] = [];
-    visitChanges(history!, position, (key) => changed.push(key) > 0);
-    changed.sort();
-    const recent = recentRevision(history!);
-    return {
-      topics: changed,
-      horizon: recent,
-      concern(query) {
-        const { keys, after } = query as ChangesRequest;
-        // A watch of quiet keys learns the revision in time, or it could not resume at another replica.
-        if (after + 1 < recent) return true;
-        const first = changed[countBelow(changed, keys.key)];
-        return first !== undefined && liesIn(first, spanOf(keys));
-      },
-    };
-  },
 };

@@ -110,6 +110,7 @@ export const isCoordinationQuery = kindsOf<CoordinationQuery>({
     after: number,
     previous: optional(flag),
     only: optional(among("put", "delete")),
+    skip: optional(number),
   },
   lease: { lease: number },
   leases: {},

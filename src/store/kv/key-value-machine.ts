@@ -2,7 +2,6 @@ import { newMeter, sliceWork } from "../../replication/apply/work.ts";
 import { coordinationFeature } from "../../replication/entry.ts";
 import { plainBytes } from "../../replication/plain-bytes.ts";
 import type { Part, StateMachine } from "../../replication/state-machine.ts";
-import { watchPolling } from "../history/changes.ts";
 import { emptyHistory, scanWork } from "../history/history.ts";
 import {
   applyCoordination,
@@ -22,6 +21,7 @@ import {
   type StoreResult,
 } from "../leases/coordination-types.ts";
 import { nextExpiryMs } from "../leases/leases.ts";
+import { watchPolling } from "../watch/watch-polling.ts";
 import { keysRefusal } from "./command-refusal.ts";
 import { isCoordinationCommand, isCoordinationQuery, isRangeRequest } from "./command-shape.ts";
 import { emptyStore, type KeyValueState, storeHash, viewOf } from "./key-value-state.ts";

@@ -43,6 +43,11 @@ export interface ChangesRequest {
   readonly after: number;
   readonly previous?: boolean;
   readonly only?: "put" | "delete";
+  /**
+   * Where to continue within revision `after + 1`: the `skip` of the previous result, or 0. If absent, revisions are
+   * never split. Releases before 0.3.0 refuse this field.
+   */
+  readonly skip?: number;
 }
 
 /** Queries on leases and on the history. */
@@ -58,7 +63,15 @@ export type StoreQuery = RangeRequest | CoordinationQuery;
 export type StoreResult =
   | KeyValueResult
   /** All changes up to the revision `until`, in their order. */
-  | { readonly kind: "changes"; readonly events: readonly StoreEvent[]; readonly until: number }
+  | {
+      readonly kind: "changes";
+      readonly events: readonly StoreEvent[];
+      readonly until: number;
+      /** The store has later revisions, which were not read. Continue after `until`, even if there are no events. */
+      readonly more?: true;
+      /** The events of revision `until + 1` are incomplete. Continue with this `skip`, at any replica. */
+      readonly skip?: number;
+    }
   | { readonly kind: "lease"; readonly ttlMs: number; readonly remainingMs: number; readonly keys: readonly Bytes[] }
   | { readonly kind: "leases"; readonly leases: readonly number[] };
 
