@@ -43,6 +43,7 @@ export {
   keyValueMachine,
   type RangeRequest,
   type RangeResponse,
+  type Retention,
   type SortTarget,
 } from "../store/index.ts";
 

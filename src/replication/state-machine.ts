@@ -100,6 +100,8 @@ export interface StateSize {
   readonly bytes: number;
   /** The quota, above which the state machine rejects commands. Absent if there is none. */
   readonly bytesMax?: number;
+  /** Further numbers, by names in camel case. Each becomes a gauge: `openOrders` is `quorate_store_open_orders`. */
+  readonly counts?: Readonly<Record<string, number>>;
 }
 
 /**

@@ -136,7 +136,18 @@ export const storeMachine = (
     },
     polling: watchPolling,
     slicing: { view: viewOf, slice: nextSlice, restore },
-    size: ({ root }) => ({ entries: root.size, bytes: root.bytes, bytesMax: bounds.storeBytesMax }),
+    size: ({ root, revision, history, coordination }) => ({
+      entries: root.size,
+      bytes: root.bytes,
+      bytesMax: bounds.storeBytesMax,
+      counts: {
+        revision,
+        oldestRevision: Math.max(1, Math.min(revision, history?.oldest ?? revision)),
+        historyChanges: history?.changes ?? 0,
+        historyBytes: history?.bytes ?? 0,
+        leases: coordination?.leases.ttlMs.size ?? 0,
+      },
+    }),
     hash: storeHash,
   };
 };

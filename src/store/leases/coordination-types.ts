@@ -75,6 +75,12 @@ export type StoreResult =
   | { readonly kind: "lease"; readonly ttlMs: number; readonly remainingMs: number; readonly keys: readonly Bytes[] }
   | { readonly kind: "leases"; readonly leases: readonly number[] };
 
+/**
+ * How much history the store keeps. History is dropped once it exceeds any of the given bounds. With `"off"`, it stays
+ * until a `compact` command, and counts against the quota.
+ */
+export type Retention = "off" | { readonly ms?: number; readonly revisions?: number; readonly bytes?: number };
+
 /** Limits of leases and of the history. The same at every replica. */
 export interface CoordinationLimits {
   readonly leasesMax: number;
@@ -91,6 +97,8 @@ export interface CoordinationLimits {
   readonly historyBytesMax: number;
   /** Maximum events in one result. The events of one revision are never split, so they may exceed it. */
   readonly eventsMax: number;
+  /** By default ten minutes, and at most 1 GiB. The leader's value applies to all replicas. */
+  readonly retention?: Retention;
 }
 
 /** The default limits of leases and of the history. */
