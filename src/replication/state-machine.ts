@@ -93,6 +93,14 @@ export interface LongPolling<State, Query, Result> {
   resumed(query: Query, position: number): Query;
 }
 
+/** Each leader logs its policy at the start of its term, once every replica runs release 0.3.0 or later. */
+export interface MachinePolicy<State> {
+  /** This replica's policy, as plain data. `hasFiles` says whether it runs the state machine on files. */
+  propose(hasFiles: boolean): unknown;
+  /** Follows the leader's policy from now on. */
+  adopt(state: State, policy: unknown): void;
+}
+
 /** The size of a state, for operators. */
 export interface StateSize {
   /** The number of items, such as keys, rows or accounts. */
@@ -152,6 +160,8 @@ export interface StateMachine<State, Command, Answer, Query = never, Result = ne
    * each command. `apply` must read `turn.setting` and not this field, or replicas with different settings diverge.
    */
   readonly setting?: number;
+  /** For options that may differ between replicas, but decide about the state, such as how much history it keeps. */
+  readonly policy?: MachinePolicy<State>;
   /**
    * Enables a feature at a log entry, once every replica supports it. Until then, the feature's commands must get the
    * same answer as in a release without the feature.
@@ -193,6 +203,12 @@ export interface MachineOnVolume<State, Command, Answer, Query = never, Result =
   readonly slicing: Slicing<State>;
   /** Must not read files. */
   hash(state: State): number;
+  /**
+   * Does the work that `apply`, `passTime` or `afterRestore` has left, such as deleting many rows, and adds it to the meter
+   * in bytes. Once `spent` exceeds `max`, it returns whether work is left. The replica then serves its peers and calls it
+   * again. It calls nothing else on this state in between.
+   */
+  proceed?(state: State, meter: { spent: number; readonly max: number }): boolean;
   /**
    * Does a small part of local upkeep, such as moving live data out of a file that is mostly garbage. It must not change
    * what clients can observe. Returns whether there is more to do.

@@ -27,6 +27,8 @@ export interface Restore {
 export interface Epoch {
   readonly idOffset: number;
   readonly restore: Restore | null;
+  /** The leader's policy, if its state machine has one. */
+  readonly policy?: unknown;
 }
 
 /** The effect of all epochs so far. Part of the replicated state. */

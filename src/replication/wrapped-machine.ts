@@ -9,7 +9,7 @@ export const wrappedMachine = <State, Command, Answer, Query, Result>(
   machine: StateMachine<State, Command, Answer, Query, Result>,
   changes: Partial<StateMachine<State, Command, Answer, Query, Result>>,
 ): StateMachine<State, Command, Answer, Query, Result> => {
-  const { name, version, parts, polling, slicing, keepsNoBytes, setting, answersArePlain } = machine;
+  const { name, version, parts, polling, slicing, keepsNoBytes, setting, policy, answersArePlain } = machine;
   return {
     name,
     version,
@@ -30,6 +30,7 @@ export const wrappedMachine = <State, Command, Answer, Query, Result>(
     ...(machine.hash === undefined ? {} : { hash: (state) => machine.hash!(state) }),
     ...(keepsNoBytes === undefined ? {} : { keepsNoBytes }),
     ...(setting === undefined ? {} : { setting }),
+    ...(policy === undefined ? {} : { policy }),
     ...(answersArePlain === undefined ? {} : { answersArePlain }),
     ...changes,
   };

@@ -31,6 +31,8 @@ export interface Files {
   readSmall(path: string): Promise<Uint8Array | null>;
   /** Reads a part of a file synchronously. Without it, all entries of a log stay in memory. */
   readNow?(path: string, offset: number, length: number): Uint8Array;
+  /** For many calls of `readNow` on one file. */
+  openReader?(path: string): Reader;
   /** Replaces a small file atomically and durably. */
   writeSmall(path: string, bytes: Uint8Array): Promise<void>;
   /** Renames a file, durably. */
@@ -40,4 +42,11 @@ export interface Files {
    * if the file does not exist.
    */
   remove(path: string): Promise<void>;
+}
+
+/** A file that is open for blocking reads. */
+export interface Reader {
+  /** Returns fewer bytes if the file ends. */
+  read(offset: number, length: number): Uint8Array;
+  close(): void;
 }

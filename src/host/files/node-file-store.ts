@@ -1,15 +1,20 @@
 import { join } from "node:path";
+import { crc32 } from "node:zlib";
 import type { FileStore } from "../../model/files/file-store.ts";
 import { extended, type GrowingBytes, noBytes } from "../../model/files/growing-bytes.ts";
 import { type DiskFullError, LogCorruptError } from "../errors.ts";
 import { FullDiskWait } from "../wal/full-disk-wait.ts";
-import type { Files, LogFile } from "./files.ts";
+import type { Files, LogFile, Reader } from "./files.ts";
+import { MappedBlocks } from "./mapped-blocks.ts";
 import { storageError } from "./node-files.ts";
 
 /** Appended bytes are written once there are so many, or after this time. Each write is a sync, so fewer are better. */
 const writeBytes = 1024 * 1024;
 const writeAfterMs = 200;
 const backlogBytesMax = 16 * 1024 * 1024;
+const cacheBytes = 16 * 1024 * 1024;
+/** The most files that are open for reading. */
+const readersMax = 128;
 
 export interface FileStoreOptions {
   readonly directory: string;
@@ -33,7 +38,11 @@ const fileOf = (length: number): OpenFile => ({ written: length, queued: [], buf
 /** The files of a node, in a directory. Changes reach the disk one after the other, off the event loop. */
 export class NodeFileStore implements FileStore {
   readonly blockBytes = 1_024;
+  readonly cache: MappedBlocks = new MappedBlocks(this.blockBytes, cacheBytes);
+  readonly crc32: NonNullable<FileStore["crc32"]> = (before, bytes, from, to) =>
+    crc32(bytes.subarray(from, to), before);
   readonly #options: FileStoreOptions;
+  readonly #readers = new Map<string, Reader>();
   readonly #open = new Map<string, OpenFile>();
   readonly #fullDisk: FullDiskWait;
   #work: Promise<void> = Promise.resolve();
@@ -109,6 +118,7 @@ export class NodeFileStore implements FileStore {
   }
 
   remove(name: string): void {
+    this.#closeReader(name);
     if (this.#open.delete(name)) this.#enqueue(name, () => this.#options.files.remove(this.#pathOf(name)));
   }
 
@@ -132,6 +142,7 @@ export class NodeFileStore implements FileStore {
     this.#isOver = true;
     clearTimeout(this.#timer);
     this.#fullDisk.set(false);
+    for (const name of this.#readers.keys()) this.#closeReader(name);
     await this.#work;
   }
 
@@ -141,10 +152,21 @@ export class NodeFileStore implements FileStore {
 
   #readNow(name: string, offset: number, length: number): Uint8Array {
     try {
-      return this.#options.files.readNow(this.#pathOf(name), offset, length);
+      const { files } = this.#options;
+      if (files.openReader === undefined || this.#isOver) return files.readNow(this.#pathOf(name), offset, length);
+      if (!this.#readers.has(name)) {
+        if (this.#readers.size >= readersMax) this.#closeReader(this.#readers.keys().next().value!);
+        this.#readers.set(name, files.openReader(this.#pathOf(name)));
+      }
+      return this.#readers.get(name)!.read(offset, length);
     } catch (cause) {
       throw this.#fail(storageError("read", this.#pathOf(name), cause));
     }
+  }
+
+  #closeReader(name: string): void {
+    this.#readers.get(name)?.close();
+    this.#readers.delete(name);
   }
 
   async #using<T>(name: string, use: (file: LogFile) => Promise<T>): Promise<T> {

@@ -5,7 +5,7 @@ import { dirname, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { descriptorRemedy, lacksDescriptors } from "../descriptors.ts";
 import { DiskFullError, StorageFailedError } from "../errors.ts";
-import type { Files, LogFile } from "./files.ts";
+import type { Files, LogFile, Reader } from "./files.ts";
 
 const spaceCodes = new Set(["ENOSPC", "EDQUOT", "EFBIG"]);
 
@@ -205,6 +205,17 @@ const checkWritable = (path: string): Promise<void> => failing("write to", path,
 
 const isMissing = (error: unknown): boolean => (error as { readonly code?: string }).code === "ENOENT";
 
+const openReader = (path: string): Reader => {
+  const file = fs.openSync(path, "r");
+  return {
+    read(offset, length) {
+      const bytes = Buffer.allocUnsafe(length);
+      return new Uint8Array(bytes.buffer, bytes.byteOffset, fs.readSync(file, bytes, 0, length, offset));
+    },
+    close: () => fs.closeSync(file),
+  };
+};
+
 /** The real file system. */
 export const nodeFiles: Files = {
   makeDirectory: (path) =>
@@ -246,16 +257,17 @@ export const nodeFiles: Files = {
       }
     }),
 
+  openReader,
+
   readNow(path, offset, length) {
-    let file: number | undefined;
+    let reader: Reader | undefined;
     try {
-      file = fs.openSync(path, "r");
-      const bytes = Buffer.allocUnsafe(length);
-      return bytes.subarray(0, fs.readSync(file, bytes, 0, length, offset));
+      reader = openReader(path);
+      return reader.read(offset, length);
     } catch (cause) {
       throw storageError("read", path, cause);
     } finally {
-      if (file !== undefined) fs.closeSync(file);
+      reader?.close();
     }
   },
 

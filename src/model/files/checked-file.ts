@@ -6,6 +6,7 @@
  */
 import { assert } from "../assert.ts";
 import { hashWord } from "../plain/hash.ts";
+import { allocateBytes } from "../plain/slab.ts";
 import { crc32 } from "./crc32.ts";
 import type { FileStore } from "./file-store.ts";
 
@@ -42,7 +43,7 @@ const storedLength = (length: number, blockBytes: number): number =>
 
 /** Appends to a file that ends at `head`. Returns its new head. */
 export const appendChecked = (store: FileStore, folder: string, head: FileHead, bytes: Uint8Array): FileHead => {
-  const { blockBytes } = store;
+  const { blockBytes, crc32: sumOf = crc32 } = store;
   const { file } = head;
   let { length, tailSum } = head;
   if (bytes.length === 0) return head;
@@ -50,7 +51,7 @@ export const appendChecked = (store: FileStore, folder: string, head: FileHead, 
   const stored = size === bytes.length ? bytes : new Uint8Array(size);
   for (let from = 0, to = 0; from < bytes.length; ) {
     const count = Math.min(bytes.length - from, blockBytes - (length % blockBytes));
-    tailSum = crc32(tailSum, bytes, from, from + count);
+    tailSum = sumOf(tailSum, bytes, from, from + count);
     if (stored !== bytes) stored.set(bytes.subarray(from, from + count), to);
     from += count;
     to += count;
@@ -66,6 +67,9 @@ export const appendChecked = (store: FileStore, folder: string, head: FileHead, 
 const sumAt = (bytes: Uint8Array, at: number): number =>
   (bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)) >>> 0;
 
+/** Longer reads would push many other blocks out of the cache. */
+const cachedReadBytesMax = 65_536;
+
 /** Reads a range within `head`, and verifies the blocks that it touches. Damage ends the process. */
 export const readChecked = (
   store: FileStore,
@@ -74,11 +78,12 @@ export const readChecked = (
   offset: number,
   length: number,
 ): Uint8Array => {
-  const { blockBytes } = store;
-  const [name, end] = [fileName(folder, head.file), offset + length];
+  const { blockBytes, crc32: sumOf = crc32 } = store;
+  const end = offset + length;
   assert(offset >= 0 && length >= 0 && end <= head.length, "a read lies within its file");
-  const content = new Uint8Array(length);
-  if (length === 0) return content;
+  const content = allocateBytes(length);
+  if (length === 0 || store.cache?.read(folder, head.file, offset, content) === true) return content;
+  const name = fileName(folder, head.file);
   const first = offset - (offset % blockBytes);
   const last = Math.min(head.length, Math.ceil(end / blockBytes) * blockBytes);
   const start = storedLength(first, blockBytes);
@@ -88,8 +93,9 @@ export const readChecked = (
   for (let from = first, at = 0; from < last; from += blockBytes, at += blockBytes + sumBytes) {
     const count = Math.min(blockBytes, last - from);
     const expected = count === blockBytes ? sumAt(stored, at + count) : head.tailSum;
-    if (crc32(firstSum(head.file, from / blockBytes), stored, at, at + count) !== expected)
+    if (sumOf(firstSum(head.file, from / blockBytes), stored, at, at + count) !== expected)
       store.damaged(name, start + at);
+    if (count === blockBytes && length <= cachedReadBytesMax) store.cache?.keep(folder, head.file, from, stored, at);
     const [low, high] = [Math.max(from, offset), Math.min(from + count, end)];
     content.set(stored.subarray(at + low - from, at + high - from), low - offset);
   }

@@ -1,3 +1,11 @@
+/** Blocks whose checksums have been verified. */
+export interface BlockCache {
+  /** Fills `into` from an offset of a file's content. Returns false if a block is missing. */
+  read(folder: string, file: number, offset: number, into: Uint8Array): boolean;
+  /** Copies the block that begins at this offset of a file's content, and at `at` in `bytes`. */
+  keep(folder: string, file: number, offset: number, bytes: Uint8Array, at: number): void;
+}
+
 /**
  * Append-only files that a host keeps beside a process's records and logs. They are outside the laws of `io.disk`: no
  * output waits for them, and after a crash each file may have lost, torn or regained anything since the last completed
@@ -10,6 +18,9 @@ export interface FileStore {
   readonly synced: number;
   /** So much waits for the disk that nothing more should be appended for now. */
   readonly isBacklogged: boolean;
+  readonly cache?: BlockCache;
+  /** A faster implementation of `crc32`. */
+  readonly crc32?: (before: number, bytes: Uint8Array, from: number, to: number) => number;
   names(): readonly string[];
   /** 0 if there is no such file. */
   lengthOf(name: string): number;

@@ -25,8 +25,8 @@ import { hashOf, type Turn } from "../state-machine.ts";
 import { type Epoch, idOffsetMin, isPending, withEpoch } from "../timeline.ts";
 import { heldPosition, wakeQueries } from "./answers.ts";
 import { callMachine, machineFailed } from "./call-machine.ts";
-import type { Host, HostIO, Settings } from "./host-options.ts";
-import { commandWorkMax, isAnswerTooLarge, newMeter } from "./work.ts";
+import type { Applying, Host, HostIO, Settings } from "./host-options.ts";
+import { commandWorkMax, isAnswerTooLarge, type Meter, newMeter } from "./work.ts";
 
 type Execute = Entry & { readonly kind: "execute" };
 
@@ -74,25 +74,27 @@ const allRefused = ({ count }: CommandRun, why: CommandFailure): RunEnd<unknown>
   again: [],
 });
 
-/** Applies a run of consecutive commands from one session. The first one is at position `place` in its log entry. */
+/** Lets the state machine do what it has left unfinished. Returns true if that takes more than this step. */
+const pauses = (s: Host, { machine }: Settings, step: Meter): boolean => machine.proceed?.(s.data, step) === true;
+
+/** Applies the rest of a run of consecutive commands from one session. Returns null if it pauses. */
 const applyRun = (
   s: Host,
   io: HostIO,
   settings: Settings,
-  index: number,
-  place: number,
+  applying: Applying,
   run: CommandRun,
-  { setting }: Execute,
-  nowMs: number,
-): RunEnd<unknown> => {
+  step: Meter,
+): RunEnd<unknown> | null => {
   const { machine, limits, rules } = settings;
-  const session = enterSession(s.sessions, run, nowMs);
+  const { index, entry, nowMs, place } = applying;
+  const session = applying.run === null ? enterSession(s.sessions, run, nowMs) : (s.sessions.get(run.session) ?? null);
   if (session === null && !rules.appliesUnknown()) return allRefused(run, "session expired");
   const commands = commandsOf<unknown>(run, machine.keepsNoBytes === true);
   if (commands === null) return allRefused(run, "malformed");
-  const ends: CommandEnd<unknown>[] = [];
-  const again: number[] = [];
-  for (let at = 0; at < commands.length; at++) {
+  applying.run ??= { ends: [], again: [] };
+  const { ends, again } = applying.run;
+  for (let at = ends.length; at < commands.length; at++) {
     const sequence = run.first + at;
     const admission = session === null ? null : admit(session, sequence, limits);
     if (admission?.kind === "again") {
@@ -101,27 +103,25 @@ const applyRun = (
     } else if (admission?.kind === "refused") ends.push(admission);
     else {
       const command = rules.resolve(commands[at], () => io.clock("monotonic"));
-      const turn = turnAt(s, index, place + at, setting);
+      const turn = turnAt(s, index, place + at, (entry as Execute).setting);
       ends.push(applyCommand(s, io, settings, session, sequence, command, turn));
+      if (pauses(s, settings, step)) return null;
     }
   }
-  return { ends, again };
+  return applying.run;
 };
 
-const applyRuns = (
-  s: Host,
-  io: HostIO,
-  settings: Settings,
-  index: number,
-  entry: Execute,
-  nowMs: number,
-): RunEnd<unknown>[] => {
-  let place = 0;
-  return entry.runs.map((run) => {
-    const end = applyRun(s, io, settings, index, place, run, entry, nowMs);
-    place += run.count;
-    return end;
-  });
+const applyRuns = (s: Host, io: HostIO, settings: Settings, applying: Applying, step: Meter): End<unknown> | null => {
+  const { runs } = applying.entry as Execute;
+  while (applying.runs.length < runs.length) {
+    const run = runs[applying.runs.length]!;
+    const end = applyRun(s, io, settings, applying, run, step);
+    if (end === null) return null;
+    applying.runs.push(end);
+    applying.run = null;
+    applying.place += run.count;
+  }
+  return { kind: "executed", runs: applying.runs };
 };
 
 const setAddress = (addresses: Map<number, MemberAddress>, member: number, address: MemberAddress | null): void => {
@@ -138,6 +138,7 @@ const applyOpen = ({ sessions, timeline }: Host, { limits }: Settings, index: nu
 };
 
 const applyEpoch = (s: Host, { machine }: Settings, epoch: Epoch): void => {
+  if (epoch.policy !== undefined) machine.policy?.adopt(s.data, epoch.policy);
   if (isPending(epoch.restore, s.timeline)) {
     // Sessions opened before the first epoch have sequential ids. After a restore, two clients may hold the same such
     // id, so drop these sessions. Later sessions have random ids and can stay.
@@ -147,8 +148,7 @@ const applyEpoch = (s: Host, { machine }: Settings, epoch: Epoch): void => {
   s.timeline = withEpoch(s.timeline, epoch);
 };
 
-const endOf = (s: Host, io: HostIO, settings: Settings, index: number, entry: Entry, nowMs: number): End<unknown> => {
-  if (entry.kind === "execute") return { kind: "executed", runs: applyRuns(s, io, settings, index, entry, nowMs) };
+const endOf = (s: Host, settings: Settings, { index, entry, nowMs }: Applying): End<unknown> => {
   if (entry.kind === "open") return applyOpen(s, settings, index, nowMs);
   assert(isKnownEntry(entry), `entry ${index} is of a newer release: start this replica with the newest release`);
   if (entry.kind === "epoch") applyEpoch(s, settings, entry);
@@ -168,9 +168,35 @@ const markRuns = (io: HostIO, runs: readonly RunEnd<unknown>[]): void => {
   }
 };
 
-/** Applies the next entry of the log. */
+/** After this much unfinished work of the state machine, the replica yields to messages and timers. */
+const stepWorkMax = 1_048_576;
+
+/** Applies the rest of an entry. Returns false if it pauses. */
+const advance = (s: Host, io: HostIO, settings: Settings, applying: Applying): boolean => {
+  const { machine, hashEvery } = settings;
+  const { index, entry, position } = applying;
+  const step = newMeter(stepWorkMax);
+  if (pauses(s, settings, step)) return false;
+  applying.end ??= entry.kind === "execute" ? applyRuns(s, io, settings, applying, step) : endOf(s, settings, applying);
+  const { end } = applying;
+  if (end === null || pauses(s, settings, step)) return false;
+  if (end.kind === "executed") markRuns(io, end.runs);
+  io.up.applied(index, entry, end);
+  wakeQueries(s, io, settings, position);
+  if (entry.kind === "address") io.up.addresses(new Map(s.addresses));
+  if (machine.dueMs !== undefined) io.up.due(machine.dueMs(s.data));
+  if (isHashedAt(index, hashEvery)) io.up.hashed(index, hashOf(machine, s.data));
+  return true;
+};
+
+/** Continues with an entry that has paused. */
+export const resumeApplying = (s: Host, io: HostIO, settings: Settings): void => {
+  if (advance(s, io, settings, s.applying!)) delete s.applying;
+};
+
+/** Applies the next entry of the log. If that pauses, it is left in `s.applying`. */
 export const apply = (s: Host, io: HostIO, settings: Settings, index: number, entry: Entry): void => {
-  const { machine, limits, hashEvery, rules } = settings;
+  const { machine, limits, rules } = settings;
   assert(index > s.index, "entries are applied in the order of the log");
   assert(s.incoming === null, "no entry is applied while a snapshot is being restored");
   s.index = index;
@@ -179,11 +205,6 @@ export const apply = (s: Host, io: HostIO, settings: Settings, index: number, en
   if (expireSessions(s.sessions, nowMs, limits) > 0) io.mark("a session expires");
   const position = heldPosition(s, settings);
   machine.passTime?.(s.data, s.timeMs);
-  const end = endOf(s, io, settings, index, entry, nowMs);
-  if (end.kind === "executed") markRuns(io, end.runs);
-  io.up.applied(index, entry, end);
-  wakeQueries(s, io, settings, position);
-  if (entry.kind === "address") io.up.addresses(new Map(s.addresses));
-  if (machine.dueMs !== undefined) io.up.due(machine.dueMs(s.data));
-  if (isHashedAt(index, hashEvery)) io.up.hashed(index, hashOf(machine, s.data));
+  const applying: Applying = { index, entry, nowMs, position, runs: [], run: null, place: 0, end: null };
+  if (!advance(s, io, settings, applying)) s.applying = applying;
 };

@@ -1,7 +1,7 @@
 import type { LocalFiles } from "../../model/files/checked-file.ts";
 import type { FileStore } from "../../model/files/file-store.ts";
 import type { IO, Port } from "../../model/index.ts";
-import type { End, Entry, MemberAddress } from "../entry.ts";
+import type { CommandEnd, End, Entry, MemberAddress, RunEnd } from "../entry.ts";
 import type { FileTable, Pin } from "../files/file-table.ts";
 import type { Volume } from "../files/volume.ts";
 import type { ClientSessions, SessionLimits } from "../sessions/client-sessions.ts";
@@ -123,6 +123,22 @@ export interface Answering<State, Query> {
   readonly pin?: Pin | undefined;
 }
 
+/** An entry that is being applied. */
+export interface Applying {
+  readonly index: number;
+  readonly entry: Entry;
+  /** The time by which sessions expire. */
+  readonly nowMs: number;
+  /** The position of the state before the entry, for held queries. */
+  readonly position: number | null;
+  /** The outcomes of its complete runs, and of the commands of the next run so far. */
+  readonly runs: RunEnd<unknown>[];
+  run: { readonly ends: CommandEnd<unknown>[]; readonly again: number[] } | null;
+  /** The number of commands in the complete runs. */
+  place: number;
+  end: End<unknown> | null;
+}
+
 /** The replicated state, and the local state of queries and snapshots. */
 export interface HostState<State, Answer, Query> extends ServiceData<State, Answer> {
   /**
@@ -147,6 +163,10 @@ export interface HostState<State, Answer, Query> extends ServiceData<State, Answ
   /** How many tables this incarnation has made. */
   folders?: number;
   isMaintaining?: boolean;
+  /** The entry whose work takes several steps. */
+  applying?: Applying;
+  /** The requests that wait for it, with their arguments, oldest first. */
+  deferred?: (readonly [name: string, ...unknown[]])[];
 }
 
 export type HostSpec<State, Answer, Query, Result> = {
@@ -154,7 +174,7 @@ export type HostSpec<State, Answer, Query, Result> = {
   uses: Record<never, never>;
   state: HostState<State, Answer, Query>;
   disk: { files: FileStore | null };
-  timers: { slice: []; maintain: [] };
+  timers: { slice: []; maintain: []; proceed: [] };
 };
 
 /** States, commands, queries and answers are opaque inside the host. */
@@ -165,7 +185,8 @@ type AnyOnVolume = MachineOnVolume<unknown, unknown, unknown, unknown, unknown>;
 
 /** The state machine, and the options with their defaults filled in. */
 export interface Settings extends Omit<MachineHostOptions, "rules"> {
-  readonly machine: StateMachine<unknown, unknown, unknown, unknown, unknown> & Pick<AnyOnVolume, "maintain">;
+  readonly machine: StateMachine<unknown, unknown, unknown, unknown, unknown> &
+    Pick<AnyOnVolume, "maintain" | "proceed">;
   readonly slicing: Slicing<unknown>;
   /** Present once the state machine is on a volume. */
   readonly checkpointing?: Slicing<unknown>;

@@ -48,15 +48,17 @@ export const reportUnusedFiles = (s: Host, io: HostIO): void => {
 export const diskPollMs = 5;
 /** The pause between two parts of upkeep, in which the replica serves its clients. */
 const maintainPauseMs = 1;
+/** Upkeep begins so long after an entry, so that it costs no wake-up for each. */
+const maintainAfterMs = 50;
 
 export const maintainSoon = (s: Host, io: HostIO, { machine }: Settings): void => {
   if (machine.maintain === undefined || s.isMaintaining === true) return;
   s.isMaintaining = true;
-  io.timers.maintain.set(maintainPauseMs);
+  io.timers.maintain.set(maintainAfterMs);
 };
 
 export const maintain = (s: Host, io: HostIO, settings: Settings): void => {
-  if (io.disk.files.value!.isBacklogged) return io.timers.maintain.set(diskPollMs);
-  s.isMaintaining = false;
-  if (settings.machine.maintain!(s.data)) maintainSoon(s, io, settings);
+  if (io.disk.files.value!.isBacklogged || s.applying !== undefined) return io.timers.maintain.set(diskPollMs);
+  s.isMaintaining = settings.machine.maintain!(s.data);
+  if (s.isMaintaining) io.timers.maintain.set(maintainPauseMs);
 };

@@ -2,7 +2,8 @@ import { hostFiles } from "../../model/files/file-store.ts";
 import { assert, type Module } from "../../model/index.ts";
 import { hashOrFault, type StateMachine, sizeOrNull, slicingOf } from "../state-machine.ts";
 import { answerFurther, answerQueries } from "./answers.ts";
-import { apply } from "./apply.ts";
+import { apply, resumeApplying } from "./apply.ts";
+import { withDeferral } from "./deferral.ts";
 import { dropHeld, noHeldQueries } from "./held-queries.ts";
 import {
   type Host,
@@ -59,6 +60,7 @@ const handlersOf = (settings: Settings): Module<HostSpec<unknown, unknown, unkno
     timer: {
       slice: (s, io) => sliceSnapshot(s, io, of(s, io)),
       maintain: (s, io) => maintain(s, io, of(s, io)),
+      proceed: (s, io) => resumeApplying(s, io, of(s, io)),
     },
   };
 };
@@ -104,7 +106,7 @@ export const machineHost = <State, Command, Answer, Query, Result>(
       disk: { files: hostFiles },
       whenever: reportUnusedFiles,
     }),
-    upon: handlersOf(settings),
+    upon: settings.onVolume ? withDeferral(handlersOf(settings)) : handlersOf(settings),
   };
   return host as unknown as Module<HostSpec<State, Answer, Query, Result>>;
 };

@@ -1,4 +1,5 @@
 import { extended, type GrowingBytes, noBytes, sliceOfBytes } from "../../model/files/growing-bytes.ts";
+import { newMeter } from "../apply/work.ts";
 import { checkMachine } from "../check-machine.ts";
 import type { MachineOnVolume, Slicing, StateMachine } from "../state-machine.ts";
 import { wrappedMachine } from "../wrapped-machine.ts";
@@ -44,10 +45,16 @@ const volumeIn = (files: FilesInMemory): Volume => {
   };
 };
 
+/** The files of a state that `withFiles` keeps in memory. */
+export const volumeInMemory = (state: object): Volume => volumeIn(filesOf(state));
+
 const slicingInMemory = <State extends object>(slicingOf: (state: State) => Slicing<State>): Slicing<State> => ({
   view(state) {
     const { lastFile, contents } = filesOf(state);
-    return holding(slicingOf(state).view(state), { lastFile, contents: new Map(contents) });
+    const fixed = [...contents].map(
+      ([file, { bytes, length }]) => [file, { bytes: bytes.subarray(0, length), length }] as const,
+    );
+    return holding(slicingOf(state).view(state), { lastFile, contents: new Map(fixed) });
   },
   slice: (view, cursor) => slicingOf(view).slice(view, cursor),
   restore: (state, chunk, version) => holding(slicingOf(state).restore(state, chunk, version), filesOf(state)),
@@ -70,18 +77,21 @@ export const withFiles = <State extends object, Command, Answer, Query = never, 
   // It supplies the members that read no files, such as `hash`.
   const sample = on(noFiles());
   checkMachine("withFiles", sample, true);
-  const { parts, polling, enable, afterRestore, passTime } = sample;
-  return wrappedMachine(sample, {
-    onVolume: build,
+  const { parts, polling, policy, enable, afterRestore, passTime } = sample;
+  /** Whoever calls this state machine knows neither `proceed` nor `maintain`. */
+  const finished = <T>(state: State, change: (machine: ReturnType<typeof build>) => T): T => {
+    const machine = of(state);
+    const answer = change(machine);
+    while (machine.proceed?.(state, newMeter()));
+    machine.maintain?.(state);
+    return answer;
+  };
+  const inMemory = wrappedMachine(sample, {
     init() {
       const files = noFiles();
       return holding(on(files).init(), files);
     },
-    apply(state, command, turn) {
-      const answer = of(state).apply(state, command, turn);
-      of(state).maintain?.(state);
-      return answer;
-    },
+    apply: (state, command, turn) => finished(state, (machine) => machine.apply(state, command, turn)),
     query: (state, query) => of(state).query(state, query),
     slicing: slicingInMemory((state) => of(state).slicing),
     ...(parts && {
@@ -94,7 +104,15 @@ export const withFiles = <State extends object, Command, Answer, Query = never, 
       polling: { ...polling, changesSince: (state, position) => of(state).polling!.changesSince(state, position) },
     }),
     ...(enable && { enable: (state, feature) => of(state).enable!(state, feature) }),
-    ...(afterRestore && { afterRestore: (state, floor) => of(state).afterRestore!(state, floor) }),
-    ...(passTime && { passTime: (state, timeMs) => of(state).passTime!(state, timeMs) }),
+    ...(afterRestore && { afterRestore: (state, floor) => finished(state, (own) => own.afterRestore!(state, floor)) }),
+    ...(passTime && { passTime: (state, timeMs) => finished(state, (own) => own.passTime!(state, timeMs)) }),
+    ...(policy && {
+      policy: {
+        propose: (hasFiles) => policy.propose(hasFiles),
+        adopt: (state, value) => of(state).policy!.adopt(state, value),
+      },
+    }),
   });
+  // Not enumerable: a replica would run its result, and ignore what `{ ...machine, apply }` has replaced.
+  return Object.defineProperty(inMemory, "onVolume", { value: build });
 };

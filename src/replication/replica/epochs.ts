@@ -39,7 +39,9 @@ export const beginEpoch = (s: Replica, io: ReplicaIO, settings: Settings): void 
   if (s.epochRequest !== 0 || s.role !== "leader" || !usesEpochs(s, io, settings)) return;
   s.epochRequest = ++s.lastId;
   const restore = isPending(s.restore, s.timeline) ? s.restore : null;
-  io.log.propose(s.epochRequest, { kind: "epoch", timeMs: s.timeMs, idOffset: drawIdOffset(io), restore });
+  const { policy } = settings;
+  const epoch = { idOffset: drawIdOffset(io), restore, ...(policy !== undefined && { policy }) };
+  io.log.propose(s.epochRequest, { kind: "epoch", timeMs: s.timeMs, ...epoch });
 };
 
 /** Forwards a pending restore to the leader, since the operator may have declared it only at this follower. */

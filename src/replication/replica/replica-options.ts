@@ -46,6 +46,8 @@ export interface ReplicaOptions {
   readonly tells: boolean;
   /** This replica's value of the state machine's `setting`. */
   readonly setting?: number | undefined;
+  /** What this replica's state machine proposes as its `policy`. */
+  readonly policy?: unknown;
   /**
    * When leaders log epochs, which keep ids unique across restores: `always`, or once every member has `announced`
    * support for them. By default they do so only if the log already has an epoch.

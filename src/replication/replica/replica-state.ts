@@ -110,6 +110,8 @@ export interface ReplicaState<Query> {
   takingAt: number | null;
   /** It has taken or restored a checkpoint. */
   hasCheckpoint?: true;
+  /** The state machine has given up files since the last snapshot began. */
+  hasUnusedFiles?: true;
   /** The number of chunks in the last snapshot, as a measure of the state's size. */
   chunks: number;
   readonly hashes: HashReports;

@@ -19,7 +19,15 @@ import {
 import { newReplica, setDiskSpace, takeBatch } from "./replica-state.ts";
 import { redirect, refuseQueries } from "./replies.ts";
 import { countTime } from "./service-time.ts";
-import { countEntry, onRestored, onSliced, onSnapshotChunk, onSnapshotSaved, openFiles } from "./snapshots.ts";
+import {
+  countEntry,
+  onRestored,
+  onSliced,
+  onSnapshotChunk,
+  onSnapshotSaved,
+  onUnusedFiles,
+  openFiles,
+} from "./snapshots.ts";
 import { onHashed, onPeerHash, reportStatus } from "./status.ts";
 
 /** The log refused a request: an operation, a proposal or a read. */
@@ -116,7 +124,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
         further: onPart,
         sliced: onSliced,
         slicedWithFiles: (s, io, index, number, chunk, files) => onSliced(s, io, index, number, chunk, true, files),
-        unusedFiles: (_s, io, names) => io.log.dropFiles!(names),
+        unusedFiles: onUnusedFiles,
         restored: onRestored,
       },
       peers: { deliver: onPeerHash },

@@ -18,14 +18,41 @@ const takesCheckpoints = (s: Replica, io: ReplicaIO, { checkpoints }: Settings):
   checkpoints !== undefined &&
   (checkpoints === "always" || s.hasCheckpoint === true || everyMemberKnows(s, io.self, checkpointsFeature));
 
+/** A checkpoint costs the same whatever the size of the commands, so large ones count as several. That bounds the log. */
+const bytesPerCommand = 1_024;
+
+const weightByBytes = (entry: Entry): number =>
+  entry.kind === "execute"
+    ? Math.floor(entry.runs.reduce((sum, { commands }) => sum + commands.length, 0) / bytesPerCommand)
+    : 0;
+
+/** An idle replica takes a checkpoint after this share of the interval, so that its next start replays little. */
+const idleShare = 1 / 16;
+
+const isSnapshotDue = (s: Replica, io: ReplicaIO, settings: Settings, entry: Entry): boolean => {
+  const share = (s.weight - s.snapshotWeight) / snapshotInterval(s, settings.snapshotEvery);
+  if (share >= 1) return true;
+  // The files that the last checkpoint has are freed only by the next one.
+  return (
+    entry.kind === "pass" && takesCheckpoints(s, io, settings) && (share >= idleShare || s.hasUnusedFiles === true)
+  );
+};
+
+/** The state machine no longer needs these files. */
+export const onUnusedFiles = (s: Replica, io: ReplicaIO, names: readonly string[]): void => {
+  s.hasUnusedFiles = true;
+  io.log.dropFiles!(names);
+};
+
 /** Counts an applied entry, and starts a snapshot if one is due. */
 export const countEntry = (s: Replica, io: ReplicaIO, settings: Settings, index: number, entry: Entry): void => {
-  s.weight += weightOf(entry);
-  if (s.takingAt !== null || s.weight - s.snapshotWeight < snapshotInterval(s, settings.snapshotEvery)) return;
+  s.weight += Math.max(weightOf(entry), takesCheckpoints(s, io, settings) ? weightByBytes(entry) : 0);
+  if (s.takingAt !== null || !isSnapshotDue(s, io, settings, entry)) return;
   io.mark("a snapshot");
   // More entries may be applied before the snapshot starts, so its first chunk corrects this index.
   s.takingAt = index;
   s.snapshotWeight = s.weight;
+  delete s.hasUnusedFiles;
   if (takesCheckpoints(s, io, settings)) io.machine.snapshot(true);
   else io.machine.snapshot();
   io.timers.slice.set(0);
@@ -76,11 +103,13 @@ export const onSnapshotSaved = (s: Replica, index: number): void => {
 
 /** The state machine has restored a snapshot. */
 export const onRestored = (s: Replica, io: ReplicaIO, index: number, timeMs: number): void => {
-  s.applied = index;
+  // An entry that had paused may have begun a snapshot, which the restore has ended.
+  s.takingAt = null;
+  s.applied = Math.max(s.applied, index);
   s.snapshotAt = index;
   s.snapshotWeight = s.weight;
   s.timeMs = Math.max(s.timeMs, timeMs);
   s.carriedMs = s.timeMs;
-  s.committedMs = timeMs;
+  s.committedMs = Math.max(s.committedMs, timeMs);
   endRestores(s, io);
 };

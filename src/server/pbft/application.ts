@@ -1,8 +1,10 @@
 import type { Application } from "../../consensus/pbft/index.ts";
 import { encodeCompact } from "../../model/index.ts";
+import { volumeInMemory } from "../../replication/files/with-files.ts";
 import type { StateMachine } from "../../replication/index.ts";
+import { type Disk, defaultLayout } from "../../store/backend/stream.ts";
 import type { KeyValueState } from "../../store/index.ts";
-import { storeOfWhole, type WholeStore, wholeStoreOf } from "../../store/kv/whole-store.ts";
+import { addWholeStore, type WholeStore, wholeStoreOf } from "../../store/snapshots/whole-store.ts";
 import { pbftStoreBytesMax } from "../../wire/pbft/limits.ts";
 import { bytesOfResult, type End, operationIn } from "../../wire/pbft/operation.ts";
 
@@ -42,10 +44,14 @@ const answerQueries = (
   return queries.map((_query, at) => ends[at] ?? { kind: "deferred" });
 };
 
+/** Checkpoints hold no history, so replicas would disagree on it. */
+const withoutHistory = (machine: StoreMachine): KeyValueState => ({ ...machine.init(), history: null });
+
+const diskOf = (state: KeyValueState): Disk => ({ ...defaultLayout, volume: volumeInMemory(state) });
+
 /** The key-value store as PBFT replicates it. Queries are ordered like commands, so they are linearizable. */
 export const storeApplication = (machine: StoreMachine): Application<KeyValueState, Uint8Array, Uint8Array> => ({
-  // Checkpoints hold no history, so replicas would disagree on it.
-  init: () => ({ ...machine.init(), history: null }),
+  init: () => withoutHistory(machine),
   apply(state, bytes, { sequence, place }) {
     const operation = operationIn(bytes);
     if (operation === null) return bytesOfResult({ sequence, commands: [], queries: [] });
@@ -55,6 +61,9 @@ export const storeApplication = (machine: StoreMachine): Application<KeyValueSta
     const queries = answerQueries(machine, state, operation.queries, commands);
     return bytesOfResult({ sequence, commands, queries });
   },
-  save: wholeStoreOf,
-  restore: (saved) => storeOfWhole(saved as WholeStore),
+  save: (state) => wholeStoreOf(state, diskOf(state)),
+  restore(saved) {
+    const state = withoutHistory(machine);
+    return addWholeStore(state, diskOf(state), saved as WholeStore);
+  },
 });

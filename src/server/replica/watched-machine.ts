@@ -42,7 +42,10 @@ export const watchedMachine = (
       onVolume(volume) {
         const own = machine.onVolume!(volume);
         const { slicing, checkpointing } = own;
-        const upkeep = own.maintain && { maintain: own.maintain.bind(own) };
+        const upkeep = {
+          ...(own.maintain && { maintain: own.maintain.bind(own) }),
+          ...(own.proceed && { proceed: own.proceed.bind(own) }),
+        };
         return { ...watchedMachine(own, report), hash: own.hash.bind(own), slicing, checkpointing, ...upkeep };
       },
     }),

@@ -1,6 +1,6 @@
 import { hashText, hashWord } from "../../model/index.ts";
 import type { Bytes } from "../kv/bytes.ts";
-import { createRevisionAt, type LeafValues, lengthAt, modRevisionAt, valueHashAt, versionAt } from "./leaf-values.ts";
+import type { Cell } from "./cell.ts";
 
 /** Sums over entries: the order in which they came does not matter. */
 export interface Sums {
@@ -24,18 +24,17 @@ export const highWord = (number: number): number => ((number | 0) === number ? 0
 export const keyHash = (key: Bytes): number => hashText(0x1f83_d9ab, key);
 
 /** Adds the entry of a key to sums, or takes it out again. `ofKey` is the hash of the key, `keyLength` its bytes. */
-export const addEntry = (
-  sums: Sums,
-  ofKey: number,
-  keyLength: number,
-  values: LeafValues,
-  at: number,
-  sign: 1 | -1,
-): void => {
-  const [created, modified] = [createRevisionAt(values, at), modRevisionAt(values, at)];
-  const ofValue = hashWord(hashWord(ofKey, valueHashAt(values, at)), versionAt(values, at));
+export const addEntry = (sums: Sums, ofKey: number, keyLength: number, cell: Cell, sign: 1 | -1): void => {
+  const { createRevision: created, modRevision: modified } = cell;
+  const ofValue = hashWord(hashWord(ofKey, cell.hash), cell.version);
   const low = hashWord(hashWord(hashWord(ofValue, created), modified), highWord(created) ^ (highWord(modified) << 16));
   sums.hashLow = (sums.hashLow + sign * low) | 0;
   sums.hashHigh = (sums.hashHigh + sign * hashWord(low, ofKey)) | 0;
-  sums.bytes += sign * (keyLength + lengthAt(values, at) + keyBytes);
+  sums.bytes += sign * (keyLength + cell.length + keyBytes);
+};
+
+export const addSums = (to: Sums, { bytes, hashHigh, hashLow }: Readonly<Sums>, sign: 1 | -1): void => {
+  to.bytes += sign * bytes;
+  to.hashHigh = (to.hashHigh + sign * hashHigh) | 0;
+  to.hashLow = (to.hashLow + sign * hashLow) | 0;
 };

@@ -1,8 +1,10 @@
 import type { Bytes } from "../kv/bytes.ts";
-import { modRevisionAt } from "./leaf-values.ts";
-import { type TreeNode, treeFind, treeVisit, treeWrite } from "./tree.ts";
+import { cellOf, emptyValue, noLinks } from "./cell.ts";
+import { treeWrite } from "./tree.ts";
+import type { TreeNode } from "./tree-node.ts";
+import { treeFind, treeVisit } from "./tree-reads.ts";
 
-/* A table is a tree that maps keys to positive numbers. */
+/* A table is a tree that maps keys to positive integers. */
 
 /** The length of a number in a key. */
 export const digits = 14;
@@ -13,21 +15,16 @@ export const sortable = (number: number): Bytes => number.toString(16).padStart(
 /** The number with which a key begins. */
 export const numberIn = (key: Bytes): number => Number.parseInt(key.slice(0, digits), 16);
 
-const noValue = new Uint8Array(0);
-
-/** The number takes the place of the revision. Edition 0 modifies nothing in place. */
-export const withRow = (table: TreeNode, key: Bytes, number: number): TreeNode =>
-  treeWrite(table, { key, value: noValue, modRevision: number, createRevision: 0, version: 0 }, 0);
+/** The number takes the place of the revision. */
+export const withRow = (table: TreeNode, key: Bytes, number: number, edition: number): TreeNode =>
+  treeWrite(table, key, () => cellOf(emptyValue, 0, number, 0, noLinks), edition);
 
 /** The number of a key; 0 if it has none. */
-export const rowOf = (table: TreeNode, key: Bytes): number => {
-  const found = treeFind(table, key);
-  return found === null ? 0 : modRevisionAt(found.values, found.at);
-};
+export const rowOf = (table: TreeNode, key: Bytes): number => treeFind(table, key)?.modRevision ?? 0;
 
 /** The first keys of a range. */
 export const keysIn = (table: TreeNode, from: Bytes, end: Bytes | null, limit: number = table.size): Bytes[] => {
   const keys: Bytes[] = [];
-  treeVisit(table, from, end, (key) => keys.push(key) < limit);
+  treeVisit(table, { from, end }, (key) => keys.push(key) < limit);
   return keys;
 };

@@ -1,470 +1,207 @@
+// The writes of a tree. Each takes the edition that may be changed in place, and returns the new root.
 import { assert } from "../../model/index.ts";
-import { type History, recordChange } from "../history/history.ts";
-import type { Bytes } from "../kv/bytes.ts";
+import { readLatin1 } from "../../model/plain/latin1.ts";
+import { arrayOf, type Bytes } from "../kv/bytes.ts";
+import type { Span } from "../kv/span.ts";
+import { type Cell, writeCell } from "./cell.ts";
+import { insertKey, joinLeaves, keyAt, rankInLeaf, removeKeys, searchLeaf, slotBytes, usedBytes } from "./leaf.ts";
+import { addEntry, addSums, keyHash, noSums, type Sums } from "./sums.ts";
 import {
-  bytesIn,
-  copyValues,
-  createRevisionAt,
-  insertValue,
-  joinedValues,
-  type LeafValues,
-  lengthAt,
-  noValues,
-  type OwnValues,
-  setValue,
-  valuesWithin,
-  valuesWithout,
-  versionAt,
-} from "./leaf-values.ts";
-import { addEntry, keyHash, noSums, type Sums } from "./sums.ts";
+  addTotals,
+  cellAt,
+  childFor,
+  emptyTree,
+  innerOf,
+  leafOf,
+  leafWith,
+  type OwnNode,
+  ownedBy,
+  type TreeNode,
+  widen,
+} from "./tree-node.ts";
 
-/**
- * A node of a B+tree: a leaf holds keys with their values, an inner node holds children, and for each the smallest key
- * that may be below it. Nodes are not changed in place, but for those that were made in the edition that is being written:
- * so a root that was kept, and after which a new edition began, is a stable view for ever, what two views have in common
- * is there once, and a write that follows many others since the last view copies nothing. Each node has the sums over all
- * that is below it, so that a range is cut out with its hashes and bytes in the time of two ways down, however many keys
- * it has. Plain data.
- */
-export interface TreeNode extends Readonly<Sums> {
-  /** Ascending. In an inner node `keys[i]` is at most every key below `children[i]`. Never changed in place. */
-  readonly keys: readonly string[];
-  /** Null in an inner node. */
-  readonly values: LeafValues | null;
-  /** Null in a leaf. */
-  readonly children: readonly TreeNode[] | null;
-  /** How many keys are below. */
-  readonly size: number;
-  /** The edition in which it was made: that one may change it. 0 for none. */
-  readonly edition: number;
-}
-
-/** A node of the edition that is being written. */
-interface Own extends Sums {
-  keys: readonly string[];
-  values: OwnValues | null;
-  children: TreeNode[] | null;
-  size: number;
-  readonly edition: number;
-}
-
-/** The most keys of a leaf and children of an inner node. */
-const widthMax = 32;
-/** Bytes of the values of a leaf with more than one key, about: a write after a view copies them. */
+/** The most keys of a leaf, and children of an inner node. */
+const widthMax = 64;
+/** Below this, a node is joined with a neighbor if both fit into one. */
+const widthMin = 16;
+/** The most bytes of a leaf with several keys. The first write after a view copies them. */
 const leafBytesMax = 16_384;
-/** Below this a node is joined with a neighbour. */
-const widthMin = 8;
 
-/** A node; what is below it is not looked at. */
-const node = (
-  keys: readonly string[],
-  values: LeafValues | null,
-  children: readonly TreeNode[] | null,
-  size: number,
-  { bytes, hashHigh, hashLow }: Readonly<Sums>,
-  edition: number,
-): TreeNode => ({ keys, values, children, size, bytes, hashHigh, hashLow, edition });
-
-/** A leaf whose entries are gone through for their sums. */
-const leaf = (keys: readonly string[], values: LeafValues, edition = 0): TreeNode => {
-  const sums = noSums();
-  for (let at = 0; at < keys.length; at++) addEntry(sums, keyHash(keys[at]!), keys[at]!.length, values, at, 1);
-  return node(keys, values, null, keys.length, sums, edition);
-};
-
-/** A tree without keys. */
-export const emptyTree = (): TreeNode => leaf([], noValues());
-
-const addSums = (to: Sums, { bytes, hashHigh, hashLow }: Readonly<Sums>, sign: 1 | -1): void => {
-  to.bytes += sign * bytes;
-  to.hashHigh = (to.hashHigh + sign * hashHigh) | 0;
-  to.hashLow = (to.hashLow + sign * hashLow) | 0;
-};
-
-const inner = (children: readonly TreeNode[], edition = 0): TreeNode => {
-  const sums = noSums();
-  let size = 0;
-  for (const child of children) {
-    size += child.size;
-    addSums(sums, child, 1);
-  }
-  const keys = children.map((child) => child.keys[0]!);
-  return node(keys, null, children, size, sums, edition);
-};
-
-/** The node itself where this edition made it, else a copy that it may change. */
-const ownedBy = (before: TreeNode, edition: number): Own => {
-  if (edition !== 0 && before.edition === edition) return before as Own;
-  const { keys, values, children, size } = before;
-  const own = values === null ? null : copyValues(values);
-  return node(keys, own, children === null ? null : children.slice(), size, before, edition) as Own;
-};
-
-/** An inner node with one child replaced; the other children are not looked at, which at a million keys costs most. */
-const withChild = (before: TreeNode, at: number, child: TreeNode): TreeNode => {
-  const { keys, children, size } = before;
-  const replaced = children![at]!;
-  const first = child.keys[0]!;
-  const changed = node(
-    first === keys[at] ? keys : keys.with(at, first),
-    null,
-    children!.with(at, child),
-    size - replaced.size + child.size,
-    before,
-    0,
-  ) as Own;
-  addSums(changed, replaced, -1);
-  addSums(changed, child, 1);
-  return changed;
-};
-
-/** How many of the keys are below `key`. */
-export const countBelow = (keys: readonly string[], key: string): number => {
-  let low = 0;
-  let high = keys.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (keys[middle]! < key) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-};
-
-/** The child under which `key` belongs. */
-const childFor = (keys: readonly string[], key: string): number => {
-  const below = countBelow(keys, key);
-  return keys[below] === key ? below : Math.max(0, below - 1);
-};
-
-const inserted = <T>(items: readonly T[], at: number, item: T): T[] => {
-  const copy = new Array<T>(items.length + 1);
-  for (let index = 0; index < at; index++) copy[index] = items[index]!;
-  copy[at] = item;
-  for (let index = at; index < items.length; index++) copy[index + 1] = items[index]!;
-  return copy;
-};
-
-/** Where an entry is. */
-export interface Place {
-  readonly values: LeafValues;
-  readonly at: number;
+/** The right part of a node that has become too large. */
+interface Split {
+  readonly separator: Bytes;
+  readonly node: TreeNode;
 }
 
-/** Where a key is, or null. */
-export const treeFind = (root: TreeNode, key: string): Place | null => {
-  let below = root;
-  while (below.children !== null) below = below.children[childFor(below.keys, key)]!;
-  const at = countBelow(below.keys, key);
-  return below.keys[at] === key ? { values: below.values!, at } : null;
+/** The shortest prefix of `high` that is above `low`. It is a copy, so that the long key can be collected. */
+const separatorOf = (low: Bytes, high: Bytes): Bytes => {
+  let common = 0;
+  while (common < low.length && low[common] === high[common]) common++;
+  return readLatin1(arrayOf(high.slice(0, common + 1)), 0, common + 1);
 };
 
-/**
- * Where a full node is cut. Keys that come in ascending order leave full nodes behind, so that a restored snapshot is no
- * wider than it must be; others leave halves.
- */
-const cutAt = (length: number, at: number): number => (at === length - 1 ? length - 1 : length >>> 1);
+/** Where a full node is cut after a write at `at`. Keys that arrive in ascending order leave full nodes behind. */
+const cutAt = (width: number, at: number): number => (at === width - 1 ? at : width >>> 1);
 
-/** What is written of a key. */
-export interface Written {
+/** Replaces the contents of a node, which its parent keeps referring to. */
+const become = (own: OwnNode, other: OwnNode): void => void Object.assign(own, other);
+
+const splitLeaf = (own: OwnNode, at: number): Split | null => {
+  const { size, edition } = own;
+  if (size <= widthMax && (size === 1 || usedBytes(own) <= leafBytesMax)) return null;
+  const cut = cutAt(size, at);
+  const separator = separatorOf(keyAt(own, cut - 1), keyAt(own, cut));
+  const part = (from: number, to: number): OwnNode => {
+    const rest = { packed: removeKeys({ packed: own.packed.slice(), size }, from, to), size: size - (to - from) };
+    return leafOf({ packed: rest.packed.slice(0, usedBytes(rest)), size: rest.size }, edition);
+  };
+  const node = part(0, cut);
+  become(own, part(cut, size));
+  return { separator, node };
+};
+
+/** Adds the part that was split off the child at `at`. The totals include it already. */
+const addChild = (own: OwnNode, at: number, { separator, node }: Split): Split | null => {
+  const { keys, children, edition } = own;
+  keys.splice(at + 1, 0, separator);
+  children!.splice(at + 1, 0, node);
+  if (keys.length <= widthMax) return null;
+  const cut = cutAt(keys.length, at + 1);
+  become(own, innerOf(keys.slice(0, cut), children!.slice(0, cut), edition));
+  return { separator: keys[cut]!, node: innerOf(keys.slice(cut), children!.slice(cut), edition) };
+};
+
+const ownedChild = (own: OwnNode, at: number): OwnNode => {
+  const child = ownedBy(own.children![at]!, own.edition);
+  own.children![at] = child;
+  return child;
+};
+
+const withSplit = (root: OwnNode, split: Split | null): TreeNode =>
+  split === null ? root : innerOf(["", split.separator], [root, split.node], root.edition);
+
+/** A write on its way through the tree, and what it adds to the sums. */
+interface Write extends Sums {
   readonly key: Bytes;
-  readonly value: Bytes | Uint8Array;
-  readonly modRevision: number;
-  /** Null for those that follow from what is there: the next version of what was created before, if it was. */
-  readonly createRevision: number | null;
-  readonly version: number | null;
+  readonly next: (before: Cell | null) => Cell;
+  cell: Cell | null;
+  isNew: boolean;
 }
 
-/** A write on its way down. */
-interface Write {
-  readonly written: Written;
-  readonly edition: number;
-  /** Where what it replaces is kept. */
-  readonly history: History | null;
-  /** What it adds to the sums. */
-  readonly change: Sums;
-  /** The right half of the node that was written last, where it was cut. */
-  right: TreeNode | null;
-}
-
-/** Where the values of a leaf are half of all, between two keys. */
-const middleOf = (values: LeafValues, keys: number): number => {
-  let left = bytesIn(values) / 2;
-  let cut = 0;
-  while (cut < keys - 1 && left > 0) left -= lengthAt(values, cut++);
-  return Math.max(1, cut);
+const writeInLeaf = (own: OwnNode, write: Write): number => {
+  const { key } = write;
+  const [found, ofKey] = [searchLeaf(own, key), keyHash(key)];
+  const at = found < 0 ? ~found : found;
+  const before = found < 0 ? null : cellAt(own, at);
+  const cell = write.next(before);
+  if (before === null) own.packed = insertKey(own, at, key);
+  else addEntry(write, ofKey, key.length, before, -1);
+  addEntry(write, ofKey, key.length, cell, 1);
+  writeCell(own.packed, at * slotBytes, cell);
+  write.cell = cell;
+  write.isNew = before === null;
+  return at;
 };
 
-/** A leaf that was written at one place; cut in two where it is too wide or has too much. */
-const fitting = (own: Own, at: number, write: Write): TreeNode => {
-  const { keys, edition } = own;
-  const values = own.values!;
-  const isWide = keys.length > widthMax;
-  if (!isWide && (keys.length === 1 || own.bytes <= leafBytesMax || bytesIn(values) <= leafBytesMax)) return own;
-  const cut = isWide || at === keys.length - 1 ? cutAt(keys.length, at) : middleOf(values, keys.length);
-  const right = leaf(keys.slice(cut), valuesWithin(values, cut, keys.length), edition);
-  own.keys = keys.slice(0, cut);
-  own.values = valuesWithin(values, 0, cut);
-  own.size = cut;
-  addSums(own, right, -1);
-  write.right = right;
-  return own;
+const writeIn = (own: OwnNode, write: Write): Split | null => {
+  const isLeaf = own.children === null;
+  const at = isLeaf ? writeInLeaf(own, write) : childFor(own, write.key);
+  const split = isLeaf ? null : writeIn(ownedChild(own, at), write);
+  addSums(own, write, 1);
+  widen(own, write.cell!);
+  if (!write.isNew) return null;
+  own.size++;
+  return isLeaf ? splitLeaf(own, at) : split && addChild(own, at, split);
 };
 
-const writeInLeaf = (before: TreeNode, write: Write): TreeNode => {
-  const { written, edition, change, history } = write;
-  const { key, value, modRevision, createRevision, version } = written;
-  const at = countBelow(before.keys, key);
-  const own = ownedBy(before, edition);
-  const values = own.values!;
-  const ofKey = keyHash(key);
-  const isNew = own.keys[at] !== key;
-  // With the key of the tree, so that the copy in the command is collected young.
-  if (history !== null) recordChange(history, isNew ? key : own.keys[at]!, modRevision, isNew ? null : values, at);
-  if (isNew) {
-    own.keys = inserted(own.keys, at, key);
-    own.size++;
-    insertValue(values, at, value, createRevision ?? modRevision, modRevision, version ?? 1);
-  } else {
-    addEntry(change, ofKey, key.length, values, at, -1);
-    const created = createRevision ?? createRevisionAt(values, at);
-    setValue(values, at, value, created, modRevision, version ?? versionAt(values, at) + 1);
+/** Sets the cell of a key to what `next` makes of its present one. */
+export const treeWrite = (root: TreeNode, key: Bytes, next: Write["next"], edition: number): TreeNode => {
+  const own = ownedBy(root, edition);
+  return withSplit(own, writeIn(own, { bytes: 0, hashHigh: 0, hashLow: 0, key, next, cell: null, isNew: false }));
+};
+
+const widthOf = ({ children, size }: TreeNode): number => children?.length ?? size;
+
+/** Joins the child at `at` with the one before it, if one of them is thin and both fit into one node. */
+const joinChildren = ({ keys, children, edition }: OwnNode, at: number): void => {
+  const [left, right] = [children![at - 1], children![at]];
+  if (left === undefined || right === undefined) return;
+  if (Math.min(widthOf(left), widthOf(right)) >= widthMin || widthOf(left) + widthOf(right) > widthMax) return;
+  assert((left.children === null) === (right.children === null), "all leaves of a tree are equally deep");
+  if (left.children === null && usedBytes(left) + usedBytes(right) > leafBytesMax) return;
+  const joined =
+    left.children === null
+      ? addTotals(leafWith(joinLeaves(left, right), left, edition), right)
+      : innerOf([...left.keys, keys[at]!, ...right.keys.slice(1)], [...left.children, ...right.children!], edition);
+  children!.splice(at - 1, 2, joined);
+  keys.splice(at, 1);
+};
+
+const cutFromLeaf = (own: OwnNode, { from, end }: Span): void => {
+  const [first, behind] = [rankInLeaf(own, from), end === null ? own.size : rankInLeaf(own, end)];
+  for (let index = first; index < behind; index++) {
+    const key = keyAt(own, index);
+    addEntry(own, keyHash(key), key.length, cellAt(own, index), -1);
   }
-  addEntry(change, ofKey, key.length, values, at, 1);
+  own.packed = removeKeys(own, first, behind);
+  own.size -= behind - first;
+};
+
+/** Children that lie within the span are dropped without being visited. */
+const cutOut = (own: OwnNode, span: Span): void => {
+  const { keys, children } = own;
+  if (children === null) return cutFromLeaf(own, span);
+  const first = childFor(own, span.from);
+  const last = span.end === null ? keys.length - 1 : childFor(own, span.end);
+  const change = noSums();
+  for (let at = last; at >= first; at--) {
+    own.size -= children[at]!.size;
+    addSums(change, children[at]!, -1);
+    const edge = at === first || at === last ? ownedChild(own, at) : null;
+    if (edge !== null) cutOut(edge, span);
+    if (edge === null || edge.size === 0) {
+      keys.splice(at, 1);
+      children.splice(at, 1);
+    } else {
+      own.size += edge.size;
+      addSums(change, edge, 1);
+    }
+  }
   addSums(own, change, 1);
-  return fitting(own, at, write);
+  for (let at = first + 2; at >= first; at--) joinChildren(own, at);
 };
 
-/** The node with the key written; where that is too wide `right` is its other half. */
-const writeIn = (before: TreeNode, write: Write): TreeNode => {
-  if (before.children === null) return writeInLeaf(before, write);
-  const { edition } = write;
-  const at = childFor(before.keys, write.written.key);
-  const { size } = before.children[at]!;
-  const child = writeIn(before.children[at]!, write);
-  const { right } = write;
-  if (right === null) {
-    const own = ownedBy(before, edition);
-    own.children![at] = child;
-    own.size += child.size - size;
-    addSums(own, write.change, 1);
-    if (child.keys[0] !== own.keys[at]) own.keys = own.keys.with(at, child.keys[0]!);
-    return own;
-  }
-  write.right = null;
-  const children = before.children.toSpliced(at, 1, child, right);
-  if (children.length <= widthMax) return inner(children, edition);
-  const cut = cutAt(children.length, at + 1);
-  write.right = inner(children.slice(cut), edition);
-  return inner(children.slice(0, cut), edition);
+/** Removes the keys of a span, in logarithmic time. */
+export const treeDeleteRange = (root: TreeNode, span: Span, edition: number): TreeNode => {
+  if (span.end !== null && span.from >= span.end) return root;
+  const own = ownedBy(root, edition);
+  cutOut(own, span);
+  let rest: TreeNode = own;
+  while (rest.children?.length === 1) rest = rest.children[0]!;
+  return rest.size === 0 ? emptyTree() : rest;
 };
 
-/** The tree with a key written. What another edition made stays as it was; in edition 0 nothing is changed in place. */
-export const treeWrite = (
-  root: TreeNode,
-  written: Written,
-  edition: number,
-  history: History | null = null,
-): TreeNode => {
-  const write: Write = { written, edition, history, change: noSums(), right: null };
-  const left = writeIn(root, write);
-  return write.right === null ? left : inner([left, write.right], edition);
+export const treeDelete = (root: TreeNode, key: Bytes, edition: number): TreeNode =>
+  treeDeleteRange(root, { from: key, end: `${key}\0` }, edition);
+
+const appendIn = (own: OwnNode, leaf: TreeNode): Split | null => {
+  const at = own.keys.length - 1;
+  const last = own.children![at]!;
+  const split = last.children === null ? splitBetween(last, leaf) : appendIn(ownedChild(own, at), leaf);
+  addTotals(own, leaf);
+  return split && addChild(own, at, split);
 };
 
-/** Two neighbours as one node, or as two that are less uneven. */
-const joined = (left: TreeNode, right: TreeNode): readonly TreeNode[] => {
-  if (left.children === null || right.children === null) {
-    assert(left.children === null && right.children === null, "all leaves of a tree are equally deep");
-    if (bytesIn(left.values!) + bytesIn(right.values!) > leafBytesMax) return [left, right];
-    const values = joinedValues(left.values!, right.values!);
-    const keys = [...left.keys, ...right.keys];
-    if (keys.length <= widthMax) return [leaf(keys, values)];
-    const cut = keys.length >>> 1;
-    return [
-      leaf(keys.slice(0, cut), valuesWithin(values, 0, cut)),
-      leaf(keys.slice(cut), valuesWithin(values, cut, keys.length)),
-    ];
-  }
-  const children = [...left.children, ...right.children];
-  if (children.length <= widthMax) return [inner(children)];
-  const cut = children.length >>> 1;
-  return [inner(children.slice(0, cut)), inner(children.slice(cut))];
+const splitBetween = (left: TreeNode, node: TreeNode): Split => {
+  const [low, high] = [keyAt(left, left.size - 1), keyAt(node, 0)];
+  assert(low < high, "the leaves of a checkpoint are in order");
+  return { separator: separatorOf(low, high), node };
 };
 
-/** A leaf without the keys from one index up to another. */
-const without = (before: TreeNode, from: number, to: number): TreeNode => {
-  const { keys, values } = before;
-  const left = keys.toSpliced(from, to - from);
-  const after = node(left, valuesWithout(values!, from, to), null, left.length, before, 0) as Own;
-  for (let at = from; at < to; at++) addEntry(after, keyHash(keys[at]!), keys[at]!.length, values!, at, -1);
-  return after;
+/** Adds a leaf whose keys follow all others, without looking at its cells. */
+export const treeAppend = (root: TreeNode, leaf: TreeNode, edition: number): TreeNode => {
+  if (root.size === 0) return leaf;
+  if (root.children === null) return innerOf(["", splitBetween(root, leaf).separator], [root, leaf], edition);
+  const own = ownedBy(root, edition);
+  return withSplit(own, appendIn(own, leaf));
 };
-
-const deleteIn = (node: TreeNode, key: string): TreeNode => {
-  if (node.children === null) {
-    const at = countBelow(node.keys, key);
-    if (node.keys[at] !== key) return node;
-    return without(node, at, at + 1);
-  }
-  const at = childFor(node.keys, key);
-  const before = node.children[at]!;
-  const after = deleteIn(before, key);
-  if (after === before) return node;
-  if (after.keys.length >= widthMin) return withChild(node, at, after);
-  const children = node.children.slice();
-  if (after.keys.length === 0) children.splice(at, 1);
-  else if (children.length > 1) {
-    const left = at === 0 ? 0 : at - 1;
-    const pair = at === 0 ? joined(after, children[1]!) : joined(children[left]!, after);
-    children.splice(left, 2, ...pair);
-  } else children[at] = after;
-  return inner(children);
-};
-
-/** The root of what is left: no level of one node above another one. */
-const rootOf = (left: TreeNode): TreeNode => {
-  let node = left;
-  while (node.children !== null && node.children.length <= 1) node = node.children[0] ?? emptyTree();
-  return node;
-};
-
-/** The tree without the key. The old one stays as it was, and is the answer where the key is not in it. */
-export const treeDelete = (root: TreeNode, key: string): TreeNode => rootOf(deleteIn(root, key));
-
-/** What is left of a node; nodes that lie within the range whole are not looked into. */
-const cutOut = (node: TreeNode, from: string, end: string | null): TreeNode => {
-  const { keys, children } = node;
-  if (children === null) {
-    const first = countBelow(keys, from);
-    const behind = end === null ? keys.length : countBelow(keys, end);
-    return without(node, first, behind);
-  }
-  const first = childFor(keys, from);
-  const last = end === null ? children.length - 1 : childFor(keys, end);
-  const edges = first === last ? [children[first]!] : [children[first]!, children[last]!];
-  const left = edges.map((child) => cutOut(child, from, end)).filter((child) => child.keys.length > 0);
-  const rest = children.toSpliced(first, last - first + 1, ...left);
-  // The two at the edges may be thin now, and so may what came of joining them.
-  for (let at = Math.min(first + 1, rest.length - 1); at >= Math.max(first - 1, 0); at--)
-    if (rest.length > 1 && rest[at]!.keys.length < widthMin) {
-      const before = Math.max(at - 1, 0);
-      rest.splice(before, 2, ...joined(rest[before]!, rest[before + 1]!));
-    }
-  return inner(rest);
-};
-
-/** The tree without the keys from `from` on (included) to `end` (not included; null for no end). The old one stays as it was. */
-export const treeDeleteRange = (root: TreeNode, from: string, end: string | null): TreeNode =>
-  end === null || from < end ? rootOf(cutOut(root, from, end)) : root;
-
-/** How many keys are below `key`. */
-export const treeRank = (root: TreeNode, key: string): number => {
-  let node = root;
-  let rank = 0;
-  while (node.children !== null) {
-    const at = childFor(node.keys, key);
-    for (let before = 0; before < at; before++) rank += node.children[before]!.size;
-    node = node.children[at]!;
-  }
-  return rank + countBelow(node.keys, key);
-};
-
-/**
- * Calls `visit` for the entries from `from` on (included) to `end` (not included; null for no end), ascending, until it
- * returns false.
- */
-export const treeVisit = (
-  node: TreeNode,
-  from: string,
-  end: string | null,
-  visit: (key: string, values: LeafValues, at: number) => boolean,
-): boolean => {
-  const { keys, values, children } = node;
-  if (children !== null) {
-    for (let at = childFor(keys, from); at < children.length; at++) {
-      if (end !== null && keys[at]! >= end) return false;
-      if (!treeVisit(children[at]!, from, end, visit)) return false;
-    }
-    return true;
-  }
-  for (let at = countBelow(keys, from); at < keys.length; at++) {
-    const key = keys[at]!;
-    if ((end !== null && key >= end) || !visit(key, values!, at)) return false;
-  }
-  return true;
-};
-
-/** Like `treeVisit`, but descending. */
-export const treeVisitDown: typeof treeVisit = ({ keys, values, children }, from, end, visit) => {
-  for (let at = (end === null ? keys.length : countBelow(keys, end)) - 1; at >= 0; at--) {
-    const goesOn =
-      children === null
-        ? keys[at]! >= from && visit(keys[at]!, values!, at)
-        : treeVisitDown(children[at]!, from, end, visit);
-    if (!goesOn) return false;
-  }
-  return true;
-};
-
-/** A leaf of a snapshot. */
-export interface StoreLeaf {
-  readonly keys: readonly string[];
-  readonly values: LeafValues;
-}
-
-/** Calls `visit` for the leaves from the one on that may have `from`, ascending, until it returns false. */
-export const treeLeaves = (below: TreeNode, from: string, visit: (leaf: TreeNode & StoreLeaf) => boolean): boolean => {
-  const { keys, children } = below;
-  if (children === null) return keys.length === 0 || visit(below as TreeNode & StoreLeaf);
-  for (let at = childFor(keys, from); at < children.length; at++)
-    if (!treeLeaves(children[at]!, from, visit)) return false;
-  return true;
-};
-
-/** The node with a leaf behind all others, and the node beside it where it is full. */
-const append = (below: TreeNode, added: TreeNode, edition: number): readonly TreeNode[] => {
-  if (below.children === null) return [below, added];
-  const { children } = below;
-  const last = append(children.at(-1)!, added, edition);
-  if (last.length + children.length - 1 > widthMax) return [below, inner(last.slice(1), edition)];
-  const own = ownedBy(below, edition);
-  own.children!.splice(children.length - 1, 1, ...last);
-  own.keys = last.length === 1 ? own.keys : [...own.keys, last[1]!.keys[0]!];
-  own.size += added.size;
-  addSums(own, added, 1);
-  return [own];
-};
-
-/** The tree with a leaf behind all keys: so a snapshot is restored, and no value is looked at. */
-export const treeAppend = (root: TreeNode, { keys, values }: StoreLeaf, edition: number): TreeNode => {
-  const added = leaf(keys, values);
-  if (root.size === 0) return added;
-  const nodes = append(root, added, edition);
-  return nodes.length === 1 ? nodes[0]! : inner(nodes, edition);
-};
-
-/**
- * Where sorted keys with values of these lengths are cut into leaves that are about equally full: the index behind the
- * last key of each.
- */
-export const leafEnds = (lengths: readonly number[]): readonly number[] => {
-  let total = 0;
-  for (const length of lengths) total += length;
-  const leaves = Math.max(Math.ceil(lengths.length / widthMax), Math.ceil(total / leafBytesMax));
-  const keysEach = Math.ceil(lengths.length / leaves);
-  const ends: number[] = [];
-  let from = 0;
-  let bytes = 0;
-  lengths.forEach((length, at) => {
-    if (at - from === keysEach || (at > from && bytes + length > leafBytesMax)) {
-      ends.push(at);
-      from = at;
-      bytes = 0;
-    }
-    bytes += length;
-  });
-  if (from < lengths.length) ends.push(lengths.length);
-  return ends;
-};
-
-/** Whether so many sorted keys, in so many leaves, would be thin as leaves of their own: they are written one by one. */
-export const isThin = (keys: number, leaves: number): boolean => leaves <= 1 && keys < widthMin;

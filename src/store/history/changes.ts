@@ -1,57 +1,97 @@
-import { keyValueAt, modRevisionAt } from "../backend/leaf-values.ts";
-import { treeFind } from "../backend/tree.ts";
+import type { Meter } from "../../replication/apply/work.ts";
+import type { Disk } from "../backend/stream.ts";
+import { treeFind } from "../backend/tree-reads.ts";
+import { keyValueOf } from "../backend/value-files.ts";
 import type { Bytes } from "../kv/bytes.ts";
-import { type KeyValueState, withLease } from "../kv/key-value-state.ts";
-import type { KeyValue } from "../kv/key-value-types.ts";
+import { type KeyValueState, leaseOfKey, oldestNeeded } from "../kv/key-value-state.ts";
 import { compactedBefore, refusal } from "../kv/refusal.ts";
 import { liesIn, spanOf } from "../kv/span.ts";
 import type { ChangesRequest, StoreEvent, StoreResult } from "../leases/coordination-types.ts";
-import { isDeletionAt, replacedAt, revisionAt, visitChanges } from "./history.ts";
+import { type Change, changeOf, type Header, placeOf, revisionOf, visitChanges } from "./change-log.ts";
+import { tombstoneFor, type Version, versionAt } from "./versions.ts";
 
-/** Bytes of one result, about. A revision is never split. */
+/** A result ends at the first opportunity after so many bytes, or after so many changes were looked at. */
 const resultBytesMax = 1_048_576;
+const scannedMax = 16_384;
+/** The most that a result may hold for a reader that doesn't accept split revisions. Release 0.2.0 kept no more. */
+const wholeEventsMax = 110_000;
+const wholeBytesMax = 41_943_040;
+/** The work of looking at one change. */
+const changeWork = 16;
 
-type Draft = { -readonly [K in keyof StoreEvent]: StoreEvent[K] };
-
-/** What a put wrote, if the key has not changed since. */
-const stillCurrent = (state: KeyValueState, key: Bytes, revision: number): KeyValue | null => {
-  const found = treeFind(state.root, key);
-  if (found === null || modRevisionAt(found.values, found.at) !== revision) return null;
-  return withLease(state, keyValueAt(key, found.values, found.at, "array"));
+/** The version that a put wrote. */
+const writtenAt = (state: KeyValueState, disk: Disk, key: Bytes, revision: number): Version => {
+  const history = state.history!;
+  const cell = treeFind(state.root, key);
+  if (cell?.modRevision === revision) return { cell, lease: leaseOfKey(state, key) };
+  const { link } = cell !== null && cell.createRevision <= revision ? cell : tombstoneFor(history, key, revision);
+  return versionAt(history, disk, link, revision);
 };
 
-const sizeOf = (entry: KeyValue | null | undefined): number => entry?.value.length ?? 0;
+const eventOf = (state: KeyValueState, disk: Disk, key: Bytes, change: Change, previous: boolean): StoreEvent => {
+  const { revision, isDeletion, replaced } = change;
+  const shown = ({ cell, lease }: Version) => keyValueOf({ values: state.values, disk }, key, cell, lease, "array");
+  const entry = isDeletion ? null : shown(writtenAt(state, disk, key, revision));
+  // A compaction frees what its own revision replaced.
+  if (!previous || revision <= oldestNeeded(state)) return { revision, key, entry };
+  return { revision, key, entry, previous: replaced && shown({ cell: replaced, lease: change.lease }) };
+};
 
-/** The changes of some keys after a revision. What a put wrote is in the tree, or with the next change of its key. */
-export const changesAfter = (state: KeyValueState, request: ChangesRequest, eventsMax: number): StoreResult => {
-  const { keys, after, previous = false, only } = request;
+/** A result that is being collected. */
+interface Collected {
+  readonly events: StoreEvent[];
+  bytes: number;
+  scanned: number;
+  /** The revision of the last change that was looked at. */
+  revision: number;
+  /** The first change that was left for the next result. */
+  next: Header | null;
+}
+
+const resultOf = (
+  state: KeyValueState,
+  request: ChangesRequest,
+  { events, revision, next }: Collected,
+): StoreResult => {
+  if (next === null) return { kind: "changes", events, until: state.revision };
+  if (revisionOf(next) > revision) return { kind: "changes", events, until: revision, more: true };
+  const until = revision - 1;
+  if (request.skip !== undefined) return { kind: "changes", events, until, more: true, skip: placeOf(next) };
+  if (until === request.after) return compactedBefore(state, revision + 1);
+  return { kind: "changes", events: events.filter((event) => event.revision <= until), until, more: true };
+};
+
+/** The next changes of some keys after a revision. */
+export const changesAfter = (
+  state: KeyValueState,
+  disk: Disk,
+  request: ChangesRequest,
+  eventsMax: number,
+  meter: Meter,
+): StoreResult => {
+  const { keys, after, skip, previous = false, only } = request;
   const history = state.history!;
   if (after > state.revision) return refusal(state, "future revision");
   if (after + 1 < history.oldest) return compactedBefore(state, history.oldest);
   const span = spanOf(keys);
-  const events: Draft[] = [];
-  const overwritten = new Map<Bytes, Draft>();
-  let until = state.revision;
-  let bytes = 0;
-  visitChanges(history, after, (key, segment, at) => {
-    if (!liesIn(key, span)) return true;
-    const earlier = overwritten.get(key);
-    if (earlier !== undefined) {
-      earlier.entry = replacedAt(segment, at);
-      bytes += sizeOf(earlier.entry);
-      overwritten.delete(key);
+  const all: Collected = { events: [], bytes: 0, scanned: 0, revision: after, next: null };
+  const isOver = (header: Header): boolean =>
+    skip !== undefined || revisionOf(header) > all.revision
+      ? all.events.length >= eventsMax || all.bytes >= resultBytesMax || all.scanned >= scannedMax
+      : all.events.length >= wholeEventsMax || all.bytes >= wholeBytesMax;
+  visitChanges(history, disk, { after, skip: skip ?? 0, span }, (key, header) => {
+    if (isOver(header)) {
+      all.next = header;
+      return false;
     }
-    const revision = revisionAt(segment, at);
-    if (events.length >= eventsMax || bytes >= resultBytesMax) until = events.at(-1)!.revision;
-    if (revision > until) return overwritten.size > 0;
-    const kind = isDeletionAt(segment, at) ? "delete" : "put";
-    if (kind !== (only ?? kind)) return true;
-    const event: Draft = { revision, key, entry: kind === "put" ? stillCurrent(state, key, revision) : null };
-    if (previous) event.previous = replacedAt(segment, at);
-    if (kind === "put" && event.entry === null) overwritten.set(key, event);
-    bytes += key.length + sizeOf(event.entry) + sizeOf(event.previous);
-    events.push(event);
-    return true;
+    all.scanned++;
+    all.revision = revisionOf(header);
+    const change = liesIn(key, span) ? changeOf(header) : null;
+    if (change === null || only === (change.isDeletion ? "put" : "delete")) return true;
+    const event = eventOf(state, disk, key, change, previous);
+    all.bytes += key.length + (event.entry?.value.length ?? 0) + (event.previous?.value.length ?? 0);
+    return all.events.push(event) > 0;
   });
-  return { kind: "changes", events, until };
+  meter.spent += all.scanned * changeWork;
+  return resultOf(state, request, all);
 };

@@ -1,239 +1,201 @@
-import {
-  createRevisionAt,
-  type LeafValues,
-  lengthAt,
-  modRevisionAt,
-  valueBytesAt,
-  versionAt,
-} from "../backend/leaf-values.ts";
-import { type Bytes, copyOfBytes } from "../kv/bytes.ts";
-import type { KeyValue } from "../kv/key-value-types.ts";
+import { noStream, type Stream, viewOfStream } from "../backend/stream.ts";
+import { keyBytes } from "../backend/sums.ts";
+import { emptyTree, type TreeNode } from "../backend/tree-node.ts";
+import type { Bytes } from "../kv/bytes.ts";
 import type { CoordinationLimits } from "../leases/coordination-types.ts";
 
-/*
- * The history is an undo log: each change keeps what it replaced. So a value is stored once, in the tree or here, and a
- * put of a new key copies nothing. Changes are packed into segments, because an object for each would outlive the young
- * generation of the heap. Bench row: "put" of `npm run bench -- service`.
- */
-
-/** Consecutive changes. Only the last segment of a history is ever modified. */
-export interface Segment {
-  readonly keys: Bytes[];
-  /** `slotWidth` numbers for each change. */
-  readonly slots: number[];
-  /** The replaced values, one after the other. */
-  values: Uint8Array;
-  used: number;
-  /** Of keys and values. */
+/** What replicas agree on about consecutive changes. A segment is the unit of automatic compaction. */
+export interface SegmentCounts {
+  changes: number;
+  /** Of the changed keys and the values that were replaced. */
   bytes: number;
+  /** What it counts against a limit: about `bytes` plus an overhead for each change. */
+  weight: number;
+  /** The service times of its first and last change. 0 without a policy. */
+  firstMs: number;
+  lastMs: number;
 }
 
-/** The latest changes of a store, in their order. */
+/** Consecutive changes in one file of the change log. */
+export interface Segment extends SegmentCounts {
+  /** The locations of its first change, and behind its last. */
+  start: number;
+  end: number;
+  first: number;
+  /** The revision of its last change, and the place of that change within the revision. */
+  last: number;
+  lastPlace: number;
+  /** The beginnings of its lowest and highest key. */
+  lowest: Bytes;
+  highest: Bytes;
+}
+
+/** How much history is kept. A bound of 0 is none. Without bounds, the history counts against the quota. */
+export interface Policy {
+  readonly ms: number;
+  readonly revisions: number;
+  readonly bytes: number;
+  /** Whether `changesMax` and `bytesMax` are kept whatever the bounds say. */
+  readonly keepsMinimum: boolean;
+}
+
+/** The changes of a store since its last compaction. */
 export interface History {
   /** All changes of this revision and of later ones are known. */
   oldest: number;
-  /** At least one. */
-  segments: Segment[];
+  /** Replaced and never changed, so that views can share them. */
+  closed: readonly Readonly<Segment>[];
+  open: Segment;
+  /** Sums over all segments. */
   changes: number;
   bytes: number;
+  weight: number;
+  /** The weight of the revision that is being written. */
+  revisionWeight: number;
   readonly changesMax: number;
   readonly bytesMax: number;
+  /** Null while replicas of older releases may apply the log. The history is then trimmed exactly as theirs is. */
+  policy: Policy | null;
+  readonly log: Stream;
+  /** The files of the change log, oldest first. */
+  files: readonly number[];
+  /** A cell for each deletion. See `versions.ts`. */
+  tombstones: TreeNode;
 }
 
-/** A slot begins with the revision of the change, negated for a deletion. The other fields describe what it replaced. */
-const slotWidth = 6;
-const valueEndField = 1;
-const createField = 2;
-const modField = 3;
-/** 0 if the key did not exist. */
-const versionField = 4;
-const leaseField = 5;
-
-/** A segment is the unit of automatic compaction, and one slice of a snapshot. */
-const segmentBytesMax = 65_536;
-const segmentsMin = 100;
-
-const newSegment = (room: number): Segment => ({
-  keys: [],
-  slots: [],
-  values: new Uint8Array(room),
-  used: 0,
+const emptySegment = (): Segment => ({
+  changes: 0,
   bytes: 0,
+  weight: 0,
+  firstMs: 0,
+  lastMs: 0,
+  start: 0,
+  end: 0,
+  first: 0,
+  last: 0,
+  lastPlace: 0,
+  lowest: "",
+  highest: "",
 });
 
 /** A history without changes. */
 export const emptyHistory = ({ changesMax, historyBytesMax }: CoordinationLimits): History => ({
   oldest: 0,
-  segments: [newSegment(0)],
+  closed: [],
+  open: emptySegment(),
   changes: 0,
   bytes: 0,
+  weight: 0,
+  revisionWeight: 0,
   changesMax,
   bytesMax: historyBytesMax,
+  policy: null,
+  log: noStream(),
+  files: [],
+  tombstones: emptyTree(),
 });
 
-/** A copy that shares nothing. */
-export const copySegment = ({ keys, slots, values, used, bytes }: Segment): Segment => ({
-  keys: keys.slice(),
-  slots: slots.slice(),
-  values: new Uint8Array(values.subarray(0, used)),
-  used,
-  bytes,
-});
-
-/** A copy that can change independently. */
-export const copyHistory = (history: History): History => ({
+export const viewOfHistory = (history: History): History => ({
   ...history,
-  segments: history.segments.with(-1, copySegment(history.segments.at(-1)!)),
+  open: { ...history.open },
+  log: viewOfStream(history.log),
 });
 
-/** Later changes go into this segment. It replaces an empty one. */
-export const appendSegment = (history: History, segment: Segment = newSegment(0)): Segment => {
-  if (history.segments.at(-1)!.keys.length === 0) history.segments.pop();
-  history.segments.push(segment);
-  history.changes += segment.keys.length;
-  history.bytes += segment.bytes;
-  return segment;
+/** The segment with this index, where the open one is the last. */
+export const segmentAt = ({ closed, open }: History, index: number): Readonly<Segment> => closed[index] ?? open;
+
+/** Later changes go into a new segment. */
+export const closeSegment = (history: History): void => {
+  if (history.open.changes === 0) return;
+  history.closed = [...history.closed, history.open];
+  history.open = emptySegment();
+};
+
+export const addCounts = (
+  history: History,
+  { changes, bytes, weight }: Readonly<SegmentCounts>,
+  sign: 1 | -1,
+): void => {
+  history.changes += sign * changes;
+  history.bytes += sign * bytes;
+  history.weight += sign * weight;
+};
+
+/** Release 0.2.0 has these bounds for a segment. */
+const releasedBytesMax = 65_536;
+const segmentsMin = 100;
+/** A segment is read in one step for a snapshot. */
+const segmentWeightMax = 1_048_576;
+/** A bound of a policy is divided into at least so many segments. */
+const segmentsPerBound = 16;
+
+const isFull = ({ open, policy, changesMax }: History, bytes: number, timeMs: number): boolean => {
+  if (open.changes * segmentsMin >= changesMax) return true;
+  if (policy === null) return open.bytes + bytes > releasedBytesMax;
+  if (policy.ms > 0 && (timeMs - open.firstMs) * segmentsPerBound > policy.ms) return true;
+  return open.bytes + bytes > segmentWeightMax || (policy.bytes > 0 && open.weight * segmentsPerBound > policy.bytes);
+};
+
+/** One revision counts as at most this share of the bytes. So no single write can push out what a watch still needs. */
+const revisionShareMax = 1 / 4;
+
+/** Counts a change that is about to be logged, and starts a new segment for it if needed. */
+export const countChange = (history: History, bytes: number, timeMs: number): void => {
+  const { policy } = history;
+  if (isFull(history, bytes, timeMs)) closeSegment(history);
+  const room = policy?.bytes ? Math.ceil(policy.bytes * revisionShareMax) - history.revisionWeight : Infinity;
+  const weight = Math.min(bytes + keyBytes, room);
+  const { open } = history;
+  if (policy !== null) open.lastMs = timeMs;
+  if (open.changes === 0) open.firstMs = open.lastMs;
+  open.changes++;
+  open.bytes += bytes;
+  open.weight += weight;
+  history.changes++;
+  history.bytes += bytes;
+  history.weight += weight;
+  history.revisionWeight += weight;
 };
 
 /** Forgets all changes. */
 export const clearHistory = (history: History, oldest: number): void => {
-  history.oldest = oldest;
-  history.segments = [newSegment(0)];
-  history.changes = 0;
-  history.bytes = 0;
+  Object.assign(history, { oldest, closed: [], open: emptySegment(), changes: 0, bytes: 0, weight: 0 });
 };
 
-const grow = (segment: Segment, needed: number): void => {
-  const values = new Uint8Array(Math.max(needed, Math.min(2 * needed, segmentBytesMax)));
-  values.set(segment.values);
-  segment.values = values;
-};
-
-/** Records a change before it is made. `revision` is negated for a deletion; `values` is null for a new key. */
-export const recordChange = (
-  history: History,
-  key: Bytes,
-  revision: number,
-  values: LeafValues | null,
-  at: number,
-): void => {
-  const length = values === null ? 0 : lengthAt(values, at);
-  const bytes = key.length + length;
-  let segment = history.segments[history.segments.length - 1]!;
-  if (segment.bytes + bytes > segmentBytesMax || segment.keys.length * segmentsMin >= history.changesMax)
-    segment = appendSegment(history, newSegment(Math.min(segment.used, segmentBytesMax)));
-  const end = segment.used + length;
-  segment.keys.push(key);
-  if (values === null) segment.slots.push(revision, end, 0, 0, 0, 0);
-  else {
-    if (end > segment.values.length) grow(segment, end);
-    segment.values.set(valueBytesAt(values, at), segment.used);
-    segment.slots.push(
-      revision,
-      end,
-      createRevisionAt(values, at),
-      modRevisionAt(values, at),
-      versionAt(values, at),
-      0,
-    );
+/** The index of the first segment with a change at or after this place of a revision. The open one if there is none. */
+export const segmentFor = ({ closed }: History, revision: number, place: number): number => {
+  let [low, high] = [0, closed.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    const { last, lastPlace } = closed[middle]!;
+    if (last < revision || (last === revision && lastPlace < place)) low = middle + 1;
+    else high = middle;
   }
-  segment.used = end;
-  segment.bytes += bytes;
-  history.bytes += bytes;
-  history.changes++;
+  return low;
 };
 
-/** Adds to the last change the lease that its key had before. */
-export const recordLease = ({ segments }: History, lease: number): void => {
-  const { slots } = segments.at(-1)!;
-  slots[slots.length - slotWidth + leaseField] = lease;
+/** At least the number of changes after a revision. Replicas agree on it, if they agree on these changes. */
+export const changesSince = (history: History, after: number): number => {
+  const later = history.closed.slice(segmentFor(history, after + 1, 0));
+  return later.reduce((sum, { changes }) => sum + changes, history.open.last > after ? history.open.changes : 0);
 };
 
-/** The revision of a change. */
-export const revisionAt = ({ slots }: Segment, at: number): number => Math.abs(slots[at * slotWidth]!);
-
-/** Whether a change is a deletion. */
-export const isDeletionAt = ({ slots }: Segment, at: number): boolean => slots[at * slotWidth]! < 0;
-
-/** Whether the key of a change existed before it. */
-export const existedAt = ({ slots }: Segment, at: number): boolean => slots[at * slotWidth + versionField]! > 0;
-
-/** What a change replaced; null if it created its key. */
-export const replacedAt = (segment: Segment, at: number): KeyValue | null => {
-  if (!existedAt(segment, at)) return null;
-  const { keys, slots, values } = segment;
-  const slot = at * slotWidth;
-  const from = at === 0 ? 0 : slots[slot - slotWidth + valueEndField]!;
-  const entry = {
-    key: keys[at]!,
-    value: copyOfBytes(values.subarray(from, slots[slot + valueEndField])),
-    createRevision: slots[slot + createField]!,
-    modRevision: slots[slot + modField]!,
-    version: slots[slot + versionField]!,
-  };
-  const lease = slots[slot + leaseField]!;
-  return lease === 0 ? entry : { ...entry, lease };
-};
-
-const lastRevisionOf = (segment: Segment): number => revisionAt(segment, segment.keys.length - 1);
-
-const dropSegment = (history: History): void => {
-  const dropped = history.segments.shift()!;
-  history.changes -= dropped.keys.length;
-  history.bytes -= dropped.bytes;
-  history.oldest = Math.max(history.oldest, lastRevisionOf(dropped) + 1);
-};
-
-/** Automatic compaction: forgets the oldest changes until the history is within its limits. */
-export const trimHistory = (history: History): void => {
-  while ((history.changes > history.changesMax || history.bytes > history.bytesMax) && history.segments.length > 1)
-    dropSegment(history);
-};
-
-/** Forgets the revisions before this one. */
-export const compactHistory = (history: History, revision: number): void => {
-  history.oldest = Math.max(history.oldest, revision);
-  while (history.segments.length > 1 && lastRevisionOf(history.segments[0]!) < revision) dropSegment(history);
-};
-
-/** The revision from which on the changes take up a quarter of the limits; the oldest one if they take up less. */
-export const recentRevision = ({ segments, oldest, changesMax, bytesMax }: History): number => {
-  let [changes, bytes] = [0, 0];
-  for (let at = segments.length - 1; at >= 0; at--) {
-    changes += segments[at]!.keys.length;
-    bytes += segments[at]!.bytes;
-    if (4 * changes > changesMax || 4 * bytes > bytesMax) return Math.max(oldest, revisionAt(segments[at]!, 0));
+/** The revision from which on the changes take up a quarter of the least that is kept; the oldest one if they take less. */
+export const recentRevision = (history: History): number => {
+  const { oldest, changesMax, bytesMax, policy, open } = history;
+  let [changes, bytes, weight] = [0, 0, 0];
+  const bounds = policy?.keepsMinimum === false ? policy : { ms: 0, revisions: 0, bytes: 0 };
+  const least = Math.max(oldest, bounds.revisions > 0 ? roundedDown(open.last, Math.ceil(bounds.revisions / 4)) : 0);
+  for (let index = history.closed.length; index >= 0; index--) {
+    const segment = segmentAt(history, index);
+    changes += segment.changes;
+    bytes += segment.bytes;
+    weight += segment.weight;
+    const isOld = bounds.ms > 0 && 4 * (open.lastMs - segment.firstMs) > bounds.ms;
+    if (isOld || 4 * changes > changesMax || 4 * bytes > bytesMax || (bounds.bytes > 0 && 4 * weight > bounds.bytes))
+      return Math.max(least, segment.first);
   }
-  return oldest;
+  return least;
 };
 
-/** Calls `visit` for the changes after a revision, in their order, until it returns false. */
-export const visitChanges = (
-  { segments }: History,
-  after: number,
-  visit: (key: Bytes, segment: Segment, at: number) => boolean,
-): void => {
-  // Most readers are close to the end.
-  let first = segments.length - 1;
-  while (first > 0 && lastRevisionOf(segments[first - 1]!) > after) first--;
-  let at = segments[first]!.keys.length;
-  while (at > 0 && revisionAt(segments[first]!, at - 1) > after) at--;
-  for (const segment of segments.slice(first)) {
-    for (; at < segment.keys.length; at++) if (!visit(segment.keys[at]!, segment, at)) return;
-    at = 0;
-  }
-};
-
-/** The work of passing one change. */
-const changeWork = 4;
-
-/** The work of `visitChanges` up to the end. */
-export const scanWork = ({ segments }: History, after: number): number => {
-  let changes = 0;
-  for (let at = segments.length - 1; at >= 0; at--) {
-    const segment = segments[at]!;
-    if (segment.keys.length > 0 && lastRevisionOf(segment) <= after) break;
-    changes += segment.keys.length;
-  }
-  return changes * changeWork;
-};
+const roundedDown = (revision: number, step: number): number => revision - (revision % step);

@@ -1,18 +1,22 @@
-import { newMeter, sliceWork } from "../../replication/apply/work.ts";
+import { type Meter, newMeter, sliceWork } from "../../replication/apply/work.ts";
 import { coordinationFeature } from "../../replication/entry.ts";
+import type { Volume } from "../../replication/files/volume.ts";
+import { withFiles } from "../../replication/files/with-files.ts";
 import { plainBytes } from "../../replication/plain-bytes.ts";
-import type { Part, StateMachine } from "../../replication/state-machine.ts";
-import { emptyHistory, scanWork } from "../history/history.ts";
+import type { MachineOnVolume, Part, StateMachine, StateSize } from "../../replication/state-machine.ts";
+import { type Disk, defaultLayout, type Layout } from "../backend/stream.ts";
+import { changesAfter } from "../history/changes.ts";
+import { emptyHistory, type Policy } from "../history/history.ts";
+import { policyOf } from "../history/retention.ts";
 import {
+  adoptPolicy,
   applyCoordination,
   enableCoordination,
-  expireLeases,
-  queryCoordination,
+  passTime,
+  queryLeases,
   restartAbove,
 } from "../leases/coordination.ts";
-import { addCoordination, type CoordinationChunk, nextSlice } from "../leases/coordination-slices.ts";
 import {
-  type ChangesRequest,
   type CoordinationLimits,
   coordinationLimits,
   type StoreAnswer,
@@ -21,10 +25,13 @@ import {
   type StoreResult,
 } from "../leases/coordination-types.ts";
 import { nextExpiryMs } from "../leases/leases.ts";
+import { checkpointing } from "../snapshots/checkpoint.ts";
+import { portableSlicing } from "../snapshots/portable.ts";
 import { watchPolling } from "../watch/watch-polling.ts";
+import { clean } from "./cleaning.ts";
 import { keysRefusal } from "./command-refusal.ts";
 import { isCoordinationCommand, isCoordinationQuery, isRangeRequest } from "./command-shape.ts";
-import { emptyStore, type KeyValueState, storeHash, viewOf } from "./key-value-state.ts";
+import { chargedBytes, emptyStore, type KeyValueState, storeHash } from "./key-value-state.ts";
 import {
   type KeyValueAnswer,
   type KeyValueLimits,
@@ -35,8 +42,8 @@ import {
 } from "./key-value-types.ts";
 import { type RangeCursor, range, rangePart, visitWork } from "./range.ts";
 import { compactedBefore, refusal, revisionRefusal } from "./refusal.ts";
-import { addSlice, addTextSlice, type StoreChunk, type TextChunk } from "./store-slices.ts";
 import { applyOperation, applyPut } from "./transaction.ts";
+import { proceed } from "./unfinished.ts";
 
 type Limits = KeyValueLimits & CoordinationLimits;
 
@@ -44,10 +51,17 @@ type Limits = KeyValueLimits & CoordinationLimits;
  * Answers lease and history queries, and refuses invalid ranges. Returns null for a valid range, which the caller
  * reads.
  */
-const resultUnlessRange = (state: KeyValueState, query: StoreQuery, limits: Limits): StoreResult | null => {
+const resultUnlessRange = (
+  state: KeyValueState,
+  disk: Disk,
+  query: StoreQuery,
+  limits: Limits,
+  meter: Meter,
+): StoreResult | null => {
   if (state.coordination !== null && isCoordinationQuery(query)) {
-    const why = query.kind === "changes" ? keysRefusal(query.keys, limits) : null;
-    return why === null ? queryCoordination(state, query, limits) : refusal(state, why);
+    if (query.kind !== "changes") return queryLeases(state, query, limits);
+    const why = keysRefusal(query.keys, limits);
+    return why === null ? changesAfter(state, disk, query, limits.eventsMax, meter) : refusal(state, why);
   }
   // Watches are not enabled here, yet clients enable them before they watch. So this watch began on an earlier store,
   // whose history is lost.
@@ -62,28 +76,18 @@ const resultUnlessRange = (state: KeyValueState, query: StoreQuery, limits: Limi
 
 const partOf = (
   state: KeyValueState,
+  disk: Disk,
   query: StoreQuery,
   cursor: RangeCursor | null,
   limits: Limits,
 ): Part<StoreResult> => {
   // Validate the query only for its first part. Existing clients would mistake a refusal in a later part for the end of
   // the range.
-  const result = cursor === null ? resultUnlessRange(state, query, limits) : null;
-  if (result !== null) {
-    const scanned = result.kind === "changes" ? scanWork(state.history!, (query as ChangesRequest).after) : 0;
-    return { result, next: null, work: scanned + plainBytes(result) };
-  }
   const meter = newMeter(sliceWork);
-  const { response, next } = rangePart(state, query as RangeRequest, cursor, meter, limits.partEntriesMax);
+  const result = cursor === null ? resultUnlessRange(state, disk, query, limits, meter) : null;
+  if (result !== null) return { result, next: null, work: meter.spent + plainBytes(result) };
+  const { response, next } = rangePart(state, disk, query as RangeRequest, cursor, meter, limits.partEntriesMax);
   return { result: { kind: "done", revision: state.revision, response }, next, work: meter.spent };
-};
-
-const restore = (state: KeyValueState, chunk: unknown, version: number): KeyValueState => {
-  if (Object.hasOwn(chunk as object, "coordination")) return addCoordination(state, chunk as CoordinationChunk);
-  if (version === 1) addTextSlice(state, chunk as TextChunk);
-  else addSlice(state, chunk as StoreChunk);
-  state.history!.oldest = state.revision + 1;
-  return state;
 };
 
 /** Joins the parts of a range result. */
@@ -97,11 +101,34 @@ const joinParts = (parts: readonly StoreResult[]): StoreResult => {
   return { kind: "done", revision: first.revision, response: { kind: "range", entries, count: counted.count, more } };
 };
 
-/** `keyValueMachine`, with types that include the commands and queries on leases and on the history. */
-export const storeMachine = (
-  limits: Partial<Limits> = {},
-): StateMachine<KeyValueState, StoreCommand, StoreAnswer, StoreQuery, StoreResult> => {
+const sizeOf = (state: KeyValueState, bytesMax: number): StateSize => {
+  const { root, revision, history, coordination, values } = state;
+  return {
+    entries: root.size,
+    bytes: chargedBytes(state),
+    bytesMax,
+    counts: {
+      revision,
+      oldestRevision: Math.max(1, Math.min(revision, history?.oldest ?? revision)),
+      historyChanges: history?.changes ?? 0,
+      historyBytes: history?.bytes ?? 0,
+      leases: coordination?.leases.ttlMs.size ?? 0,
+      tombstones: history?.tombstones.size ?? 0,
+      valueFileBytes: values.bytes,
+    },
+  };
+};
+
+type StoreOnVolume = MachineOnVolume<KeyValueState, StoreCommand, StoreAnswer, StoreQuery, StoreResult>;
+
+/** The store on the files of one replica. */
+export const storeOnVolume = (
+  volume: Volume,
+  limits: Partial<Limits>,
+  layout: Layout = defaultLayout,
+): StoreOnVolume => {
   const bounds: Limits = { ...keyValueLimits, ...coordinationLimits, ...limits };
+  const disk: Disk = { ...layout, volume };
   return {
     name: "key-value store",
     version: 2,
@@ -112,50 +139,54 @@ export const storeMachine = (
     enable(state, feature) {
       if (feature === coordinationFeature) enableCoordination(state);
     },
+    policy: {
+      propose: (hasFiles) => policyOf(bounds.retention, hasFiles),
+      adopt: (state, policy) => adoptPolicy(state, policy as Policy),
+    },
     isKeepAlive: (command) => command?.kind === "renew" || command?.kind === "grant",
     afterRestore: restartAbove,
-    passTime: expireLeases,
+    passTime,
     dueMs: ({ coordination }) => (coordination === null ? Number.MAX_SAFE_INTEGER : nextExpiryMs(coordination.leases)),
     apply(state, command, { setting: storeBytesMax = bounds.storeBytesMax, meter, idOffset = 0 }) {
-      const context = { limits: bounds, storeBytesMax, meter: meter ?? newMeter(), isMetered: meter !== undefined };
+      const isMetered = meter !== undefined;
+      const context = { disk, limits: bounds, storeBytesMax, meter: meter ?? newMeter(), isMetered };
       context.meter.spent += visitWork;
       if (command?.kind === "put") return applyPut(state, command, context);
       if (state.coordination !== null && isCoordinationCommand(command))
         return applyCoordination(state, command, bounds, idOffset);
       return applyOperation(state, command as KeyValueOperation, context);
     },
+    proceed: (state, meter) => proceed(state, disk, meter),
     query: (state, query) =>
-      resultUnlessRange(state, query, bounds) ?? {
+      resultUnlessRange(state, disk, query, bounds, newMeter()) ?? {
         kind: "done",
         revision: state.revision,
-        response: range(state, query as RangeRequest, newMeter()),
+        response: range(state, disk, query as RangeRequest, newMeter()),
       },
     parts: {
-      part: (state, query, cursor) => partOf(state, query, cursor as RangeCursor | null, bounds),
+      part: (state, query, cursor) => partOf(state, disk, query, cursor as RangeCursor | null, bounds),
       join: joinParts,
     },
-    polling: watchPolling,
-    slicing: { view: viewOf, slice: nextSlice, restore },
-    size: ({ root, revision, history, coordination }) => ({
-      entries: root.size,
-      bytes: root.bytes,
-      bytesMax: bounds.storeBytesMax,
-      counts: {
-        revision,
-        oldestRevision: Math.max(1, Math.min(revision, history?.oldest ?? revision)),
-        historyChanges: history?.changes ?? 0,
-        historyBytes: history?.bytes ?? 0,
-        leases: coordination?.leases.ttlMs.size ?? 0,
-      },
-    }),
+    polling: watchPolling(disk),
+    slicing: portableSlicing(disk),
+    checkpointing,
+    maintain: (state) => clean(state, disk),
+    size: (state) => sizeOf(state, bounds.storeBytesMax),
     hash: storeHash,
   };
 };
 
+/** `keyValueMachine`, with types that include the commands and queries on leases and on the history. */
+export const storeMachine = (
+  limits: Partial<Limits> = {},
+): StateMachine<KeyValueState, StoreCommand, StoreAnswer, StoreQuery, StoreResult> =>
+  withFiles((volume) => storeOnVolume(volume, limits));
+
 /**
  * A key-value store with revisions, as a state machine. It offers put, delete, ranges in byte order, and transactions
- * that choose a branch by comparisons. Commands and revisions follow etcd. Snapshots are taken in chunks, and every
- * write updates the hash and the size, so no step takes longer because the store is large.
+ * that choose a branch by comparisons. Commands and revisions follow etcd. On a Raft replica, its values and history are
+ * in files and only its keys are in memory. A copy with other members, as in `{ ...keyValueMachine(), apply }`, keeps
+ * everything in memory.
  */
 export const keyValueMachine = (
   limits: Partial<KeyValueLimits & CoordinationLimits> = {},

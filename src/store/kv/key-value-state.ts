@@ -1,19 +1,13 @@
 import { hashPlain53, hashWord } from "../../model/index.ts";
-import { highWord, keyBytes } from "../backend/sums.ts";
-import {
-  emptyTree,
-  type TreeNode,
-  treeDelete,
-  treeDeleteRange,
-  treeVisit,
-  treeWrite,
-  type Written,
-} from "../backend/tree.ts";
-import { clearHistory, copyHistory, type History, recordChange, recordLease, trimHistory } from "../history/history.ts";
-import { attachKey, detachRange, type Leases, leaseOf, leaseTables } from "../leases/leases.ts";
-import { queueOf, withoutQueued, withQueued } from "../leases/queue-index.ts";
+import type { StoredValue } from "../backend/cell.ts";
+import { highWord } from "../backend/sums.ts";
+import { emptyTree, type TreeNode } from "../backend/tree-node.ts";
+import { copyValueFiles, noValueFiles, type ValueFiles } from "../backend/value-files.ts";
+import { type History, viewOfHistory } from "../history/history.ts";
+import { isUnbounded } from "../history/retention.ts";
+import { type Leases, leaseOf, leaseTables } from "../leases/leases.ts";
 import type { Bytes } from "./bytes.ts";
-import type { KeyValue } from "./key-value-types.ts";
+import type { Span } from "./span.ts";
 
 /** The state of leases and compaction, which exists once the coordination feature is enabled. */
 export interface Coordination {
@@ -27,9 +21,30 @@ export interface Coordination {
   readonly enabledAt: number;
 }
 
+/** A write that a command has decided on. */
+export type Write =
+  | { readonly kind: "put"; readonly key: Bytes; readonly value: StoredValue; readonly lease: number }
+  | { readonly kind: "delete range"; readonly span: Span }
+  /** The rest of such a range. */
+  | { readonly kind: "delete keys"; readonly span: Span; readonly isRecorded: boolean }
+  | { readonly kind: "delete leased"; readonly lease: number }
+  | { readonly kind: "end revision" }
+  /** Deletes all leased keys, and continues at this revision without history. */
+  | { readonly kind: "restart"; readonly revision: number };
+
+/** The progress of cleaning, which differs between replicas. */
+export interface Cleaning {
+  /** The files whose current values are being moved, and the next key to look at. */
+  moving: { readonly files: readonly number[]; readonly from: Bytes } | null;
+  /** The next tombstone to look at, while old ones are being removed. */
+  pruning: Bytes | null;
+  /** The revision at which that last ended. */
+  prunedAt: number;
+}
+
 /** The state of a store. */
 export interface KeyValueState {
-  /** The tree of all keys. Its nodes keep the sums from which hash and size are computed. */
+  /** The index of all keys. Its nodes keep the sums from which hash and size are computed. */
   root: TreeNode;
   /** The index of the keys of locks and elections. */
   queues: TreeNode;
@@ -37,13 +52,19 @@ export interface KeyValueState {
   revision: number;
   /** The generation for copy-on-write. Writes change nodes of this edition in place, and copy older ones. */
   edition: number;
+  values: ValueFiles;
   /**
-   * The recent changes, or null if the store runs on PBFT. Snapshots include them only once `coordination` is enabled,
+   * The changes, or null if the store runs on PBFT. Portable snapshots include them only once `coordination` is enabled,
    * so replicas may disagree about the changes up to `enabledAt`. Queries may read those, but commands must not.
    */
   history: History | null;
   /** Null until the coordination feature is enabled. */
   coordination: Coordination | null;
+  /** The writes that the last command has left to do, the next one last. Nothing reads the store until they are done. */
+  unfinished: Write[];
+  cleaning: Cleaning;
+  /** During a restore of the history, the links of the keys that it has changed so far. */
+  relinking: TreeNode;
 }
 
 /** A store without keys. */
@@ -52,89 +73,42 @@ export const emptyStore = (history: History | null = null): KeyValueState => ({
   queues: emptyTree(),
   revision: 1,
   edition: 1,
+  values: noValueFiles(),
   history,
   coordination: null,
+  unfinished: [],
+  cleaning: { moving: null, pruning: null, prunedAt: 0 },
+  relinking: emptyTree(),
 });
 
-/** A copy-on-write copy of the state. Writes to either one do not affect the other. */
-export const viewOf = (state: KeyValueState): KeyValueState => {
-  const { root, queues, revision, history, coordination } = state;
-  // Both get a new edition, so neither changes a shared node in place.
-  const edition = state.edition + 1;
-  state.edition = edition + 1;
+/** A copy of the keys and leases in a later edition. It has no history, and appends to the store's files of values. */
+export const draftOf = (state: KeyValueState): KeyValueState => {
+  const { edition, coordination } = state;
   return {
-    root,
-    queues,
-    revision,
-    edition,
-    history: history && copyHistory(history),
+    ...state,
+    edition: edition + 1,
+    history: null,
     coordination: coordination && { ...coordination, leases: { ...coordination.leases } },
+  };
+};
+
+/** A copy for reading, which later writes don't affect. */
+export const viewOf = (state: KeyValueState): KeyValueState => {
+  const { values, history, cleaning } = state;
+  const view = draftOf(state);
+  state.edition = view.edition + 1;
+  return {
+    ...view,
+    values: copyValueFiles(values),
+    history: history && viewOfHistory(history),
+    unfinished: [],
+    cleaning: { ...cleaning },
   };
 };
 
 /** The lease of a key; 0 if it has none. */
 export const leaseOfKey = ({ coordination }: KeyValueState, key: Bytes): number =>
   coordination === null ? 0 : leaseOf(coordination.leases, key);
-
-/** Adds to a current entry its lease, if it has one. */
-export const withLease = (state: KeyValueState, entry: KeyValue): KeyValue => {
-  const lease = leaseOfKey(state, entry.key);
-  return lease === 0 ? entry : { ...entry, lease };
-};
-
-/** Sets the lease of the key that was just changed, and records its previous lease in the history. */
-const setLeaseOfKey = ({ coordination, history }: KeyValueState, key: Bytes, lease: number): void => {
-  const before = coordination === null ? 0 : attachKey(coordination.leases, key, lease);
-  if (before !== 0) recordLease(history!, before);
-};
-
-/** Writes a key at the next revision. */
-export const put = (state: KeyValueState, key: Bytes, value: Bytes | Uint8Array, lease: number): void => {
-  const written: Written = { key, value, modRevision: state.revision + 1, createRevision: null, version: null };
-  state.root = treeWrite(state.root, written, state.edition, state.history);
-  if (queueOf(key) !== null) state.queues = withQueued(state.queues, state.root, key, `${key}\0`);
-  setLeaseOfKey(state, key, lease);
-};
-
-/**
- * Replaces the tree by `root`, which lacks the keys of a range, and updates queues, history and leases. Returns the
- * number of deleted keys.
- */
-const shrinkTo = (state: KeyValueState, root: TreeNode, from: Bytes, end: Bytes | null): number => {
-  const { root: before, history, coordination } = state;
-  const count = before.size - root.size;
-  if (count === 0) return 0;
-  state.root = root;
-  state.queues = withoutQueued(state.queues, before, from, end);
-  if (history === null) return count;
-  const revision = state.revision + 1;
-  if (count > history.changesMax || before.bytes - root.bytes - count * keyBytes > history.bytesMax) {
-    // This deletion would overflow the history, so clear the history without visiting each key.
-    clearHistory(history, revision + 1);
-    if (coordination !== null) detachRange(coordination.leases, from, end);
-    return count;
-  }
-  treeVisit(before, from, end, (key, values, at) => {
-    recordChange(history, key, -revision, values, at);
-    setLeaseOfKey(state, key, 0);
-    return true;
-  });
-  return count;
-};
-
-/** Deletes a key at the next revision. Returns the number of deleted keys. */
-export const remove = (state: KeyValueState, key: Bytes): number =>
-  shrinkTo(state, treeDelete(state.root, key), key, `${key}\0`);
-
-/** Deletes a range at the next revision. Returns the number of deleted keys. */
-export const removeRange = (state: KeyValueState, from: Bytes, end: Bytes | null): number =>
-  shrinkTo(state, treeDeleteRange(state.root, from, end), from, end);
-
-/** Advances the revision, after all writes of a command. */
-export const endRevision = (state: KeyValueState): void => {
-  state.revision++;
-  if (state.history !== null) trimHistory(state.history);
-};
 
 /** The oldest revision whose changes every replica knows. Only for a store with `coordination`. */
 export const oldestAgreed = ({ history, coordination }: KeyValueState): number =>
@@ -150,18 +124,30 @@ export const oldestReadable = (state: KeyValueState): number => {
   return oldest === enabledAt + 1 ? Math.max(enabledAt, compacted) : oldest;
 };
 
+/**
+ * The oldest revision whose values are kept. Events show what they replaced, so that is the one before the oldest
+ * change. A manual compaction gives that up, as in etcd: otherwise it could not free what the last deletion deleted.
+ */
+export const oldestNeeded = ({ history, coordination, revision }: KeyValueState): number => {
+  if (history === null) return revision;
+  const { oldest, policy } = history;
+  return policy !== null && coordination!.compacted === oldest && oldest > 0 ? oldest : oldest - 1;
+};
+
+/** Whether the history counts against the quota. */
+export const chargesHistory = ({ history }: KeyValueState): boolean => history !== null && isUnbounded(history);
+
+/** The bytes that count against the quota. */
+export const chargedBytes = (state: KeyValueState): number =>
+  state.root.bytes + (chargesHistory(state) ? state.history!.weight : 0);
+
 /** A 53-bit hash of the store, in constant time, from sums that every write updates. */
 export const storeHash = (state: KeyValueState): number => {
-  const { root, revision, coordination } = state;
+  const { root, revision, coordination, history } = state;
   const ofKeys =
     (hashWord(root.hashHigh, revision) >>> 0) * 0x20_0000 + (hashWord(root.hashLow, highWord(revision)) >>> 11);
   if (coordination === null) return ofKeys;
   const { leases, lastLease, compacted } = coordination;
-  return hashPlain53([
-    ofKeys,
-    lastLease,
-    compacted,
-    oldestAgreed(state),
-    leaseTables.map((name) => leases[name].hashLow),
-  ]);
+  const released = [ofKeys, lastLease, compacted, oldestAgreed(state), leaseTables.map((name) => leases[name].hashLow)];
+  return hashPlain53(history!.policy === null ? released : [released, history!.weight]);
 };

@@ -1,15 +1,21 @@
 import { isExhausted, type Meter } from "../../replication/apply/work.ts";
-import { createRevisionAt, type LeafValues, modRevisionAt, versionAt } from "../backend/leaf-values.ts";
+import type { Cell } from "../backend/cell.ts";
+import type { ValueSource } from "../backend/value-files.ts";
 import type { Bytes } from "./bytes.ts";
 import type { SortTarget } from "./key-value-types.ts";
-import { compareValues, valueRankAt } from "./value-order.ts";
+import { compareValues, readWork, valueRank } from "./value-order.ts";
 
-/** A key and its sort rank. The value is not copied, since its leaf does not change while the range is read. */
+/** A key and its sort rank. */
 interface Row {
   readonly key: Bytes;
   readonly rank: number;
-  readonly values: LeafValues;
-  readonly at: number;
+  /** Only if the rows are sorted by it. */
+  readonly value: Cell | null;
+}
+
+/** What a sort reads values from, and counts its work with. */
+export interface Sorter extends ValueSource {
+  readonly meter: Meter;
 }
 
 /**
@@ -39,7 +45,13 @@ export const emptyHeap = (by: SortHeap["by"], descending: boolean, rowsMax: numb
   hasOverflowed: false,
 });
 
-const rankAt = { value: valueRankAt, create: createRevisionAt, mod: modRevisionAt, version: versionAt };
+const rankField = { create: "createRevision", mod: "modRevision", version: "version" } as const;
+
+const rowOf = ({ by }: SortHeap, key: Bytes, cell: Cell, sorter: Sorter): Row => {
+  if (by !== "value") return { key, rank: cell[rankField[by]], value: null };
+  sorter.meter.spent += readWork;
+  return { key, rank: valueRank(sorter, cell), value: cell };
+};
 
 const comparisonWork = 2;
 
@@ -50,28 +62,29 @@ const comparisonWork = 2;
 export const keyComparisonWork = (key: Bytes): number => key.length >>> 5;
 
 /** Whether one row sorts before the other. Ties are broken by ascending key, even in a descending sort. */
-const precedes = ({ by, descending }: SortHeap, one: Row, other: Row, meter: Meter): boolean => {
-  meter.spent += comparisonWork;
-  const order = one.rank - other.rank || (by === "value" ? compareValues(one, other, meter) : 0);
+const precedes = ({ by, descending }: SortHeap, one: Row, other: Row, sorter: Sorter): boolean => {
+  sorter.meter.spent += comparisonWork;
+  const order =
+    one.rank - other.rank || (by === "value" ? compareValues(sorter, one.value!, other.value!, sorter.meter) : 0);
   if (order !== 0) return descending ? order > 0 : order < 0;
-  meter.spent += keyComparisonWork(one.key);
+  sorter.meter.spent += keyComparisonWork(one.key);
   return one.key < other.key;
 };
 
-const insert = (heap: SortHeap, row: Row, meter: Meter): void => {
+const insert = (heap: SortHeap, row: Row, sorter: Sorter): void => {
   const { rows } = heap;
   let at = rows.length;
-  for (; at > 0 && precedes(heap, rows[(at - 1) >> 1]!, row, meter); at = (at - 1) >> 1)
+  for (; at > 0 && precedes(heap, rows[(at - 1) >> 1]!, row, sorter); at = (at - 1) >> 1)
     rows[at] = rows[(at - 1) >> 1]!;
   rows[at] = row;
 };
 
-const replaceRoot = (heap: SortHeap, row: Row, meter: Meter): void => {
+const replaceRoot = (heap: SortHeap, row: Row, sorter: Sorter): void => {
   const { rows } = heap;
   let at = 0;
   for (let child = 1; child < rows.length; child = 2 * at + 1) {
-    if (child + 1 < rows.length && precedes(heap, rows[child]!, rows[child + 1]!, meter)) child++;
-    if (!precedes(heap, row, rows[child]!, meter)) break;
+    if (child + 1 < rows.length && precedes(heap, rows[child]!, rows[child + 1]!, sorter)) child++;
+    if (!precedes(heap, row, rows[child]!, sorter)) break;
     rows[at] = rows[child]!;
     at = child;
   }
@@ -82,22 +95,22 @@ const replaceRoot = (heap: SortHeap, row: Row, meter: Meter): void => {
  * Offers a key to the heap. The key is skipped if an earlier pass has already returned it. If the heap is full, the key
  * that sorts last is dropped and left for the next pass.
  */
-export const pushKey = (heap: SortHeap, key: Bytes, values: LeafValues, at: number, meter: Meter): void => {
+export const pushKey = (heap: SortHeap, key: Bytes, cell: Cell, sorter: Sorter): void => {
   const { rows, lastReturned } = heap;
-  const row = { key, rank: rankAt[heap.by](values, at), values, at };
-  if (lastReturned !== null && !precedes(heap, lastReturned, row, meter)) return;
-  if (rows.length < heap.rowsMax) return insert(heap, row, meter);
+  const row = rowOf(heap, key, cell, sorter);
+  if (lastReturned !== null && !precedes(heap, lastReturned, row, sorter)) return;
+  if (rows.length < heap.rowsMax) return insert(heap, row, sorter);
   heap.hasOverflowed = true;
-  if (precedes(heap, row, rows[0]!, meter)) replaceRoot(heap, row, meter);
+  if (precedes(heap, row, rows[0]!, sorter)) replaceRoot(heap, row, sorter);
 };
 
 /** Sorts the keys of this pass until the meter is exhausted. Returns whether all are sorted. */
-export const sortKeys = (heap: SortHeap, meter: Meter): boolean => {
+export const sortKeys = (heap: SortHeap, sorter: Sorter): boolean => {
   const { rows, sorted } = heap;
-  while (rows.length > 0 && !isExhausted(meter)) {
+  while (rows.length > 0 && !isExhausted(sorter.meter)) {
     sorted.push(rows[0]!);
     const last = rows.pop()!;
-    if (rows.length > 0) replaceRoot(heap, last, meter);
+    if (rows.length > 0) replaceRoot(heap, last, sorter);
   }
   return rows.length === 0;
 };

@@ -1,22 +1,25 @@
 import { isExhausted, type Meter } from "../../replication/apply/work.ts";
-import { createRevisionAt, lengthAt, modRevisionAt, valueAt, versionAt } from "../backend/leaf-values.ts";
+import type { Cell } from "../backend/cell.ts";
+import type { Disk } from "../backend/stream.ts";
 import { keyBytes } from "../backend/sums.ts";
-import { type Place, treeFind } from "../backend/tree.ts";
+import { treeDeleteRange } from "../backend/tree.ts";
+import { treeFind } from "../backend/tree-reads.ts";
+import { storeValue, valueAs } from "../backend/value-files.ts";
+import { changesSince } from "../history/history.ts";
 import { ttlOf } from "../leases/leases.ts";
 import { fitsReserve, leaseAfter } from "../leases/queue-rules.ts";
 import type { Bytes } from "./bytes.ts";
 import { commandRefusal, operationRefusal, operationsIn } from "./command-refusal.ts";
 import { isPlainPut } from "./command-shape.ts";
-import { visitKeys } from "./key-source.ts";
+import { countKeys, visitKeys } from "./key-source.ts";
 import {
-  endRevision,
+  chargedBytes,
+  chargesHistory,
+  draftOf,
   type KeyValueState,
   leaseOfKey,
   oldestReadable,
-  put,
-  remove,
-  removeRange,
-  viewOf,
+  type Write,
 } from "./key-value-state.ts";
 import type {
   Keys,
@@ -33,15 +36,19 @@ import { hasTooManyKeys, range, visitWork } from "./range.ts";
 import { refusal as refusalFor, revisionRefusal } from "./refusal.ts";
 import { keyComparisonWork } from "./sort-heap.ts";
 import { spanOf } from "./span.ts";
+import { leave } from "./unfinished.ts";
+import { readWork } from "./value-order.ts";
+import { endRevision, put, putInIndex, remove } from "./writes.ts";
 
 /*
- * Applies operations and transactions atomically. Most commands can be shown in advance not to fail, and write the tree
- * in place. A command that might be refused halfway runs on a copy-on-write draft of the state, which replaces the
- * state only if the command succeeds.
+ * Applies operations and transactions atomically. Most commands can be shown in advance to be short and not to fail, and
+ * write the store at once. The others run on a copy-on-write draft, which only gives the answer and a list of writes. If
+ * the command succeeds, these are left for `unfinished.ts`.
  */
 
 /** The limits and the meter for one command. */
 export interface CommandContext {
+  readonly disk: Disk;
   readonly limits: KeyValueLimits;
   readonly storeBytesMax: number;
   readonly meter: Meter;
@@ -52,86 +59,107 @@ export interface CommandContext {
   readonly isMetered: boolean;
 }
 
-/** The position and the lease of an existing key. */
-type Found = Place & { readonly lease: number };
+/** A command in progress. */
+interface Attempt extends CommandContext {
+  /** The store as it was before the command, and the writes so far. Null if the command runs on the store itself. */
+  readonly draft: { readonly base: KeyValueState; readonly writes: Write[] } | null;
+}
 
-const matches = (compare: KeyValueCompare, found: Found | null): boolean => {
+const matches = (compare: KeyValueCompare, found: Bytes | number | null): boolean => {
   const { relation, value } = compare;
   // Every comparison with the value of an absent key fails, even "!=".
   if (compare.target === "value" && found === null) return false;
-  const is = found === null ? 0 : actual(compare.target, found);
+  const is = found ?? 0;
   if (relation === "=") return is === value;
   if (relation === "!=") return is !== value;
   return relation === "<" ? is < value : is > value;
 };
 
-const actual = (target: KeyValueCompare["target"], { values, at, lease }: Found): Bytes | number => {
-  if (target === "lease") return lease;
-  if (target === "value") return valueAt(values, at);
-  if (target === "create") return createRevisionAt(values, at);
-  return target === "mod" ? modRevisionAt(values, at) : versionAt(values, at);
+const actual = (
+  state: KeyValueState,
+  disk: Disk,
+  { target }: KeyValueCompare,
+  key: Bytes,
+  cell: Cell,
+): Bytes | number => {
+  if (target === "lease") return leaseOfKey(state, key);
+  if (target === "value") return valueAs({ values: state.values, disk }, cell, "text") as Bytes;
+  if (target === "create") return cell.createRevision;
+  return target === "mod" ? cell.modRevision : cell.version;
 };
 
 /** Whether a condition holds for all its keys. The result is meaningless if the meter is exhausted afterwards. */
-const holds = (state: KeyValueState, compare: KeyValueCompare, meter: Meter): boolean => {
+const holds = (state: KeyValueState, compare: KeyValueCompare, { disk, meter }: Attempt): boolean => {
   let found = false;
   let all = true;
-  visitKeys(state, spanOf(compare), null, false, (key, values, at) => {
+  visitKeys(state, spanOf(compare), 0, false, (key, cell) => {
     found = true;
-    meter.spent += visitWork + keyComparisonWork(key) + (compare.target === "value" ? lengthAt(values, at) : 0);
-    const lease = compare.target === "lease" ? leaseOfKey(state, key) : 0;
-    all = !isExhausted(meter) && matches(compare, { values, at, lease });
+    meter.spent += visitWork + keyComparisonWork(key) + (compare.target === "value" ? readWork + cell.length : 0);
+    all = !isExhausted(meter) && matches(compare, actual(state, disk, compare, key, cell));
     return all;
   });
   return found ? all : matches(compare, null);
 };
 
 /** Deletes a key or a range. Returns the number of deleted keys. */
-const removeAll = (state: KeyValueState, keys: Keys): number => {
-  if (keys.end === undefined || keys.end === "") return remove(state, keys.key);
-  const { from, end } = spanOf(keys);
-  return end === null || from < end ? removeRange(state, from, end) : 0;
+const removeAll = (state: KeyValueState, keys: Keys, { disk, draft }: Attempt): number => {
+  if (draft === null) return Number(remove(state, disk, keys.key));
+  const span = spanOf(keys);
+  const count = countKeys(state, span, 0);
+  if (count === 0) return 0;
+  state.root = treeDeleteRange(state.root, span, state.edition);
+  draft.writes.push({ kind: "delete range", span });
+  return count;
 };
 
 type Put = KeyValueOperation & { readonly kind: "put" };
 
 const putDone: KeyValueResponse = { kind: "put" };
 
-const performPut = (state: KeyValueState, command: Put, { meter, isMetered }: CommandContext): KeyValueResponse => {
-  const { key, value, lease = 0 } = command;
-  const previous = command.previous === true ? (range(state, { key }, meter).entries[0] ?? null) : undefined;
-  put(state, key, value, isMetered ? leaseAfter(state, command) : lease);
+const performPut = (
+  state: KeyValueState,
+  command: Put,
+  { disk, meter, isMetered, draft }: Attempt,
+): KeyValueResponse => {
+  const { key } = command;
+  const previous = command.previous === true ? (range(state, disk, { key }, meter).entries[0] ?? null) : undefined;
+  const value = storeValue(state.values, disk, command.value, state.revision + 1);
+  const lease = isMetered ? leaseAfter(state, command) : (command.lease ?? 0);
+  (draft === null ? put : putInIndex)(state, disk, key, value, lease);
+  draft?.writes.push({ kind: "put", key, value, lease });
   return previous === undefined ? putDone : { kind: "put", previous };
 };
 
-/**
- * A deletion is charged for at most this many keys. A larger one costs no more, because the history is then cleared
- * instead of recording each deleted key.
- */
+/** A deletion is charged for at most this many keys, so that none is too large. */
 const deletedKeysCountedMax = 100_000;
 
 const performDelete = (
   state: KeyValueState,
   operation: KeyValueOperation & { readonly kind: "delete" },
-  meter: Meter,
+  attempt: Attempt,
 ): KeyValueResponse | KeyValueRefused => {
+  const { disk, meter } = attempt;
   if (operation.previous === true && hasTooManyKeys(state, operation, meter)) return refusalFor(state, "too large");
-  const previous = operation.previous === true ? range(state, operation, meter).entries : undefined;
+  const previous = operation.previous === true ? range(state, disk, operation, meter).entries : undefined;
   if (isExhausted(meter)) return refusalFor(state, "too large");
-  const deleted = removeAll(state, operation);
+  const deleted = removeAll(state, operation, attempt);
   meter.spent += Math.min(deleted, deletedKeysCountedMax) * visitWork;
   return previous === undefined ? { kind: "delete", deleted } : { kind: "delete", deleted, previous };
 };
 
 const performRange = (
-  state: KeyValueState,
+  present: KeyValueState,
   request: RangeRequest,
-  meter: Meter,
+  { disk, meter, draft }: Attempt,
 ): KeyValueResponse | KeyValueRefused => {
+  const { revision = 0, end } = request;
+  const state = revision === 0 ? present : draft!.base;
   if (hasTooManyKeys(state, request, meter)) return refusalFor(state, "too large");
-  const { revision = 0 } = request;
-  const response =
-    (revision === 0 ? null : revisionRefusal(state, revision, oldestReadable(state))) ?? range(state, request, meter);
+  const refused = revision === 0 ? null : revisionRefusal(state, revision, oldestReadable(state));
+  if (refused !== null) return refused;
+  // Counting may look at each key that was created or deleted since.
+  if (revision !== 0 && end) meter.spent += changesSince(state.history!, revision);
+  const response = range(state, disk, request, meter);
   return isExhausted(meter) ? refusalFor(state, "too large") : response;
 };
 
@@ -151,27 +179,26 @@ const putRefusal = (
   if (hasEndedLease(state, command)) return "lease ended";
   const { key, value } = command;
   // Look up the old value only if the store is nearly full.
-  if (state.root.bytes + key.length + value.length + keyBytes <= storeBytesMax) return null;
+  if (chargedBytes(state) + key.length + value.length + keyBytes <= storeBytesMax) return null;
   if (isMetered && fitsReserve(state, command)) return null;
-  const before = treeFind(state.root, key);
-  const grows =
-    before === null ? key.length + value.length + keyBytes : value.length - lengthAt(before.values, before.at);
-  return grows > 0 && state.root.bytes + grows > storeBytesMax ? "no space" : null;
+  const before = chargesHistory(state) ? null : treeFind(state.root, key);
+  const grows = before === null ? key.length + value.length + keyBytes : value.length - before.length;
+  return grows > 0 && chargedBytes(state) + grows > storeBytesMax ? "no space" : null;
 };
 
 /** Performs an operation at the next revision. Later operations of the same command see its writes. */
 const perform = (
   state: KeyValueState,
   operation: KeyValueOperation,
-  context: CommandContext,
+  context: Attempt,
 ): KeyValueResponse | KeyValueRefused => {
   const { meter } = context;
   if (isExhausted(meter)) return refusalFor(state, "too large");
-  if (operation.kind === "range") return performRange(state, operation, meter);
+  if (operation.kind === "range") return performRange(state, operation, context);
   if (operation.kind === "put")
     return hasEndedLease(state, operation) ? refusalFor(state, "lease ended") : performPut(state, operation, context);
-  if (operation.kind === "delete") return performDelete(state, operation, meter);
-  const succeeded = operation.compare.every((compare) => holds(state, compare, meter));
+  if (operation.kind === "delete") return performDelete(state, operation, context);
+  const succeeded = operation.compare.every((compare) => holds(state, compare, context));
   if (isExhausted(meter)) return refusalFor(state, "too large");
   const responses: KeyValueResponse[] = [];
   for (const each of succeeded ? operation.success : operation.failure) {
@@ -191,7 +218,7 @@ const hasWritten = (response: KeyValueResponse): boolean => {
 /** Whether an operation may exhaust its meter after it has written something. */
 const mayBeTooLarge = (command: KeyValueOperation, { limits, meter }: CommandContext): boolean => {
   if (command.kind !== "transaction") return false;
-  const readWorkMax = limits.keyBytesMax + limits.valueBytesMax + 2 * keyBytes;
+  const readWorkMax = limits.keyBytesMax + limits.valueBytesMax + 2 * keyBytes + readWork;
   let work = meter.spent;
   for (const each of operationsIn(command)) {
     const selectors = each.kind === "transaction" ? each.compare : [each];
@@ -202,11 +229,12 @@ const mayBeTooLarge = (command: KeyValueOperation, { limits, meter }: CommandCon
   return work > meter.max;
 };
 
-/** Whether `perform` may refuse an operation, on any of its branches. */
-const mayBeRefused = (state: KeyValueState, operation: KeyValueOperation): boolean => {
+/** Whether `perform` may refuse an operation or delete many keys, on any of its branches. */
+const needsDraft = (state: KeyValueState, operation: KeyValueOperation): boolean => {
   if (operation.kind === "put") return hasEndedLease(state, operation);
-  if (operation.kind !== "transaction") return "revision" in operation;
-  return [...operation.success, ...operation.failure].some((each) => mayBeRefused(state, each));
+  if (operation.kind === "delete") return Boolean(operation.end);
+  if (operation.kind === "range") return "revision" in operation;
+  return [...operation.success, ...operation.failure].some((each) => needsDraft(state, each));
 };
 
 /** An upper bound of the bytes that a command adds to the store. */
@@ -218,11 +246,38 @@ const growthMax = (operation: KeyValueOperation): number => {
   return Math.max(sum(operation.success), sum(operation.failure));
 };
 
+const atOnce = ({ disk, limits, storeBytesMax, meter, isMetered }: CommandContext): Attempt => ({
+  disk,
+  limits,
+  storeBytesMax,
+  meter,
+  isMetered,
+  draft: null,
+});
+
+/** How much the writes of a draft add to what counts against the quota. */
+const growthOf = (state: KeyValueState, draft: KeyValueState, writes: readonly Write[]): number =>
+  chargesHistory(state)
+    ? writes.reduce((sum, each) => sum + (each.kind === "put" ? each.key.length + each.value.length + keyBytes : 0), 0)
+    : draft.root.bytes - state.root.bytes;
+
+const applyOnDraft = (state: KeyValueState, command: KeyValueOperation, context: CommandContext): KeyValueAnswer => {
+  const [draft, writes] = [draftOf(state), [] as Write[]];
+  const response = perform(draft, command, { ...context, draft: { base: state, writes } });
+  if (response.kind === "refused") return response;
+  if (writes.length === 0) return { kind: "done", revision: state.revision, response };
+  const grows = growthOf(state, draft, writes);
+  const lacksSpace = grows > 0 && chargedBytes(state) + grows > context.storeBytesMax;
+  if (lacksSpace && !(context.isMetered && fitsReserve(state, command))) return refusalFor(state, "no space");
+  leave(state, [...writes, { kind: "end revision" }]);
+  return { kind: "done", revision: state.revision + 1, response };
+};
+
 /** A fast path for a single put. It is validated before anything is written, so it needs no draft. */
 export const applyPut = (state: KeyValueState, command: Put, context: CommandContext): KeyValueAnswer => {
   const why = putRefusal(state, command, context);
   if (why !== null) return refusalFor(state, why);
-  const response = performPut(state, command, context);
+  const response = performPut(state, command, atOnce(context));
   endRevision(state);
   return { kind: "done", revision: state.revision, response };
 };
@@ -239,23 +294,13 @@ export const applyOperation = (
   const { limits, storeBytesMax, meter, isMetered } = context;
   const why = commandRefusal(state, command, limits, meter);
   if (why !== null) return refusalFor(state, why);
-  const { edition } = state;
-  const { bytes } = state.root;
   const isSafe =
-    bytes + growthMax(command) <= storeBytesMax &&
-    !mayBeRefused(state, command) &&
+    chargedBytes(state) + growthMax(command) <= storeBytesMax &&
+    !needsDraft(state, command) &&
     !(isMetered && mayBeTooLarge(command, context));
-  const draft = isSafe ? state : viewOf(state);
-  const response = perform(draft, command, context);
-  const lacksSpace = draft.root.bytes > Math.max(storeBytesMax, bytes) && !(isMetered && fitsReserve(state, command));
-  if (response.kind === "refused" || lacksSpace) {
-    state.edition = edition;
-    return response.kind === "refused" ? response : refusalFor(state, "no space");
-  }
-  state.root = draft.root;
-  state.queues = draft.queues;
-  state.history = draft.history;
-  state.coordination = draft.coordination;
+  if (!isSafe) return applyOnDraft(state, command, context);
+  const response = perform(state, command, atOnce(context));
+  if (response.kind === "refused") return response;
   if (hasWritten(response)) endRevision(state);
   return { kind: "done", revision: state.revision, response };
 };

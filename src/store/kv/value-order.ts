@@ -1,57 +1,41 @@
 import type { Meter } from "../../replication/apply/work.ts";
-import { arrayAt, type LeafValues, lengthAt, offsetAt } from "../backend/leaf-values.ts";
-
-/*
- * Compares values in place in their leaves, so that a sort need not copy them.
- */
-
-interface Place {
-  readonly values: LeafValues;
-  readonly at: number;
-}
+import { readWord, type StoredValue } from "../backend/cell.ts";
+import { type ValueSource, valueBytes } from "../backend/value-files.ts";
 
 /** A JavaScript number can represent an integer of at most six whole bytes exactly. */
 const rankBytes = 6;
+
+/** The work of reading from a file, beside the bytes. */
+export const readWork = 64;
 
 /**
  * Returns the first six bytes of a value as one number, for fast sorting. If these numbers differ for two values, the
  * smaller number belongs to the value that sorts first.
  */
-export const valueRankAt = (values: LeafValues, at: number): number => {
-  const [bytes, from, length] = [arrayAt(values, at), offsetAt(values, at), lengthAt(values, at)];
+export const valueRank = (source: ValueSource, value: StoredValue): number => {
+  const bytes = valueBytes(source, value, rankBytes);
   let rank = 0;
-  for (let index = 0; index < rankBytes; index++) rank = rank * 256 + (index < length ? bytes[from + index]! : 0);
+  for (let index = 0; index < rankBytes; index++) rank = rank * 256 + (bytes[index] ?? 0);
   return rank;
 };
 
-const viewAt = ({ values, at }: Place): DataView => {
-  const { buffer, byteOffset } = arrayAt(values, at);
-  return new DataView(buffer, byteOffset + offsetAt(values, at));
-};
-
-/** The length of the common prefix, rounded down to words of four bytes. */
-const equalWords = (one: DataView, other: DataView, length: number): number => {
-  let equal = 0;
-  while (equal + 4 <= length && one.getInt32(equal, true) === other.getInt32(equal, true)) equal += 4;
-  return equal;
-};
+/** Reading and comparing this many bytes costs one unit of work, the same as returning one byte to a client. */
+const bytesPerWork = 2;
+const firstReadBytes = 64;
 
 /**
- * Values of at least this length are compared four bytes at a time. For shorter ones, creating a `DataView` costs more
- * time than it saves.
+ * Negative if the first value precedes the second in the order of the bytes, 0 if they are equal. Their ranks must be
+ * equal. It reads ever longer prefixes, so its work is proportional to what they have in common.
  */
-const viewBytesMin = 256;
-/** Comparing this many bytes costs one unit of work, the same as returning one byte to a client. */
-const bytesPerWork = 8;
-
-/** Negative if the first value precedes the second in the order of the bytes, 0 if they are equal. */
-export const compareValues = (one: Place, other: Place, meter: Meter): number => {
-  const [left, right] = [arrayAt(one.values, one.at), arrayAt(other.values, other.at)];
-  const [leftFrom, rightFrom] = [offsetAt(one.values, one.at), offsetAt(other.values, other.at)];
-  const [leftLength, rightLength] = [lengthAt(one.values, one.at), lengthAt(other.values, other.at)];
-  const length = Math.min(leftLength, rightLength);
-  let equal = length < viewBytesMin ? 0 : equalWords(viewAt(one), viewAt(other), length);
-  while (equal < length && left[leftFrom + equal] === right[rightFrom + equal]) equal++;
-  meter.spent += Math.ceil(equal / bytesPerWork);
-  return equal === length ? leftLength - rightLength : left[leftFrom + equal]! - right[rightFrom + equal]!;
+export const compareValues = (source: ValueSource, one: StoredValue, other: StoredValue, meter: Meter): number => {
+  const length = Math.min(one.length, other.length);
+  for (let equal = Math.min(length, rankBytes), count = firstReadBytes; equal < length; count *= 8) {
+    const end = Math.min(count, length);
+    const [left, right] = [valueBytes(source, one, end), valueBytes(source, other, end)];
+    meter.spent += readWork + Math.ceil(end / bytesPerWork);
+    while (equal + 4 <= end && readWord(left, equal) === readWord(right, equal)) equal += 4;
+    while (equal < end && left[equal] === right[equal]) equal++;
+    if (equal < end) return left[equal]! - right[equal]!;
+  }
+  return one.length - other.length;
 };

@@ -1,8 +1,10 @@
-import { changesAfter } from "../history/changes.ts";
-import { appendSegment, clearHistory, compactHistory } from "../history/history.ts";
-import { type Coordination, endRevision, type KeyValueState, oldestAgreed, remove } from "../kv/key-value-state.ts";
+import { closeSegment, type Policy } from "../history/history.ts";
+import { compactHistory, dischargeUpTo, trimHistory } from "../history/retention.ts";
+import { type Coordination, type KeyValueState, oldestAgreed, type Write } from "../kv/key-value-state.ts";
 import { compactedBefore, refusal } from "../kv/refusal.ts";
+import { leave } from "../kv/unfinished.ts";
 import type {
+  ChangesRequest,
   CoordinationCommand,
   CoordinationLimits,
   CoordinationQuery,
@@ -21,27 +23,45 @@ export const enableCoordination = (state: KeyValueState): void => {
   if (state.coordination !== null) return;
   state.coordination = { leases: noLeases(), lastLease: 0, timeMs: 0, compacted: 0, enabledAt: state.revision };
   // Start a new segment. From here on all replicas have the same segments, so they trim their histories alike.
-  appendSegment(state.history!);
+  closeSegment(state.history!);
 };
 
-/** Ends a lease and deletes its keys, all at one revision. */
-const endLease = (state: KeyValueState, lease: number): void => {
-  const { leases } = state.coordination!;
-  const keys = keysOf(leases, lease);
-  for (const key of keys) remove(state, key);
-  if (keys.length > 0) endRevision(state);
-  removeLease(leases, lease);
+/** Follows the leader's policy of retention. Every replica supports that by now, and so leases and watches too. */
+export const adoptPolicy = (state: KeyValueState, policy: Policy): void => {
+  enableCoordination(state);
+  const history = state.history!;
+  if (history.policy === null) {
+    // Replicas may disagree about the changes up to `enabledAt`, so those must not count.
+    dischargeUpTo(history, Math.max(state.coordination!.enabledAt, state.coordination!.compacted));
+    // The changes so far have no time. They expire as if they were made now.
+    closeSegment(history);
+    history.closed = history.closed.map((segment) => ({ ...segment, lastMs: state.coordination!.timeMs }));
+  }
+  history.policy = policy;
+};
+
+/** Ends a lease. Returns the writes that delete its keys, all at one revision. */
+const endLease = ({ coordination, edition }: KeyValueState, lease: number): Write[] => {
+  const { leases } = coordination!;
+  removeLease(leases, lease, edition);
+  return keysOf(leases, lease, 1).length === 0 ? [] : [{ kind: "delete leased", lease }, { kind: "end revision" }];
 };
 
 /** Maximum leases that expire at one log entry. The rest expire at later entries, so that no step takes long. */
 const expiriesMax = 1_000;
 
-/** Ends the leases that were not renewed in time. */
-export const expireLeases = (state: KeyValueState, timeMs: number): void => {
-  const { coordination } = state;
+/** Ends the leases that were not renewed in time, and drops the history that is too old. */
+export const passTime = (state: KeyValueState, timeMs: number): void => {
+  const { coordination, history } = state;
   if (coordination === null) return;
   coordination.timeMs = Math.floor(timeMs);
-  for (const lease of expiredLeases(coordination.leases, coordination.timeMs, expiriesMax)) endLease(state, lease);
+  if (history!.policy !== null) trimHistory(history!, state.revision, coordination.timeMs);
+  const expired = expiredLeases(coordination.leases, coordination.timeMs, expiriesMax);
+  if (expired.length > 0)
+    leave(
+      state,
+      expired.flatMap((lease) => endLease(state, lease)),
+    );
 };
 
 /**
@@ -50,12 +70,7 @@ export const expireLeases = (state: KeyValueState, timeMs: number): void => {
  */
 export const restartAbove = (state: KeyValueState, floor: number): void => {
   enableCoordination(state);
-  const coordination = state.coordination!;
-  for (const lease of allLeases(coordination.leases))
-    for (const key of keysOf(coordination.leases, lease)) remove(state, key);
-  state.revision = Math.max(state.revision + 1, floor);
-  state.coordination = { ...coordination, leases: noLeases(), enabledAt: state.revision };
-  clearHistory(state.history!, state.revision + 1);
+  leave(state, [{ kind: "restart", revision: Math.max(state.revision + 1, floor) }]);
 };
 
 const newLeaseId = (coordination: Coordination, idOffset: number): number => {
@@ -72,16 +87,17 @@ const compact = (state: KeyValueState, revision: number): StoreAnswer => {
   if (revision <= compacted) return compactedBefore(state, compacted);
   coordination.compacted = revision;
   compactHistory(state.history!, revision);
+  if (state.history!.policy !== null) dischargeUpTo(state.history!, revision);
   return { kind: "compacted", revision: state.revision };
 };
 
 const extend = (
-  { coordination, revision }: KeyValueState,
+  { coordination, revision, edition }: KeyValueState,
   lease: number,
   ttlMs: number,
   graceMs: number,
 ): StoreAnswer => {
-  setLease(coordination!.leases, lease, ttlMs, coordination!.timeMs + ttlMs + graceMs);
+  setLease(coordination!.leases, lease, ttlMs, coordination!.timeMs + ttlMs + graceMs, edition);
   return { kind: "lease", lease, ttlMs, revision };
 };
 
@@ -102,17 +118,17 @@ export const applyCoordination = (
   const ttlMs = ttlOf(coordination.leases, command.lease);
   if (ttlMs === 0) return refusal(state, "lease ended");
   if (command.kind === "renew") return extend(state, command.lease, ttlMs, limits.graceMs);
-  endLease(state, command.lease);
-  return { kind: "revoked", revision: state.revision };
+  const writes = endLease(state, command.lease);
+  leave(state, writes);
+  return { kind: "revoked", revision: state.revision + Number(writes.length > 0) };
 };
 
-/** Answers a well-formed query on leases or on the history. */
-export const queryCoordination = (
+/** Answers a well-formed query on leases. */
+export const queryLeases = (
   state: KeyValueState,
-  query: CoordinationQuery,
+  query: Exclude<CoordinationQuery, ChangesRequest>,
   limits: CoordinationLimits,
 ): StoreResult => {
-  if (query.kind === "changes") return changesAfter(state, query, limits.eventsMax);
   const { leases, timeMs } = state.coordination!;
   if (query.kind === "leases") return { kind: "leases", leases: allLeases(leases) };
   const ttlMs = ttlOf(leases, query.lease);

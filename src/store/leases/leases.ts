@@ -1,5 +1,6 @@
 import { digits, keysIn, numberIn, rowOf, sortable, withRow } from "../backend/table.ts";
-import { emptyTree, type TreeNode, treeDelete } from "../backend/tree.ts";
+import { treeDelete } from "../backend/tree.ts";
+import { emptyTree, type TreeNode } from "../backend/tree-node.ts";
 import type { Bytes } from "../kv/bytes.ts";
 
 export const leaseTables = ["ttlMs", "expiryMs", "byExpiry", "ofKey", "keys"] as const;
@@ -30,9 +31,12 @@ export const expiryOf = (leases: Leases, lease: number): number => rowOf(leases.
 /** The lease of a key; 0 if it has none. */
 export const leaseOf = ({ ofKey }: Leases, key: Bytes): number => (ofKey.size === 0 ? 0 : rowOf(ofKey, key));
 
+/** The first keys that have any lease. */
+export const leasedKeys = ({ ofKey }: Leases, limit: number): Bytes[] => keysIn(ofKey, "", null, limit);
+
 /** The keys of a lease, ascending. */
-export const keysOf = (leases: Leases, lease: number): Bytes[] =>
-  keysIn(leases.keys, sortable(lease), sortable(lease + 1)).map((key) => key.slice(digits));
+export const keysOf = (leases: Leases, lease: number, limit?: number): Bytes[] =>
+  keysIn(leases.keys, sortable(lease), sortable(lease + 1), limit).map((key) => key.slice(digits));
 
 /** All leases, ascending. */
 export const allLeases = (leases: Leases): number[] => keysIn(leases.ttlMs, "", null).map(numberIn);
@@ -45,36 +49,31 @@ export const nextExpiryMs = ({ byExpiry }: Leases): number =>
 export const expiredLeases = ({ byExpiry }: Leases, nowMs: number, limit: number): number[] =>
   keysIn(byExpiry, "", sortable(nowMs + 1), limit).map((key) => numberIn(key.slice(digits)));
 
-const unschedule = (leases: Leases, lease: number): void => {
-  leases.byExpiry = treeDelete(leases.byExpiry, sortable(expiryOf(leases, lease)) + sortable(lease));
+const unschedule = (leases: Leases, lease: number, edition: number): void => {
+  leases.byExpiry = treeDelete(leases.byExpiry, sortable(expiryOf(leases, lease)) + sortable(lease), edition);
 };
 
 /** Grants or renews a lease. */
-export const setLease = (leases: Leases, lease: number, ttlMs: number, expiryMs: number): void => {
-  unschedule(leases, lease);
-  if (ttlOf(leases, lease) !== ttlMs) leases.ttlMs = withRow(leases.ttlMs, sortable(lease), ttlMs);
-  leases.expiryMs = withRow(leases.expiryMs, sortable(lease), expiryMs);
-  leases.byExpiry = withRow(leases.byExpiry, sortable(expiryMs) + sortable(lease), lease);
+export const setLease = (leases: Leases, lease: number, ttlMs: number, expiryMs: number, edition: number): void => {
+  unschedule(leases, lease, edition);
+  if (ttlOf(leases, lease) !== ttlMs) leases.ttlMs = withRow(leases.ttlMs, sortable(lease), ttlMs, edition);
+  leases.expiryMs = withRow(leases.expiryMs, sortable(lease), expiryMs, edition);
+  leases.byExpiry = withRow(leases.byExpiry, sortable(expiryMs) + sortable(lease), lease, edition);
 };
 
-/** Removes a lease that has no keys left. */
-export const removeLease = (leases: Leases, lease: number): void => {
-  unschedule(leases, lease);
-  leases.ttlMs = treeDelete(leases.ttlMs, sortable(lease));
-  leases.expiryMs = treeDelete(leases.expiryMs, sortable(lease));
+/** Removes a lease, but not its keys. */
+export const removeLease = (leases: Leases, lease: number, edition: number): void => {
+  unschedule(leases, lease, edition);
+  leases.ttlMs = treeDelete(leases.ttlMs, sortable(lease), edition);
+  leases.expiryMs = treeDelete(leases.expiryMs, sortable(lease), edition);
 };
 
 /** Attaches a key to a lease, or detaches it if the lease is 0. Returns its previous lease. */
-export const attachKey = (leases: Leases, key: Bytes, lease: number): number => {
+export const attachKey = (leases: Leases, key: Bytes, lease: number, edition: number): number => {
   const before = leaseOf(leases, key);
   if (before === lease) return before;
-  if (before !== 0) leases.keys = treeDelete(leases.keys, sortable(before) + key);
-  if (lease !== 0) leases.keys = withRow(leases.keys, sortable(lease) + key, lease);
-  leases.ofKey = lease === 0 ? treeDelete(leases.ofKey, key) : withRow(leases.ofKey, key, lease);
+  if (before !== 0) leases.keys = treeDelete(leases.keys, sortable(before) + key, edition);
+  if (lease !== 0) leases.keys = withRow(leases.keys, sortable(lease) + key, lease, edition);
+  leases.ofKey = lease === 0 ? treeDelete(leases.ofKey, key, edition) : withRow(leases.ofKey, key, lease, edition);
   return before;
-};
-
-/** Detaches the keys of a range from their leases. */
-export const detachRange = (leases: Leases, from: Bytes, end: Bytes | null): void => {
-  for (const key of keysIn(leases.ofKey, from, end)) attachKey(leases, key, 0);
 };

@@ -1,13 +1,14 @@
-import { createRevisionAt } from "../backend/leaf-values.ts";
-import { digits, keysIn, numberIn, sortable, withRow } from "../backend/table.ts";
-import { type TreeNode, treeDelete, treeDeleteRange, treeVisit, treeVisitDown } from "../backend/tree.ts";
+import { digits, numberIn, sortable, withRow } from "../backend/table.ts";
+import { treeDelete } from "../backend/tree.ts";
+import type { TreeNode } from "../backend/tree-node.ts";
+import { treeVisit } from "../backend/tree-reads.ts";
 import type { Bytes } from "../kv/bytes.ts";
 import type { RangeRequest } from "../kv/key-value-types.ts";
 import { prefixKeys } from "../kv/prefix-keys.ts";
 
 /*
  * An index of the keys of each lock and election by creation revision, so that a waiter finds its predecessor in
- * logarithmic time. It is derived from the keys and changes no result, so hashes and snapshots omit it.
+ * logarithmic time. It is derived from the keys and changes no result, so hashes and portable snapshots omit it.
  */
 
 const folders = ["_elections/", "_locks/"].map(prefixKeys);
@@ -20,35 +21,18 @@ export const queueOf = (key: Bytes): Bytes | null => {
   return slash < 0 ? null : key.slice(0, slash + 1);
 };
 
-/** The index rows for the queue keys that a tree has in a range. */
-const rowsIn = (root: TreeNode, from: Bytes, end: Bytes | null): Bytes[] => {
-  const rows: Bytes[] = [];
-  for (const folder of folders) {
-    const low = from > folder.key ? from : folder.key;
-    const high = end !== null && end < folder.end! ? end : folder.end!;
-    if (low >= high) continue;
-    treeVisit(root, low, high, (key, values, at) => {
-      const queue = queueOf(key);
-      if (queue !== null) rows.push(queue + sortable(createRevisionAt(values, at)) + key.slice(queue.length));
-      return true;
-    });
-  }
-  return rows;
+const rowOf = (queue: Bytes, key: Bytes, createRevision: number): Bytes =>
+  queue + sortable(createRevision) + key.slice(queue.length);
+
+/** Adds a new key to the index, if it belongs to a queue. */
+export const withQueued = (index: TreeNode, key: Bytes, createRevision: number, edition: number): TreeNode => {
+  const queue = queueOf(key);
+  return queue === null ? index : withRow(index, rowOf(queue, key, createRevision), 1, edition);
 };
 
-/** Adds to the index the queue keys that `root` has in a range. */
-export const withQueued = (index: TreeNode, root: TreeNode, from: Bytes, end: Bytes | null): TreeNode =>
-  rowsIn(root, from, end).reduce((table, row) => withRow(table, row, 1), index);
-
-const splitsQueue = (bound: Bytes | null): boolean => bound !== null && (queueOf(bound) ?? bound) !== bound;
-
-/**
- * Removes from the index the queue keys that `root` has in a range. Whole queues are removed without visiting their
- * keys.
- */
-export const withoutQueued = (index: TreeNode, root: TreeNode, from: Bytes, end: Bytes | null): TreeNode => {
-  if (splitsQueue(from) || splitsQueue(end)) return rowsIn(root, from, end).reduce(treeDelete, index);
-  return keysIn(index, from, end, 1).length === 0 ? index : treeDeleteRange(index, from, end);
+export const withoutQueued = (index: TreeNode, key: Bytes, createRevision: number, edition: number): TreeNode => {
+  const queue = queueOf(key);
+  return queue === null ? index : treeDelete(index, rowOf(queue, key, createRevision), edition);
 };
 
 /** A read that needs more keys of a queue than this does not use the index, and sorts the range instead. */
@@ -65,12 +49,13 @@ export const queueCandidates = (index: TreeNode, request: RangeRequest): Bytes[]
   const keys: Bytes[] = [];
   let last = 0;
   const high = createRevisionMax === 0 ? end! : queue + sortable(createRevisionMax + 1);
-  (sort.descending ? treeVisitDown : treeVisit)(index, queue + sortable(createRevisionMin), high, (row) => {
+  const take = (row: Bytes): boolean => {
     const created = numberIn(row.slice(queue.length));
     // Keys of one transaction have the same revision, and any of them may sort first.
     if (keys.length > limit && created !== last) return false;
     last = created;
     return keys.push(queue + row.slice(queue.length + digits)) <= candidatesMax;
-  });
+  };
+  treeVisit(index, { from: queue + sortable(createRevisionMin), end: high }, take, sort.descending);
   return keys.length > candidatesMax ? null : keys;
 };

@@ -1,13 +1,15 @@
 import type { LongPolling } from "../../replication/state-machine.ts";
-import { countBelow } from "../backend/tree.ts";
-import { recentRevision, visitChanges } from "../history/history.ts";
+import type { Disk } from "../backend/stream.ts";
+import { countBelow } from "../backend/tree-node.ts";
+import { visitChanges } from "../history/change-log.ts";
+import { recentRevision } from "../history/history.ts";
 import type { Bytes } from "../kv/bytes.ts";
 import type { KeyValueState } from "../kv/key-value-state.ts";
 import { liesIn, spanOf } from "../kv/span.ts";
 import type { ChangesRequest, StoreQuery, StoreResult } from "../leases/coordination-types.ts";
 
 /** Watches wait at a replica until one of their keys changes. */
-export const watchPolling: LongPolling<KeyValueState, StoreQuery, StoreResult> = {
+export const watchPolling = (disk: Disk): LongPolling<KeyValueState, StoreQuery, StoreResult> => ({
   isEmpty: (result) => result.kind === "changes" && result.events.length === 0 && result.more !== true,
   position: ({ revision }) => revision,
   resumed: (query, after) => ({ ...(query as ChangesRequest), after }),
@@ -17,7 +19,7 @@ export const watchPolling: LongPolling<KeyValueState, StoreQuery, StoreResult> =
   },
   changesSince({ history }, position) {
     const changed: Bytes[] = [];
-    visitChanges(history!, position, (key) => changed.push(key) > 0);
+    visitChanges(history!, disk, { after: position }, (key) => changed.push(key) > 0);
     changed.sort();
     const recent = recentRevision(history!);
     return {
@@ -32,4 +34,4 @@ export const watchPolling: LongPolling<KeyValueState, StoreQuery, StoreResult> =
       },
     };
   },
-};
+});

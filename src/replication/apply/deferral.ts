@@ -1,0 +1,48 @@
+/*
+ * While an entry has paused, the state is halfway through a command. All requests wait then, and are handled in their
+ * order afterwards. So the replica sees the same sequence of indications as without the pause. The log limits how many
+ * entries can wait, and the replica asks one batch of queries at a time.
+ */
+import type { Module } from "../../model/index.ts";
+import type { Host, HostIO, HostSpec } from "./host-options.ts";
+
+type Handlers = Module<HostSpec<unknown, unknown, unknown, unknown>>["upon"];
+type Handler = (s: Host, io: HostIO, ...args: unknown[]) => void;
+
+/** So many waiting requests are handled in a step, beside one for each that arrives. */
+const requestsPerStep = 8;
+
+export const withDeferral = ({ request, timer }: Handlers): Handlers => {
+  const handlers = request as unknown as Readonly<Record<string, Handler>>;
+  const catchUp = (s: Host, io: HostIO, count: number): void => {
+    for (let left = count; left > 0 && s.applying === undefined && s.deferred!.length > 0; left--) {
+      const [name, ...args] = s.deferred!.shift()!;
+      handlers[name]!(s, io, ...args);
+    }
+  };
+  const deferring =
+    (name: string, handle: Handler): Handler =>
+    (s, io, ...args) => {
+      if (s.deferred !== undefined) {
+        s.deferred.push([name, ...args]);
+        return catchUp(s, io, 1);
+      }
+      handle(s, io, ...args);
+      if (s.applying === undefined) return;
+      s.deferred = [];
+      io.timers.proceed.set(0);
+    };
+  const requests = Object.entries(handlers).map(([name, handle]) => [name, deferring(name, handle)]);
+  return {
+    request: Object.fromEntries(requests),
+    timer: {
+      ...timer,
+      proceed(s, io) {
+        if (s.applying !== undefined) timer.proceed(s, io);
+        catchUp(s, io, requestsPerStep);
+        if (s.applying === undefined && s.deferred!.length === 0) delete s.deferred;
+        else io.timers.proceed.set(0);
+      },
+    },
+  };
+};

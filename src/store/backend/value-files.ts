@@ -1,0 +1,113 @@
+import { arrayOf, type Bytes, bytesOf, copyOfBytes } from "../kv/bytes.ts";
+import type { KeyValue } from "../kv/key-value-types.ts";
+import { type Cell, emptyValue, hashOfValue, type StoredValue } from "./cell.ts";
+import {
+  append,
+  type Disk,
+  endOf,
+  fileBytesFor,
+  fileOf,
+  lengthOf,
+  noStream,
+  offsetInTail,
+  readStream,
+  type Stream,
+  startFile,
+  viewOfStream,
+} from "./stream.ts";
+
+/** What a file of values is needed for. */
+export interface Usage {
+  bytes: number;
+  /** The bytes of current values. */
+  liveBytes: number;
+  /** The store before this revision needs a value in this file that has since been replaced. */
+  neededBefore: number;
+  /** The revision of the last append. */
+  writtenAt: number;
+}
+
+/** The values of all versions, one after the other in the order of their writes. */
+export interface ValueFiles {
+  readonly stream: Stream;
+  readonly usage: Map<number, Usage>;
+  /** Of all files. */
+  bytes: number;
+}
+
+export const noValueFiles = (): ValueFiles => ({ stream: noStream(), usage: new Map(), bytes: 0 });
+
+export const copyValueFiles = ({ stream, usage, bytes }: ValueFiles): ValueFiles => ({
+  stream: viewOfStream(stream),
+  usage: new Map([...usage].map(([file, each]) => [file, { ...each }])),
+  bytes,
+});
+
+/** Appends a value. It is garbage unless it is then retained. */
+export const storeValue = (
+  values: ValueFiles,
+  disk: Disk,
+  value: Bytes | Uint8Array,
+  revision: number,
+): StoredValue => {
+  if (value.length === 0) return emptyValue;
+  const { stream, usage } = values;
+  const bytes = typeof value === "string" ? arrayOf(value) : value;
+  if (stream.file === 0 || lengthOf(stream) >= fileBytesFor(disk, values.bytes)) {
+    startFile(stream, disk);
+    usage.set(stream.file, { bytes: 0, liveBytes: 0, neededBefore: 0, writtenAt: 0 });
+  }
+  const location = endOf(stream);
+  append(stream, disk, bytes);
+  const own = usage.get(stream.file)!;
+  own.bytes += bytes.length;
+  own.writtenAt = revision;
+  values.bytes += bytes.length;
+  return { location, length: bytes.length, hash: hashOfValue(bytes) };
+};
+
+/** The value has become the current one of its key. */
+export const retainValue = ({ usage }: ValueFiles, { location, length }: StoredValue): void => {
+  if (length > 0) usage.get(fileOf(location))!.liveBytes += length;
+};
+
+/** The value is no longer current. Revisions before `neededBefore` still have it. */
+export const releaseValue = ({ usage }: ValueFiles, { location, length }: StoredValue, neededBefore: number): void => {
+  if (length === 0) return;
+  const own = usage.get(fileOf(location))!;
+  own.liveBytes -= length;
+  own.neededBefore = Math.max(own.neededBefore, neededBefore);
+};
+
+/** What reading a value takes. */
+export interface ValueSource {
+  readonly values: ValueFiles;
+  readonly disk: Disk;
+}
+
+/** Reads a value, or its first `count` bytes. The caller must not change them. */
+export const valueBytes = (
+  { values, disk }: ValueSource,
+  { location, length }: StoredValue,
+  count: number = length,
+): Uint8Array =>
+  length === 0 ? new Uint8Array(0) : readStream(values.stream, disk, location, Math.min(count, length));
+
+/** How a value is given to clients: as text, as an array, or not at all. */
+export type ValueForm = "text" | "array" | "none";
+
+export const valueAs = (source: ValueSource, value: StoredValue, form: ValueForm): Bytes | Uint8Array => {
+  if (form === "none") return "";
+  const bytes = valueBytes(source, value);
+  if (form === "text") return bytesOf(bytes);
+  return offsetInTail(source.values.stream, value.location) < 0 ? bytes : copyOfBytes(bytes);
+};
+
+/** An entry as clients see it. */
+export const keyValueOf = (source: ValueSource, key: Bytes, cell: Cell, lease: number, form: ValueForm): KeyValue => {
+  const { createRevision, modRevision, version } = cell;
+  const value = valueAs(source, cell, form);
+  return lease === 0
+    ? { key, value, createRevision, modRevision, version }
+    : { key, value, createRevision, modRevision, version, lease };
+};

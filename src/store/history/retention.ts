@@ -1,0 +1,62 @@
+// Decides how much history is kept. Everything here is replicated: it depends only on the log.
+import type { Retention } from "../leases/coordination-types.ts";
+import { addCounts, closeSegment, type History, type Policy, type Segment } from "./history.ts";
+
+const defaultOnFiles: Policy = { ms: 600_000, revisions: 0, bytes: 1_073_741_824, keepsMinimum: true };
+const defaultInMemory: Policy = { ms: 10_000, revisions: 0, bytes: 67_108_864, keepsMinimum: true };
+
+export const policyOf = (retention: Retention | undefined, hasFiles: boolean): Policy => {
+  if (retention === undefined) return hasFiles ? defaultOnFiles : defaultInMemory;
+  const { ms = 0, revisions = 0, bytes = 0 } = retention === "off" ? {} : retention;
+  return { ms, revisions, bytes, keepsMinimum: false };
+};
+
+/** Whether only `compact` commands shorten the history. */
+export const isUnbounded = ({ policy }: History): boolean =>
+  policy !== null && policy.ms + policy.revisions + policy.bytes === 0;
+
+/** The changes up to this revision no longer count against any limit. */
+export const dischargeUpTo = (history: History, revision: number): void => {
+  const discharged = (segment: Readonly<Segment>): Segment => {
+    if (segment.last > revision || segment.weight === 0) return segment;
+    history.weight -= segment.weight;
+    return { ...segment, weight: 0 };
+  };
+  history.closed = history.closed.map(discharged);
+  history.open = discharged(history.open);
+};
+
+/** Drops closed segments, oldest first, while `isDue` holds. */
+const dropWhile = (history: History, isDue: (segment: Readonly<Segment>) => boolean): void => {
+  const { closed } = history;
+  let count = 0;
+  for (; count < closed.length && isDue(closed[count]!); count++) {
+    addCounts(history, closed[count]!, -1);
+    history.oldest = Math.max(history.oldest, closed[count]!.last + 1);
+  }
+  if (count > 0) history.closed = closed.slice(count);
+};
+
+/** Forgets the revisions before this one. */
+export const compactHistory = (history: History, revision: number): void => {
+  history.oldest = Math.max(history.oldest, revision);
+  dropWhile(history, ({ last }) => last < revision);
+};
+
+const isDue = (history: History, segment: Readonly<Segment>, revision: number, timeMs: number): boolean => {
+  const { policy, changes, bytes, changesMax, bytesMax } = history;
+  if (policy === null) return changes > changesMax || bytes > bytesMax;
+  if (segment.last < history.oldest) return true;
+  if (policy.keepsMinimum && changes - segment.changes < changesMax && bytes - segment.bytes < bytesMax) return false;
+  if (policy.ms > 0 && timeMs - segment.lastMs > policy.ms) return true;
+  return policy.bytes > 0 && history.weight > policy.bytes && segment.last < revision;
+};
+
+/** Automatic compaction. `revision` is that of the store. */
+export const trimHistory = (history: History, revision: number, timeMs: number): void => {
+  const { policy, open } = history;
+  if (policy?.revisions) history.oldest = Math.max(history.oldest, revision - policy.revisions + 1);
+  // The last changes of an idle store expire too.
+  if (policy?.ms && timeMs - open.lastMs > policy.ms) closeSegment(history);
+  dropWhile(history, (segment) => isDue(history, segment, revision, timeMs));
+};

@@ -1,0 +1,104 @@
+/*
+ * Finds the versions that keys had at earlier revisions. A key lives from its creation to its deletion. The index has a
+ * cell for each life that goes on, and a tombstone for each that has ended: a cell with the revision of the creation,
+ * and with the deletion in place of the last put. So memory alone tells which keys existed at a revision. Their versions
+ * are in the change log.
+ */
+import { assert } from "../../model/index.ts";
+import { type Cell, cellOf, emptyValue, integerBytes, type Links } from "../backend/cell.ts";
+import type { Disk } from "../backend/stream.ts";
+import { treeWrite } from "../backend/tree.ts";
+import { type Filter, treeCount, treeVisit } from "../backend/tree-reads.ts";
+import type { Bytes } from "../kv/bytes.ts";
+import type { Span } from "../kv/span.ts";
+import { changeOf, headerAt, revisionOf, skipOf } from "./change-log.ts";
+import type { History } from "./history.ts";
+
+/** A version of a key, and its lease. */
+export interface Version {
+  readonly cell: Cell;
+  readonly lease: number;
+}
+
+/** Tombstones sort by key and then by revision. Zero bytes in the key are escaped, so that two of them can end it. */
+const escaped = (key: Bytes): Bytes => key.replaceAll("\0", "\0\x01");
+
+const rowOf = (key: Bytes, revision: number): Bytes => {
+  let digits = "";
+  for (let rest = revision; digits.length < integerBytes; rest = Math.floor(rest / 256))
+    digits = String.fromCharCode(rest % 256) + digits;
+  return `${escaped(key)}\0\0${digits}`;
+};
+
+const keyOf = (row: Bytes): Bytes => row.slice(0, -2 - integerBytes).replaceAll("\0\x01", "\0");
+
+const rowsOf = ({ from, end }: Span): Span => ({ from: escaped(from), end: end === null ? null : escaped(end) });
+
+export const addTombstone = (
+  history: History,
+  key: Bytes,
+  { createRevision, revision }: { readonly createRevision: number; readonly revision: number },
+  links: Links,
+  edition: number,
+): void => {
+  const tombstone = cellOf(emptyValue, createRevision, revision, 0, links);
+  history.tombstones = treeWrite(history.tombstones, rowOf(key, revision), () => tombstone, edition);
+};
+
+const aliveAt = (revision: number): Filter => ({ createdBy: revision, modifiedAfter: revision });
+
+/** Counts the keys of a span that existed at a revision and were deleted later. */
+export const countDeletedAfter = ({ tombstones }: History, span: Span, revision: number): number =>
+  treeCount(tombstones, rowsOf(span), aliveAt(revision));
+
+/** A key that was deleted. */
+export interface Deleted {
+  readonly key: Bytes;
+  readonly tombstone: Cell;
+}
+
+/** The first or last key of a span that existed at a revision and was deleted later. */
+export const nextDeletedAfter = (
+  history: History,
+  span: Span,
+  revision: number,
+  descending: boolean,
+): Deleted | null => {
+  let found: Deleted | null = null;
+  const take = (row: Bytes, tombstone: Cell): boolean => {
+    found = { key: keyOf(row), tombstone };
+    return false;
+  };
+  treeVisit(history.tombstones, rowsOf(span), take, descending, aliveAt(revision));
+  return found;
+};
+
+/** The tombstone of the life in which a key was written at this revision, if that life has ended. */
+export const tombstoneFor = ({ tombstones }: History, key: Bytes, revision: number): Cell => {
+  let found: Cell | undefined;
+  treeVisit(tombstones, { from: rowOf(key, revision), end: `${escaped(key)}\0\x01` }, (_row, tombstone) => {
+    found = tombstone;
+    return false;
+  });
+  assert(found !== undefined, "a key that was written exists or has a tombstone");
+  return found;
+};
+
+/** The version at a revision. `link` is a change in the same life of the key that replaced it or a later version. */
+export const versionAt = (history: History, disk: Disk, link: number, revision: number): Version => {
+  let header = headerAt(history, disk, link);
+  // Skip links up to this location are known to go too far.
+  let tooEarly = 0;
+  for (;;) {
+    const { replaced, lease, revision: changedAt } = changeOf(header);
+    assert(replaced !== null && replaced.modRevision <= changedAt, "the chain of a key leads into its past");
+    if (replaced.modRevision <= revision) return { cell: replaced, lease };
+    const skip = skipOf(history, header);
+    const skipped = skip > tooEarly ? headerAt(history, disk, skip) : null;
+    if (skipped !== null && revisionOf(skipped) > revision) header = skipped;
+    else {
+      tooEarly = Math.max(tooEarly, skip);
+      header = headerAt(history, disk, replaced.link);
+    }
+  }
+};

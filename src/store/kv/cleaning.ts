@@ -1,0 +1,129 @@
+/*
+ * Frees files and tombstones that no kept revision needs. Nothing that a record of the change log refers to is ever
+ * moved: cleaning moves only current values, which only the index refers to. Their old file goes once the history no
+ * longer reaches back to the other values in it.
+ */
+import { cellOf, locationIn } from "../backend/cell.ts";
+import { keyAt, slotBytes } from "../backend/leaf.ts";
+import { type Disk, fileOf } from "../backend/stream.ts";
+import { treeDelete, treeWrite } from "../backend/tree.ts";
+import { treeFind, treeLeaves, treeVisit } from "../backend/tree-reads.ts";
+import { releaseValue, retainValue, storeValue, valueBytes } from "../backend/value-files.ts";
+import { type History, segmentAt } from "../history/history.ts";
+import type { Bytes } from "./bytes.ts";
+import { type KeyValueState, oldestNeeded } from "./key-value-state.ts";
+
+/** The most bytes that are moved in one step, and in one pass over the index. The latter is the space that it needs. */
+const stepBytesMax = 1_048_576;
+const passFilesMax = 16;
+/** Looking at a cell is so many times cheaper than moving or deleting it. */
+const looksPerKey = 64;
+/** A pass over the index must free at least so many bytes for each key. */
+const freedPerKeyMin = 8;
+
+const removeValueFiles = (state: KeyValueState, { volume }: Disk): void => {
+  const { values } = state;
+  const oldest = oldestNeeded(state);
+  for (const [file, { bytes, liveBytes, neededBefore }] of values.usage) {
+    if (liveBytes > 0 || neededBefore > oldest || file === values.stream.file) continue;
+    volume.remove(file);
+    values.usage.delete(file);
+    values.bytes -= bytes;
+  }
+};
+
+const removeLogFiles = (history: History, { volume }: Disk): void => {
+  const { start } = segmentAt(history, 0);
+  const first = start === 0 ? history.log.file : fileOf(start);
+  if ((history.files[0] ?? first) === first) return;
+  for (const file of history.files) if (file < first) volume.remove(file);
+  history.files = history.files.filter((file) => file >= first);
+};
+
+/** The files that are mostly garbage, if a pass is worth its cost. Younger files wait, since more of them will die. */
+const filesToEmpty = (state: KeyValueState): readonly number[] => {
+  const { usage, stream } = state.values;
+  const oldest = oldestNeeded(state);
+  const files: number[] = [];
+  let freedBytes = 0;
+  for (const [file, { bytes, liveBytes, writtenAt }] of usage) {
+    if (liveBytes === 0 || 2 * liveBytes > bytes || writtenAt > oldest || file === stream.file) continue;
+    freedBytes += bytes - liveBytes;
+    if (files.push(file) === passFilesMax) return files;
+  }
+  return freedBytes >= state.root.size * freedPerKeyMin ? files : [];
+};
+
+/** Returns the length of the value. */
+const moveValue = (state: KeyValueState, disk: Disk, key: Bytes): number => {
+  const { values } = state;
+  const cell = treeFind(state.root, key)!;
+  const moved = storeValue(values, disk, valueBytes({ values, disk }, cell), state.revision);
+  retainValue(values, moved);
+  releaseValue(values, cell, 0);
+  const next = cellOf(moved, cell.createRevision, cell.modRevision, cell.version, cell);
+  state.root = treeWrite(state.root, key, () => next, state.edition);
+  return cell.length;
+};
+
+/** Moves some values out of these files. Returns the key at which to continue, or null at the end of the index. */
+const moveSome = (state: KeyValueState, disk: Disk, files: readonly number[], from: Bytes): Bytes | null => {
+  const keys: Bytes[] = [];
+  let [looks, bytes] = [0, 0];
+  let next: Bytes | null = null;
+  treeLeaves(state.root, from, (leaf) => {
+    if (keys.length >= disk.batchKeys || looks >= disk.batchKeys * looksPerKey) {
+      next = keyAt(leaf, 0);
+      return false;
+    }
+    looks += leaf.size;
+    for (let index = 0; index < leaf.size; index++)
+      if (files.includes(fileOf(locationIn(leaf.packed, index * slotBytes)))) keys.push(keyAt(leaf, index));
+    return true;
+  });
+  for (const key of keys) {
+    if (bytes >= stepBytesMax) return key;
+    bytes += moveValue(state, disk, key);
+  }
+  return next;
+};
+
+/** Returns whether there may be more to move. */
+const moveValues = (state: KeyValueState, disk: Disk): boolean => {
+  const { cleaning } = state;
+  const { files, from } = cleaning.moving ?? { files: filesToEmpty(state), from: "" };
+  if (files.length === 0) return false;
+  const next = moveSome(state, disk, files, from);
+  cleaning.moving = next === null ? null : { files, from: next };
+  return true;
+};
+
+/**
+ * Removes some tombstones that are older than the history. A pass begins once all that survived the last one are that
+ * old, so each is looked at about twice. Returns whether the pass goes on.
+ */
+const pruneTombstones = ({ cleaning, revision, edition }: KeyValueState, history: History, disk: Disk): boolean => {
+  const { tombstones, oldest } = history;
+  if (cleaning.pruning === null && (tombstones.size === 0 || oldest <= cleaning.prunedAt)) return false;
+  const [from, rows] = [cleaning.pruning ?? "", [] as Bytes[]];
+  let looks = 0;
+  cleaning.pruning = null;
+  treeVisit(tombstones, { from, end: null }, (row, { modRevision }) => {
+    if (++looks > 4 * disk.batchKeys) cleaning.pruning = row;
+    else if (modRevision < oldest) rows.push(row);
+    return cleaning.pruning === null;
+  });
+  for (const row of rows) history.tombstones = treeDelete(history.tombstones, row, edition);
+  if (cleaning.pruning === null) cleaning.prunedAt = Math.max(revision, oldest);
+  return cleaning.pruning !== null;
+};
+
+/** Does a small part of the cleaning. Returns whether there is more to do. */
+export const clean = (state: KeyValueState, disk: Disk): boolean => {
+  const { history } = state;
+  const isMoving = moveValues(state, disk);
+  removeValueFiles(state, disk);
+  if (history === null) return isMoving;
+  removeLogFiles(history, disk);
+  return pruneTombstones(state, history, disk) || isMoving;
+};

@@ -1,0 +1,87 @@
+// The writes of single keys. Each keeps the index, the leases, the queues, the history and the use of files in step.
+import { type Cell, cellOf, type Links, noLinks, type StoredValue } from "../backend/cell.ts";
+import type { Disk } from "../backend/stream.ts";
+import { treeDelete, treeWrite } from "../backend/tree.ts";
+import { treeFind } from "../backend/tree-reads.ts";
+import { releaseValue, retainValue } from "../backend/value-files.ts";
+import { type Change, logChange } from "../history/change-log.ts";
+import { countChange } from "../history/history.ts";
+import { trimHistory } from "../history/retention.ts";
+import { addTombstone } from "../history/versions.ts";
+import { attachKey } from "../leases/leases.ts";
+import { withoutQueued, withQueued } from "../leases/queue-index.ts";
+import type { Bytes } from "./bytes.ts";
+import type { KeyValueState } from "./key-value-state.ts";
+
+/** Returns the lease that the key had. */
+const setLeaseOfKey = ({ coordination, edition }: KeyValueState, key: Bytes, lease: number): number =>
+  coordination === null ? 0 : attachKey(coordination.leases, key, lease, edition);
+
+const record = ({ history, coordination }: KeyValueState, disk: Disk, key: Bytes, change: Change): Links => {
+  if (history === null) return noLinks;
+  countChange(history, key.length + (change.replaced?.length ?? 0), coordination?.timeMs ?? 0);
+  return logChange(history, disk, key, change);
+};
+
+/** A change at this revision has replaced a version. If the same revision wrote it, the event of that put needs it. */
+export const releaseReplaced = ({ values }: KeyValueState, replaced: Cell, revision: number): void =>
+  releaseValue(values, replaced, replaced.modRevision === revision ? revision + 1 : revision);
+
+/** Writes a key at the next revision, without counting the use of files. Returns the version that it replaced. */
+export const putInIndex = (
+  state: KeyValueState,
+  disk: Disk,
+  key: Bytes,
+  value: StoredValue,
+  newLease: number,
+): Cell | null => {
+  const revision = state.revision + 1;
+  const lease = setLeaseOfKey(state, key, newLease);
+  let before = null as Cell | null;
+  const next = (replaced: Cell | null): Cell => {
+    before = replaced;
+    const links = record(state, disk, key, { revision, isDeletion: false, replaced, lease });
+    return cellOf(value, replaced?.createRevision ?? revision, revision, (replaced?.version ?? 0) + 1, links);
+  };
+  state.root = treeWrite(state.root, key, next, state.edition);
+  if (before === null) state.queues = withQueued(state.queues, key, revision, state.edition);
+  return before;
+};
+
+/** Writes a key at the next revision. */
+export const put = (state: KeyValueState, disk: Disk, key: Bytes, value: StoredValue, lease: number): void => {
+  const replaced = putInIndex(state, disk, key, value, lease);
+  retainValue(state.values, value);
+  if (replaced !== null) releaseReplaced(state, replaced, state.revision + 1);
+};
+
+/** Does everything that the deletion of a key needs, except for removing it from `root`. */
+export const bury = (state: KeyValueState, disk: Disk, key: Bytes, replaced: Cell, isRecorded: boolean): void => {
+  const { history, edition } = state;
+  const { createRevision } = replaced;
+  const revision = state.revision + 1;
+  const lease = setLeaseOfKey(state, key, 0);
+  state.queues = withoutQueued(state.queues, key, createRevision, edition);
+  releaseReplaced(state, replaced, revision);
+  if (history === null || !isRecorded) return;
+  const links = record(state, disk, key, { revision, isDeletion: true, replaced, lease });
+  addTombstone(history, key, { createRevision, revision }, links, edition);
+};
+
+/** Deletes a key at the next revision. Returns whether it existed. */
+export const remove = (state: KeyValueState, disk: Disk, key: Bytes, isRecorded = true): boolean => {
+  const cell = treeFind(state.root, key);
+  if (cell === null) return false;
+  bury(state, disk, key, cell, isRecorded);
+  state.root = treeDelete(state.root, key, state.edition);
+  return true;
+};
+
+/** Advances the revision, after all writes of a command. */
+export const endRevision = (state: KeyValueState): void => {
+  const { history, coordination } = state;
+  state.revision++;
+  if (history === null) return;
+  history.revisionWeight = 0;
+  trimHistory(history, state.revision, coordination?.timeMs ?? 0);
+};

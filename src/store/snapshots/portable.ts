@@ -1,0 +1,89 @@
+// A portable snapshot has the keys, then the leases, then the history, all with their values.
+import type { Slicing } from "../../replication/state-machine.ts";
+import type { Disk } from "../backend/stream.ts";
+import { withRow } from "../backend/table.ts";
+import { type Policy, segmentAt } from "../history/history.ts";
+import { type Coordination, type KeyValueState, viewOf } from "../kv/key-value-state.ts";
+import { type LeaseTable, leaseTables, noLeases } from "../leases/leases.ts";
+import { addSegment, type SavedSegment, savedSegment } from "./history-chunks.ts";
+import {
+  addEntry,
+  entriesOf,
+  entriesOfTexts,
+  leavesOf,
+  type StoreChunk,
+  type StoreLeaf,
+  type TextChunk,
+} from "./key-chunks.ts";
+import { type Section, sliceOfSections } from "./sections.ts";
+
+/** A chunk with leases or history. */
+type Part =
+  | {
+      readonly kind: "head";
+      readonly numbers: Omit<Coordination, "leases">;
+      readonly oldest: number;
+      readonly policy?: Policy;
+    }
+  | { readonly kind: "leases"; readonly table: LeaseTable; readonly leaves: readonly StoreLeaf[] }
+  | { readonly kind: "changes"; readonly segment: SavedSegment };
+
+const sliceOf = (coordination: Part, next: string | null = null) => ({ chunk: { coordination }, next });
+
+/** The sections before the history. */
+const sectionsOf = (state: KeyValueState, disk: Disk): readonly Section[] => {
+  const { root, revision, values, coordination, history } = state;
+  const keys: Section = (from) => {
+    const { leaves, next } = leavesOf({ values, disk }, root, from);
+    return { chunk: { revision, leaves } satisfies StoreChunk, next };
+  };
+  if (coordination === null) return [keys];
+  const { leases, ...numbers } = coordination;
+  const { oldest, policy } = history!;
+  const rows =
+    (table: LeaseTable): Section =>
+    (from) => {
+      const { leaves, next } = leavesOf({ values, disk }, leases[table], from);
+      return sliceOf({ kind: "leases", table, leaves }, next);
+    };
+  const head: Section = () => sliceOf({ kind: "head", numbers, oldest, ...(policy && { policy }) });
+  return [keys, head, ...leaseTables.filter((table) => leases[table].size > 0).map(rows)];
+};
+
+const addPart = (state: KeyValueState, disk: Disk, part: Part): void => {
+  if (part.kind === "changes") return addSegment(state, disk, part.segment);
+  if (part.kind === "head") {
+    state.coordination = { leases: noLeases(), ...part.numbers };
+    state.history!.oldest = part.oldest;
+    state.history!.policy = part.policy ?? null;
+    return;
+  }
+  const { leases } = state.coordination!;
+  for (const { key, modRevision } of part.leaves.flatMap(entriesOf))
+    leases[part.table] = withRow(leases[part.table], key, modRevision, state.edition);
+};
+
+const addKeys = (state: KeyValueState, disk: Disk, chunk: StoreChunk | TextChunk, version: number): void => {
+  const entries = version === 1 ? entriesOfTexts(chunk as TextChunk) : (chunk as StoreChunk).leaves.flatMap(entriesOf);
+  state.revision = chunk.revision;
+  for (const entry of entries) addEntry(state, disk, entry);
+  state.history!.oldest = state.revision + 1;
+};
+
+export const portableSlicing = (disk: Disk): Slicing<KeyValueState> => ({
+  view: viewOf,
+  slice(state, cursor) {
+    const sections = sectionsOf(state, disk);
+    const segments = state.coordination === null ? 0 : state.history!.closed.length + 1;
+    const changes = (index: number) => savedSegment(state, disk, segmentAt(state.history!, index - sections.length));
+    const sectionAt = (index: number): Section =>
+      sections[index] ?? (() => sliceOf({ kind: "changes", segment: changes(index) }));
+    return sliceOfSections(sections.length + segments, sectionAt, cursor);
+  },
+  restore(state, chunk, version) {
+    const { coordination } = chunk as { readonly coordination?: Part };
+    if (coordination === undefined) addKeys(state, disk, chunk as StoreChunk, version);
+    else addPart(state, disk, coordination);
+    return state;
+  },
+});
