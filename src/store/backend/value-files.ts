@@ -33,6 +33,8 @@ export interface ValueFiles {
   readonly usage: Map<number, Usage>;
   /** Of all files. */
   bytes: number;
+  /** Only in a draft: the values that it has put, which must not reach a file. Their locations count from 1. */
+  readonly drafted?: Uint8Array[];
 }
 
 export const noValueFiles = (): ValueFiles => ({ stream: noStream(), usage: new Map(), bytes: 0 });
@@ -51,8 +53,9 @@ export const storeValue = (
   revision: number,
 ): StoredValue => {
   if (value.length === 0) return emptyValue;
-  const { stream, usage } = values;
+  const { stream, usage, drafted } = values;
   const bytes = typeof value === "string" ? arrayOf(value) : value;
+  if (drafted !== undefined) return { location: drafted.push(bytes), length: bytes.length, hash: 0 };
   if (stream.file === 0 || lengthOf(stream) >= fileBytesFor(disk, values.bytes)) {
     startFile(stream, disk);
     usage.set(stream.file, { bytes: 0, liveBytes: 0, neededBefore: 0, writtenAt: 0 });
@@ -67,13 +70,13 @@ export const storeValue = (
 };
 
 /** The value has become the current one of its key. */
-export const retainValue = ({ usage }: ValueFiles, { location, length }: StoredValue): void => {
-  if (length > 0) usage.get(fileOf(location))!.liveBytes += length;
+export const retainValue = ({ usage, drafted }: ValueFiles, { location, length }: StoredValue): void => {
+  if (length > 0 && drafted === undefined) usage.get(fileOf(location))!.liveBytes += length;
 };
 
 /** The value is no longer current. Revisions before `neededBefore` still have it. */
-export const releaseValue = ({ usage }: ValueFiles, { location, length }: StoredValue, neededBefore: number): void => {
-  if (length === 0) return;
+export const releaseValue = ({ usage, drafted }: ValueFiles, { location, length }: StoredValue, neededBefore: number): void => {
+  if (length === 0 || drafted !== undefined) return;
   const own = usage.get(fileOf(location))!;
   own.liveBytes -= length;
   own.neededBefore = Math.max(own.neededBefore, neededBefore);
@@ -90,8 +93,11 @@ export const valueBytes = (
   { values, disk }: ValueSource,
   { location, length }: StoredValue,
   count: number = length,
-): Uint8Array =>
-  length === 0 ? new Uint8Array(0) : readStream(values.stream, disk, location, Math.min(count, length));
+): Uint8Array => {
+  if (length === 0) return new Uint8Array(0);
+  if (fileOf(location) === 0) return values.drafted![location - 1]!.subarray(0, count);
+  return readStream(values.stream, disk, location, Math.min(count, length));
+};
 
 /** How a value is given to clients: as text, as an array, or not at all. */
 export type ValueForm = "text" | "array" | "none";
@@ -100,7 +106,8 @@ export const valueAs = (source: ValueSource, value: StoredValue, form: ValueForm
   if (form === "none") return "";
   const bytes = valueBytes(source, value);
   if (form === "text") return bytesOf(bytes);
-  return offsetInTail(source.values.stream, value.location) < 0 ? bytes : copyOfBytes(bytes);
+  const isShared = fileOf(value.location) === 0 || offsetInTail(source.values.stream, value.location) >= 0;
+  return isShared ? copyOfBytes(bytes) : bytes;
 };
 
 /** An entry as clients see it. */

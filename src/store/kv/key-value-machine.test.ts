@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decode, encode } from "../../model/index.ts";
-import { keyValueAt, type LeafValues } from "../backend/leaf-values.ts";
+import { entriesOf, type StoreChunk } from "../snapshots/key-chunks.ts";
 import { arrayOf, bytesOf, isBytes } from "./bytes.ts";
 import { keyValueMachine } from "./key-value-machine.ts";
 import type { KeyValueState } from "./key-value-state.ts";
@@ -279,9 +279,8 @@ describe("snapshots and hashes", () => {
     let slices = 0;
     for (let cursor: string | null = null, first = true; first || cursor !== null; first = false) {
       const part = slice(still, cursor);
-      for (const { keys, values } of (part.chunk as { leaves: readonly { keys: string[]; values: LeafValues }[] })
-        .leaves)
-        keys.forEach((key, at) => void seen.push(keyValueAt(key, values, at)));
+      for (const entry of (part.chunk as StoreChunk).leaves.flatMap(entriesOf))
+        seen.push({ ...entry, value: bytesOf(entry.value as Uint8Array) });
       cursor = part.next;
       slices++;
       done(state, { kind: "delete", key: `k${String(slices * 37).padStart(5, "0")}`, end: "k01500" });
@@ -297,6 +296,11 @@ describe("snapshots and hashes", () => {
     const copy = machine.slicing!.restore(machine.init(), chunk, 1);
     expect(entries(copy)).toEqual(entries(state));
     expect(machine.hash!(copy)).toBe(machine.hash!(state));
+  });
+
+  it("a snapshot of version 1 whose value is no byte string is refused", () => {
+    const chunk = { revision: 2, entries: ["a", "\u0100", 2, 2, 1] };
+    expect(() => machine.slicing!.restore(machine.init(), chunk, 1)).toThrow("a value is bytes");
   });
 
   it("a value given as an array is copied, and hashes like the byte string", () => {

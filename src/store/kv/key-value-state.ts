@@ -1,5 +1,4 @@
 import { hashPlain53, hashWord } from "../../model/index.ts";
-import type { StoredValue } from "../backend/cell.ts";
 import { highWord } from "../backend/sums.ts";
 import { emptyTree, type TreeNode } from "../backend/tree-node.ts";
 import { copyValueFiles, noValueFiles, type ValueFiles } from "../backend/value-files.ts";
@@ -23,7 +22,7 @@ export interface Coordination {
 
 /** A write that a command has decided on. */
 export type Write =
-  | { readonly kind: "put"; readonly key: Bytes; readonly value: StoredValue; readonly lease: number }
+  | { readonly kind: "put"; readonly key: Bytes; readonly value: Bytes | Uint8Array; readonly lease: number }
   | { readonly kind: "delete range"; readonly span: Span }
   /** The rest of such a range. */
   | { readonly kind: "delete keys"; readonly span: Span; readonly isRecorded: boolean }
@@ -81,11 +80,12 @@ export const emptyStore = (history: History | null = null): KeyValueState => ({
   relinking: emptyTree(),
 });
 
-/** A copy of the keys and leases in a later edition. It has no history, and appends to the store's files of values. */
+/** A copy of the keys and leases in a later edition. Writes to it leave the store and its files as they are. */
 export const draftOf = (state: KeyValueState): KeyValueState => {
-  const { edition, coordination } = state;
+  const { edition, values, coordination } = state;
   return {
     ...state,
+    values: { ...values, drafted: [] },
     edition: edition + 1,
     history: null,
     coordination: coordination && { ...coordination, leases: { ...coordination.leases } },

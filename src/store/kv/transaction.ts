@@ -4,7 +4,7 @@ import type { Disk } from "../backend/stream.ts";
 import { keyBytes } from "../backend/sums.ts";
 import { treeDeleteRange } from "../backend/tree.ts";
 import { treeFind } from "../backend/tree-reads.ts";
-import { storeValue, valueAs } from "../backend/value-files.ts";
+import { valueAs } from "../backend/value-files.ts";
 import { changesSince } from "../history/history.ts";
 import { ttlOf } from "../leases/leases.ts";
 import { fitsReserve, leaseAfter } from "../leases/queue-rules.ts";
@@ -38,7 +38,7 @@ import { keyComparisonWork } from "./sort-heap.ts";
 import { spanOf } from "./span.ts";
 import { leave } from "./unfinished.ts";
 import { readWork } from "./value-order.ts";
-import { endRevision, put, putInIndex, remove } from "./writes.ts";
+import { endRevision, put, remove } from "./writes.ts";
 
 /*
  * Applies operations and transactions atomically. Most commands can be shown in advance to be short and not to fail, and
@@ -121,11 +121,10 @@ const performPut = (
   command: Put,
   { disk, meter, isMetered, draft }: Attempt,
 ): KeyValueResponse => {
-  const { key } = command;
+  const { key, value } = command;
   const previous = command.previous === true ? (range(state, disk, { key }, meter).entries[0] ?? null) : undefined;
-  const value = storeValue(state.values, disk, command.value, state.revision + 1);
   const lease = isMetered ? leaseAfter(state, command) : (command.lease ?? 0);
-  (draft === null ? put : putInIndex)(state, disk, key, value, lease);
+  put(state, disk, key, value, lease);
   draft?.writes.push({ kind: "put", key, value, lease });
   return previous === undefined ? putDone : { kind: "put", previous };
 };

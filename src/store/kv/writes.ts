@@ -1,9 +1,9 @@
 // The writes of single keys. Each keeps the index, the leases, the queues, the history and the use of files in step.
-import { type Cell, cellOf, type Links, noLinks, type StoredValue } from "../backend/cell.ts";
+import { type Cell, cellOf, type Links, noLinks } from "../backend/cell.ts";
 import type { Disk } from "../backend/stream.ts";
 import { treeDelete, treeWrite } from "../backend/tree.ts";
 import { treeFind } from "../backend/tree-reads.ts";
-import { releaseValue, retainValue } from "../backend/value-files.ts";
+import { releaseValue, retainValue, storeValue } from "../backend/value-files.ts";
 import { type Change, logChange } from "../history/change-log.ts";
 import { countChange } from "../history/history.ts";
 import { trimHistory } from "../history/retention.ts";
@@ -27,32 +27,20 @@ const record = ({ history, coordination }: KeyValueState, disk: Disk, key: Bytes
 export const releaseReplaced = ({ values }: KeyValueState, replaced: Cell, revision: number): void =>
   releaseValue(values, replaced, replaced.modRevision === revision ? revision + 1 : revision);
 
-/** Writes a key at the next revision, without counting the use of files. Returns the version that it replaced. */
-export const putInIndex = (
-  state: KeyValueState,
-  disk: Disk,
-  key: Bytes,
-  value: StoredValue,
-  newLease: number,
-): Cell | null => {
+/** Writes a key at the next revision. */
+export const put = (state: KeyValueState, disk: Disk, key: Bytes, bytes: Bytes | Uint8Array, newLease: number): void => {
+  const { values, edition } = state;
   const revision = state.revision + 1;
+  const value = storeValue(values, disk, bytes, revision);
   const lease = setLeaseOfKey(state, key, newLease);
-  let before = null as Cell | null;
   const next = (replaced: Cell | null): Cell => {
-    before = replaced;
+    retainValue(values, value);
+    if (replaced === null) state.queues = withQueued(state.queues, key, revision, edition);
+    else releaseReplaced(state, replaced, revision);
     const links = record(state, disk, key, { revision, isDeletion: false, replaced, lease });
     return cellOf(value, replaced?.createRevision ?? revision, revision, (replaced?.version ?? 0) + 1, links);
   };
-  state.root = treeWrite(state.root, key, next, state.edition);
-  if (before === null) state.queues = withQueued(state.queues, key, revision, state.edition);
-  return before;
-};
-
-/** Writes a key at the next revision. */
-export const put = (state: KeyValueState, disk: Disk, key: Bytes, value: StoredValue, lease: number): void => {
-  const replaced = putInIndex(state, disk, key, value, lease);
-  retainValue(state.values, value);
-  if (replaced !== null) releaseReplaced(state, replaced, state.revision + 1);
+  state.root = treeWrite(state.root, key, next, edition);
 };
 
 /** Does everything that the deletion of a key needs, except for removing it from `root`. */
