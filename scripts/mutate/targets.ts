@@ -28,6 +28,12 @@ export const targets: readonly Target[] = [
     tests: "src/store",
     scenarios: /^service\//,
   },
+  {
+    name: "engine",
+    code: /^src\/store\/(backend|history|kv|snapshots)\//,
+    tests: "src/store",
+    scenarios: /^service\/(store|key-value)/,
+  },
   { name: "paxos", code: /^src\/textbook\/consensus\/paxos\//, tests: textbookConsensus, scenarios: /^consensus\// },
   {
     name: "multi-paxos",

@@ -1,6 +1,6 @@
 import { type AnyProperty, property } from "../../check/index.ts";
 import type { NodeId } from "../../model/index.ts";
-import type { ServiceData } from "../apply/service-snapshot.ts";
+import type { Host } from "../apply/host-options.ts";
 import type { End, Entry } from "../entry.ts";
 
 const path = "replica.machine";
@@ -57,8 +57,8 @@ export const answersAreKept = (id = "SMR5"): AnyProperty =>
     },
     inspect({ sessions, inspectedAt }, look, report) {
       const { node = 0 } = look;
-      const state = look.state(node, path) as (ServiceData<unknown, unknown> & { readonly index: number }) | undefined;
-      if (state === undefined || state.index === inspectedAt.get(node)) return;
+      const state = look.state(node, path) as Host | undefined;
+      if (state === undefined || state.applying !== undefined || state.index === inspectedAt.get(node)) return;
       inspectedAt.set(node, state.index);
       for (const [session, { doneBelow, ends }] of state.sessions) {
         const { applied, acknowledged } = sessions.get(session) ?? {};

@@ -76,6 +76,7 @@ export const withIdOffset =
     return {
       ...correct,
       upon: {
+        ...correct.upon,
         request: {
           ...request,
           apply: (s, io, index, entry) => request["apply"]!(s, io, index, changed(entry as Entry)),

@@ -33,7 +33,8 @@ const expectSameChanges = (state: KeyValueState, model: ModelStore, request: Cha
   const result = machine.query(state, request);
   const until = result.kind === "changes" ? result.until : 0;
   const events = eventsOf(model, request, until);
-  expect(result).toEqual(changesRefusal(model, request.after) ?? { kind: "changes", events, until });
+  const more = until < model.revision && { more: true };
+  expect(result).toEqual(changesRefusal(model, request.after) ?? { kind: "changes", events, until, ...more });
   if (result.kind !== "changes") return;
   // An answer ends early only when it is full, and then with the revision that filled it.
   const filling = eventsOf(model, request, model.revision)[limits.eventsMax - 1];

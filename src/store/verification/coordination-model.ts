@@ -56,6 +56,9 @@ const withLease = (store: ModelStore, lease: number, ttlMs: number): Executed =>
   };
 };
 
+const compacted = (store: ModelStore, oldest: number, { retention }: ModelLimits): ModelStore =>
+  retention === undefined ? { ...store, oldest } : { ...store, oldest, compacted: oldest };
+
 /** Performs any command. The store is free to choose the id of a new lease, so the caller passes it as `newLease`. */
 export const applyToModel = (
   store: ModelStore,
@@ -82,7 +85,7 @@ export const applyToModel = (
     case "compact":
       if (command.revision > revision) return refused(refusedBy(store, "future revision"));
       if (command.revision <= oldest) return refused({ ...refusedBy(store, "compacted"), oldest });
-      return { state: { ...store, oldest: command.revision }, output: { kind: "compacted", revision } };
+      return { state: compacted(store, command.revision, limits), output: { kind: "compacted", revision } };
     default:
       return executeOnModel(store, command, limits);
   }
@@ -113,7 +116,7 @@ export const changesRefusal = (store: ModelStore, after: number): KeyValueRefuse
 const asArray = (entry: KeyValue | null): KeyValue | null => entry && shown(entry, { asArrays: true });
 
 /** The events of a watch up to the revision `until`. */
-export const eventsOf = ({ changes }: ModelStore, request: ChangesRequest, until: number): readonly StoreEvent[] =>
+export const eventsOf = ({ changes, compacted }: ModelStore, request: ChangesRequest, until: number): readonly StoreEvent[] =>
   changes
     .filter(({ revision, key }) => revision > request.after && revision <= until && contains(request.keys, key))
     .filter(({ entry }) => request.only !== (entry === null ? "put" : "delete"))
@@ -121,5 +124,5 @@ export const eventsOf = ({ changes }: ModelStore, request: ChangesRequest, until
       revision,
       key,
       entry: asArray(entry),
-      ...(request.previous === true && { previous: asArray(previous) }),
+      ...(request.previous === true && revision !== compacted && { previous: asArray(previous) }),
     }));

@@ -35,13 +35,18 @@ export interface ModelStore {
   readonly changes: readonly Required<StoreEvent>[];
   /** The changes of earlier revisions are no longer available. */
   readonly oldest: number;
+  /** A manual compaction has discarded what this revision replaced. */
+  readonly compacted?: number;
   readonly leases: readonly ModelLease[];
   /** The service time. */
   readonly timeMs: number;
 }
 
-/** The model follows a history of at most 100 changes. A longer one is compacted in larger steps. */
-export type ModelLimits = Omit<KeyValueLimits, "partEntriesMax"> & Partial<Pick<CoordinationLimits, "changesMax">>;
+/**
+ * Without `retention`, the model follows a history of at most 100 changes. A longer one is compacted in larger steps, and
+ * so is one that is retained by time or bytes.
+ */
+export type ModelLimits = Omit<KeyValueLimits, "partEntriesMax"> & Partial<Pick<CoordinationLimits, "changesMax" | "retention">>;
 
 /** The overhead of a key in the size of a store. */
 const bytesPerKey = 128;
@@ -188,7 +193,7 @@ const deleteFrom = (
   const previous = store.entries.filter(({ key }) => contains(operation, key));
   const deleted = previous.length;
   // A deletion that does not fit into the history clears it at once.
-  const oldest = deleted > (limits.changesMax ?? deleted) ? store.revision + 2 : store.oldest;
+  const oldest = limits.retention === undefined && deleted > (limits.changesMax ?? deleted) ? store.revision + 2 : store.oldest;
   return [
     { ...without(store, previous), oldest },
     operation.previous === true ? { kind: "delete", deleted, previous } : { kind: "delete", deleted },
@@ -212,11 +217,16 @@ const perform = (store: ModelStore, operation: KeyValueOperation, limits: ModelL
 };
 
 /** Gives all changes of a command one new revision, and compacts the history to its limit. */
-export const committed = (store: ModelStore, { changesMax }: ModelLimits): ModelStore => {
+export const committed = (store: ModelStore, { changesMax, retention }: ModelLimits): ModelStore => {
   const { changes } = store;
+  const revision = changes.at(-1)?.revision ?? store.revision;
+  if (retention !== undefined) {
+    const { revisions = Infinity } = retention === "off" ? {} : retention;
+    return { ...store, revision, oldest: Math.max(store.oldest, revision - revisions + 1) };
+  }
   const forgotten = changesMax === undefined ? undefined : changes.at(-changesMax - 1);
   const oldest = Math.max(store.oldest, forgotten === undefined ? 0 : forgotten.revision + 1);
-  return { ...store, revision: changes.at(-1)?.revision ?? store.revision, oldest };
+  return { ...store, revision, oldest };
 };
 
 const putsIn = (operation: KeyValueOperation): readonly Put[] => {

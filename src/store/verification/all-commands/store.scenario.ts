@@ -68,7 +68,7 @@ export const storeScenario: AnyScenario = scenario({
   rows: [51, 52],
   title: "The whole store against a reference model",
   about:
-    "Clients put, delete, read, compact, watch, and take leases and locks, all on the same few keys. They also revoke each other's leases and delete keys from the queues of locks. A model that shares no code with the store follows the log, and every answer and event is compared with it.",
+    "Clients put, delete, read, compact, watch, and take leases and locks, all on the same few keys. They also revoke each other's leases and delete keys from the queues of locks. The store keeps its values and history in tiny files, which crashes tear. A model that shares no code with the store follows the log, and every answer and event is compared with it.",
   model: weakest,
   labels: storeLabels,
   parameters: {
@@ -79,7 +79,7 @@ export const storeScenario: AnyScenario = scenario({
   setup: ({ replicas, clients, calls }, _model, rules: Partial<CoordinationRules>, settings) => {
     const slowdown = slowdownOf(settings);
     const ttlMs = 200 * slowdown;
-    const limits = limitsFor(ttlMs, rules.graceMs?.(countMs) ?? countMs);
+    const limits = { ...limitsFor(ttlMs, rules.graceMs?.(countMs) ?? countMs), retention: { revisions: 6 } };
     const checks = [
       replicasFollowModel,
       clientsFollowModel,
@@ -95,6 +95,7 @@ export const storeScenario: AnyScenario = scenario({
       workMs: 1_500,
       limits,
       hasEpochs: true,
+      faults: { fullDisks: 1, badReads: 1 },
       clientOn(client) {
         const store = shared(client);
         return stack(anyRequestClient, { coordinator: stack(coordinator(rules), { store }), store });

@@ -6,7 +6,9 @@ import { replicatedService } from "../../../replication/replicated-service.ts";
 import type { ServiceMessage } from "../../../replication/service-messages.ts";
 import { withIdOffset } from "../../../replication/verification/faulty-replicas.ts";
 import { sameStateAtIndex } from "../../../replication/verification/properties.ts";
-import { wrappedMachine } from "../../../replication/wrapped-machine.ts";
+import { withFiles } from "../../../replication/files/with-files.ts";
+import type { Layout } from "../../backend/stream.ts";
+import { storeOnVolume } from "../../kv/key-value-machine.ts";
 import type { Call, Draw, Setup } from "../../../simulate/index.ts";
 import type { Coordinator } from "../../coordinator/coordinator-port.ts";
 import type { CoordinatorRules, StoreService } from "../../coordinator/coordinator-state.ts";
@@ -15,7 +17,7 @@ import {
   type StoreAnswer,
   type StoreQuery,
   type StoreResult,
-  storeMachine,
+  type storeMachine,
 } from "../../index.ts";
 import { sameStateInEpoch } from "./restore-properties.ts";
 
@@ -60,6 +62,8 @@ interface Clients {
   readonly isRestored?: boolean;
   /** Whether leaders log epochs, as they do once all replicas are of this release. A restore needs them. */
   readonly hasEpochs?: boolean;
+  /** Further faults. */
+  readonly faults?: Setup["faults"];
 }
 
 /** Default handlers that ignore the coordinator's indications. */
@@ -75,19 +79,26 @@ export const coordinatorIgnored: Record<keyof Coordinator["indications"], () => 
 export const countMs = 50;
 const windowMs = 1_200;
 
+/** A few commands fill a file, and a deletion of three keys takes two steps. */
+const smallLayout: Layout = { fileBytesMin: 8, fileBytesMax: 128, tailBytesMax: 6, batchKeys: 1, writeWork: 600_000 };
+
 const machineOf = (rules: Partial<CoordinationRules>, limits: Clients["limits"]) => {
   const { graceMs, raisesRevisions } = { ...usageRules, ...rules };
-  const correct = storeMachine({ ttlMsMin: 1, graceMs: graceMs(countMs), changesMax: 6, eventsMax: 1, ...limits });
-  const store = rules.machine?.(correct) ?? correct;
-  return wrappedMachine(store, {
-    init() {
-      const state = store.init();
-      store.enable!(state, coordinationFeature);
-      return state;
-    },
-    afterRestore(state, floor) {
-      if (raisesRevisions()) store.afterRestore!(state, floor);
-    },
+  const bounds = { ttlMsMin: 1, graceMs: graceMs(countMs), changesMax: 6, eventsMax: 1, ...limits };
+  return withFiles((volume): ReturnType<typeof storeOnVolume> => {
+    const correct = storeOnVolume(volume, bounds, smallLayout);
+    const store = { ...correct, ...rules.machine?.(correct) };
+    return {
+      ...store,
+      init() {
+        const state = store.init();
+        store.enable!(state, coordinationFeature);
+        return state;
+      },
+      afterRestore(state, floor) {
+        if (raisesRevisions()) store.afterRestore!(state, floor);
+      },
+    };
   });
 };
 
@@ -148,6 +159,7 @@ export const coordinationSetup = (rules: Partial<CoordinationRules>, about: Clie
       crashes: 2,
       partitions: 3,
       pauses: 1,
+      ...about.faults,
       ...(isRestored && { setBacks: 1, setBackRequest: "markRestored" }),
     },
     swarm: (draw) => ({

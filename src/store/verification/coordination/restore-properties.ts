@@ -109,7 +109,7 @@ export const sameStateInEpoch = (): AnyProperty =>
     inspect(hashes, look, report) {
       if (look.node === undefined) return;
       const host = look.state(look.node, "replica.machine") as HostState<KeyValueState, unknown, unknown> | undefined;
-      if (host?.timeline == null) return;
+      if (host?.timeline == null || host.applying !== undefined) return;
       const place = `${host.timeline.floor} ${host.timeline.idOffset} ${host.index}`;
       if (hashes.has(`${look.node} ${place}`)) return;
       const hash = storeHash(host.data);

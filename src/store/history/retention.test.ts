@@ -1,0 +1,139 @@
+import { describe, expect, it } from "vitest";
+import type { KeyValueOperation } from "../kv/key-value-types.ts";
+import { prefixKeys } from "../kv/prefix-keys.ts";
+import type { ChangesRequest } from "../leases/coordination-types.ts";
+import { HostedStore } from "../test-support/hosted-store.ts";
+
+const put = (key: string, bytes = 1, lease = 0): KeyValueOperation => ({ kind: "put", key, value: new Uint8Array(bytes), lease });
+const repeat = (count: number, act: (at: number) => unknown): void => {
+  for (let at = 0; at < count; at++) act(at);
+};
+const isReadable = (store: HostedStore, revision: number) => store.query({ key: "a", revision }).kind === "done";
+const watch = (prefix: string, after: number): ChangesRequest => ({ kind: "changes", keys: prefixKeys(prefix), after });
+
+describe("retention", () => {
+  it("by default keeps ten minutes, and after that no less than 0.2.0 kept", () => {
+    const store = new HostedStore({ changesMax: 100 }).adopt();
+    repeat(500, () => store.apply(put("a")));
+    store.passTime(600_000);
+    expect(isReadable(store, 2)).toBe(true);
+    store.passTime(600_001);
+    expect([401, 402].map((revision) => isReadable(store, revision))).toEqual([false, true]);
+  });
+
+  it("by time drops the last changes of an idle store too, and none early", () => {
+    const store = new HostedStore({ retention: { ms: 1_600 } }).adopt();
+    repeat(100, (at) => {
+      store.passTime(50 * at);
+      store.apply(put("a"));
+      expect(store.state.history!.changes).toBeGreaterThanOrEqual(Math.min(at + 1, 33));
+      expect(store.state.history!.changes).toBeLessThanOrEqual(35);
+    });
+    store.passTime(7_000);
+    expect(store.state.history).toMatchObject({ changes: 0, oldest: 102 });
+  });
+
+  it("by bytes stays within its bound, and never makes a write fail", () => {
+    const store = new HostedStore({ retention: { bytes: 100_000 }, storeBytesMax: 2_000 }).adopt();
+    repeat(500, () => expect(store.apply(put("a", 1_000)).kind).toBe("done"));
+    expect(store.state.history!.weight).toBeLessThanOrEqual(100_000);
+    expect(store.state.history!.weight).toBeGreaterThan(90_000);
+  });
+
+  it("that is off counts the history against the quota, until a compaction", () => {
+    const store = new HostedStore({ retention: "off", storeBytesMax: 10_000 }).adopt();
+    const inTransaction: KeyValueOperation = { kind: "transaction", compare: [], success: [put("a", 1_000)], failure: [] };
+    repeat(8, () => expect(store.apply(put("a", 1_000)).kind).toBe("done"));
+    for (const write of [put("a", 1_000), inTransaction]) expect(store.apply(write)).toMatchObject({ why: "no space" });
+    store.passTime(1e9);
+    expect(isReadable(store, 2)).toBe(true);
+    const { revision } = store.apply({ kind: "delete", ...prefixKeys("") });
+    store.apply({ kind: "compact", revision });
+    expect(store.machine.size!(store.state).bytes).toBe(0);
+    expect(store.apply(inTransaction).kind).toBe("done");
+  });
+
+  it("keeps a current watch alive when one write exceeds the bound", () => {
+    const store = new HostedStore({ retention: { bytes: 100_000 } }).adopt();
+    store.apply({ kind: "grant", ttlMs: 1_000 });
+    repeat(50, (at) => store.apply(put(`big/${at}`, 10_000, 1)));
+    const { revision } = store.state;
+    store.apply(put("other"));
+    store.apply({ kind: "revoke", lease: 1 });
+    store.apply(put("other"));
+    expect(store.query(watch("other", revision))).toMatchObject({ events: { length: 2 } });
+    expect(store.query(watch("big/", revision))).toMatchObject({ events: { length: 50 } });
+  });
+});
+
+describe("the cost of the history", () => {
+  it("an old version of a key with 20,000 later ones takes few reads", () => {
+    const store = new HostedStore().adopt();
+    repeat(20_000, () => store.apply(put("a")));
+    for (const revision of [2, 18, 4_097, 8_194, 15_000]) {
+      store.volume.reads = 0;
+      expect(store.query({ key: "a", revision })).toMatchObject({ response: { entries: [{ modRevision: revision }] } });
+      expect(store.volume.reads).toBeLessThan(120);
+    }
+  });
+
+  it("a page of the past reads one record for each of its keys that has changed, and none for others", () => {
+    const store = new HostedStore({}, { tailBytesMax: 1 }).adopt();
+    repeat(2_000, (at) => store.apply(put(`${10_000 + at}`)));
+    const { revision } = store.state;
+    repeat(1_000, (at) => store.apply(put(`${10_000 + 2 * at}`)));
+    store.volume.reads = 0;
+    expect(store.query({ ...prefixKeys("1"), limit: 100, revision })).toMatchObject({ response: { count: 2_000 } });
+    expect(store.volume.reads).toBe(100 + 51);
+  });
+
+  it("a watch of other keys doesn't read a large deletion", () => {
+    const store = new HostedStore().adopt();
+    repeat(5_000, (at) => store.apply(put(`big/${at}`)));
+    store.apply({ kind: "delete", ...prefixKeys("big/") });
+    store.volume.reads = 0;
+    expect(store.query(watch("other", 5_001))).toEqual({ kind: "changes", events: [], until: 5_002 });
+    expect(store.volume.reads).toBe(0);
+  });
+});
+
+describe("cleaning", () => {
+  const layout = { fileBytesMin: 2_000, fileBytesMax: 2_000, tailBytesMax: 100 };
+
+  it("keeps files and tombstones level, although each file has a value that stays", () => {
+    const store = new HostedStore({ retention: { revisions: 100 } }, layout).adopt();
+    repeat(5_000, (at) => {
+      store.apply(put(at % 20 === 0 ? `stays/${at}` : `goes/${at}`, 100));
+      store.apply({ kind: "delete", key: `goes/${at - 1}` });
+      store.machine.maintain!(store.state);
+    });
+    expect(store.state.values.bytes).toBeLessThan(2 * 250 * 100 + 20_000);
+    expect(store.volume.bytes - store.state.values.bytes).toBeLessThan(200_000);
+    expect(store.state.history!.tombstones.size).toBeLessThanOrEqual(110);
+  });
+
+  it("frees the values of a deletion as soon as its revision is compacted", () => {
+    const store = new HostedStore({ retention: "off" }, layout).adopt();
+    repeat(1_000, (at) => store.apply(put(`${at}`, 100)));
+    const { revision } = store.apply({ kind: "delete", ...prefixKeys("") });
+    store.clean();
+    expect(store.state.values.bytes).toBe(100_000);
+    store.apply({ kind: "compact", revision });
+    store.clean();
+    expect(store.state.values.bytes).toBe(2_000);
+  });
+});
+
+it.each<[string, (store: HostedStore) => unknown]>([
+  ["a deletion", (store) => store.apply({ kind: "delete", ...prefixKeys("") })],
+  ["a revocation", (store) => store.apply({ kind: "revoke", lease: 1 })],
+  ["an expiry", (store) => store.passTime(5_000)],
+  ["a restore", (store) => (store.machine.afterRestore!(store.state, 0), store.finish())],
+])("%s of 6,000 keys takes several steps and one revision", (_name, end) => {
+  const store = new HostedStore().adopt();
+  store.apply({ kind: "grant", ttlMs: 1_000 });
+  repeat(6_000, (at) => store.apply(put(`${at}`, 1, 1)));
+  end(store);
+  expect(store.steps).toBeGreaterThanOrEqual(3);
+  expect(store.state).toMatchObject({ revision: 6_002, root: { size: 0 }, coordination: { leases: { ofKey: { size: 0 } } } });
+});
