@@ -1,6 +1,6 @@
-import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, expect, it } from "vitest";
 import type { storeMachine } from "../../src/store/index.ts";
@@ -10,12 +10,11 @@ import { runsOf } from "../support/scale.ts";
 import { RandomStore } from "../support/store-requests.ts";
 import { unpack } from "./release.ts";
 
-const folder = unpack("0.2.0", "build", mkdtempSync(join(tmpdir(), "quorate-released-")));
-symlinkSync(resolve("node_modules"), join(folder, "node_modules"));
+const folder = unpack("0.2.0", "store", mkdtempSync(join(tmpdir(), "quorate-released-")));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const released: { keyValueMachine: typeof storeMachine } = await import(
-  /* @vite-ignore */ pathToFileURL(join(folder, "dist", "machines.js")).href
+  /* @vite-ignore */ pathToFileURL(join(folder, "store.mjs")).href
 );
 
 it.each([{ changesMax: 3 }, { changesMax: 250 }, { changesMax: 500, historyBytesMax: 400 }])(
@@ -26,19 +25,29 @@ it.each([{ changesMax: 3 }, { changesMax: 250 }, { changesMax: 500, historyBytes
     const layout = { fileBytesMin: 200, fileBytesMax: 2_000, tailBytesMax: 100, batchKeys: 2 };
     let [store, state] = [new HostedStore(limits, layout), old.init()];
     for (let step = 0; step < runsOf(1_500, 50_000); step++) {
-      if (step === 150) for (const [machine, own] of [[old, state], [store.machine, store.state]] as const) machine.enable!(own, "coordination");
+      if (step === 150)
+        for (const [machine, own] of [
+          [old, state],
+          [store.machine, store.state],
+        ] as const)
+          machine.enable!(own, "coordination");
       old.passTime!(state, step * 200_000);
       store.passTime(step * 200_000);
       requests.state = store.state;
       const command = requests.command();
-      ensureEqual(store.apply(command, false), old.apply(state, command, { index: 0, place: 0, timeMs: 0 }), "an answer");
+      ensureEqual(
+        store.apply(command, false),
+        old.apply(state, command, { index: 0, place: 0, timeMs: 0 }),
+        "an answer",
+      );
       store.machine.maintain!(store.state);
       if (requests.oneIn(30)) {
         const chunks = chunksOf(store.machine.slicing, store.machine.slicing.view(store.state));
         state = chunks.reduce<typeof state>((own, chunk) => old.slicing!.restore(own, chunk, 2), old.init());
       } else if (requests.oneIn(30)) {
         store = new HostedStore(limits, layout);
-        for (const chunk of chunksOf(old.slicing!, old.slicing!.view(state))) store.machine.slicing.restore(store.state, chunk, 2);
+        for (const chunk of chunksOf(old.slicing!, old.slicing!.view(state)))
+          store.machine.slicing.restore(store.state, chunk, 2);
       }
       ensureEqual(store.hash, old.hash!(state), "the hash");
       if (step < 150) continue;

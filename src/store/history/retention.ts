@@ -55,7 +55,9 @@ const isDue = (history: History, segment: Readonly<Segment>, revision: number, t
 /** Automatic compaction. `revision` is that of the store. */
 export const trimHistory = (history: History, revision: number, timeMs: number): void => {
   const { policy, open } = history;
-  if (policy?.revisions) history.oldest = Math.max(history.oldest, revision - policy.revisions + 1);
+  // The first change has revision 2.
+  if (policy?.revisions && revision - policy.revisions >= 2)
+    history.oldest = Math.max(history.oldest, revision - policy.revisions + 1);
   // The last changes of an idle store expire too.
   if (policy?.ms && timeMs - open.lastMs > policy.ms) closeSegment(history);
   dropWhile(history, (segment) => isDue(history, segment, revision, timeMs));

@@ -20,7 +20,7 @@ const timesOfWrites = (seed: number): readonly number[] => {
     if (now !== before) events.add(event);
     before = now;
   };
-  const { trace } = runOnce(withOnly(), { kind: "seed", seed }, { afterStep, trace: true });
+  const { trace } = runOnce(withOnly(), { kind: "seed", seed, edits: [] }, { afterStep, trace: true });
   return [...new Set(trace!.events.filter(({ id }) => events.has(id)).map(({ at }) => at))];
 };
 
@@ -30,9 +30,11 @@ it("a single replica follows the model after a crash at each of its writes and s
     for (const writtenAt of timesOfWrites(seed)) {
       const at = writtenAt + 0.001;
       const crash: Fault = { kind: "crash", node: 0, at, recoverAt: at + 5 };
-      const { violations, overdue, struck, marks } = runOnce(withOnly(crash), { kind: "seed", seed });
+      const { violations, overdue, struck, marks } = runOnce(withOnly(crash), { kind: "seed", seed, edits: [] });
       expect({ seed, at, violations, overdue }).toEqual({ seed, at, violations: [], overdue: [] });
       for (const name of [...struck.keys(), ...marks.keys()]) seen.add(name);
     }
-  expect([...seen]).toEqual(expect.arrayContaining(["file torn", "file set back", expect.stringContaining("a restored snapshot")]));
+  expect([...seen]).toEqual(
+    expect.arrayContaining(["file torn", "file set back", expect.stringContaining("a restored snapshot")]),
+  );
 }, 3_600_000);

@@ -46,7 +46,8 @@ export interface ModelStore {
  * Without `retention`, the model follows a history of at most 100 changes. A longer one is compacted in larger steps, and
  * so is one that is retained by time or bytes.
  */
-export type ModelLimits = Omit<KeyValueLimits, "partEntriesMax"> & Partial<Pick<CoordinationLimits, "changesMax" | "retention">>;
+export type ModelLimits = Omit<KeyValueLimits, "partEntriesMax"> &
+  Partial<Pick<CoordinationLimits, "changesMax" | "retention">>;
 
 /** The overhead of a key in the size of a store. */
 const bytesPerKey = 128;
@@ -193,7 +194,8 @@ const deleteFrom = (
   const previous = store.entries.filter(({ key }) => contains(operation, key));
   const deleted = previous.length;
   // A deletion that does not fit into the history clears it at once.
-  const oldest = limits.retention === undefined && deleted > (limits.changesMax ?? deleted) ? store.revision + 2 : store.oldest;
+  const oldest =
+    limits.retention === undefined && deleted > (limits.changesMax ?? deleted) ? store.revision + 2 : store.oldest;
   return [
     { ...without(store, previous), oldest },
     operation.previous === true ? { kind: "delete", deleted, previous } : { kind: "delete", deleted },
@@ -222,7 +224,8 @@ export const committed = (store: ModelStore, { changesMax, retention }: ModelLim
   const revision = changes.at(-1)?.revision ?? store.revision;
   if (retention !== undefined) {
     const { revisions = Infinity } = retention === "off" ? {} : retention;
-    return { ...store, revision, oldest: Math.max(store.oldest, revision - revisions + 1) };
+    const forgotten = changes.findLast((change) => change.revision <= revision - revisions);
+    return { ...store, revision, oldest: Math.max(store.oldest, forgotten === undefined ? 0 : forgotten.revision + 1) };
   }
   const forgotten = changesMax === undefined ? undefined : changes.at(-changesMax - 1);
   const oldest = Math.max(store.oldest, forgotten === undefined ? 0 : forgotten.revision + 1);
