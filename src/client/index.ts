@@ -6,9 +6,11 @@ export type {
 } from "./client-options.ts";
 export * from "./connect.ts";
 export * from "./connection/service-connection.ts";
+export type { CacheOptions, KeyValueCache } from "./coordination/cache.ts";
 export type { Leader, Leadership } from "./coordination/election.ts";
 export type { Lease, LeaseInfo, LeaseOptions, ManualLeases } from "./coordination/lease.ts";
 export type { Lock } from "./coordination/lock.ts";
+export type { Registration, RegistrationOptions } from "./coordination/registration.ts";
 export type { Watch, WatchBatch, WatchEvent, WatchOptions } from "./coordination/watch.ts";
 export type { BytesLike, Entry, KeySelector } from "./kv/entries.ts";
 export * from "./kv/key-value-client.ts";

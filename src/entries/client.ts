@@ -11,9 +11,11 @@ export type { KeyValueRefusal } from "../store/index.ts";
 
 export {
   type BranchResults,
+  type CacheOptions,
   CompactedError,
   compare,
   type KeySelector,
+  type KeyValueCache,
   type Leader,
   type Leadership,
   type Lease,
@@ -27,6 +29,8 @@ export {
   type PutOptions,
   type RangeResult,
   type ReadOptions,
+  type Registration,
+  type RegistrationOptions,
   type StoreOperation,
   type Transaction,
   UnsupportedError,

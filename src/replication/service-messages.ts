@@ -21,7 +21,13 @@ export type ToReplica<Query> =
       readonly consistency: Consistency;
       readonly ids: readonly number[];
       readonly queries: readonly Query[];
+      /** Asks for `pushed` results. Releases before 0.3.0 ignore it, and answer once. */
+      readonly follows?: boolean;
     }
+  /** Ends followed queries. This message and the next are sent only to a replica that has pushed a result. */
+  | { readonly kind: "unfollow"; readonly ids: readonly number[] }
+  /** Asks for a `progress` that covers every command answered before. Ignored if the client follows no query. */
+  | { readonly kind: "ask progress" }
   | { readonly kind: "close"; readonly session: number }
   /**
    * Asks a follower to forward this client's requests to the leader. Sent only to a replica that has set `forwards`.
@@ -65,6 +71,18 @@ export type ToClient<Answer, Result> =
     }
   /** These queries wait for a change, and are answered within `holdMs`. Older clients send no such queries. */
   | { readonly kind: "held"; readonly ids: readonly number[]; readonly holdMs: number }
+  /** The next results of followed queries. From the first one on, `progress` is sent about once in `holdMs`. */
+  | {
+      readonly kind: "pushed";
+      readonly index: number;
+      readonly ids: readonly number[];
+      readonly results: readonly Result[];
+      readonly holdMs: number;
+    }
+  /** All results up to `position` were pushed, for each query that has had a result and is not in `behind`. */
+  | { readonly kind: "progress"; readonly position: number; readonly behind: readonly number[] }
+  /** A followed query has no next result. If the client asks again from where it is, it learns why. */
+  | { readonly kind: "unfollowed"; readonly id: number }
   /** A part of a long answer. The parts of a query are numbered from 0 and sent in order. */
   | {
       readonly kind: "part";

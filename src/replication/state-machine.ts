@@ -75,6 +75,8 @@ export interface LongPolling<State, Query, Result> {
   position(state: State): number;
   /** The one thing that a held query waits for, such as a key; null if there are several. See `topics`. */
   topicOf?(query: Query): string | null;
+  /** The topics of a query that has several: from `from` up to but excluding `end`, or without an end if that is null. */
+  rangeOf?(query: Query): { readonly from: string; readonly end: string | null };
   /**
    * Describes the changes after a position, to find the held queries that they affect. Called once for each log entry.
    */
@@ -86,11 +88,21 @@ export interface LongPolling<State, Query, Result> {
     concern(query: Query): boolean;
     /** The topics that have changed. Queries with another topic are not tested. If absent, all queries are tested. */
     readonly topics?: readonly string[];
-    /** If this number differs from that of the previous call, all held queries are tested, whatever their topic. */
+    /**
+     * If this number differs from that of the previous call, all long polls are tested, whatever their topic. Clients
+     * that follow a query get a progress report once it exceeds the position of their last one.
+     */
     readonly horizon?: number;
   };
   /** Rewrites a held query to skip the changes up to a position, none of which affected it. */
   resumed(query: Query, position: number): Query;
+  /** Lets clients follow a query: the replica pushes one result after the other. If absent, they get a long poll. */
+  readonly following?: {
+    /** The query to run first. It receives whatever the client sent, and must not throw. */
+    first(query: Query): Query;
+    /** The query to run after a result, and whether that result reached `position`. Null if nothing follows. */
+    next(query: Query, result: Result, position: number): { readonly query: Query; readonly isCurrent: boolean } | null;
+  };
 }
 
 /** Each leader logs its policy at the start of its term, once every replica runs release 0.3.0 or later. */

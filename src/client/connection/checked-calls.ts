@@ -1,6 +1,15 @@
 import type { Consistency } from "../../replication/index.ts";
 import type { LeaderRequest } from "./connected-cluster.ts";
 
+/** Receives what a replica pushes for one query. It is called within a step of the client, so it must not make calls. */
+export interface Follower<Result> {
+  /** The caller's number for the query. */
+  readonly call: number;
+  readonly onResult: (call: number, result: Result) => void;
+  /** Called once for each report, with all its queries. So the followers of a connection must share this function. */
+  readonly onProgress: (calls: readonly number[], position: number) => void;
+}
+
 /**
  * The calls of a connection, without validating and copying each command and query, which takes a tenth of a client's
  * CPU time. Only for clients of this package that build plain data from validated arguments and never modify it.
@@ -14,6 +23,10 @@ export interface CheckedCalls<Command, Answer, Query, Result> {
    * client have to fail over. On PBFT there is one part, since f + 1 replicas have to agree on it.
    */
   readonly stream: (query: Query, consistency: Consistency) => AsyncIterable<Result>;
+  /** Follows a query until it fails, or until a replica that can't push answers it. Not on PBFT. */
+  readonly follow: (query: Query, signal: AbortSignal | undefined, follower: Follower<Result>) => Promise<Result>;
+  /** Requests a progress report for the followed queries. */
+  readonly askProgress: () => void;
   /** Sends an operator request to the leader; null on PBFT. @throws OperatorError. */
   readonly lead: ((request: LeaderRequest) => Promise<void>) | null;
   /** Aborted when the connection has closed. */

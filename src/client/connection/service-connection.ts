@@ -33,7 +33,7 @@ import { checkConnectOptions } from "../connect-options.ts";
 import type { PbftClientParts } from "../pbft/client-stack.ts";
 import { ClientClosedError, CommandError, QueryError } from "../service-errors.ts";
 import { CallTable } from "./call-table.ts";
-import { checkedCalls } from "./checked-calls.ts";
+import { checkedCalls, type Follower } from "./checked-calls.ts";
 import { ClientHost, sessionsOfClient } from "./client-host.ts";
 import { ConnectedCluster } from "./connected-cluster.ts";
 import { type Connector, connectorIn } from "./replica-link.ts";
@@ -113,6 +113,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
   readonly #cluster: ConnectedCluster;
   readonly #commands = new CallTable<Pending<Answer>>();
   readonly #queries = new CallTable<Pending<Result>>();
+  readonly #followers = new Map<number, Follower<Result>>();
   readonly #streams: ResultStreams<Result>;
   readonly #join: ((parts: readonly Result[]) => Result) | undefined;
   readonly #stopped = new AbortController();
@@ -139,6 +140,8 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
       execute: (command: Command, signal, waits) => this.#execute(command, signal, waits),
       query: (query: Query, consistency, signal) => this.#query(query, consistency, signal),
       stream: (query: Query, consistency) => this.#stream(query, consistency),
+      follow: (query: Query, signal, follower) => this.#follow(query, signal, follower),
+      askProgress: () => this.#host.requests.askProgress!(),
       lead: pbft === null ? (request) => this.#cluster.lead(request) : null,
       stopped: this.#stopped.signal,
     });
@@ -160,6 +163,10 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
       on: {
         outcome: (id, outcome) => this.#onOutcome(id, outcome),
         result: (id, outcome, moreFrom) => this.#onResult(id, outcome, moreFrom),
+        progressed: (ids, position) => {
+          const calls = ids.map((id) => this.#followers.get(id)!.call);
+          this.#followers.get(ids[0] ?? 0)?.onProgress(calls, position);
+        },
       },
       onFailure: (error) => this.#fail(error as Error),
       onMark: onMark && guarded(onMark),
@@ -304,6 +311,14 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
     return this.#ask(this.#queries, signal, (id) => this.#host.requests.query(id, query, consistency));
   }
 
+  #follow(query: Query, signal: AbortSignal | undefined, follower: Follower<Result>): Promise<Result> {
+    if (signal?.aborted === true) return Promise.reject(new QueryError("cancelled"));
+    return this.#ask(this.#queries, signal, (id) => {
+      this.#followers.set(id, follower);
+      this.#host.requests.follow!(id, query);
+    });
+  }
+
   async *#stream(query: Query, consistency: Consistency): AsyncGenerator<Result, void> {
     const left = new AbortController();
     let call = 0;
@@ -342,7 +357,12 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
   }
 
   #onResult(id: number, outcome: QueryOutcome<Result>, moreFrom: NodeId | undefined): void {
-    if (moreFrom !== undefined && outcome.kind === "answer") return this.#streams.add(id, outcome.result, moreFrom);
+    if (moreFrom !== undefined && outcome.kind === "answer") {
+      const follower = this.#followers.get(id);
+      if (follower === undefined) this.#streams.add(id, outcome.result, moreFrom);
+      return follower?.onResult(follower.call, outcome.result);
+    }
+    if (this.#followers.size > 0) this.#followers.delete(id);
     const pending = this.#queries.take(id);
     if (outcome.kind === "failed") pending?.reject(new QueryError(outcome.why, this.#unreachable(outcome.why)));
     else if (outcome.result instanceof Parts) this.#resolveJoined(outcome.result.parts as readonly Result[], pending);

@@ -5,22 +5,25 @@ import { coordinator } from "../../store/coordinator/coordinator.ts";
 import type { Coordinator, Ending, Grant } from "../../store/coordinator/coordinator-port.ts";
 import type { StoreService } from "../../store/coordinator/coordinator-state.ts";
 import type { StoreAnswer, StoreCommand, StoreEvent, StoreQuery, StoreResult } from "../../store/index.ts";
+import type { Follower } from "../connection/checked-calls.ts";
 import { ClientHost, sessionsOfClient } from "../connection/client-host.ts";
 import type { StoreCalls } from "../kv/store-calls.ts";
 import { errorOf } from "../kv/store-errors.ts";
-import { ClientClosedError, CommandError } from "../service-errors.ts";
+import { ClientClosedError, CommandError, QueryError } from "../service-errors.ts";
 import { retryDuringOutages } from "./outages.ts";
 
 type Request = { readonly call: number } & (
   | { readonly kind: "execute"; readonly command: StoreCommand }
   | { readonly kind: "query"; readonly query: StoreQuery; readonly consistency: Consistency }
+  | { readonly kind: "follow"; readonly query: StoreQuery }
   | { readonly kind: "cancel" }
+  | { readonly kind: "ask progress" }
 );
 
-type Reply = { readonly call: number } & (
-  | { readonly kind: "outcome"; readonly outcome: CommandOutcome<StoreAnswer> }
-  | { readonly kind: "result"; readonly outcome: QueryOutcome<StoreResult> }
-);
+type Reply =
+  | { readonly kind: "outcome"; readonly call: number; readonly outcome: CommandOutcome<StoreAnswer> }
+  | { readonly kind: "result" | "pushed"; readonly call: number; readonly outcome: QueryOutcome<StoreResult> }
+  | { readonly kind: "progressed"; readonly calls: readonly number[]; readonly position: number };
 
 const spareMax = 16_384;
 
@@ -41,6 +44,8 @@ const relay: Module<{
       execute: (_s, io, call, command) => io.host.send(connection, { kind: "execute", call, command }),
       query: (_s, io, call, query, consistency) =>
         io.host.send(connection, { kind: "query", call, query, consistency }),
+      follow: (_s, io, call, query) => io.host.send(connection, { kind: "follow", call, query }),
+      askProgress: (_s, io) => io.host.send(connection, { kind: "ask progress", call: 0 }),
       cancel: (_s, io, call) => io.host.send(connection, { kind: "cancel", call }),
       leave: () => undefined,
     },
@@ -50,6 +55,8 @@ const relay: Module<{
       deliver(_s, io, _from, reply) {
         if (reply.kind === "outcome") io.up.outcome(reply.call, reply.outcome);
         else if (reply.kind === "result") io.up.result(reply.call, reply.outcome);
+        else if (reply.kind === "pushed") io.up.result(reply.call, reply.outcome, connection);
+        else if (reply.kind === "progressed") io.up.progressed!(reply.calls, reply.position);
       },
     },
   },
@@ -66,6 +73,8 @@ const endOf = (ending: Ending): End => {
 /** Receives the indications for one watch, lease or lock. */
 interface Listener {
   readonly changed?: (events: readonly StoreEvent[], until: number) => void;
+  readonly progressed?: (until: number) => void;
+  readonly connected?: (isConnected: boolean) => void;
   readonly renewed?: (untilMs: number) => void;
   readonly acquired?: (grant: Grant) => void;
   /** `revision` is that of the store, if it refused something. */
@@ -82,6 +91,11 @@ export class CoordinatorHost {
   readonly #pending = new Map<number, AbortController>();
   /** Controllers of finished calls, for reuse: with thousands of waiters, making them takes much of a client's time. */
   readonly #spare: AbortController[] = [];
+  readonly #follower: Omit<Follower<StoreResult>, "call"> = {
+    onResult: (call, result) =>
+      this.#deliverSoon({ kind: "pushed", call, outcome: { kind: "answer", result, index: 0 } }),
+    onProgress: (calls, position) => this.#deliverSoon({ kind: "progressed", calls, position }),
+  };
   #last = 0;
   #hasWarned = false;
   #closed: Error | null = null;
@@ -129,6 +143,11 @@ export class CoordinatorHost {
     return this.#last;
   }
 
+  /** Requests a progress report for all watches. */
+  askProgress(): void {
+    this.#host?.requests.askProgress();
+  }
+
   /** Releases everything. */
   releaseAll(): void {
     this.#closed ??= new ClientClosedError("no");
@@ -143,6 +162,11 @@ export class CoordinatorHost {
       carrier: { send: (_to, request) => void this.#call(request as Request), flush: () => undefined },
       on: {
         changed: (id, events, until) => this.#notify(id, ({ changed }) => changed?.(events, until)),
+        progressed: (ids, until) =>
+          queueMicrotask(() => {
+            for (const id of ids) this.#listeners.get(id)?.progressed?.(until);
+          }),
+        connected: (id, isConnected) => this.#notify(id, ({ connected }) => connected?.(isConnected)),
         renewed: (id, _lease, untilMs) => this.#notify(id, ({ renewed }) => renewed?.(untilMs)),
         acquired: (id, grant) => this.#notify(id, ({ acquired }) => acquired?.(grant)),
         ended: (id, ending) => this.#end(id, endOf(ending), ending.kind === "refused" ? ending.revision : undefined),
@@ -171,6 +195,7 @@ export class CoordinatorHost {
 
   async #call(request: Request): Promise<void> {
     const { call } = request;
+    if (request.kind === "ask progress") return this.store.raw.askProgress();
     if (request.kind === "cancel") this.#pending.get(call)?.abort("cancelled");
     else {
       const controller = this.#spare.pop() ?? new AbortController();
@@ -181,7 +206,12 @@ export class CoordinatorHost {
     this.#pending.delete(call);
   }
 
-  async #replyTo(request: Exclude<Request, { kind: "cancel" }>, signal: AbortSignal): Promise<Reply> {
+  /** Passes on what a replica has pushed, in its order, after the step of the connection. */
+  #deliverSoon(reply: Reply): void {
+    queueMicrotask(() => this.#host!.deliver(connection, reply));
+  }
+
+  async #replyTo(request: Exclude<Request, { kind: "cancel" | "ask progress" }>, signal: AbortSignal): Promise<Reply> {
     const { call } = request;
     const { store } = this;
     try {
@@ -191,14 +221,18 @@ export class CoordinatorHost {
           call,
           outcome: { kind: "answer", answer: await store.execute(request.command, signal) },
         };
-      return {
-        kind: "result",
-        call,
-        outcome: { kind: "answer", result: await store.query(request.query, request.consistency, signal), index: 0 },
-      };
+      const result = await (request.kind === "follow"
+        ? store.follow(request.query, signal, { ...this.#follower, call })
+        : store.query(request.query, request.consistency, signal));
+      return { kind: "result", call, outcome: { kind: "answer", result, index: 0 } };
     } catch (error) {
       // The module retries a query whatever the reason.
-      if (request.kind === "query") return { kind: "result", call, outcome: { kind: "failed", why: "timeout" } };
+      if (request.kind !== "execute")
+        return {
+          kind: "result",
+          call,
+          outcome: { kind: "failed", why: error instanceof QueryError ? error.why : "timeout" },
+        };
       const { why = "cancelled", happened = "maybe" } = error as Partial<CommandError>;
       return { kind: "outcome", call, outcome: { kind: "failed", why, happened } };
     }

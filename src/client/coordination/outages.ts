@@ -17,7 +17,7 @@ const transientCauses: ReadonlySet<string> = new Set([
 const retryMs = 100;
 
 /** Whether a call failed for a reason that passes when the cluster is available again. */
-const isOutage = (error: unknown): error is Error =>
+export const isOutage = (error: unknown): error is Error =>
   (error instanceof CommandError || error instanceof QueryError || error instanceof OperatorError) &&
   transientCauses.has(error.why);
 

@@ -9,6 +9,7 @@ import { CompactedError, KeyValueError, replyOf } from "../kv/store-errors.ts";
 import { ClientClosedError, CommandError } from "../service-errors.ts";
 import type { CoordinatorHost } from "./coordinator-host.ts";
 import { retryDuringOutages } from "./outages.ts";
+import { userCallback } from "./user-callback.ts";
 
 /** Options of a watch. */
 export interface WatchOptions {
@@ -17,11 +18,19 @@ export interface WatchOptions {
   /** Events include the entry before the change. */
   readonly previous?: boolean;
   readonly only?: "put" | "delete";
+  /** Called whenever `isConnected` changes, until the watch ends. */
+  readonly onConnectionChange?: (isConnected: boolean) => void;
   /** Ends the watch without an error. */
   readonly signal?: AbortSignal;
 }
 
-const watchOptions: KnownOptions<WatchOptions> = { fromRevision: true, previous: true, only: true, signal: true };
+const watchOptions: KnownOptions<WatchOptions> = {
+  fromRevision: true,
+  previous: true,
+  only: true,
+  onConnectionChange: true,
+  signal: true,
+};
 
 /** A change of one key. `previous` is present if it was asked for, and null if the key is new. */
 export type WatchEvent = { readonly revision: number; readonly key: Uint8Array; readonly previous?: Entry | null } & (
@@ -43,18 +52,25 @@ export interface WatchBatch {
 export interface Watch extends AsyncIterable<WatchEvent>, AsyncDisposable {
   /** The first revision that the watch covers. */
   readonly started: Promise<number>;
+  /**
+   * Whether a replica that is in touch with the leader serves the watch. While it is false, events are delayed and not
+   * lost. It does not change while the watch waits for a slow reader.
+   */
+  readonly isConnected: boolean;
   /** The same events, in batches that never split a revision. */
   batches(): AsyncIterable<WatchBatch>;
+  /** Makes `batches` report the store's current revision now. Otherwise it does so periodically. */
+  requestProgress(): void;
   /** Ends the watch, and the loop that reads it. */
   close(): void;
 }
 
-/** With this many unread bytes the watch stops fetching. */
+/** With this many unread bytes the watch stops fetching, until half of them are read. */
 const bufferBytesMax = 4_194_304;
 /** Memory of an event besides its key and values, about. */
 const eventBytes = 400;
 
-const bytesIn = (events: readonly WatchEvent[]): number =>
+const bytesIn = (events: readonly StoreEvent[]): number =>
   events.reduce(
     (sum, { key, entry, previous }) =>
       sum + eventBytes + key.length + (entry?.value.length ?? 0) + (previous?.value.length ?? 0),
@@ -68,17 +84,26 @@ const eventOf = ({ revision, key, entry, previous }: StoreEvent): WatchEvent => 
   ...(previous === undefined ? {} : { previous: previous && entryOf(previous) }),
 });
 
+/** A batch as it arrived. Its events are converted when they are read, since one revision may have a million. */
+interface Arrived {
+  readonly events: readonly StoreEvent[];
+  readonly revision: number;
+  readonly bytes: number;
+}
+
 class BufferedWatch implements Watch {
   readonly started: Promise<number>;
   readonly #host: CoordinatorHost;
   readonly #closed = new AbortController();
-  readonly #buffer: WatchBatch[] = [];
+  readonly #buffer: Arrived[] = [];
   /** A watch of a client that was closed before is a mistake, and fails. */
   readonly #wasClientOpen: boolean;
+  readonly #onConnectionChange: (isConnected: boolean) => void;
   #bytes = 0;
   #id = 0;
   #isPaused = false;
-  #hasReader = false;
+  #isConnected = false;
+  #reader: "none" | "events" | "batches" = "none";
   #failure: Error | null = null;
   #wake: () => void = () => undefined;
 
@@ -87,7 +112,9 @@ class BufferedWatch implements Watch {
     request: Omit<ChangesRequest, "after">,
     from: number | undefined,
     signal: AbortSignal | undefined,
+    onConnectionChange: (isConnected: boolean) => void,
   ) {
+    this.#onConnectionChange = onConnectionChange;
     this.#host = host;
     this.#wasClientOpen = !host.isClosed;
     if (signal !== undefined)
@@ -99,30 +126,21 @@ class BufferedWatch implements Watch {
     this.started.catch((error: Error) => this.#fail(error));
   }
 
+  get isConnected(): boolean {
+    return this.#isConnected && this.#failure === null && !this.#closed.signal.aborted;
+  }
+
   async *batches(): AsyncGenerator<WatchBatch> {
-    if (this.#hasReader) throw new TypeError("a watch can be read only once: start another watch");
-    this.#hasReader = true;
-    try {
-      while (!this.#closed.signal.aborted) {
-        const batch = this.#buffer.shift();
-        if (batch !== undefined) {
-          this.#bytes -= bytesIn(batch.events);
-          this.#pull();
-          yield batch;
-        } else if (this.#failure !== null) throw this.#failure;
-        else
-          await new Promise<void>((resolve) => {
-            this.#wake = resolve;
-          });
-      }
-    } finally {
-      this.close();
-    }
+    for await (const { events, revision } of this.#read("batches")) yield { events: events.map(eventOf), revision };
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<WatchEvent> {
-    for await (const { events } of this.batches())
-      for (const event of events) if (!this.#closed.signal.aborted) yield event;
+    for await (const { events } of this.#read("events"))
+      for (const event of events) if (!this.#closed.signal.aborted) yield eventOf(event);
+  }
+
+  requestProgress(): void {
+    if (this.isConnected) this.#host.askProgress();
   }
 
   close(): void {
@@ -160,7 +178,12 @@ class BufferedWatch implements Watch {
     const first = fromRevision ?? revision + 1;
     if (signal.aborted) return first;
     this.#id = this.#host.listen({
-      changed: (events, until) => this.#add({ events: events.map(eventOf), revision: until }),
+      changed: (events, until) => this.#add(events, until),
+      progressed: (until) => this.#add([], until),
+      connected: (isConnected) => {
+        this.#isConnected = isConnected;
+        if (!signal.aborted) this.#onConnectionChange(isConnected);
+      },
       ended: (end, current) => {
         if (!isError(end)) return this.close();
         // A store that is behind a position that it has given out was set back.
@@ -173,20 +196,43 @@ class BufferedWatch implements Watch {
     return first;
   }
 
-  #add(batch: WatchBatch): void {
+  async *#read(reader: "events" | "batches"): AsyncGenerator<Arrived> {
+    if (this.#reader !== "none") throw new TypeError("a watch can be read only once: start another watch");
+    this.#reader = reader;
+    try {
+      while (!this.#closed.signal.aborted) {
+        const batch = this.#buffer.shift();
+        if (batch !== undefined) {
+          this.#bytes -= batch.bytes;
+          if (this.#bytes <= bufferBytesMax / 2) this.#setPaused(false);
+          yield batch;
+        } else if (this.#failure !== null) throw this.#failure;
+        else
+          await new Promise<void>((resolve) => {
+            this.#wake = resolve;
+          });
+      }
+    } finally {
+      this.close();
+    }
+  }
+
+  #add(events: readonly StoreEvent[], revision: number): void {
+    if (events.length === 0 && this.#reader === "events") return;
     // Unread progress is superseded, so it cannot pile up.
     if (this.#buffer.at(-1)?.events.length === 0) this.#buffer.pop();
-    this.#buffer.push(batch);
-    this.#bytes += bytesIn(batch.events);
-    this.#isPaused = true;
-    this.#pull();
+    // A single batch doesn't pause the watch: its reader may be waiting, and take it at once.
+    if (this.#bytes >= bufferBytesMax) this.#setPaused(true);
+    const bytes = bytesIn(events);
+    this.#buffer.push({ events, revision, bytes });
+    this.#bytes += bytes;
     this.#wake();
   }
 
-  #pull(): void {
-    if (!this.#isPaused || this.#bytes >= bufferBytesMax) return;
-    this.#isPaused = false;
-    this.#host.requests.pull(this.#id);
+  #setPaused(isPaused: boolean): void {
+    if (isPaused === this.#isPaused) return;
+    this.#isPaused = isPaused;
+    this.#host.requests.setPaused(this.#id, isPaused);
   }
 
   #fail(error: Error): void {
@@ -203,5 +249,7 @@ export const startWatch = (host: CoordinatorHost, keys: Keys, options: WatchOpti
   if (fromRevision !== undefined) checkRevision(fromRevision, "fromRevision");
   checkFlag(previous, "previous");
   check(only === undefined || only === "put" || only === "delete", "only", '"put" or "delete"', only);
-  return new BufferedWatch(host, { kind: "changes", keys, previous, ...(only && { only }) }, fromRevision, signal);
+  const request = { kind: "changes", keys, previous, ...(only && { only }) } as const;
+  const onConnectionChange = userCallback(options.onConnectionChange, "onConnectionChange");
+  return new BufferedWatch(host, request, fromRevision, signal, onConnectionChange);
 };

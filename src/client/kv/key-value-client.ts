@@ -22,10 +22,12 @@ import type { CallOptions, CloseOptions, ConnectOptions } from "../client-option
 import { checkConnectOptions } from "../connect-options.ts";
 import { checkedCalls } from "../connection/checked-calls.ts";
 import { ServiceConnection } from "../connection/service-connection.ts";
+import { type CacheOptions, type KeyValueCache, openCache } from "../coordination/cache.ts";
 import { CoordinatorHost } from "../coordination/coordinator-host.ts";
 import { campaign, type Leader, type Leadership, observeLeader, readLeader } from "../coordination/election.ts";
 import { type Lease, type LeaseOptions, type ManualLeases, manualLeases, takeLease } from "../coordination/lease.ts";
 import { type Lock, takeLock } from "../coordination/lock.ts";
+import { type Registration, type RegistrationOptions, register } from "../coordination/registration.ts";
 import { startWatch, type Watch, type WatchOptions } from "../coordination/watch.ts";
 import { deleteFirst } from "./delete-first.ts";
 import { type BytesLike, type Entry, entryOf, type KeySelector, toBytes, toKeys, toValue } from "./entries.ts";
@@ -237,6 +239,24 @@ export class KeyValueClient implements AsyncDisposable {
    */
   watch(keys: KeySelector, options: WatchOptions = {}): Watch {
     return startWatch(this.#coordinator, toKeys(keys), options);
+  }
+
+  /**
+   * Loads the keys with a prefix, and keeps this copy current until it is closed. It waits through an outage.
+   *
+   * @throws KeyValueError, UnsupportedError, ArgumentError, or the reason of the signal.
+   */
+  cache(prefix: BytesLike, options: CacheOptions = {}): Promise<KeyValueCache> {
+    return openCache(this.#coordinator, prefix, options);
+  }
+
+  /**
+   * Puts a key with a lease, and puts it again whenever it is lost, until it is released. It waits through an outage.
+   *
+   * @throws CommandError, KeyValueError, UnsupportedError, ArgumentError, or the reason of the signal.
+   */
+  register(key: BytesLike, value: BytesLike, options: RegistrationOptions = {}): Promise<Registration> {
+    return register(this.#coordinator, key, value, options);
   }
 
   /**

@@ -10,7 +10,7 @@ import type {
   StoreResult,
 } from "../../store/index.ts";
 import { needsCoordination } from "../../store/kv/command-shape.ts";
-import type { CheckedCalls } from "../connection/checked-calls.ts";
+import type { CheckedCalls, Follower } from "../connection/checked-calls.ts";
 import { refusalText } from "../connection/refusal-text.ts";
 import { CommandError, OperatorError, QueryError } from "../service-errors.ts";
 import { replyOf, UnsupportedError } from "./store-errors.ts";
@@ -70,15 +70,24 @@ export class StoreCalls {
   }
 
   /** Runs a query that needs the feature. */
-  async query(query: StoreQuery, consistency: Consistency, signal: AbortSignal | undefined): Promise<StoreResult> {
+  query(query: StoreQuery, consistency: Consistency, signal: AbortSignal | undefined): Promise<StoreResult> {
+    return this.#read(() => this.raw.query(query, consistency, signal), signal);
+  }
+
+  /** Follows a query that needs the feature. */
+  follow(query: StoreQuery, signal: AbortSignal, follower: Follower<StoreResult>): Promise<StoreResult> {
+    return this.#read(() => this.raw.follow(query, signal, follower), signal);
+  }
+
+  async #read(read: () => Promise<StoreResult>, signal: AbortSignal | undefined): Promise<StoreResult> {
     if (!this.#isEnabled) await this.#confirm(signal);
-    const result = await this.raw.query(query, consistency, signal);
+    const result = await read();
     if (result?.kind !== "refused") return result;
     // A store without the feature tells every watch that it has no history.
     if (result.oldest === result.revision + 1) await this.#confirm(signal).catch(() => undefined);
     if (result.why !== "malformed") return result;
     await this.#confirm(signal);
-    return this.raw.query(query, consistency, signal);
+    return read();
   }
 
   /** Executes an operation, which may or may not need the feature. */

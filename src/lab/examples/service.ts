@@ -14,7 +14,9 @@ const locking = {
     "executed([lease",
     "query(",
     "results([range",
-    "held(",
+    "pushed([changes(0",
+    "progress(",
+    "unfollow",
     "executed([",
   ],
 };
@@ -110,7 +112,8 @@ export const serviceExamples: TimedExamples = {
       ...replicas,
       ...sessions,
       "reports for the checker": ["watch(", 'write(["a1"])', 'write(["a2"])'],
-      redirections: ["redirect", "queries refused", "commands refused", "held"],
+      redirections: ["redirect", "queries refused", "commands refused"],
+      "reports of progress": ["progress(", "ask progress", "pushed([changes(0"],
     },
     parts: [
       [459, "The client watches the keys that begin with a. It writes a1, and receives the event of revision 2."],
@@ -162,7 +165,9 @@ export const serviceExamples: TimedExamples = {
       "messages for the lock": [
         "execute([revoke",
         "executed([revoked",
-        "held(",
+        "pushed(",
+        "progress(",
+        "unfollow",
         "changes",
         "fenced",
         "results([changes",

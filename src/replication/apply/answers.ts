@@ -2,7 +2,7 @@ import { pinOf } from "../files/file-table.ts";
 import { plainBytes } from "../plain-bytes.ts";
 import type { Part } from "../state-machine.ts";
 import { callMachine } from "./call-machine.ts";
-import { dropHeld, hold, wake, wakeConcerned } from "./held-queries.ts";
+import { dropHeld, hold, noHeldQueries, wake, wakeConcerned } from "./held-queries.ts";
 import type { Answered, Answering, Host, HostIO, Settings } from "./host-options.ts";
 import { pinnedTable, settingsOn } from "./hosted-files.ts";
 import { isAnswerTooLarge, isExhausted, type Meter, newMeter } from "./work.ts";
@@ -41,6 +41,26 @@ const answer = (
   return { kind: "answer", result, isLast: next === null };
 };
 
+/** Answers a query that its client follows, and keeps it unless the result is its last. */
+const answerFollowed = (
+  s: Host,
+  io: HostIO,
+  settings: Settings,
+  id: number,
+  query: unknown,
+  meter: Meter,
+): Answered<unknown> => {
+  const polling = settings.machine.polling!;
+  const one = answer(s, io, settings, id, { index: s.index, view: s.data, query, cursor: null }, meter);
+  if (one.kind !== "answer" || !one.isLast) return one;
+  const next = polling.following!.next(query, one.result, polling.position(s.data));
+  if (next === null) return one;
+  s.followed ??= noHeldQueries();
+  if (next.isCurrent) hold(s.followed, polling, id, next.query);
+  else s.followed.woken.set(id, next.query);
+  return { kind: "followed", result: one.result, isCurrent: next.isCurrent };
+};
+
 /** Answers a batch of queries, each with its first part, until the work exceeds `workMax`. */
 export const answerQueries = (
   s: Host,
@@ -49,6 +69,7 @@ export const answerQueries = (
   first: number,
   queries: readonly unknown[],
   workMax?: number,
+  follows = false,
 ): void => {
   const { index, data: view } = s;
   const { polling } = settings.machine;
@@ -57,7 +78,10 @@ export const answerQueries = (
   for (const query of queries) {
     if (isExhausted(meter)) break;
     const id = first + answers.length;
-    const one = answer(s, io, settings, id, { index, view, query, cursor: null }, meter);
+    const one =
+      follows && polling?.following !== undefined
+        ? answerFollowed(s, io, settings, id, polling.following.first(query), meter)
+        : answer(s, io, settings, id, { index, view, query, cursor: null }, meter);
     const isHeld = one.kind === "answer" && one.isLast && polling?.isEmpty(one.result) === true;
     if (isHeld) hold(s.held, polling, id, query);
     answers.push(isHeld ? { kind: "held" } : one);
@@ -65,30 +89,46 @@ export const answerQueries = (
   io.up.answered(first, index, answers, meter.spent);
 };
 
-/** The state machine's change counter (such as its revision), or null if no long poll is waiting for a change. */
+/** The state machine's change counter (such as its revision), or null if no query is waiting for a change. */
 export const heldPosition = (s: Host, { machine }: Settings): number | null =>
-  s.held.waiting.size === 0 ? null : machine.polling!.position(s.data);
+  s.held.waiting.size === 0 && !s.followed?.waiting.size ? null : machine.polling!.position(s.data);
 
 /**
- * Reports which long polls are affected by the changes after `position`. They are answered in later steps, because one
+ * Reports which held queries are affected by the changes after `position`. They are answered in later steps, because one
  * write may affect too many to answer at once.
  */
 export const wakeQueries = (s: Host, io: HostIO, { machine }: Settings, position: number | null): void => {
   if (position === null) return;
-  const ids = wakeConcerned(s.held, machine.polling!, s.data, position);
+  const { held, followed } = s;
+  const polling = machine.polling!;
+  const changes = polling.changesSince(s.data, position);
+  const { horizon = 0 } = changes;
+  const polls = wakeConcerned(held, polling, changes, position, horizon !== held.horizon);
+  held.horizon = horizon;
+  const ids = followed === undefined ? polls : polls.concat(wakeConcerned(followed, polling, changes, position, false));
   if (ids.length > 0) io.up.woken(ids);
+  // The clients of quiet queries must learn the position in time, or they could not resume at another replica.
+  if (followed === undefined || horizon <= followed.horizon + 1) return;
+  followed.horizon = polling.position(s.data);
+  io.up.position!(followed.horizon, null);
 };
 
 /** Computes the next part of an answer, or answers a held query. */
 export const answerFurther = (s: Host, io: HostIO, settings: Settings, id: number): void => {
-  const { held, index, data: view } = s;
+  const { held, followed, index, data: view } = s;
+  const meter = newMeter();
+  if (followed?.woken.has(id) === true) {
+    const query = followed.woken.get(id);
+    followed.woken.delete(id);
+    const next = answerFollowed(s, io, settings, id, query, meter);
+    return io.up.further(id, index, next, meter.spent);
+  }
   if (held.waiting.has(id)) wake(held, settings.machine.polling!, id, heldPosition(s, settings)!);
   const answering: Answering<unknown, unknown> | undefined = held.woken.has(id)
     ? { index, view, query: held.woken.get(id), cursor: null }
     : s.answering.get(id);
   if (answering === undefined) return;
   dropHeld(held, id);
-  const meter = newMeter();
   const part = answer(s, io, settingsOn(io, settings, pinnedTable(s, answering.pin)), id, answering, meter);
   io.up.further(id, answering.index, part, meter.spent);
 };

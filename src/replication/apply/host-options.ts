@@ -14,6 +14,8 @@ export type Answered<Result> =
   | { readonly kind: "answer"; readonly result: Result; readonly isLast: boolean }
   /** The result is empty, so the query is held. A `woken` indication follows if the result may have changed. */
   | { readonly kind: "held" }
+  /** A result of a followed query. If it is current, the query is held. Otherwise `more` fetches the next result. */
+  | { readonly kind: "followed"; readonly result: Result; readonly isCurrent: boolean }
   /** The result exceeds the size limit. */
   | { readonly kind: "too large" }
   | { readonly kind: "machine failed" };
@@ -32,7 +34,9 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
      * Answers queries from the current state, and long ones with their first part. The queries get consecutive ids,
      * starting at `first`. Once the work exceeds `workMax`, the remaining queries are skipped.
      */
-    readonly query: (first: number, queries: readonly Query[], workMax?: number) => void;
+    readonly query: (first: number, queries: readonly Query[], workMax?: number, follows?: boolean) => void;
+    /** Requests a `position` indication, which repeats `clients`. Only after a query was followed. */
+    readonly askPosition?: (clients: readonly number[]) => void;
     /** Requests the next part of a long answer, or the answer to a held query. */
     readonly more: (id: number) => void;
     /** Discards a held query, or the rest of a long answer. */
@@ -65,6 +69,8 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
     readonly answered: (first: number, index: number, answers: readonly Answered<Result>[], work?: number) => void;
     /** The results of these held queries may have changed. Fetch them with `more`. */
     readonly woken: (ids: readonly number[]) => void;
+    /** The state machine's position. `clients` is null if the report is due because of the horizon. */
+    readonly position?: (position: number, clients: readonly number[] | null) => void;
     /** The next part of an answer, from the state right after `index`. */
     readonly further: (id: number, index: number, answer: Answered<Result>, work?: number) => void;
     /** A chunk of the snapshot of the state right after `index`. */
@@ -156,6 +162,8 @@ export interface HostState<State, Answer, Query> extends ServiceData<State, Answ
   incoming: IncomingSnapshot<State, Answer> | null;
   answering: Map<number, Answering<State, Query>>;
   readonly held: HeldQueries<Query>;
+  /** Absent until a query is followed. */
+  followed?: HeldQueries<Query>;
   /** The files of `data`. This and the following fields are absent if the state is kept in memory. */
   table?: FileTable;
   /** The tables of replaced states, while views read their files. */

@@ -41,11 +41,14 @@ const handlersOf = (settings: Settings): Module<HostSpec<unknown, unknown, unkno
         if (s.table !== undefined) maintainSoon(s, io, of(s, io));
       },
       openFiles: (s, io) => moveToFiles(s, io, settings),
-      query: (s, io, first, queries, workMax) => answerQueries(s, io, of(s, io), first, queries, workMax),
+      query: (s, io, first, queries, workMax, follows) =>
+        answerQueries(s, io, of(s, io), first, queries, workMax, follows),
+      askPosition: (s, io, clients) => io.up.position!(of(s, io).machine.polling!.position(s.data), clients),
       more: (s, io, id) => answerFurther(s, io, of(s, io), id),
       drop(s, _io, id) {
         s.answering.delete(id);
         dropHeld(s.held, id);
+        if (s.followed !== undefined) dropHeld(s.followed, id);
       },
       askHash(s, io) {
         const { machine } = of(s, io);

@@ -213,7 +213,7 @@ const drawReplies = (run: Run, draw: Draw, request: Request): Reply[] => {
     "parts",
     "parts",
   ]);
-  if (message.kind === "close" || message.kind === "forward") return [];
+  if (message.kind !== "open" && message.kind !== "execute" && message.kind !== "query") return [];
   if (how === "not leader") return refusalOf(request, how, drawHint(draw));
   if (how === "overloaded") return refusalOf(request, how, { leader: null });
   if (how === "failure") return refusalOf(request, draw.pick("failure", failures[message.kind]), { leader: null });

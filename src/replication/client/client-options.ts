@@ -15,6 +15,14 @@ export interface Service<Command, Answer, Query, Result> extends Port {
      * such a query has no timeout, and fails if the connection to its server closes.
      */
     readonly query: (call: number, query: Query, consistency: Consistency, streams?: boolean) => void;
+    /**
+     * Starts a linearizable query whose server pushes result after result, each with `moreFrom`. It fails with `timeout`
+     * if that server is lost or cut off, and with `cancelled` if it should just be asked again. The caller resumes it
+     * under a new number. A server that can't push answers once, as to a long poll.
+     */
+    readonly follow?: (call: number, query: Query) => void;
+    /** Requests a progress report for the followed queries now. It is omitted if it would repeat the last one. */
+    readonly askProgress?: () => void;
     /** Ends a call at once. A command that was already sent may still take effect. */
     readonly cancel: (call: number) => void;
     /** Closes the session, so that the replicas can forget this client before the session expires. */
@@ -25,6 +33,8 @@ export interface Service<Command, Answer, Query, Result> extends Port {
     readonly outcome: (call: number, outcome: CommandOutcome<Answer>) => void;
     /** The result of a query. If `moreFrom` is set, that server will send further parts of the stream. */
     readonly result: (call: number, outcome: QueryOutcome<Result>, moreFrom?: NodeId) => void;
+    /** These followed queries have had all their results up to a position of the state machine. */
+    readonly progressed?: (calls: readonly number[], position: number) => void;
   };
 }
 

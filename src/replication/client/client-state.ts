@@ -41,6 +41,7 @@ export interface PendingQuery<Q> {
   readonly consistency: Consistency;
   /** Whether each part is delivered to the caller as it arrives. */
   readonly streams: boolean;
+  follows?: true;
   readonly dueTick: number;
   /** The server that received the query last, or whose answer is arriving. */
   server: NodeId | null;
@@ -51,6 +52,16 @@ export interface PendingQuery<Q> {
   heldUntil: number;
   /** The answer that is arriving in parts: its log index, the number of parts so far, and the undelivered parts. */
   partial: { readonly index: number; count: number; readonly parts: unknown[] } | null;
+}
+
+/** The followed queries whose results one server pushes. */
+export interface ClientFeed {
+  readonly calls: Set<number>;
+  /** The tick of the last result or progress report. */
+  heardAt: number;
+  readonly silentTicksMax: number;
+  /** Of the last progress report. */
+  position: number;
 }
 
 /** The state of a client. */
@@ -70,6 +81,8 @@ export interface ClientState<C, Q> {
   /** Calls of the numbered commands, by sequence number in the current session. */
   calls: Map<number, number>;
   queries: Map<number, PendingQuery<Q>>;
+  /** By server. Absent until a result is pushed. */
+  feeds?: Map<NodeId, ClientFeed>;
   /** Queries to send with the next batch. */
   toAsk: PendingQuery<Q>[];
   /** Whether the target has replied since the last tick. */
@@ -150,23 +163,28 @@ interface QueryMessage<Q> {
   readonly message: ToReplica<Q> & { readonly kind: "query" };
 }
 
-/** Batches adjacent queries that have the same server and consistency. */
+/** Batches adjacent queries that have the same server, consistency and `follows`. */
 export const messagesOf = <Q>(asked: readonly PendingQuery<Q>[]): QueryMessage<Q>[] => {
   const messages: {
     bytes: number;
     server: NodeId | null;
-    message: { kind: "query"; consistency: Consistency; ids: number[]; queries: Q[] };
+    message: { kind: "query"; consistency: Consistency; ids: number[]; queries: Q[]; follows?: true };
   }[] = [];
-  for (const { server, consistency, call, query, bytes } of asked) {
+  for (const { server, consistency, call, query, bytes, follows } of asked) {
     let last = messages.at(-1);
     const fits =
       last !== undefined &&
       last.server === server &&
       last.message.consistency === consistency &&
+      last.message.follows === follows &&
       last.message.ids.length < queriesMax &&
       last.bytes + bytes <= runBytesMax;
     if (last === undefined || !fits) {
-      last = { bytes: 0, server, message: { kind: "query", consistency, ids: [], queries: [] } };
+      last = {
+        bytes: 0,
+        server,
+        message: { kind: "query", consistency, ids: [], queries: [], ...(follows && { follows }) },
+      };
       messages.push(last);
     }
     last.bytes += bytes;

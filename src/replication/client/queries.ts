@@ -26,7 +26,7 @@ export const query = (
   call: number,
   content: unknown,
   consistency: Consistency,
-  streams: boolean,
+  delivery: "whole" | "stream" | "follow",
 ): boolean => {
   const bytes = plainBytes(content);
   // Fail an oversized query here. Every replica would close the connection on receiving it, which would look like an
@@ -41,13 +41,14 @@ export const query = (
     query: content,
     bytes,
     consistency,
-    streams,
+    streams: delivery === "stream",
     dueTick,
     server: null,
     why: "timeout",
     heldUntil: 0,
     partial: null,
   };
+  if (delivery === "follow") asked.follows = true;
   s.queries.set(call, asked);
   ask(s, asked, spreadsQueries ? (s.connected[call % s.connected.length] ?? null) : s.target);
   return true;

@@ -6,6 +6,7 @@ import { renewed } from "../sessions/renewed-map.ts";
 import type { Client, ClientIO, Settings } from "./client-options.ts";
 import { callOf, forgetSession } from "./client-state.ts";
 import { endCommand, failCommand } from "./commands.ts";
+import { onProgress, onPushed, onUnfollowed, preferTarget } from "./feeds.ts";
 import { ask, onHeld, onPart, onResult } from "./queries.ts";
 import { onOpened } from "./session.ts";
 import { followHint, retarget } from "./target.ts";
@@ -122,8 +123,12 @@ export const receive = (
   from: NodeId,
   message: ServiceMessage<unknown, unknown, unknown>,
 ): void => {
+  // A busy feed must not hide that its server leaves requests unanswered.
+  if (message.kind === "progress") return onProgress(s, io, from, message);
+  if (message.kind === "pushed" && !onPushed(s, io, settings, from, message)) return;
   recordAlive(s, io, settings, from);
   if (message.kind === "executed") {
+    if (from === s.target && s.feeds !== undefined) preferTarget(s, io);
     const { session, first, ends } = message;
     for (let at = 0; at < ends.length; at++)
       onCommandEnd(s, io, settings, from, callOf(s, session, first + at), ends[at]!);
@@ -147,5 +152,6 @@ export const receive = (
   } else if (message.kind === "opened") onOpened(s, io, message);
   else if (message.kind === "open refused") onOpenRefused(s, io, settings, from, message);
   else if (message.kind === "redirect") onRedirect(s, io, settings, from, message);
-  else io.note("not for a client");
+  else if (message.kind === "unfollowed") onUnfollowed(s, io, from, message);
+  else if (message.kind !== "pushed") io.note("not for a client");
 };

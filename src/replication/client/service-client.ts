@@ -9,6 +9,7 @@ import {
 } from "./client-options.ts";
 import { newClient } from "./client-state.ts";
 import { execute, failCommand, sendNew, timeOutCommands } from "./commands.ts";
+import { askProgress, cancelFollowed, timeOutFeeds } from "./feeds.ts";
 import { query, sendQueries, timeOutQueries } from "./queries.ts";
 import { receive } from "./replies.ts";
 import { leave } from "./session.ts";
@@ -19,6 +20,7 @@ const cancel = (s: Client, io: ClientIO, { rules }: Settings, call: number): voi
   if (command !== undefined)
     failCommand(s, io, call, "cancelled", rules.isCertain(command.copiesAtLarge) ? "no" : "maybe");
   else if (s.queries.delete(call)) io.up.result(call, { kind: "failed", why: "cancelled" });
+  else cancelFollowed(s, io, call);
 };
 
 const onTick = (s: Client, io: ClientIO, settings: Settings): void => {
@@ -26,7 +28,8 @@ const onTick = (s: Client, io: ClientIO, settings: Settings): void => {
   s.ticks++;
   timeOutCommands(s, io, settings);
   timeOutQueries(s, io);
-  if (s.commands.size === 0 && s.queries.size === 0) return;
+  timeOutFeeds(s, io);
+  if (s.commands.size === 0 && s.queries.size === 0 && !s.feeds?.size) return;
   retry(s, io, settings);
   startTicking(s, io, settings);
 };
@@ -60,10 +63,15 @@ export const serviceClient = <Command, Answer, Query, Result>(
           startTicking(s, io, settings);
         },
         query(s, io, call, content, consistency, streams) {
-          if (query(s, io, settings, call, content, consistency, streams === true)) startTicking(s, io, settings);
+          if (query(s, io, settings, call, content, consistency, streams === true ? "stream" : "whole"))
+            startTicking(s, io, settings);
           // A batch of queries costs the replicas less than one of commands, so it may be smaller.
           if (2 * s.toAsk.length >= settings.togetherMax) sendQueries(s, io);
         },
+        follow(s, io, call, content) {
+          if (query(s, io, settings, call, content, "linearizable", "follow")) startTicking(s, io, settings);
+        },
+        askProgress,
         cancel: (s, io, call) => cancel(s, io, settings, call),
         leave,
       },

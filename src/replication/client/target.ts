@@ -3,6 +3,7 @@ import type { LeaderHint } from "../service-messages.ts";
 import type { Client, ClientIO, Settings } from "./client-options.ts";
 import { isReachable, nextServer, recordSilence } from "./client-state.ts";
 import { retryCommands, retryRefusedCommands } from "./commands.ts";
+import { endFeed } from "./feeds.ts";
 import { ask, endPartialAnswers, isOnlyHeld, retryQueries, retryRefusedQueries } from "./queries.ts";
 import { openSession, send } from "./session.ts";
 
@@ -62,6 +63,7 @@ export const onSession = (s: Client, io: ClientIO, settings: Settings, server: N
 export const onSessionEnd = (s: Client, io: ClientIO, settings: Settings, server: NodeId): void => {
   s.connected = s.connected.filter((other) => other !== server);
   endPartialAnswers(s, io, server);
+  endFeed(s, io, server, "timeout");
   if (s.target === server) retarget(s, io, settings, nextServer(s, settings.servers));
   for (const asked of s.queries.values()) if (asked.server === server) ask(s, asked, s.target);
 };
@@ -79,7 +81,7 @@ export const startTicking = (s: Client, io: ClientIO, { retryMs }: Settings): vo
  */
 export const retry = (s: Client, io: ClientIO, settings: Settings): void => {
   if (isOnlyHeld(s)) {
-    // All pending calls are long polls, so the server's silence is expected. Treat it as responsive. Otherwise a call
+    // All pending calls are long polls or followed, so the server's silence is expected. Treat it as responsive. Otherwise a call
     // made just before the next tick would make the client switch servers at once.
     s.heard = true;
     return;

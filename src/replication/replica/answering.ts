@@ -1,6 +1,7 @@
 import { assert } from "../../model/index.ts";
 import type { Answered } from "../apply/host-options.ts";
 import { sliceWork } from "../apply/work.ts";
+import { follow, leaveFeed, markBehind, push } from "./feeds.ts";
 import {
   addBatch,
   addDue,
@@ -26,7 +27,8 @@ const serve = (s: Replica, io: ReplicaIO): void => {
   schedule.running = task;
   if (task === null) return;
   if (typeof task === "number") return io.machine.more(task);
-  io.machine.query(s.lastId + 1, task.queries, sliceWork);
+  if (task.follows === true) io.machine.query(s.lastId + 1, task.queries, sliceWork, true);
+  else io.machine.query(s.lastId + 1, task.queries, sliceWork);
   s.lastId += task.ids.length;
 };
 
@@ -57,16 +59,34 @@ export const ask = (s: Replica, io: ReplicaIO, asked: QueryBatch<unknown>): void
   serve(s, io);
 };
 
-/** Queues queries that can continue: long answers that are due their next part, and long polls that can be answered. */
+/** Queues queries that can continue: long answers that are due their next part, and held queries that can be answered. */
 export const onDue = (s: Replica, io: ReplicaIO, numbers: readonly number[]): void => {
-  for (const number of numbers) addDue(s.schedule, number);
+  for (const number of numbers) {
+    markBehind(s, number);
+    addDue(s.schedule, number);
+  }
   serve(s, io);
 };
 
 const drop = (s: Replica, io: ReplicaIO, number: number): void => {
-  removeOpen(s.schedule, number);
-  io.timers.part.cancel(number);
+  const { client, id, isFollowed } = removeOpen(s.schedule, number);
+  if (isFollowed === true) leaveFeed(s, io, client, id);
+  else io.timers.part.cancel(number);
   io.machine.drop(number);
+};
+
+/** The number of a query that a client follows, or undefined. */
+const followedNumber = ({ schedule }: Replica, client: number, id: number): number | undefined => {
+  const number = schedule.readers.get(client)?.numbers.get(id);
+  return number !== undefined && schedule.open.get(number)!.isFollowed === true ? number : undefined;
+};
+
+/** Ends queries that a client follows. */
+export const unfollow = (s: Replica, io: ReplicaIO, client: number, ids: readonly number[]): void => {
+  for (const id of ids) {
+    const number = followedNumber(s, client, id);
+    if (number !== undefined) drop(s, io, number);
+  }
 };
 
 const queriesPerHold = 1_000;
@@ -99,27 +119,38 @@ export const onAnswered = (
   for (const message of repliesTo(asked, index, answers)) io.up.reply(client, message);
   const holdMs = holdMsOf(s, settings, client);
   const held: number[] = [];
-  answers.forEach((answer, at) => {
-    const isHeld = answer.kind === "held";
-    if (!isHeld && (answer.kind !== "answer" || answer.isLast)) return;
-    const id = ids[at]!;
+  const pushed = { ids: [] as number[], results: [] as unknown[] };
+  const keep = (number: number, id: number, answer: Answered<unknown>): void => {
+    // A retry of a followed query would repeat the results that are already on their way.
+    if (followedNumber(s, client, id) !== undefined) return io.machine.drop(number);
     // If this query is a retry, drop the earlier attempt. Otherwise the client would receive interleaved parts of two
     // different answers.
     const earlier = schedule.readers.get(client)?.numbers.get(id);
     if (earlier !== undefined) drop(s, io, earlier);
-    addOpen(schedule, first + at, { client, id, parts: isHeld ? 0 : 1 });
-    io.timers.part.set(isHeld ? holdMs : 0, first + at);
+    if (answer.kind === "followed") {
+      pushed.ids.push(id);
+      pushed.results.push(answer.result);
+      return follow(s, io, settings, number, { client, id }, answer.isCurrent);
+    }
+    const isHeld = answer.kind === "held";
+    addOpen(schedule, number, { client, id, parts: isHeld ? 0 : 1 });
+    io.timers.part.set(isHeld ? holdMs : 0, number);
     if (isHeld) held.push(id);
+  };
+  answers.forEach((answer, at) => {
+    const staysOpen = answer.kind === "answer" ? !answer.isLast : answer.kind === "held" || answer.kind === "followed";
+    if (staysOpen) keep(first + at, ids[at]!, answer);
   });
   if (held.length > 0) io.up.reply(client, { kind: "held", ids: held, holdMs });
-  addBatch(schedule, { client, ids: ids.slice(answers.length), queries: queries.slice(answers.length) }, "front");
+  if (pushed.ids.length > 0) io.up.reply(client, { kind: "pushed", index, ...pushed, holdMs: settings.holdMs });
+  addBatch(schedule, { ...asked, ids: ids.slice(answers.length), queries: queries.slice(answers.length) }, "front");
   endTask(s, io, work);
 };
 
 const sendPart = (s: Replica, io: ReplicaIO, number: number, index: number, answer: Answered<unknown>): void => {
   const { client, id, parts } = removeOpen(s.schedule, number);
   if (parts === 0) io.timers.part.cancel(number);
-  assert(answer.kind !== "held", "a query is held only once");
+  assert(answer.kind !== "held" && answer.kind !== "followed", "a query is held only once");
   if (answer.kind !== "answer") return refuseQueries(s, io, client, [id], answer.kind, null);
   const { result, isLast } = answer;
   if (parts === 0 && isLast) return io.up.reply(client, { kind: "results", index, ids: [id], results: [result] });
@@ -130,16 +161,24 @@ const sendPart = (s: Replica, io: ReplicaIO, number: number, index: number, answ
   io.up.reply(client, { kind: "part", id, index, number: parts, result, isLast });
 };
 
-/** Sends the next part of an answer, or the answer to a held query. */
+/** Sends the next part of an answer, the answer to a long poll, or the next result of a followed query. */
 export const onPart = (
   s: Replica,
   io: ReplicaIO,
+  settings: Settings,
   number: number,
   index: number,
   answer: Answered<unknown>,
   work = 0,
 ): void => {
-  if (s.schedule.open.has(number)) sendPart(s, io, number, index, answer);
+  const query = s.schedule.open.get(number);
+  if (query === undefined) return endTask(s, io, work);
+  if (query.isFollowed !== true) sendPart(s, io, number, index, answer);
+  else if (answer.kind === "followed") push(s, io, settings, number, index, answer);
+  else {
+    drop(s, io, number);
+    io.up.reply(query.client, { kind: "unfollowed", id: query.id });
+  }
   endTask(s, io, work);
 };
 

@@ -1,5 +1,6 @@
 import { isPending } from "../timeline.ts";
 import { ask, dropAnswers } from "./answering.ts";
+import { onProgressRead } from "./feeds.ts";
 import type { QueryBatch } from "./query-schedule.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { takeBatch } from "./replica-state.ts";
@@ -49,15 +50,37 @@ export const requestReadIndex = (s: Replica, io: ReplicaIO): void => {
 export const onReadReady = (s: Replica, io: ReplicaIO, id: number): void => {
   // Until the restore is applied, the state has old revisions and leases. Clients retry.
   const isStale = isPending(s.restore, s.timeline);
-  for (const asked of takeBatch(s, id)) {
+  const batch = takeBatch(s, id);
+  onProgressRead(s, io, batch, true);
+  for (const asked of batch) {
+    if (asked.isProgress === true) continue;
     if (isStale) refuseQueries(s, io, asked.client, asked.ids, "overloaded", null);
     else ask(s, io, asked);
   }
 };
 
+/** The log has refused a read index. */
+export const onReadRefused = (
+  s: Replica,
+  io: ReplicaIO,
+  id: number,
+  why: "overloaded" | "not leader",
+  leader: number | null,
+): void => {
+  const batch = takeBatch(s, id);
+  onProgressRead(s, io, batch, false);
+  for (const { client, ids, isProgress } of batch)
+    if (isProgress !== true) refuseQueries(s, io, client, ids, why, leader);
+};
+
 /** Drops the queries of a client that has disconnected. */
 export const dropQueries = (s: Replica, io: ReplicaIO, client: number): void => {
-  for (const asked of s.batch) if (asked.client === client) s.queries -= asked.ids.length;
-  s.batch = s.batch.filter((asked) => asked.client !== client);
+  const without = (batch: readonly QueryBatch<unknown>[]): QueryBatch<unknown>[] => {
+    for (const asked of batch) if (asked.client === client) s.queries -= asked.ids.length;
+    return batch.filter((asked) => asked.client !== client);
+  };
+  s.batch = without(s.batch);
+  // A followed query that began after its client has left would never end.
+  for (const [id, batch] of s.reading) s.reading.set(id, without(batch));
   dropAnswers(s, io, client);
 };

@@ -9,14 +9,18 @@ export interface QueryBatch<Query> {
   readonly client: number;
   readonly ids: readonly number[];
   readonly queries: readonly Query[];
+  readonly follows?: true;
+  /** It has no queries, and stands for a progress report that waits for a read index. */
+  readonly isProgress?: true;
 }
 
-/** A query that is being answered in parts, or held as a long poll. */
+/** A query that is being answered in parts, held as a long poll, or followed. */
 export interface OpenQuery {
   readonly client: number;
   readonly id: number;
   /** Parts of the answer that were sent; 0 while the query is held. */
   readonly parts: number;
+  readonly isFollowed?: true;
 }
 
 /** A FIFO queue made of two stacks, because `shift` takes linear time on a long array. */

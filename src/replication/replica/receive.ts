@@ -1,7 +1,9 @@
 import type { NodeId } from "../../model/index.ts";
 import type { ToReplica } from "../service-messages.ts";
+import { unfollow } from "./answering.ts";
 import { closeSession, openSession, queueCommands } from "./commands.ts";
 import { forwardRestore, takeRestore } from "./epochs.ts";
+import { askProgress } from "./feeds.ts";
 import {
   addForwarded,
   canForward,
@@ -40,7 +42,8 @@ const dispatch = (s: Replica, io: ReplicaIO, settings: Settings, client: number,
   if (message.kind === "execute") queueCommands(s, io, settings, client, message.run);
   else if (message.kind === "query") {
     const { ids, queries, consistency } = message;
-    queueQueries(s, io, settings, { client, ids, queries }, consistency === "linearizable");
+    const asked = { client, ids, queries, ...(message.follows === true && { follows: true as const }) };
+    queueQueries(s, io, settings, asked, consistency === "linearizable");
   } else if (message.kind === "open") openSession(s, io, settings, client, message.token);
   else if (message.kind === "close") closeSession(s, io, settings, message.session);
 };
@@ -54,6 +57,8 @@ export const receive = (
   message: ToReplica<unknown>,
 ): void => {
   if (message.kind === "forward") return void s.forwarding.clients.add(client);
+  if (message.kind === "unfollow") return unfollow(s, io, client, message.ids);
+  if (message.kind === "ask progress") return askProgress(s, client);
   if (s.role !== "leader") {
     if (seeksLeader(message)) s.seeking.add(client);
     if (message.kind !== "query" && forward(s, io, settings, client, message)) return;

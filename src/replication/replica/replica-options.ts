@@ -17,9 +17,15 @@ export interface ReplicaRules {
    * duplicates go undetected.
    */
   readonly forwardedAs: (run: CommandRun) => CommandRun;
+  /** The queries that a progress report excludes. It must exclude all that have unsent results. */
+  readonly reportedBehind: (ids: readonly number[]) => readonly number[];
 }
 
-export const replicaRules: ReplicaRules = { waitsForLog: () => true, forwardedAs: (run) => run };
+export const replicaRules: ReplicaRules = {
+  waitsForLog: () => true,
+  forwardedAs: (run) => run,
+  reportedBehind: (ids) => ids,
+};
 
 /** Options of a replica. */
 export interface ReplicaOptions {
@@ -36,8 +42,8 @@ export interface ReplicaOptions {
   /** An idle leader logs the service time at least this often. */
   readonly passMs: number;
   /**
-   * How long a long poll is held. The default is 1,000 ms. A client with thousands of polls is held up to four times as
-   * long.
+   * How long a long poll is held, and the interval between progress reports. The default is 1,000 ms. A client with
+   * thousands of polls is held up to four times as long.
    */
   readonly holdMs?: number;
   /** Minimum entries between two snapshots. An entry with commands counts once for each command. */
@@ -70,7 +76,7 @@ export type ReplicaSpec<Command, Answer, Query, Result> = {
     forwards: Sessions<ForwardMessage<Answer, Result>>;
   };
   state: ReplicaState<Query>;
-  timers: { count: []; slice: []; serve: []; part: [id: number] };
+  timers: { count: []; slice: []; serve: []; part: [id: number]; progress: [] };
 };
 
 /** Commands, queries and answers are opaque inside the replica. */

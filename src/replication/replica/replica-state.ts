@@ -37,7 +37,7 @@ export const repliesTo = <Result>(
   let whole: { kind: "results"; index: number; ids: number[]; results: Result[] } | null = null;
   answers.forEach((answer, at) => {
     const id = ids[at]!;
-    if (answer.kind === "held") return;
+    if (answer.kind === "held" || answer.kind === "followed") return;
     if (answer.kind === "too large")
       replies.push({ kind: "queries refused", ids: [id], why: answer.kind, leader: null });
     else if (answer.kind !== "answer") failed.push(id);
@@ -54,6 +54,18 @@ export const repliesTo = <Result>(
   if (failed.length > 0) replies.push({ kind: "queries refused", ids: failed, why: "machine failed", leader: null });
   return replies;
 };
+
+/** The queries that one client follows. */
+export interface Feed {
+  size: number;
+  /** The ids of the queries that have unsent results. */
+  readonly behind: Set<number>;
+  /** Whether a progress report waits for its read index, and whether another was requested since. */
+  asking: "no" | "once" | "again";
+  /** The position of the last report, and how many more reports may repeat it. */
+  reported: number;
+  repeatsLeft: number;
+}
 
 /** The volatile state of a replica, without the state machine. After a crash it is rebuilt from the log. */
 export interface ReplicaState<Query> {
@@ -94,6 +106,8 @@ export interface ReplicaState<Query> {
   queries: number;
   /** Queries that no longer wait for the log. */
   readonly schedule: Schedule<Query>;
+  /** By client. Absent until a query is followed. */
+  feeds?: Map<number, Feed>;
   /**
    * Clients that this replica turned away because they need the leader. It redirects them as soon as it learns of a new
    * leader.

@@ -3,10 +3,11 @@ import type { Module } from "../../model/index.ts";
 import { onAnswered, onBackPressure, onDue, onPart, resetWork, resumeAnswering } from "./answering.ts";
 import { onAppended, onApplied, onCommitted, proposeCommands, refuseWaiting } from "./commands.ts";
 import { beginEpoch } from "./epochs.ts";
+import { onProgressDue, reportProgress } from "./feeds.ts";
 import { forwardingLimits, takeForwarded } from "./forwarding.ts";
 import { onLeadership } from "./leadership.ts";
 import { endApplied, endOperation, operate } from "./operations.ts";
-import { onReadReady, requestReadIndex } from "./queries.ts";
+import { onReadReady, onReadRefused, requestReadIndex } from "./queries.ts";
 import { onForwardMessage, onLeft, receive } from "./receive.ts";
 import {
   type Replica,
@@ -16,8 +17,8 @@ import {
   replicaRules,
   type Settings,
 } from "./replica-options.ts";
-import { newReplica, setDiskSpace, takeBatch } from "./replica-state.ts";
-import { redirect, refuseQueries } from "./replies.ts";
+import { newReplica, setDiskSpace } from "./replica-state.ts";
+import { redirect } from "./replies.ts";
 import { countTime } from "./service-time.ts";
 import {
   countEntry,
@@ -44,7 +45,7 @@ const onRefused = (s: Replica, io: ReplicaIO, id: number, reason: Refusal, leade
     s.proposed.delete(id);
     return refuseWaiting(s, io, waiting, why, leader);
   }
-  for (const { client, ids } of takeBatch(s, id)) refuseQueries(s, io, client, ids, why, leader);
+  onReadRefused(s, io, id, why, leader);
 };
 
 const marks: readonly string[] = ["a batch of commands", "a batch of queries", "a forwarded request", "a snapshot"];
@@ -121,7 +122,8 @@ export const serviceReplica = <Command, Answer, Query, Result>(
         },
         answered: (s, io, first, index, answers, work) => onAnswered(s, io, settings, first, index, answers, work),
         woken: onDue,
-        further: onPart,
+        further: (s, io, id, index, answer, work) => onPart(s, io, settings, id, index, answer, work),
+        position: (s, io, position, clients) => reportProgress(s, io, settings, position, clients),
         sliced: onSliced,
         slicedWithFiles: (s, io, index, number, chunk, files) => onSliced(s, io, index, number, chunk, true, files),
         unusedFiles: onUnusedFiles,
@@ -146,6 +148,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
         slice: (_s, io) => io.machine.slice(),
         serve: resumeAnswering,
         part: (s, io, id) => onDue(s, io, [id]),
+        progress: (s, io) => onProgressDue(s, io, settings),
       },
     },
   };

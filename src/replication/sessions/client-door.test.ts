@@ -8,6 +8,8 @@ const requests: Record<ToReplica<never>["kind"], true> = {
   open: true,
   execute: true,
   query: true,
+  unfollow: true,
+  "ask progress": true,
   close: true,
   forward: true,
 };

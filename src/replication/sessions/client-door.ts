@@ -1,6 +1,6 @@
 import type { Module, NodeId, Port, Sessions } from "../../model/index.ts";
 import type { ReplicaStatus, ServiceReplica } from "../replica/replica-port.ts";
-import type { ServiceMessage } from "../service-messages.ts";
+import type { ServiceMessage, ToReplica } from "../service-messages.ts";
 import type { Remembered } from "./client-sessions.ts";
 
 /** The interface of a replica for its operator. */
@@ -25,6 +25,19 @@ export interface ReplicaDesk<Command, Answer> extends Port {
     readonly applied: (index: number, place: number, command: Command, end: Remembered<Answer>) => void;
   };
 }
+
+const requestKinds: Record<ToReplica<unknown>["kind"], true> = {
+  open: true,
+  execute: true,
+  query: true,
+  unfollow: true,
+  "ask progress": true,
+  close: true,
+  forward: true,
+};
+
+const isForReplica = <A, Q, R>(message: ServiceMessage<A, Q, R>): message is ToReplica<Q> =>
+  requestKinds[message.kind as keyof typeof requestKinds] === true;
 
 /** Connects a replica to clients that reach it over session links, as in a simulation. */
 export const clientDoor = <C, A, Q, R>(): Module<{
@@ -53,9 +66,7 @@ export const clientDoor = <C, A, Q, R>(): Module<{
         io.replica.left(client);
       },
       deliver(_s, io, client, message) {
-        const { kind } = message;
-        if (kind === "open" || kind === "execute" || kind === "query" || kind === "close" || kind === "forward")
-          io.replica.receive(client, message);
+        if (isForReplica(message)) io.replica.receive(client, message);
         else io.note("not for a replica");
       },
     },

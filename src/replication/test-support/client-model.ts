@@ -159,7 +159,8 @@ export class ClientModel {
       for (let at = 0; at < reply.count; at++)
         this.#onCommandEnd(reply.session, reply.first + at, { kind: "refused", why: reply.why } as never);
     else if (reply.kind === "part") this.#onPart(from, reply);
-    else if ("ids" in reply) for (const [at, id] of reply.ids.entries()) this.#onQueryReply(from, reply, id, at);
+    else if ("ids" in reply && reply.kind !== "pushed")
+      for (const [at, id] of reply.ids.entries()) this.#onQueryReply(from, reply, id, at);
     else if (reply.kind === "opened" && this.#token !== 0) [this.#session, this.#token] = [reply.session, 0];
     else if (reply.kind === "open refused" && reply.token === this.#token && reply.why !== "not leader")
       for (const command of this.commands.values()) if (command.place === null) command.why = reply.why;

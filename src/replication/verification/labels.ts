@@ -20,6 +20,8 @@ export const serviceLabels: Labels = {
   "indication result": "result({0}, {1.result})",
   "indication applied": "applied({0}, {2})",
   query: "query({queries})",
+  pushed: "pushed({results})",
+  progress: "progress({position})",
   held: "held({holdMs} ms)",
 };
 

@@ -25,7 +25,7 @@ const refusalOf = (message: ToReplica<unknown>): ToClient<never, never> | null =
   const refusal = { why: "not leader", leader: null } as const;
   if (message.kind === "open") return { kind: "open refused", token: message.token, ...refusal };
   if (message.kind === "query") return { kind: "queries refused", ids: message.ids, ...refusal };
-  if (message.kind === "close" || message.kind === "forward") return null;
+  if (message.kind !== "execute") return null;
   const { session, first, count } = message.run;
   return { kind: "commands refused", session, first, count, ...refusal };
 };

@@ -63,7 +63,7 @@ class Run {
         this.#told.push("why" in ending ? ending.why : ending.kind);
       },
     };
-    const store = stubPort<never>({ execute: record(true), query: record(false), cancel });
+    const store = stubPort<never>({ execute: record(true), query: record(false), follow: record(false), cancel });
     this.node = new SteppedNode(stack(coordinator(), { store }), { upon });
     this.node.machine.boot();
   }

@@ -35,8 +35,10 @@ export interface Coordinator extends Port {
   readonly requests: {
     /** Starts a watch. */
     readonly watch: (id: number, request: ChangesRequest) => void;
-    /** Back-pressure: after each `changed`, the watch pauses until this request. */
-    readonly pull: (id: number) => void;
+    /** Back-pressure: stops or resumes fetching the events of a watch. */
+    readonly setPaused: (id: number, isPaused: boolean) => void;
+    /** Requests `progressed` now, for the watches that are not at the current revision. */
+    readonly askProgress: () => void;
     /** Acquires a lease, and a lock if one is given. The lease is renewed until it is released. */
     readonly acquire: (id: number, ttlMs: number, lock: LockRequest | null) => void;
     /** Ends a watch, lease or lock, or the wait for one. */
@@ -47,6 +49,10 @@ export interface Coordinator extends Port {
   readonly indications: {
     /** The next events of a watch: all up to the revision `until`. */
     readonly changed: (id: number, events: readonly StoreEvent[], until: number) => void;
+    /** These watches have had all their events up to the revision `until`. */
+    readonly progressed: (ids: readonly number[], until: number) => void;
+    /** A watch has reached a replica that is in touch with the leader, or has lost it. It starts disconnected. */
+    readonly connected: (id: number, isConnected: boolean) => void;
     /** The lease lasts at least until this reading of the monotonic clock. */
     readonly renewed: (id: number, lease: number, untilMs: number) => void;
     /** The lease, and its lock, are held. */

@@ -1,6 +1,14 @@
 import type { IO } from "../../model/index.ts";
 import type { Service } from "../../replication/client/client-options.ts";
-import type { Bytes, ChangesRequest, StoreAnswer, StoreCommand, StoreQuery, StoreResult } from "../index.ts";
+import type {
+  Bytes,
+  ChangesRequest,
+  StoreAnswer,
+  StoreCommand,
+  StoreEvent,
+  StoreQuery,
+  StoreResult,
+} from "../index.ts";
 import type { Coordinator, LockRequest } from "./coordinator-port.ts";
 
 /** The client's decisions that a test can override to inject a known bug. */
@@ -44,6 +52,17 @@ export interface Claim {
   untilMs: number;
 }
 
+/** A watch of this client. */
+export interface Watcher {
+  readonly request: ChangesRequest;
+  /** All events up to this revision were delivered. */
+  after: number;
+  /** The events of the next revision that have arrived, if it is split. */
+  partial: StoreEvent[];
+  isPaused: boolean;
+  isConnected: boolean;
+}
+
 /** Why a call to the store was made. */
 export type Purpose = "user" | "watch" | "renew" | "revoke" | "enqueue" | "read queue" | "wait";
 
@@ -51,12 +70,13 @@ export type Purpose = "user" | "watch" | "renew" | "revoke" | "enqueue" | "read 
 export interface PendingCall {
   readonly id: number;
   readonly purpose: Purpose;
+  /** A replica has pushed a result for it. */
+  isPushed?: true;
 }
 
 /** The state of the coordinator. */
 export interface CoordinatorState {
-  /** The next query of each watch. */
-  readonly watches: Map<number, ChangesRequest>;
+  readonly watches: Map<number, Watcher>;
   readonly claims: Map<number, Claim>;
   /** Waiters that are joining a queue, and waiters that have not started yet, oldest first. */
   readonly joining: Set<number>;
@@ -101,6 +121,14 @@ export const endCall = (s: CoordinatorState, call: number): PendingCall | undefi
   return pending;
 };
 
+/** Cancels the pending calls of a watch or claim. */
+export const cancelCalls = (s: CoordinatorState, io: CoordinatorIO, id: number): void => {
+  for (const call of s.callsOf.get(id) ?? []) {
+    endCall(s, call);
+    io.store.cancel(call);
+  }
+};
+
 /** A waiter has learned its position in the queue, or has ended. The next one from the backlog may start. */
 export const endJoining = (s: CoordinatorState, io: CoordinatorIO, id: number): void => {
   if (s.joining.delete(id) && s.backlog.size > 0) io.timers.admit.set(0);
@@ -115,8 +143,5 @@ export const forget = (s: CoordinatorState, io: CoordinatorIO, id: number): void
   io.timers.renew.cancel(id);
   io.timers.expire.cancel(id);
   io.timers.retry.cancel(id);
-  for (const call of s.callsOf.get(id) ?? []) {
-    endCall(s, call);
-    io.store.cancel(call);
-  }
+  cancelCalls(s, io, id);
 };

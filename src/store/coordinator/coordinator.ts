@@ -13,7 +13,7 @@ import {
   retryMs,
 } from "./coordinator-state.ts";
 import { admit, contend, onEnqueued, onQueue, onWaited } from "./locks.ts";
-import { endWatch, onChanges, poll } from "./watches.ts";
+import { endWatch, onChanges, onProgressed, setConnected, setPaused, subscribe } from "./watches.ts";
 
 const onAnswer = (
   s: CoordinatorState,
@@ -49,6 +49,10 @@ const onOutcome = (
   else io.timers.retry.set(retryMs, id);
 };
 
+/** Continues a watch or claim whose query has failed. */
+const retry = (s: CoordinatorState, io: CoordinatorIO, id: number): void =>
+  s.watches.has(id) ? subscribe(s, io, id) : contend(s, io, id);
+
 const onResult = (
   s: CoordinatorState,
   io: CoordinatorIO,
@@ -58,15 +62,37 @@ const onResult = (
 ): void => {
   const pending = endCall(s, call);
   if (pending === undefined) return;
-  const { id, purpose } = pending;
-  if (outcome.kind === "failed") io.timers.retry.set(retryMs, id);
-  else if (purpose === "watch") onChanges(s, io, rules, id, outcome.result);
+  const { id, purpose, isPushed = false } = pending;
+  if (outcome.kind === "failed") {
+    if (purpose === "watch" && outcome.why !== "cancelled") setConnected(s, io, id, false);
+    // A call that has worked can't be part of a busy loop, so it needs no back-off.
+    if (isPushed) retry(s, io, id);
+    else io.timers.retry.set(retryMs, id);
+  } else if (purpose === "watch") onChanges(s, io, rules, id, outcome.result);
   else if (purpose === "wait") onWaited(s, io, rules, id, outcome.result);
   else onQueue(s, io, id, outcome.result);
 };
 
+/** A result of a watch or waiter, whose call goes on. */
+const onPushed = (
+  s: CoordinatorState,
+  io: CoordinatorIO,
+  rules: CoordinatorRules,
+  call: number,
+  result: StoreResult,
+): void => {
+  const pending = s.calls.get(call);
+  if (pending === undefined) return;
+  pending.isPushed = true;
+  if (pending.purpose === "watch") return onChanges(s, io, rules, pending.id, result);
+  if (result.kind === "changes" && result.events.length === 0) return;
+  endCall(s, call);
+  io.store.cancel(call);
+  onWaited(s, io, rules, pending.id, result);
+};
+
 /**
- * The client's side of watches, leases and locks. A watch is a series of long polls. A lease is renewed through the
+ * The client's side of watches, leases and locks. A watch is a query that it follows. A lease is renewed through the
  * log, and the client considers it lost before the replicas can expire it. A lock is a queue of leased keys, and the
  * client with the oldest key holds it. Each waiter watches only its predecessor.
  *
@@ -89,10 +115,11 @@ export const coordinator = (changed: Partial<CoordinatorRules> = {}): Module<Coo
     upon: {
       request: {
         watch(s, io, id, request) {
-          s.watches.set(id, request);
-          poll(s, io, id);
+          s.watches.set(id, { request, after: request.after, partial: [], isPaused: false, isConnected: false });
+          subscribe(s, io, id);
         },
-        pull: poll,
+        setPaused,
+        askProgress: (_s, io) => io.store.askProgress!(),
         acquire(s, io, id, ttlMs, lock) {
           s.claims.set(id, { ttlMs, lock, lease: 0, token: 0, awaited: "", isAcquired: false, sentMs: 0, untilMs: 0 });
           if (lock?.waits !== true) return renew(s, io, id);
@@ -107,13 +134,17 @@ export const coordinator = (changed: Partial<CoordinatorRules> = {}): Module<Coo
       },
       store: {
         outcome: (s, io, call, outcome) => onOutcome(s, io, rules, call, outcome),
-        result: (s, io, call, outcome) => onResult(s, io, rules, call, outcome),
+        result(s, io, call, outcome, moreFrom) {
+          if (moreFrom !== undefined && outcome.kind === "answer") onPushed(s, io, rules, call, outcome.result);
+          else onResult(s, io, rules, call, outcome);
+        },
+        progressed: onProgressed,
       },
       timer: {
         admit,
         renew,
         expire: (s, io, id) => (s.claims.has(id) ? endClaim(s, io, id, { kind: "lost" }) : onReleased(s, io, id)),
-        retry: (s, io, id) => (s.watches.has(id) ? poll(s, io, id) : contend(s, io, id)),
+        retry,
       },
     },
   };

@@ -81,7 +81,7 @@ export const onEnqueued = (s: CoordinatorState, io: CoordinatorIO, id: number, r
 /** A waiter watches only its predecessor, so a release wakes one client. The holder watches its own key. */
 const waitForDeletion = (s: CoordinatorState, io: CoordinatorIO, id: number, after: number): void => {
   const keys = { key: s.claims.get(id)!.awaited };
-  io.store.query(newCall(s, id, "wait"), { kind: "changes", keys, after, only: "delete" }, "linearizable");
+  io.store.follow!(newCall(s, id, "wait"), { kind: "changes", keys, after, only: "delete" });
 };
 
 /** Handles a read of the client's own key and its predecessor. Without a predecessor, the client holds the lock. */
@@ -97,7 +97,7 @@ export const onQueue = (s: CoordinatorState, io: CoordinatorIO, id: number, resu
   if (predecessor === undefined) reportAcquired(s, io, id);
 };
 
-/** A long poll for the awaited key has ended: the key was deleted, still exists, or its history was compacted. */
+/** The watch of the awaited key has ended: the key was deleted, still exists, or its history was compacted. */
 export const onWaited = (
   s: CoordinatorState,
   io: CoordinatorIO,

@@ -77,6 +77,13 @@ export const storeMutants: readonly Mutant[] = [
     "WATCH3",
   ),
   onOneReplica(
+    "watch/early-progress",
+    "service/watch",
+    "A replica reports its revision to all watches, also to those whose events it has not sent yet.",
+    { reportedBehind: () => [] },
+    "WATCH7",
+  ),
+  onOneReplica(
     "lease/no-grace",
     "service/lease",
     "A lease is charged for the whole step of time in which it was renewed.",

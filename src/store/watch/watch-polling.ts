@@ -8,30 +8,53 @@ import type { KeyValueState } from "../kv/key-value-state.ts";
 import { liesIn, spanOf } from "../kv/span.ts";
 import type { ChangesRequest, StoreQuery, StoreResult } from "../leases/coordination-types.ts";
 
+/** If one log entry changes more keys, listing them would take too long, and every watch is woken instead. */
+const listedKeysMax = 10_000;
+
 /** Watches wait at a replica until one of their keys changes. */
 export const watchPolling = (disk: Disk): LongPolling<KeyValueState, StoreQuery, StoreResult> => ({
-  isEmpty: (result) => result.kind === "changes" && result.events.length === 0 && result.more !== true,
+  isEmpty: (result) =>
+    result.kind === "changes" && result.events.length === 0 && result.more !== true && result.skip === undefined,
   position: ({ revision }) => revision,
-  resumed: (query, after) => ({ ...(query as ChangesRequest), after }),
+  resumed(query, after) {
+    const request = query as ChangesRequest;
+    // A request that skips a part of the next revision must keep doing so until that revision is behind it.
+    if (after === request.after) return request;
+    return request.skip === undefined ? { ...request, after } : { ...request, after, skip: 0 };
+  },
   topicOf(query) {
     const { key, end = "" } = (query as ChangesRequest).keys;
     return end === "" ? key : null;
   },
+  rangeOf: (query) => spanOf((query as ChangesRequest).keys),
   changesSince({ history }, position) {
+    const horizon = recentRevision(history!);
     const changed: Bytes[] = [];
-    visitChanges(history!, disk, { after: position }, (key) => changed.push(key) > 0);
-    changed.sort();
-    const recent = recentRevision(history!);
+    // After a restore or a snapshot, the history may lack some of these changes.
+    const isKnown = position + 1 >= history!.oldest;
+    if (isKnown) visitChanges(history!, disk, { after: position }, (key) => changed.push(key) <= listedKeysMax);
+    if (!isKnown || changed.length > listedKeysMax) return { horizon, concern: () => true };
+    let sorted: Bytes[] | undefined;
     return {
       topics: changed,
-      horizon: recent,
+      horizon,
       concern(query) {
         const { keys, after } = query as ChangesRequest;
-        // A watch of quiet keys learns the revision in time, or it could not resume at another replica.
-        if (after + 1 < recent) return true;
-        const first = changed[countBelow(changed, keys.key)];
+        // A long poll of quiet keys learns the revision in time, or it could not resume at another replica.
+        if (after + 1 < horizon) return true;
+        sorted ??= changed.toSorted();
+        const first = sorted[countBelow(sorted, keys.key)];
         return first !== undefined && liesIn(first, spanOf(keys));
       },
     };
+  },
+  following: {
+    // Clients omit `skip`, since they don't know yet whether this replica accepts it.
+    first: (query) => ((query as ChangesRequest | null)?.kind === "changes" ? { skip: 0, ...query } : query),
+    next(query, result, revision) {
+      if (result.kind !== "changes") return null;
+      const next = { ...(query as ChangesRequest), after: result.until, skip: result.skip ?? 0 };
+      return { query: next, isCurrent: result.until === revision };
+    },
   },
 });

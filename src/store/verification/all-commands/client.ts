@@ -78,10 +78,11 @@ export const anyRequestClient: Module<Spec> = {
     },
     coordinator: {
       outcome: (s, io, id, outcome) => receive(s, io, id, { kind: "outcome", outcome }),
-      changed(s, io, id, events, until) {
-        receive(s, io, id, { kind: "changed", events, until });
-        io.coordinator.pull(id);
+      changed: (s, io, id, events, until) => receive(s, io, id, { kind: "changed", events, until }),
+      progressed(s, io, ids, until) {
+        for (const id of ids) receive(s, io, id, { kind: "changed", events: [], until });
       },
+      connected: () => undefined,
       renewed(s, io, id, lease, untilMs) {
         s.journal.push([id, { kind: "renewed", lease, forMs: untilMs - io.clock("monotonic") }]);
         see(s.seen, { lease });
@@ -101,6 +102,7 @@ export const anyRequestClient: Module<Spec> = {
     },
     store: {
       outcome: () => undefined,
+      progressed: () => undefined,
       result(s, io, call, outcome) {
         if (call > queryCallMin) receive(s, io, call - queryCallMin, { kind: "result", outcome });
       },

@@ -69,6 +69,8 @@ interface Clients {
 /** Default handlers that ignore the coordinator's indications. */
 export const coordinatorIgnored: Record<keyof Coordinator["indications"], () => void> = {
   changed: () => undefined,
+  progressed: () => undefined,
+  connected: () => undefined,
   renewed: () => undefined,
   acquired: () => undefined,
   ended: () => undefined,
@@ -166,7 +168,8 @@ export const coordinationSetup = (rules: Partial<CoordinationRules>, about: Clie
       processes: processesOf(rules, about, drawVariant(draw)),
       faults: { crashes: draw.pick("crashes", [2, 6]) },
     }),
-    windowMs,
+    // A restore should often come while a lock is held, and the first locks take most of the usual window.
+    windowMs: isRestored ? 2 * windowMs : windowMs,
     // An obligation that is never met counts as a violation only if eight such timeouts fit into the event limit.
     patienceMs: 2_500 + workMs,
     adversaryIn: "consensus/flp",

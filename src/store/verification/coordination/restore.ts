@@ -82,9 +82,9 @@ const worker: Module<Spec> = {
         io.coordinator.release(s.claim);
         io.up.done();
       },
-      changed(_s, io, watch, _events, until) {
-        io.up.saw({ kind: "changes", watch, until });
-        io.coordinator.pull(watch);
+      changed: (_s, io, watch, _events, until) => io.up.saw({ kind: "changes", watch, until }),
+      progressed(_s, io, watches, until) {
+        for (const watch of watches) io.up.saw({ kind: "changes", watch, until });
       },
       ended(s, io, id, ending) {
         if (id === s.claim && s.grant === null) acquire(s, io);

@@ -10,17 +10,19 @@ import { prefixKeys } from "../../kv/prefix-keys.ts";
 import { storeLabels } from "../labels.ts";
 import { type CoordinationRules, coordinationSetup, coordinatorIgnored } from "./cluster.ts";
 import { guarantee, type Observations, requestsEnd } from "./observations.ts";
+import { orderedProgress } from "./ordered-progress.ts";
 
 type Spec = {
   provides: {
     readonly requests: {
-      /** Puts keys in one transaction, and waits until the client's watch has reached that revision. */
-      readonly write: (keys: readonly string[], value: string) => void;
+      /** Puts keys in one transaction, and waits until the client's watch has reached that revision. Meanwhile the client pauses its watch for `pauseMs` after each batch. */
+      readonly write: (keys: readonly string[], value: string, pauseMs?: number) => void;
     };
     readonly indications: Observations;
   };
   uses: { coordinator: Coordinator };
-  state: { lastId: number; changes: readonly RecordedChange[]; seen: number; awaited: number | null };
+  state: { lastId: number; changes: readonly RecordedChange[]; seen: number; awaited: number | null; pauseMs: number };
+  timers: { resume: [id: number] };
 };
 
 const prefix = "a";
@@ -39,10 +41,11 @@ const endIfSeen = (s: Spec["state"], io: IO<Spec>): void => {
 const watcher: Module<Spec> = {
   name: "client that writes and watches",
   source: "the contract",
-  init: () => ({ lastId: 0, changes: [], seen: 0, awaited: null }),
+  init: () => ({ lastId: 0, changes: [], seen: 0, awaited: null, pauseMs: 0 }),
   upon: {
     request: {
-      write(s, io, keys, value) {
+      write(s, io, keys, value, pauseMs = 0) {
+        s.pauseMs = pauseMs;
         if (s.lastId === 0) watchFrom(s, io, 2);
         s.changes = keys.map((key) => ({ key, value }));
         io.coordinator.execute(++s.lastId, {
@@ -58,6 +61,7 @@ const watcher: Module<Spec> = {
       outcome(s, io, _id, outcome) {
         s.awaited = outcome.kind === "answer" ? outcome.answer.revision : 0;
         if (s.awaited > 0) io.up.observed({ kind: "write", revision: s.awaited, changes: s.changes });
+        if (s.seen < s.awaited) io.coordinator.askProgress();
         endIfSeen(s, io);
       },
       changed(s, io, id, changes, until) {
@@ -67,7 +71,15 @@ const watcher: Module<Spec> = {
           value: entry && bytesOf(entry.value as Uint8Array),
         }));
         io.up.observed({ kind: "events", watch: `${io.self}.${id}`, events, revision: until });
-        io.coordinator.pull(id);
+        s.seen = until;
+        endIfSeen(s, io);
+        if (s.pauseMs === 0) return;
+        io.coordinator.setPaused(id, true);
+        io.timers.resume.set(s.pauseMs, id);
+      },
+      progressed(s, io, ids, until) {
+        for (const id of ids)
+          io.up.observed({ kind: "events", watch: `${io.self}.${id}`, events: [], revision: until });
         s.seen = until;
         endIfSeen(s, io);
       },
@@ -75,6 +87,7 @@ const watcher: Module<Spec> = {
         if (ending.kind === "refused" && ending.oldest !== undefined) watchFrom(s, io, ending.oldest);
       },
     },
+    timer: { resume: (_s, io, id) => io.coordinator.setPaused(id, false) },
   },
 };
 
@@ -101,7 +114,11 @@ export const watchScenario: AnyScenario = scenario({
       calls: (draw, client) =>
         Array.from({ length: calls }, (_, call) => ({
           request: "write",
-          args: [draw.pick("keys", [["a1"], ["a1", "a2"], ["a1", "b", "a2"], ["b"]]), `${client}.${call + 1}`],
+          args: [
+            draw.pick("keys", [["a1"], ["a1", "a2"], ["a1", "b", "a2"], ["b"]]),
+            `${client}.${call + 1}`,
+            draw.pick("slow reader", [0, 0, 0, 100]),
+          ],
           afterMs: draw.pause("pause", 150),
           until: ["done"],
         })),
@@ -112,6 +129,7 @@ export const watchScenario: AnyScenario = scenario({
         guarantee("WATCH4", "Atomic"),
         guarantee("WATCH5", "No creation"),
         requestsEnd("WATCH6", "Progress", "A watch eventually reaches the revision of each write of its client."),
+        orderedProgress("WATCH7"),
       ],
     }),
 });
