@@ -44,7 +44,7 @@ it.each([{ changesMax: 3 }, { changesMax: 250 }, { changesMax: 500, historyBytes
       if (requests.oneIn(30)) {
         const chunks = chunksOf(store.machine.slicing, store.machine.slicing.view(store.state));
         state = chunks.reduce<typeof state>((own, chunk) => old.slicing!.restore(own, chunk, 2), old.init());
-      } else if (requests.oneIn(30)) {
+      } else if (requests.oneIn(29)) {
         store = new HostedStore(limits, layout);
         for (const chunk of chunksOf(old.slicing!, old.slicing!.view(state)))
           store.machine.slicing.restore(store.state, chunk, 2);
