@@ -32,6 +32,7 @@ export const applyCommitted = (
     bytes += size;
     if (bytes >= appliedBytesPerStepMax) end = index;
   }
+  if (s.appliedBytes !== undefined) s.appliedBytes += bytes;
   if (end > s.lastApplied) s.lastApplied = rules.appliedAfterPage(end, committed);
   if (s.lastApplied < committed) {
     io.mark("applies in more than one step");

@@ -71,6 +71,8 @@ export interface Progress {
   readonly inflight: Inflight[];
   inflightBytes: number;
   transfer: Transfer | null;
+  /** The index of the snapshot with files that it was sent, until it has caught up with the log. */
+  installs?: LogIndex;
 }
 
 /** Reads that share a round. All of them arrived before it started. */
@@ -198,6 +200,9 @@ export interface RaftState {
   folders?: number;
   /** Files that the user has dropped, and a snapshot still needs. */
   unusedFiles?: readonly string[];
+  /** The bytes of the commands applied since the first snapshot with files, and that number at later snapshots. */
+  appliedBytes?: number;
+  logMarks?: readonly { readonly index: LogIndex; readonly bytes: number }[];
   /** The latest leadership indication. */
   said: { readonly role: Role; readonly term: Term; readonly leader: NodeId | null };
 }

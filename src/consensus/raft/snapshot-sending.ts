@@ -11,6 +11,7 @@ export const beginTransfer = (s: RaftState, io: RaftIO, progress: Progress): voi
   if (snapshot === null) return io.note("neither log nor snapshot available for", progress.node, s.lastIncludedIndex);
   io.mark("sends a snapshot");
   progress.phase = "snapshot";
+  if (snapshot.head.files !== undefined) progress.installs = snapshot.head.lastIncludedIndex;
   progress.transfer = { snapshot, next: 0, acknowledged: 0, acknowledgedBefore: 0 };
 };
 

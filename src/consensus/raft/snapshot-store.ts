@@ -1,6 +1,7 @@
 import type { LocalFiles } from "../../model/files/checked-file.ts";
 import { hashPlain, hashWord } from "../../model/index.ts";
 import { forgetBefore, termAt } from "./log.ts";
+import { firstForFollowers } from "./log-retention.ts";
 import type { Settings } from "./raft-options.ts";
 import type { RaftIO, RaftState, StoredSnapshot } from "./raft-state.ts";
 import type { LogIndex } from "./replicated-log.ts";
@@ -96,6 +97,8 @@ const forgetEntries = (s: RaftState, io: RaftIO, settings: Settings, index: LogI
     const needed = progress?.transfer?.snapshot.head.lastIncludedIndex;
     if (needed !== undefined) first = Math.min(first, Math.max(needed + 1, index + 1 - entriesKeptInTransfer));
   }
+  const files = io.disk.snapshot.value?.head.files;
+  if (files !== undefined) first = firstForFollowers(s, io, files, index, first);
   if (first > entries.first) forgetBefore(s, io, first);
 };
 

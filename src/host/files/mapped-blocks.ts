@@ -9,6 +9,8 @@ export class MappedBlocks implements BlockCache {
   /** For each slot, the file and the block that it has. */
   #tags = new Float64Array(0);
   #folder = "";
+  #lastFile = 0;
+  #lastOffset = 0;
 
   constructor(blockBytes: number, bytesMax: number) {
     this.#blockBytes = blockBytes;
@@ -30,6 +32,10 @@ export class MappedBlocks implements BlockCache {
     return true;
   }
 
+  wasLastKept(file: number, offset: number): boolean {
+    return file === this.#lastFile && offset >= this.#lastOffset && offset < this.#lastOffset + 2 * this.#blockBytes;
+  }
+
   keep(folder: string, file: number, offset: number, bytes: Uint8Array, at: number): void {
     const size = this.#blockBytes;
     if (folder !== this.#folder) {
@@ -38,6 +44,8 @@ export class MappedBlocks implements BlockCache {
       if (this.#bytes.length === 0) this.#bytes = new Uint8Array(this.#slots * size);
       this.#tags = new Float64Array(2 * this.#slots);
     }
+    this.#lastFile = file;
+    this.#lastOffset = offset;
     const slot = this.#slotOf(file, offset / size);
     this.#tags[2 * slot] = file;
     this.#tags[2 * slot + 1] = offset / size;
@@ -46,6 +54,6 @@ export class MappedBlocks implements BlockCache {
 
   /** The blocks of a file get consecutive slots, from a start that the golden ratio spreads evenly. */
   #slotOf(file: number, block: number): number {
-    return (Math.floor(((file * 0.618_033_988_7) % 1) * this.#slots) + block) % this.#slots;
+    return (Math.floor((Math.imul(file, 0x9e37_79b9) >>> 0) * (this.#slots / 0x1_0000_0000)) + block) % this.#slots;
   }
 }

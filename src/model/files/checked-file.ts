@@ -68,7 +68,9 @@ const sumAt = (bytes: Uint8Array, at: number): number =>
   (bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)) >>> 0;
 
 /** Longer reads would push many other blocks out of the cache. */
-const cachedReadBytesMax = 65_536;
+const cachedReadBytesMax = 32_768;
+/** A read that continues the last one is probably one of many in a row. It fetches so many more blocks. */
+const blocksAhead = 15;
 
 /** Reads a range within `head`, and verifies the blocks that it touches. Damage ends the process. */
 export const readChecked = (
@@ -85,7 +87,8 @@ export const readChecked = (
   if (length === 0 || store.cache?.read(folder, head.file, offset, content) === true) return content;
   const name = fileName(folder, head.file);
   const first = offset - (offset % blockBytes);
-  const last = Math.min(head.length, Math.ceil(end / blockBytes) * blockBytes);
+  const ahead = store.cache?.wasLastKept(head.file, offset) === true ? blocksAhead : 0;
+  const last = Math.min(head.length, (Math.ceil(end / blockBytes) + ahead) * blockBytes);
   const start = storedLength(first, blockBytes);
   const size = storedLength(last, blockBytes) - start;
   const stored = store.read(name, start, size);
@@ -97,7 +100,7 @@ export const readChecked = (
       store.damaged(name, start + at);
     if (count === blockBytes && length <= cachedReadBytesMax) store.cache?.keep(folder, head.file, from, stored, at);
     const [low, high] = [Math.max(from, offset), Math.min(from + count, end)];
-    content.set(stored.subarray(at + low - from, at + high - from), low - offset);
+    if (low < high) content.set(stored.subarray(at + low - from, at + high - from), low - offset);
   }
   return content;
 };

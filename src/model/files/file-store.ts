@@ -2,6 +2,8 @@
 export interface BlockCache {
   /** Fills `into` from an offset of a file's content. Returns false if a block is missing. */
   read(folder: string, file: number, offset: number, into: Uint8Array): boolean;
+  /** Whether this offset lies in the block that was kept last, or in the next one. */
+  wasLastKept(file: number, offset: number): boolean;
   /** Copies the block that begins at this offset of a file's content, and at `at` in `bytes`. */
   keep(folder: string, file: number, offset: number, bytes: Uint8Array, at: number): void;
 }

@@ -1,0 +1,84 @@
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { KeyValueClient } from "../../../src/client/index.ts";
+import { replicatedService } from "../../../src/replication/index.ts";
+import { type AnyService, readReplicaConfiguration } from "../../../src/server/index.ts";
+import { keyValueMachine } from "../../../src/store/index.ts";
+import { eventually } from "../processes/replica-processes.ts";
+import { LocalReplicas } from "./local-replicas.ts";
+
+const service = replicatedService(keyValueMachine(), { replica: { snapshotEvery: 200 } }) as AnyService;
+// Only the leader keeps its log for a follower, so a busy machine must not cause an election.
+const start = () => LocalReplicas.start({ service, raft: { entriesKept: 1, electionTimeoutMs: 20_000 } });
+const connect = ({ cluster }: LocalReplicas) =>
+  KeyValueClient.open({ cluster: cluster.clusterFile, timeoutMs: 60_000 });
+const folderOf = ({ cluster }: LocalReplicas, id: number): string =>
+  join(readReplicaConfiguration(cluster.replicaFiles.get(id)!).directory, "files");
+const valueOf = (number: number): string => `${number}`.padEnd(50_000, "-");
+
+const putMany = async (kv: KeyValueClient, from: number, to: number): Promise<void> => {
+  for (let number = from; number < to; number++) await kv.put(`key ${number % 50}`, valueOf(number));
+};
+
+const catchUp = async (replicas: LocalReplicas, id: number): Promise<void> => {
+  const goal = Math.max(...[...replicas.servers.values()].map((server) => server.status().applied));
+  const late = await replicas.startOne(id);
+  await eventually("it catches up", () => late.status().applied >= goal);
+};
+
+it("a short absence is made up from the log, a long one by the files, and the history survives both", async () => {
+  await using replicas = await start();
+  await using kv = await connect(replicas);
+  await putMany(kv, 0, 60);
+  const id = [0, 1, 2].find((each) => replicas.servers.get(each)!.status().role !== "leader")!;
+  const received = () => readdirSync(folderOf(replicas, id)).filter((name) => name.includes("r"));
+  const { applied } = [...replicas.servers.values()]
+    .map((server) => server.status())
+    .find(({ role }) => role === "leader")!;
+  await eventually("it is current", () => replicas.servers.get(id)!.status().applied >= applied);
+  // It may have joined late.
+  const before = received();
+  await replicas.stopOne(id);
+  await putMany(kv, 60, 75);
+  await catchUp(replicas, id);
+  expect(received().filter((name) => !before.includes(name))).toEqual([]);
+  await replicas.stopOne(id);
+  await putMany(kv, 75, 260);
+  await catchUp(replicas, id);
+  expect(received().filter((name) => !before.includes(name))).not.toEqual([]);
+  await kv.connection.transferLeadership(id);
+  expect((await kv.get("key 3", { revision: 55 }))?.text).toBe(valueOf(53));
+  expect((await kv.get("key 3"))?.text).toBe(valueOf(253));
+  expect(replicas.failures).toEqual([]);
+});
+
+it("a flipped bit in any of the store's files ends the replica, and is never served", async () => {
+  await using replicas = await LocalReplicas.start({ service, replicas: 1 });
+  const keys = Array.from({ length: 1_500 }, (_, number) => `key ${number % 500}`);
+  {
+    await using kv = await connect(replicas);
+    await Promise.all(keys.map((key) => kv.put(key, key.padEnd(400, "-"))));
+    const { applied } = replicas.servers.get(0)!.status();
+    for (const number of [1, 2]) await kv.put("last", valueOf(number).repeat(5));
+    await eventually("a checkpoint", () => replicas.servers.get(0)!.status().snapshot > applied);
+  }
+  await replicas.stopOne(0);
+  const files = readdirSync(folderOf(replicas, 0)).map((name) => join(folderOf(replicas, 0), name));
+  expect(files.length).toBeGreaterThan(3);
+  for (const file of files) {
+    const intact = readFileSync(file);
+    writeFileSync(file, intact.with(intact.length >> 1, intact[intact.length >> 1]! ^ 4));
+    replicas.failures.length = 0;
+    const server = await replicas.startOne(0);
+    const kv = await connect(replicas);
+    const reading = (async () => {
+      for await (const { key, entry } of kv.watch({ prefix: "" }, { fromRevision: 2 }))
+        expect(key === "last" || entry?.text === key.padEnd(400, "-")).toBe(true);
+    })();
+    await eventually("the replica ends", () => replicas.failures.length > 0);
+    expect(replicas.failures[0]).toMatchObject({ code: "LOG_CORRUPT", file });
+    await Promise.all([kv.close(), reading, server.close()]);
+    writeFileSync(file, intact);
+  }
+});
