@@ -24,6 +24,7 @@ export {
   type LeaseOptions,
   type Lock,
   LockLostError,
+  type LockOptions,
   type ManualLeases,
   op,
   type PutOptions,

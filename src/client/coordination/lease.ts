@@ -67,8 +67,9 @@ const checkTtl = (ttlMs: number): void => {
 export const leaseSettings = (
   call: string,
   options: LeaseOptions,
+  known: KnownOptions<LeaseOptions> = leaseOptions,
 ): { ttlMs: number; signal: AbortSignal | undefined } => {
-  const signal = signalOf(call, options, leaseOptions);
+  const signal = signalOf(call, options, known);
   const { ttlMs = 10_000 } = options;
   checkTtl(ttlMs);
   return { ttlMs, signal };

@@ -1,3 +1,4 @@
+import type { KnownOptions } from "../../model/arguments/unknown-options.ts";
 import type { Grant, LockRequest } from "../../store/coordinator/coordinator-port.ts";
 import { fenceOf } from "../../store/coordinator/locks.ts";
 import type { Bytes, KeyValueOperation } from "../../store/index.ts";
@@ -33,6 +34,14 @@ export interface Lock extends AsyncDisposable {
   /** Releases the lock, as disposing does. Never fails: if the cluster is unreachable, the lock expires. */
   release(): Promise<void>;
 }
+
+/** Options of a lock. */
+export interface LockOptions extends LeaseOptions {
+  /** Identifies this holder or waiter, for example by host and process. `quorate lock NAME --queue` shows it. */
+  readonly value?: BytesLike;
+}
+
+const lockOptions: KnownOptions<LockOptions> = { ttlMs: true, signal: true, value: true };
 
 const nameLengthMax = 1_024;
 
@@ -106,11 +115,9 @@ export const takeLock = async (
   host: CoordinatorHost,
   name: string,
   waits: boolean,
-  options: LeaseOptions,
-): Promise<Lock | null> =>
-  await headOfQueue(
-    host,
-    name,
-    { prefix: queuePrefix("_locks", name), value: "", waits },
-    leaseSettings(waits ? "lock" : "tryLock", options),
-  );
+  options: LockOptions,
+): Promise<Lock | null> => {
+  const prefix = queuePrefix("_locks", name);
+  const settings = leaseSettings(waits ? "lock" : "tryLock", options, lockOptions);
+  return await headOfQueue(host, name, { prefix, value: toBytes(options.value ?? "", "value"), waits }, settings);
+};

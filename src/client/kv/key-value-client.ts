@@ -26,8 +26,8 @@ import { type CacheOptions, type KeyValueCache, openCache } from "../coordinatio
 import { CoordinatorHost } from "../coordination/coordinator-host.ts";
 import { campaign, type Leader, type Leadership, observeLeader, readLeader } from "../coordination/election.ts";
 import { type Lease, type LeaseOptions, type ManualLeases, manualLeases, takeLease } from "../coordination/lease.ts";
-import { type Lock, takeLock } from "../coordination/lock.ts";
 import { type Registration, type RegistrationOptions, register } from "../coordination/registration.ts";
+import { type Lock, type LockOptions, takeLock } from "../coordination/lock.ts";
 import { startWatch, type Watch, type WatchOptions } from "../coordination/watch.ts";
 import { deleteFirst } from "./delete-first.ts";
 import { type BytesLike, type Entry, entryOf, type KeySelector, toBytes, toKeys, toValue } from "./entries.ts";
@@ -273,12 +273,12 @@ export class KeyValueClient implements AsyncDisposable {
    *
    * @throws CommandError, QueryError, KeyValueError, UnsupportedError, ArgumentError, or the reason of the signal.
    */
-  async lock(name: string, options: LeaseOptions = {}): Promise<Lock> {
+  async lock(name: string, options: LockOptions = {}): Promise<Lock> {
     return (await takeLock(this.#coordinator, name, true, options))!;
   }
 
   /** Same as `lock`, but returns null if the lock is taken. */
-  tryLock(name: string, options: LeaseOptions = {}): Promise<Lock | null> {
+  tryLock(name: string, options: LockOptions = {}): Promise<Lock | null> {
     return takeLock(this.#coordinator, name, false, options);
   }
 

@@ -12,11 +12,13 @@ import { quotedBytes } from "../quoted-bytes.ts";
 import { untilStopped } from "../until-stopped.ts";
 import { exitNot, type KeyValueFlags } from "../with-client.ts";
 import { type FinishedCommand, runGuarded } from "./run-guarded.ts";
+import { showQueue } from "./show-queue.ts";
 
 /** Options of `quorate lock`. */
 export interface LockFlags extends KeyValueFlags {
   readonly ttl: number;
   readonly wait?: number;
+  readonly queue?: boolean;
 }
 
 /** Options of `quorate elect`. */
@@ -25,6 +27,9 @@ export interface ElectFlags extends LockFlags {
   readonly show?: boolean;
   readonly observe?: boolean;
 }
+
+/** What others see of this holder. */
+const processName = (): string => `${hostname()}:${process.pid}`;
 
 const ttlMsOf = ({ ttl }: LockFlags): number => Math.round(ttl * 1_000);
 
@@ -68,7 +73,7 @@ const acquire = async (
   flags: LockFlags,
   stop: AbortSignal,
 ): Promise<Lock | null> => {
-  const options = { ttlMs: ttlMsOf(flags), signal: stop };
+  const options = { ttlMs: ttlMsOf(flags), signal: stop, value: processName() };
   if (flags.wait === undefined) return client.lock(name, options);
   if (flags.wait === 0) return client.tryLock(name, options);
   const late = AbortSignal.timeout(Math.ceil(flags.wait * 1_000));
@@ -80,13 +85,15 @@ const acquire = async (
   }
 };
 
-const checkCommand = ([file]: readonly string[]): void => {
+const checkCommand = ([file]: readonly string[], { queue }: LockFlags): void => {
+  if (queue === true && file !== undefined) throw usage("--queue only reads the queue: leave out the command");
   if (file === "") throw usage("the name of the command is empty: write it after --");
 };
 
 export const lock = (name: string, command: readonly string[], flags: LockFlags): Promise<number> =>
   untilStopped(flags, async (client, signal) => {
-    checkCommand(command);
+    checkCommand(command, flags);
+    if (flags.queue === true) return showQueue(client, "_locks", name, { json: flags.json, signal });
     await using held = await acquire(client, name, flags, signal);
     if (held === null)
       throw new CliError(
@@ -104,8 +111,9 @@ const printLeader = (leader: Leader | null, { json }: ElectFlags): void => {
 
 export const elect = (name: string, command: readonly string[], flags: ElectFlags): Promise<number> =>
   untilStopped(flags, async (client, signal) => {
-    const { show = false, observe = false, value = `${hostname()}:${process.pid}` } = flags;
-    checkCommand(command);
+    const { show = false, observe = false, value = processName() } = flags;
+    checkCommand(command, flags);
+    if (flags.queue === true) return showQueue(client, "_elections", name, { json: flags.json, signal });
     if (!show && !observe) {
       await using held = await client.elect(name, value, { ttlMs: ttlMsOf(flags), signal });
       return await hold(held, command, signal, flags);
@@ -134,6 +142,14 @@ const declareHolder = (command: Command, finish: Finish, act: typeof elect): Com
     .argument("<NAME>")
     .argument("[COMMAND...]")
     .option("--ttl <SECONDS>", "how long others wait if this process dies", ttlSeconds, 10)
+    .addOption(
+      new Option("--queue", "only print the holder and the waiters; exit with 1 if there is no holder").conflicts([
+        "wait",
+        "value",
+        "show",
+        "observe",
+      ]),
+    )
     .addHelpText("after", holderText)
     .action(async (name, words, flags) => finish(await act(name, words, flags)));
 
