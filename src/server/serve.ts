@@ -27,8 +27,8 @@ const reportTo =
  * because a newer version of the state machine wrote the snapshot on its disk.
  *
  * Alarms and errors go to stderr, or to `onEvent` if it is set. A failure of the running replica goes to `onFailure`;
- * without it, it is thrown as an uncaught exception, which ends the process. `machine` and `quotaBytes` in the file are
- * only for `quorate serve`.
+ * without it, it is thrown as an uncaught exception, which ends the process. `machine`, `quotaBytes` and `retention`
+ * in the file are only for `quorate serve`.
  *
  * @throws ConfigurationError, SnapshotVersionError, and what `NodeHost.start` throws; the reason of `signal` if it is
  * aborted.

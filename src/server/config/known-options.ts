@@ -44,6 +44,7 @@ const configuration: KnownOptions<ReplicaConfiguration> = {
   pbft: true,
   machine: true,
   quotaBytes: true,
+  retention: true,
   snapshotEvery: true,
   admin: { host: true, port: true },
   security: securityOptions,

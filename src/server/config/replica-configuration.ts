@@ -3,10 +3,12 @@ import { dirname, resolve } from "node:path";
 import type { Address, Security } from "../../host/index.ts";
 import { aPath, checkValue } from "../../model/arguments/check-argument.ts";
 import type { NodeId } from "../../model/index.ts";
+import type { Retention } from "../../store/index.ts";
 import { ConfigurationError } from "../../wire/configuration-error.ts";
 import { addressAt, addressText, isPbft, memberMax, securityAt } from "../../wire/configuration-fields.ts";
 import { JsonFields } from "../../wire/json-fields.ts";
 import { pbftReplicasMin, pbftStoreBytesMax, tooFewForPbft } from "../../wire/pbft/limits.ts";
+import { parseRetention, retentionSyntax } from "./retention-text.ts";
 
 /** The addresses of a member, for other members and for clients. */
 export interface MemberAddresses {
@@ -53,6 +55,8 @@ export interface ReplicaConfiguration {
    * applies.
    */
   readonly quotaBytes: number;
+  /** How much history the key-value store keeps: by default ten minutes, and at most 1 GiB. The leader's value applies. */
+  readonly retention?: Retention;
   /**
    * Number of commands between two snapshots. Up to half as many log entries are kept after a snapshot, for replicas
    * that were disconnected for a short time. By default 40,000 commands and 5,000 entries.
@@ -83,7 +87,7 @@ const publicKeyAt = (fields: JsonFields): KeyObject => {
 };
 
 /** What Raft offers and PBFT does not. */
-const onlyRaft = ["joins", "electionTimeoutMs", "machine", "quotaBytes", "snapshotEvery"] as const;
+const onlyRaft = ["joins", "electionTimeoutMs", "machine", "quotaBytes", "retention", "snapshotEvery"] as const;
 
 /** Reads the keys of a replica on PBFT. */
 const pbftAt = (fields: JsonFields, folder: string): PbftKeys => {
@@ -96,6 +100,13 @@ const pbftAt = (fields: JsonFields, folder: string): PbftKeys => {
     signingKeyFile: resolve(folder, fields.text("signingKey")),
     publicKeys: new Map(members.map((member) => [member.number("id", 0, memberMax), publicKeyAt(member)])),
   };
+};
+
+const retentionAt = (fields: JsonFields): Retention => {
+  if (fields.has("machine")) throw fields.wrong("retention", 'absent with "machine": only the store has a history');
+  const retention = parseRetention(fields.textOrEmpty("retention"));
+  if (retention === null) throw fields.wrong("retention", retentionSyntax);
+  return retention;
 };
 
 const memberAt = (fields: JsonFields): MemberAddresses => {
@@ -175,6 +186,7 @@ export const readReplicaConfiguration = (path: string): ReplicaConfiguration => 
       : pbft === undefined
         ? quotaBytesDefault
         : pbftStoreBytesMax,
+    ...(fields.has("retention") ? { retention: retentionAt(fields) } : {}),
     ...(fields.has("snapshotEvery") ? { snapshotEvery: fields.number("snapshotEvery", 10, snapshotEveryMax) } : {}),
   };
   fields.noOthers();

@@ -15,6 +15,7 @@ import type { NodeId } from "../../model/index.ts";
 import { type ClusterFile, readClusterFile } from "../../wire/cluster-file.ts";
 import { ConfigurationError } from "../../wire/configuration-error.ts";
 import { memberMax } from "../../wire/configuration-fields.ts";
+import { readJsonFile } from "../../wire/json-file.ts";
 import { pbftReplicasMin, tooFewForPbft } from "../../wire/pbft/limits.ts";
 import { makeSigningKeys } from "../pbft/signing-keys.ts";
 import { freePorts } from "./free-ports.ts";
@@ -79,6 +80,11 @@ export const readLocalCluster = (path: string): LocalCluster & { readonly file: 
       .filter(([, replicaFile]) => existsSync(replicaFile)),
   );
   return { directory, clusterFile, replicaFiles, file };
+};
+
+/** Sets fields in the configuration file of each replica. */
+export const configureReplicas = async ({ replicaFiles }: LocalCluster, fields: object): Promise<void> => {
+  for (const file of replicaFiles.values()) await writeJson(file, { ...(readJsonFile(file) as object), ...fields });
 };
 
 /**

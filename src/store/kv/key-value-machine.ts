@@ -5,6 +5,7 @@ import { withFiles } from "../../replication/files/with-files.ts";
 import { plainBytes } from "../../replication/plain-bytes.ts";
 import type { MachineOnVolume, Part, StateMachine, StateSize } from "../../replication/state-machine.ts";
 import { type Disk, defaultLayout, type Layout } from "../backend/stream.ts";
+import { checkRetention } from "../check-retention.ts";
 import { changesAfter } from "../history/changes.ts";
 import { emptyHistory, type Policy } from "../history/history.ts";
 import { policyOf } from "../history/retention.ts";
@@ -127,6 +128,7 @@ export const storeOnVolume = (
   limits: Partial<Limits>,
   layout: Layout = defaultLayout,
 ): StoreOnVolume => {
+  checkRetention(limits);
   const bounds: Limits = { ...keyValueLimits, ...coordinationLimits, ...limits };
   const disk: Disk = { ...layout, volume };
   return {

@@ -92,6 +92,8 @@ describe("cluster commands with invalid input", () => {
     [{ ...replica, cluster: "" }, /cluster must be a non-empty string; found ""/],
     [{ ...replica, security: { kind: "none" } }, /security\.kind must be one of tls, open; found "none"/],
     [{ ...replica, security: { kind: "tls" } }, /security\.authority must be a non-empty string; found nothing/],
+    [{ ...replica, retention: "500M" }, /retention must be off, or up to three bounds .*; found "500M"/],
+    [{ ...replica, retention: "1h", machine: "m.ts" }, /retention must be absent with "machine"/],
     [{ ...replica, quotaBytes: 0.5 }, /quotaBytes must be a whole number/],
     [
       { ...replica, adminNames: ["db-0:7800"] },

@@ -28,7 +28,11 @@ const serviceIn = (exports: readonly unknown[], file: string): AnyService => {
 export const loadService = async ({
   machine: file,
   quotaBytes,
-}: Pick<ReplicaConfiguration, "machine" | "quotaBytes">): Promise<AnyService> => {
-  if (file === undefined) return replicatedService(keyValueMachine({ storeBytesMax: quotaBytes })) as AnyService;
+  retention,
+}: Pick<ReplicaConfiguration, "machine" | "quotaBytes" | "retention">): Promise<AnyService> => {
+  if (file === undefined)
+    return replicatedService(
+      keyValueMachine({ storeBytesMax: quotaBytes, ...(retention && { retention }) }),
+    ) as AnyService;
   return serviceIn(await importStateMachine(file), file);
 };

@@ -1,5 +1,6 @@
 import { closeSync, openSync } from "node:fs";
 import type { Command } from "commander";
+import { shellWord } from "../../../host/shell-word.ts";
 import { usage } from "../../../runners/cli-error.ts";
 import {
   eventText,
@@ -10,6 +11,7 @@ import {
 import { addressText } from "../../../wire/index.ts";
 import { exitCodes } from "../../options/cluster-options.ts";
 import { deprecatedAlias, type Finish } from "../../options/common-options.ts";
+import { retentionOption, withRetention } from "../../options/retention-option.ts";
 import { StopRequest } from "../../process/stop-request.ts";
 import { sayFailure } from "../../terminal/say-failure.ts";
 import { complain, print } from "../../terminal/terminal.ts";
@@ -21,6 +23,7 @@ export interface ServeFlags {
   readonly config: string;
   readonly stopOnStdinEnd?: boolean;
   readonly bootstrap?: boolean;
+  readonly retention?: string;
 }
 
 /**
@@ -38,7 +41,7 @@ const isTerminalClosed = (hadTerminal: boolean): boolean => {
 
 /** Runs a replica until `stop` is received or it fails. Returns the exit code. */
 const runReplica = async (
-  options: Pick<ReplicaServerOptions, "configuration" | "service" | "founds">,
+  options: Pick<ReplicaServerOptions, "configuration" | "service" | "start" | "founds">,
   stop: StopRequest,
   onStart: (server: ReplicaServer) => void,
 ): Promise<number> => {
@@ -52,7 +55,6 @@ const runReplica = async (
   try {
     const server = await ReplicaServer.start({
       ...options,
-      start: startCommandOf(configuration.file),
       signal: starting.signal,
       onEvent: (event) => {
         const text = eventText(event);
@@ -74,7 +76,8 @@ const runReplica = async (
 };
 
 /** `quorate serve`: runs one replica until it receives a request to stop. */
-export const serve = async ({ config, bootstrap = false, stopOnStdinEnd = false }: ServeFlags): Promise<number> => {
+export const serve = async (flags: ServeFlags): Promise<number> => {
+  const { config, retention, bootstrap = false, stopOnStdinEnd = false } = flags;
   using stop = new StopRequest(["SIGINT", "SIGTERM"]);
   if (stopOnStdinEnd) stop.watchInput();
   const hadTerminal = process.stdin.isTTY || process.stdout.isTTY;
@@ -87,14 +90,15 @@ export const serve = async ({ config, bootstrap = false, stopOnStdinEnd = false 
   };
   process.on("SIGHUP", onHangUp);
   try {
-    const configuration = readReplicaConfiguration(config);
+    const configuration = withRetention(readReplicaConfiguration(config), retention);
     if (bootstrap && configuration.pbft !== undefined)
       throw usage("the replicas of a cluster on PBFT do not wait for each other: leave out --bootstrap");
     const service = await loadService(configuration);
+    const start = startCommandOf(configuration.file) + (retention ? ` --retention ${shellWord(retention)}` : "");
     // If the reader of the output exits first, the replica must still stop cleanly.
     for (const stream of [process.stdout, process.stderr])
       stream.removeAllListeners("error").on("error", () => undefined);
-    return await runReplica({ configuration, service, founds: bootstrap }, stop, (started) => {
+    return await runReplica({ configuration, service, start, founds: bootstrap }, stop, (started) => {
       server = started;
       if (isReloadPending) onHangUp();
     });
@@ -111,6 +115,7 @@ export const declareServe = (command: Command, finish: Finish): void => {
     .requiredOption("--config <FILE>", "the configuration file of the replica, such as `quorate up` creates")
     .option("--stop-on-stdin-end", "stop when standard input closes; for programs that start replicas")
     .option("--bootstrap", "start a new cluster without waiting for all voters; only once, on one replica")
+    .addOption(retentionOption("overrides the file"))
     .addOption(deprecatedAlias("--found", "bootstrap"))
     .addHelpText("after", exitCodes())
     .action(async (flags) => finish(await serve(flags)));

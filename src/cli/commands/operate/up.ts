@@ -19,11 +19,13 @@ import {
   renewLocalCertificates,
   replicasThatRun,
 } from "../../../server/index.ts";
+import { configureReplicas } from "../../../server/local-cluster/local-cluster.ts";
 import { addressText, type ClusterFile, type ReplicaReport, readClusterFile } from "../../../wire/index.ts";
 import { tooFewForPbft } from "../../../wire/pbft/limits.ts";
 import { exitCodes } from "../../options/cluster-options.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { dataDefault } from "../../options/data-default.ts";
+import { checkHasHistory, retentionOption } from "../../options/retention-option.ts";
 import { stopSignals } from "../../process/signals.ts";
 import { StopRequest } from "../../process/stop-request.ts";
 import { sayFailure } from "../../terminal/say-failure.ts";
@@ -40,6 +42,7 @@ export interface UpFlags {
   readonly data?: string;
   readonly restart?: boolean;
   readonly machine?: string;
+  readonly retention?: string;
   readonly consensus?: Consensus;
   readonly studio?: boolean;
   readonly json?: boolean;
@@ -123,11 +126,14 @@ const make = async (directory: string, flags: UpFlags): Promise<LocalCluster> =>
       throw usage(
         `the cluster in ${directory} runs ${machineOf(cluster) ?? "the key-value store"}, not ${machine}: name another directory with --data`,
       );
+    if (flags.retention !== undefined)
+      checkHasHistory(machineOf(cluster) !== undefined, cluster.file.consensus === "pbft");
     return cluster;
   }
   checkCount(replicas, consensus);
   if (consensus === "pbft" && machine !== undefined)
     throw usage("a cluster on PBFT runs the key-value store: leave out --machine, or use Raft");
+  if (flags.retention !== undefined) checkHasHistory(machine !== undefined, consensus === "pbft");
   // Load it first: if that fails, no files have been created yet.
   if (machine !== undefined) await loadService({ machine: resolve(machine), quotaBytes: 0 });
   const name = `quorate-${Math.floor(Math.random() * 2 ** 32).toString(36)}`;
@@ -197,6 +203,8 @@ const showRunning = async (directory: string, flags: UpFlags): Promise<number> =
   checkConsensus(directory, flags.consensus);
   const cluster = readLocalCluster(directory);
   warnOfCount(directory, cluster.file, flags.replicas);
+  if (flags.retention !== undefined)
+    complain("quorate: --retention has no effect on a running cluster: stop it first.");
   await using connection: Connection = await ServiceConnection.open({ cluster: cluster.clusterFile });
   const up = await awaitReports(connection);
   if (up.length === 0) {
@@ -333,6 +341,7 @@ export const up = async (flags: UpFlags): Promise<number> => {
     if (await hasOwnReplicas(directory)) return await showRunning(directory, flags);
     const cluster = await make(directory, flags);
     if (cluster.replicaFiles.size === 0) throw usage(`${directory} has no configuration file of a replica to start`);
+    if (flags.retention !== undefined) await configureReplicas(cluster, { retention: flags.retention });
     return await run(cluster, flags);
   } finally {
     await lock.release();
@@ -361,6 +370,7 @@ export const declareUp = (command: Command, finish: Finish): void => {
     )
     .addOption(new Option("--data <DIR>", "the data directory of the cluster").default(dataDefault))
     .option("--machine <FILE>", "your own state machine, exported by FILE, instead of the key-value store")
+    .addOption(retentionOption("saved for later starts"))
     .option("--restart", "restart a replica that exits")
     .option("--studio", "also serve the studio, as `quorate studio` does")
     .option("--json", "print JSON once the cluster has a leader")

@@ -1,0 +1,26 @@
+import { InvalidArgumentError, Option } from "commander";
+import { usage } from "../../runners/cli-error.ts";
+import { parseRetention, retentionSyntax } from "../../server/config/retention-text.ts";
+import type { ReplicaConfiguration } from "../../server/index.ts";
+
+/** The option's value is the text, which is valid. */
+export const retentionOption = (scope: string): Option =>
+  new Option(
+    "--retention <BOUNDS>",
+    `how much history the store keeps, such as 1h, 500MiB, 100000revisions, several of these with commas, or off (default: 10m,1GiB); ${scope}`,
+  ).argParser((text) => {
+    if (parseRetention(text) === null) throw new InvalidArgumentError(`Give ${retentionSyntax}.`);
+    return text;
+  });
+
+/** @throws CliError unless the replica runs the store on Raft. */
+export const checkHasHistory = (isCustom: boolean, isPbft: boolean): void => {
+  if (isCustom || isPbft)
+    throw usage(`${isPbft ? "a cluster on PBFT" : "a custom state machine"} has no history: leave out --retention`);
+};
+
+export const withRetention = (configuration: ReplicaConfiguration, text: string | undefined): ReplicaConfiguration => {
+  if (text === undefined) return configuration;
+  checkHasHistory(configuration.machine !== undefined, configuration.pbft !== undefined);
+  return { ...configuration, retention: parseRetention(text)! };
+};
