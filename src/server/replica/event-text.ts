@@ -29,6 +29,8 @@ export const eventText = (event: HostEvent | ReplicaEvent): string | null => {
       return `the state machine failed${event.untold === 0 ? "" : ` (${event.untold} earlier errors were not logged)`}: ${thrownText(event.error)}`;
     case "certificate expires":
       return `the certificate expires at ${new Date(event.atMs).toISOString()}: ${event.remedy}. The replica reloads the files by itself`;
+    case "quota exceeds memory":
+      return event.message;
     case "torn tail cut":
       return `truncated a torn write of ${event.bytes} bytes at the end of ${event.file}; it was never acknowledged`;
     case "queue overflow":

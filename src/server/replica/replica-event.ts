@@ -7,5 +7,7 @@ export type ReplicaEvent =
   | { readonly kind: "machine failed"; readonly error: unknown; readonly untold: number }
   /** The certificate or the CA expires within thirty days. Reported at the start and once a day. */
   | { readonly kind: "certificate expires"; readonly atMs: number; readonly remedy: string }
+  /** The store could run out of memory before it reaches its quota. Reported at the start. */
+  | { readonly kind: "quota exceeds memory"; readonly message: string }
   /** ALARM: another replica has a different state after the same entries. */
   | { readonly kind: "diverged"; readonly index: number; readonly peer: NodeId };

@@ -15,6 +15,7 @@ import { pbftHostOptions } from "../pbft/replica-stack.ts";
 import { RequestHandler } from "../requests/request-handler.ts";
 import { deprecatedOverrides } from "./deprecated-options.ts";
 import { MemberRegistry } from "./member-registry.ts";
+import { memoryLimits, quotaWarning } from "./quota-memory.ts";
 import { raftHostOptions } from "./raft-stack.ts";
 import type { ReplicaEvent } from "./replica-event.ts";
 import { ReplicaNode } from "./replica-node.ts";
@@ -136,6 +137,7 @@ export class ReplicaServer implements AsyncDisposable {
       configuration.pbft === undefined
         ? raftHostOptions(this.#options, marks)
         : pbftHostOptions(configuration, service.machine, this.#trust, pbftStack);
+    if (configuration.pbft === undefined) this.#compareQuota();
     await this.#node.start(consensus, timers, {
       ...this.#handler.replicaListener,
       onEvent: (event) => {
@@ -158,6 +160,14 @@ export class ReplicaServer implements AsyncDisposable {
     const { removedBy } = this.#node;
     if (removedBy !== null) this.#emit({ kind: "removed", peer: removedBy });
     this.#certificates.start();
+  }
+
+  /** Before the log is read: that may be what exhausts the memory. */
+  #compareQuota(): void {
+    const { name, setting: quotaBytes } = this.#options.service.machine;
+    if (name !== "key-value store" || quotaBytes === undefined) return;
+    const message = quotaWarning(quotaBytes, memoryLimits());
+    if (message !== null) this.#emit({ kind: "quota exceeds memory", message });
   }
 
   async #openAdmin(address: Address): Promise<AdminListener> {
