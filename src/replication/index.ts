@@ -1,6 +1,7 @@
 export type { Answered, HostedMachine, HostRules, MachineHostOptions } from "./apply/host-options.ts";
 export * from "./apply/machine-host.ts";
 export { type SnapshotChunk, SnapshotVersionError } from "./apply/service-snapshot.ts";
+export type { BackupStep } from "./backup-step.ts";
 export type { Service, ServiceClientOptions, ServiceClientRules } from "./client/client-options.ts";
 export { commandBytesMax } from "./client/client-state.ts";
 export * from "./client/service-client.ts";

@@ -42,6 +42,7 @@ const exitCodes: ReadonlyMap<string, number> = new Map([
   ["DIRECTORY_LOCKED", exitUnavailable],
   ["DIRECTORY_REFUSED", exitUsage],
   ["DISK_FULL", exitUnavailable],
+  ["DOWNLOAD", exitUnavailable],
   ["HISTORY_FORMAT", exitUsage],
   ["INITIAL_VALUE", exitUsage],
   ["KEY_VALUE", exitUsage],

@@ -1,6 +1,7 @@
 import { fieldsOf, kindsOf, optional, type Shape, wholeNumber } from "../model/index.ts";
 import { isUint8Array } from "../model/plain/realm.ts";
 import type { CommandRun, MemberAddress, ReplicaStatus, Restore, ToReplica } from "../replication/index.ts";
+import type { SnapshotRequest } from "./snapshot-protocol.ts";
 
 /**
  * The protocol version between clients and replicas. Since version 3, all but the first frame in each direction use the
@@ -89,6 +90,8 @@ export const clientHelloShape: Shape = fieldsOf<ClientHello>(
 const addressShape: Shape = fieldsOf<MemberAddress>({ peer: text, client: text });
 const wholeNumbers: Shape = (value) => Array.isArray(value) && value.every(wholeNumber);
 
+const consistency: Shape = (value) => value === "linearizable" || value === "serializable";
+
 const restoreFields: Shape = fieldsOf<Restore>({ after: wholeNumber, floor: wholeNumber });
 
 /** The highest floor of a restore: it leaves 10^15 revisions below the largest safe integer. */
@@ -120,14 +123,14 @@ const runShape: Shape = (value) => {
  * Validates the later messages of a client. Commands and queries are validated by the state machine. Unknown fields,
  * from newer clients, are ignored.
  */
-export const requestShape: Shape = kindsOf<ToReplica<unknown> | OperatorRequest>(
+export const requestShape: Shape = kindsOf<ToReplica<unknown> | OperatorRequest | SnapshotRequest>(
   {
     open: { token: wholeNumber },
     execute: { run: runShape },
     query: {
       ids: wholeNumbers,
       queries: Array.isArray,
-      consistency: (value) => value === "linearizable" || value === "serializable",
+      consistency,
       follows: optional((value) => typeof value === "boolean"),
     },
     unfollow: { ids: wholeNumbers },
@@ -138,6 +141,7 @@ export const requestShape: Shape = kindsOf<ToReplica<unknown> | OperatorRequest>
     transfer: { id: wholeNumber, to: wholeNumber },
     address: { id: wholeNumber, member: wholeNumber, address: (value) => value === null || addressShape(value) },
     restore: { id: wholeNumber, restore: restoreShape },
+    "save snapshot": { consistency },
     enable: { id: wholeNumber, feature: text },
     "change members": { id: wholeNumber, voters: wholeNumbers, learners: wholeNumbers, removed: wholeNumbers },
   },

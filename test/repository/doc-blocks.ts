@@ -87,12 +87,13 @@ const clusterCommands: ReadonlySet<string> = new Set([
   "member",
   "log",
   "certs",
+  "snapshot",
   "recover",
   "mark-restored",
   "maelstrom",
 ]);
 /** Cluster commands that have subcommands. */
-const commandGroups: ReadonlySet<string> = new Set(["kv", "lease", "member", "log", "maelstrom"]);
+const commandGroups: ReadonlySet<string> = new Set(["kv", "lease", "member", "log", "snapshot", "maelstrom"]);
 const helpTexts = new Map<string, ReturnType<typeof run>>();
 
 const helpOf = (folder: string, args: readonly string[]): ReturnType<typeof run> => {

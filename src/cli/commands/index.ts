@@ -187,6 +187,11 @@ export const commandGroups: readonly CommandGroup[] = [
         load: async () => (await import("./operate/log-dump.ts")).declareLog,
       },
       {
+        name: "snapshot",
+        summary: "save, verify and restore a backup of the whole state",
+        load: async () => (await import("./operate/snapshot/snapshot.ts")).declareSnapshot,
+      },
+      {
         name: "recover",
         summary: "continue with the only replica that is left of a cluster",
         load: async () => (await import("./operate/recover.ts")).declareRecover,

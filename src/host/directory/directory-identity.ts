@@ -107,7 +107,7 @@ export const featuresNeededIn = async (files: Files, directory: string): Promise
 export const needFeatures = (
   files: Files,
   directory: string,
-  { cluster, member, directory: name }: DirectoryIdentity,
+  { cluster, member, directory: name }: Omit<DirectoryIdentity, "format">,
   features: readonly string[],
 ): Promise<void> =>
   files.writeSmall(

@@ -11,6 +11,9 @@ export interface Feature {
 /** The feature with which client connections detect a dead peer. */
 export const heartbeatsFeature = "signs of life";
 
+/** The feature with which operators save snapshot files. */
+export const snapshotFilesFeature = "snapshot files";
+
 /**
  * All features of this release. A replica announces them in its greetings, and uses a new message, log entry or
  * snapshot format only with replicas that announce it. ARCHITECTURE.md says how to add one.
@@ -34,6 +37,7 @@ const features: readonly Feature[] = [
     since: "0.3.0",
   },
   { name: "checkpoints", allows: "Snapshots may refer to files, which follow their chunks.", since: "0.3.0" },
+  { name: snapshotFilesFeature, allows: "Clients may ask for a snapshot file.", since: "0.3.0" },
 ];
 
 /** The names of all features of this release. */

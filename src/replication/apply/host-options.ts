@@ -1,6 +1,7 @@
 import type { LocalFiles } from "../../model/files/checked-file.ts";
 import type { FileStore } from "../../model/files/file-store.ts";
 import type { IO, Port } from "../../model/index.ts";
+import type { BackupStep } from "../backup-step.ts";
 import type { CommandEnd, End, Entry, MemberAddress, RunEnd } from "../entry.ts";
 import type { FileTable, Pin } from "../files/file-table.ts";
 import type { Volume } from "../files/volume.ts";
@@ -51,8 +52,16 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
     readonly restore: (index: number, number: number, chunk: SnapshotChunk, isLast: boolean) => void;
     /** In place of `restore`, for the first chunk of a checkpoint. */
     readonly restoreWithFiles?: (index: number, header: SnapshotChunk, files: LocalFiles) => void;
+    /** Pins a view of the current state for a backup. */
+    readonly beginBackup?: (id: number) => void;
+    /** Requests the next chunks of a backup. */
+    readonly continueBackup?: (id: number) => void;
+    /** Discards the view of a backup. */
+    readonly endBackup?: (id: number) => void;
   };
   readonly indications: {
+    /** The answer to `beginBackup` or `continueBackup`. */
+    readonly backedUp?: (id: number, step: BackupStep) => void;
     /** An entry was applied. */
     readonly applied: (index: number, entry: Entry, end: End<Answer>) => void;
     /** The hash of the state right after an index. All replicas hash at the same indexes. */
@@ -158,6 +167,7 @@ export interface HostState<State, Answer, Query> extends ServiceData<State, Answ
    */
   lastHash: { readonly index: number; readonly hash: StateHash } | null;
   taking: OutgoingSnapshot<State> | null;
+  backups?: Map<number, OutgoingSnapshot<State>>;
   /** The snapshot being restored. No entry is applied until it is complete. */
   incoming: IncomingSnapshot<State, Answer> | null;
   answering: Map<number, Answering<State, Query>>;

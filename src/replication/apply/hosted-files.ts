@@ -38,7 +38,7 @@ export const retireTable = (s: Host, table: FileTable | undefined): void => {
 export const reportUnusedFiles = (s: Host, io: HostIO): void => {
   const { table, retired = [] } = s;
   if (table === undefined || table.removed.size + retired.length === 0) return;
-  const pins = [s.taking, ...s.answering.values()].flatMap((view) => view?.pin ?? []);
+  const pins = [s.taking, ...(s.backups?.values() ?? []), ...s.answering.values()].flatMap((view) => view?.pin ?? []);
   const names = [table, ...retired].flatMap((each) => takeUnused(each, pins));
   s.retired = retired.filter(({ folder }) => pins.some((pin) => pin.folder === folder));
   if (names.length > 0) io.up.unusedFiles!(names);

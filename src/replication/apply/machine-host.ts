@@ -3,6 +3,7 @@ import { assert, type Module } from "../../model/index.ts";
 import { hashOrFault, type StateMachine, sizeOrNull, slicingOf } from "../state-machine.ts";
 import { answerFurther, answerQueries } from "./answers.ts";
 import { apply, resumeApplying } from "./apply.ts";
+import { beginBackup, continueBackup, endBackup } from "./backups.ts";
 import { withDeferral } from "./deferral.ts";
 import { dropHeld, noHeldQueries } from "./held-queries.ts";
 import {
@@ -57,6 +58,9 @@ const handlersOf = (settings: Settings): Module<HostSpec<unknown, unknown, unkno
       },
       snapshot: (s, io, mayBeCheckpoint = false) => beginSnapshot(s, of(s, io), mayBeCheckpoint),
       slice: (s, io) => sliceSnapshot(s, io, of(s, io)),
+      beginBackup: (s, io, id) => beginBackup(s, io, of(s, io), id),
+      continueBackup: (s, io, id) => continueBackup(s, io, settings, id),
+      endBackup: (s, _io, id) => endBackup(s, id),
       restore: (s, io, index, _number, chunk, isLast) => restoreChunk(s, io, of(s, io), index, chunk, isLast),
       restoreWithFiles: (s, io, index, header, files) => restoreChunk(s, io, of(s, io), index, header, false, files),
     },

@@ -1,7 +1,8 @@
 import type { Configuration, MembershipChange, Refusal, Role, Term } from "../../consensus/raft/index.ts";
 import type { NodeId, Port } from "../../model/index.ts";
+import type { BackupStep } from "../backup-step.ts";
 import type { MemberAddress } from "../entry.ts";
-import type { ToClient, ToReplica } from "../service-messages.ts";
+import type { Consistency, ToClient, ToReplica } from "../service-messages.ts";
 import type { Remembered } from "../sessions/client-sessions.ts";
 import type { StateSize } from "../state-machine.ts";
 import type { Restore } from "../timeline.ts";
@@ -72,8 +73,16 @@ export interface ServiceReplica<Command, Answer, Query, Result> extends Port {
     readonly takeCommands: (takes: boolean) => void;
     /** Records the features that another replica announces whenever a session with it opens. */
     readonly learnFeatures: (peer: NodeId, features: readonly string[]) => void;
+    /** Starts a backup: a portable snapshot that the caller pulls. Absent with PBFT, like the next two. */
+    readonly beginBackup?: (id: number, consistency: Consistency) => void;
+    /** Requests the next chunks of a backup that has begun. */
+    readonly continueBackup?: (id: number) => void;
+    /** Abandons a backup. */
+    readonly endBackup?: (id: number) => void;
   };
   readonly indications: {
+    /** The answer to `beginBackup` or `continueBackup`. */
+    readonly backedUp?: (id: number, step: BackupStep) => void;
     /** A message to send to a client. */
     readonly reply: (client: number, message: ToClient<Answer, Result>) => void;
     /** Another replica has a different state after the same entries. It is unknown which of the two is wrong. */

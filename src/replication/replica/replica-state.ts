@@ -102,6 +102,8 @@ export interface ReplicaState<Query> {
   batch: QueryBatch<Query>[];
   /** Batches that wait for their read index, by request id. */
   reading: Map<number, readonly QueryBatch<Query>[]>;
+  /** The ids of backups that wait for their read index, by request id. */
+  backupReads?: Map<number, number>;
   /** The number of queries in `batch` and `reading`. */
   queries: number;
   /** Queries that no longer wait for the log. */

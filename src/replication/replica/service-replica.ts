@@ -1,6 +1,7 @@
 import type { Refusal } from "../../consensus/raft/index.ts";
 import type { Module } from "../../model/index.ts";
 import { onAnswered, onBackPressure, onDue, onPart, resetWork, resumeAnswering } from "./answering.ts";
+import { backupRequests, onBackupRead } from "./backups.ts";
 import { onAppended, onApplied, onCommitted, proposeCommands, refuseWaiting } from "./commands.ts";
 import { beginEpoch } from "./epochs.ts";
 import { onProgressDue, reportProgress } from "./feeds.ts";
@@ -39,6 +40,7 @@ const onRefused = (s: Replica, io: ReplicaIO, id: number, reason: Refusal, leade
   // proposed again.
   else s.closing.clear();
   if (s.operating.has(id)) return endOperation(s, io, id, reason);
+  onBackupRead(s, io, id, false);
   const waiting = s.proposed.get(id);
   const why = reason === "overloaded" ? "overloaded" : "not leader";
   if (waiting !== undefined) {
@@ -46,6 +48,11 @@ const onRefused = (s: Replica, io: ReplicaIO, id: number, reason: Refusal, leade
     return refuseWaiting(s, io, waiting, why, leader);
   }
   onReadRefused(s, io, id, why, leader);
+};
+
+const onRead = (s: Replica, io: ReplicaIO, id: number): void => {
+  onReadReady(s, io, id);
+  onBackupRead(s, io, id, true);
 };
 
 const marks: readonly string[] = ["a batch of commands", "a batch of queries", "a forwarded request", "a snapshot"];
@@ -88,6 +95,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
         takeCommands: (s, io, takes) => setDiskSpace(s, io.log, takes),
         learnFeatures: (s, _io, peer, features) => void s.features.set(peer, features),
         operate: (s, io, id, operation) => operate(s, io, settings, id, operation),
+        ...backupRequests,
       },
       log: {
         appended(s, _io, id, index, term) {
@@ -97,7 +105,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
         },
         refused: onRefused,
         committed: onCommitted,
-        readReady: onReadReady,
+        readReady: onRead,
         leadership: (s, io, role, term, leader) => onLeadership(s, io, settings, role, term, leader),
         restored: onSnapshotChunk,
         restoredWithFiles: (s, io, index, chunk, isLast, files) =>
@@ -128,6 +136,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
         slicedWithFiles: (s, io, index, number, chunk, files) => onSliced(s, io, index, number, chunk, true, files),
         unusedFiles: onUnusedFiles,
         restored: onRestored,
+        backedUp: (_s, io, id, step) => io.up.backedUp!(id, step),
       },
       peers: { deliver: onPeerHash },
       forwards: {

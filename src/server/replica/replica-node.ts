@@ -18,6 +18,7 @@ export interface ReplicaListener {
   /** A status has arrived, from which `report` is now made. */
   readonly onStatus: () => void;
   readonly onOperated: ReplicaPort["indications"]["operated"];
+  readonly onBackup: NonNullable<ReplicaPort["indications"]["backedUp"]>;
 }
 
 export interface ReplicaNodeEvents extends ReplicaListener {
@@ -47,6 +48,7 @@ export class ReplicaNode {
     reply: (client, message) => this.#events.onReply(client, message),
     status: (status) => this.#onStatus(status),
     operated: (operation, refusal, leader) => this.#events.onOperated(operation, refusal, leader),
+    backedUp: (id, step) => this.#events.onBackup(id, step),
     addresses: (addresses) => this.#onAddresses(addresses),
     diverged: (index, peer) => this.#events.onEvent({ kind: "diverged", index, peer }),
   } satisfies Partial<ReplicaPort["indications"]>;
@@ -67,6 +69,11 @@ export class ReplicaNode {
   get requests(): ReplicaPort["requests"] {
     if (this.#isDetached || this.#host === undefined) return absentReplica;
     return this.#host.waitsFor === null ? this.#host.requests : this.#waiting;
+  }
+
+  get identity(): { readonly cluster: string; readonly member: NodeId } {
+    const { cluster, member } = this.#options.configuration;
+    return { cluster, member };
   }
 
   get acceptsOperations(): boolean {

@@ -13,6 +13,9 @@ import type { ReplicaConfiguration } from "../config/replica-configuration.ts";
 /** The replica declares this restore at every start. The file can stay, since a restore takes effect only once. */
 const markerName = "restored.json";
 
+/** Stands among the features of a directory until `quorate snapshot restore` has written all of it. */
+export const unfinishedRestore = "an unfinished restore";
+
 /** What a replica must know about its directory before it has applied its log. */
 export interface DirectoryMarks {
   /** Peers that lack epochs are refused, so a leader need not wait until it has reached every member. */
@@ -30,9 +33,21 @@ const parseMarker = (path: string, bytes: Uint8Array): Restore => {
   throw new DirectoryRefusedError(`${path} is damaged: write it again with \`quorate mark-restored\`.`);
 };
 
-/** @throws DirectoryRefusedError if the marker is damaged. */
+/** @throws DirectoryRefusedError if a restore is unfinished. */
+const featuresIfWhole = async (files: Files, directory: string): Promise<readonly unknown[]> => {
+  const features = await featuresNeededIn(files, directory);
+  if (!features.includes(unfinishedRestore)) return features;
+  throw new DirectoryRefusedError(
+    `the restore of ${directory} did not finish: repeat \`quorate snapshot restore\`, or delete the directory to start without data.`,
+  );
+};
+
+export const writeMarker = (files: Files, directory: string, restore: Restore): Promise<void> =>
+  files.writeSmall(join(directory, markerName), Buffer.from(`${JSON.stringify(restore)}\n`));
+
+/** @throws DirectoryRefusedError if the marker is damaged, or a restore is unfinished. */
 export const readMarks = async (directory: string, files: Files = nodeFiles): Promise<DirectoryMarks> => {
-  const needsEpochs = (await featuresNeededIn(files, directory)).includes(epochsFeature);
+  const needsEpochs = (await featuresIfWhole(files, directory)).includes(epochsFeature);
   const path = join(directory, markerName);
   const bytes = needsEpochs ? await files.readSmall(path) : null;
   return { needsEpochs, restore: bytes && parseMarker(path, bytes) };
@@ -56,6 +71,7 @@ export const markRestored = async (
   restoreAfter: (after: number) => Restore,
 ): Promise<Restore> => {
   const noData = `${directory} has no data: use a replica whose disk is intact, or copy its backup there first.`;
+  await featuresIfWhole(nodeFiles, directory);
   if (!existsSync(join(directory, "log"))) throw new DirectoryRefusedError(noData);
   const lock = await DirectoryLock.take(directory);
   try {
@@ -65,7 +81,7 @@ export const markRestored = async (
     const restore = restoreAfter(after);
     // An older release would ignore the marker.
     await needFeatures(nodeFiles, directory, identity, [...new Set(identity.features).add(epochsFeature)]);
-    await nodeFiles.writeSmall(join(directory, markerName), Buffer.from(`${JSON.stringify(restore)}\n`));
+    await writeMarker(nodeFiles, directory, restore);
     return restore;
   } finally {
     await lock.release();

@@ -1,5 +1,5 @@
 import type { NodeId } from "../../model/index.ts";
-import type { OperationRefusal, OperatorAction, ToReplica } from "../../replication/index.ts";
+import type { OperationRefusal, OperatorAction } from "../../replication/index.ts";
 import type { OperatorAnswer, OperatorRequest, ReplicaReport } from "../../wire/client-protocol.ts";
 import { notOfferedByPbft } from "../../wire/pbft/limits.ts";
 import type { ReplicaPort } from "../replica/waiting-replica.ts";
@@ -16,7 +16,7 @@ const operatorKinds: Record<OperatorRequest["kind"], true> = {
   restore: true,
 };
 
-export const isOperatorRequest = (request: ToReplica<unknown> | OperatorRequest): request is OperatorRequest =>
+export const isOperatorRequest = (request: { readonly kind: string }): request is OperatorRequest =>
   Object.hasOwn(operatorKinds, request.kind);
 
 /** The action that an operator's request asks of the replica. */

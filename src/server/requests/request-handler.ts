@@ -1,15 +1,17 @@
 import type { ToClient, ToReplica } from "../../replication/index.ts";
 import type { OperatorAnswer, OperatorRequest } from "../../wire/client-protocol.ts";
+import type { SnapshotRequest, SnapshotResponse } from "../../wire/snapshot-protocol.ts";
 import type { ClientTrust } from "../pbft/client-trust.ts";
 import type { ReplicaListener } from "../replica/replica-node.ts";
 import type { ReplicaPort } from "../replica/waiting-replica.ts";
 import type { Caller } from "./caller.ts";
 import { isOperatorRequest, type OperatedReplica, OperatorRequests } from "./operator-requests.ts";
+import { type SavedReplica, SnapshotStreams } from "./snapshot-streams.ts";
 
 /** A message of a client, or a request of an operator. The front end has validated its shape. */
-export type ReplicaRequest = ToReplica<unknown> | OperatorRequest;
+export type ReplicaRequest = ToReplica<unknown> | OperatorRequest | SnapshotRequest;
 
-export type ReplicaResponse = ToClient<unknown, unknown> | OperatorAnswer;
+export type ReplicaResponse = ToClient<unknown, unknown> | OperatorAnswer | SnapshotResponse;
 
 /** A caller's connection to this replica. */
 export interface LocalConnection {
@@ -29,7 +31,7 @@ export interface RelayedConnection {
   readonly relay: (request: ReplicaRequest) => void;
 }
 
-export interface HandledReplica extends OperatedReplica {
+export interface HandledReplica extends OperatedReplica, SavedReplica {
   readonly requests: ReplicaPort["requests"];
 }
 
@@ -44,9 +46,11 @@ export class RequestHandler {
     onReply: (connection, message) => this.#respond(connection, message),
     onStatus: () => this.#operators.onStatus(),
     onOperated: (operation, refusal, leader) => this.#operators.onOperated(operation, refusal, leader),
+    onBackup: (connection, step) => this.#snapshots.onStep(connection, step),
   };
   readonly #replica: HandledReplica;
   readonly #operators: OperatorRequests;
+  readonly #snapshots: SnapshotStreams;
   readonly #trust: ClientTrust | undefined;
   readonly #responders = new Map<number, (response: ReplicaResponse) => void>();
   #lastId = 0;
@@ -57,11 +61,16 @@ export class RequestHandler {
     this.#replica = replica;
     this.#trust = trust;
     this.#operators = new OperatorRequests(replica, (connection, answer) => this.#respond(connection, answer));
+    this.#snapshots = new SnapshotStreams(replica, (connection, response) => this.#respond(connection, response));
   }
 
-  /** The number of open connections to this replica, and of the client messages that it has received. */
-  get counts(): { readonly clients: number; readonly clientMessages: number } {
-    return { clients: this.#responders.size, clientMessages: this.#clientMessages };
+  /** The number of open connections to this replica, of the client messages that it has received, and of saves. */
+  get counts(): { readonly clients: number; readonly clientMessages: number; readonly snapshotSaves: number } {
+    return {
+      clients: this.#responders.size,
+      clientMessages: this.#clientMessages,
+      snapshotSaves: this.#snapshots.count,
+    };
   }
 
   /** `respond` may be called from within `handle`. It must copy what it keeps, since a response may share replica state. */
@@ -75,6 +84,7 @@ export class RequestHandler {
   /** The replica may keep the request, so the front end must not modify it afterwards. */
   handle(connection: LocalConnection | RelayedConnection, request: ReplicaRequest): void {
     if (connection.kind === "relayed") return connection.relay(request);
+    if (request.kind === "save snapshot") return this.#snapshots.begin(connection.id, request);
     if (isOperatorRequest(request)) return this.#operators.handle(connection.id, request);
     this.#clientMessages++;
     this.#trust?.received(connection.id, request);
@@ -83,12 +93,14 @@ export class RequestHandler {
 
   /** Back-pressure: while a caller does not keep up with its responses, further parts of long results are held back. */
   setKeepsUp({ id }: LocalConnection, keepsUp: boolean): void {
+    this.#snapshots.setKeepsUp(id, keepsUp);
     this.#replica.requests.keepsUp(id, keepsUp);
   }
 
   /** Ends a connection. Its pending responses are dropped. */
   close({ id }: LocalConnection): void {
     this.#responders.delete(id);
+    this.#snapshots.close(id);
     this.#trust?.closed(id);
     this.#replica.requests.left(id);
   }

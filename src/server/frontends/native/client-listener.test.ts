@@ -68,7 +68,7 @@ afterEach(async () => {
 });
 
 const listening = async () => {
-  const seen = { messages: [] as (ToReplica<unknown> | OperatorRequest)[], left: 0, refused: [] as string[] };
+  const seen = { messages: [] as { readonly kind: string }[], left: 0, refused: [] as string[] };
   const pace: (readonly [client: number, keepsUp: boolean])[] = [];
   const server = createServer();
   const responders = new Map<number, (response: ReplicaResponse) => void>();

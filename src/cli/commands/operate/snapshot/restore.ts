@@ -1,0 +1,82 @@
+import { statSync } from "node:fs";
+import type { SnapshotReader, VerifiedSnapshot } from "../../../../client/backup/snapshot-reader.ts";
+import { usage } from "../../../../runners/cli-error.ts";
+import { type AnyService, type ReplicaConfiguration, readReplicaConfiguration } from "../../../../server/index.ts";
+import { RestoredDirectory, restoreIdOf } from "../../../../server/replica/restored-directory.ts";
+import { type FloorFlags, restoreAfter } from "../../../options/restore-floor.ts";
+import { print, printJson } from "../../../terminal/terminal.ts";
+import { loadService } from "../load-machine.ts";
+import { type ReplicaFlags, replicaFilesOf } from "../replica-files.ts";
+import { readingSnapshot, snapshotJson, snapshotText } from "./snapshot-file.ts";
+
+/** Options of `quorate snapshot restore`. */
+export interface RestoreFlags extends FloorFlags, ReplicaFlags {
+  readonly machine?: string;
+  readonly json?: boolean;
+}
+
+const checkConfiguration = ({ file, pbft, voters }: ReplicaConfiguration): void => {
+  if (pbft !== undefined) throw usage("a cluster on PBFT has no snapshot files: use `quorate kv import`");
+  if (voters.length === 0)
+    throw usage(`a restore makes a new cluster: remove "joins" from ${file}, and list the same members in every file`);
+};
+
+const checkMachine = async (reader: SnapshotReader, { name, version }: AnyService["machine"]): Promise<void> => {
+  const header = await reader.header();
+  if (header.machine !== name || header.version > version)
+    throw usage(
+      `the snapshot is of "${header.machine}", version ${header.version}, but this replica runs "${name}", version ${version}: give the module of the right state machine with --machine`,
+    );
+};
+
+/** Restores all directories before it commits one, so that an interrupted command can be repeated. */
+const restoreAll = async (
+  path: string,
+  configurations: readonly ReplicaConfiguration[],
+  flags: RestoreFlags,
+): Promise<VerifiedSnapshot> => {
+  const directories: RestoredDirectory[] = [];
+  let verified: VerifiedSnapshot | undefined;
+  try {
+    for (const configuration of configurations) directories.push(await RestoredDirectory.open(configuration));
+    for (const [at, configuration] of configurations.entries()) {
+      const { machine } = await loadService({ ...configuration, ...(flags.machine && { machine: flags.machine }) });
+      verified = await readingSnapshot(path, `restoring replica ${configuration.member}`, async (reader) => {
+        await checkMachine(reader, machine);
+        if (at === 0) for (const directory of directories) await directory.begin();
+        return directories[at]!.write(reader, machine, (after) => restoreAfter(after, flags));
+      });
+    }
+    for (const directory of directories) await directory.commit();
+    return verified!;
+  } finally {
+    for (const directory of directories) await directory[Symbol.asyncDispose]();
+  }
+};
+
+/** `quorate snapshot restore FILE`. */
+export const restore = async (path: string, flags: RestoreFlags): Promise<number> => {
+  const configurations = replicaFilesOf(flags).map((file) => readReplicaConfiguration(file));
+  configurations.forEach(checkConfiguration);
+  if (configurations.length > 1 && statSync(path, { throwIfNoEntry: false })?.isFIFO() === true)
+    throw usage(`${path} is a pipe, but --data reads it once for each replica: give a file`);
+  // A wrong clock or option should fail now, and not after the last byte.
+  restoreAfter(0, flags);
+  const verified = await restoreAll(path, configurations, flags);
+  const replicas = configurations.map(({ member, voters }) => ({
+    member,
+    voters,
+    restoreId: restoreIdOf(verified.sha256, voters),
+  }));
+  if (flags.json === true) {
+    printJson({ ...snapshotJson(path, verified), replicas });
+    return 0;
+  }
+  const lines = replicas.map(({ member, restoreId }) => `replica ${member} is restored, with id ${restoreId}\n`);
+  const others = replicas[0]!.voters.filter((voter) => !replicas.some(({ member }) => member === voter));
+  const next = others.length === 0 ? "" : `Restore replica ${others.join(", ")} too: each must print the same id.\n`;
+  print(
+    `${path}\n${snapshotText(verified)}${lines.join("")}${next}When the cluster starts, it raises its revisions and ends leases and watches.\n`,
+  );
+  return 0;
+};

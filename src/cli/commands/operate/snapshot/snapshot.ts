@@ -1,0 +1,57 @@
+import type { Command } from "commander";
+import { addClusterOptions, exitCodes, idOption, timeoutOption } from "../../../options/cluster-options.ts";
+import type { Finish } from "../../../options/common-options.ts";
+import { revisionOption } from "../../../options/restore-floor.ts";
+import { print, printJson } from "../../../terminal/terminal.ts";
+import { addReplicaOptions } from "../replica-files.ts";
+import { restore } from "./restore.ts";
+import { save } from "./save.ts";
+import { readingSnapshot, snapshotJson, snapshotText } from "./snapshot-file.ts";
+
+/** `quorate snapshot verify FILE`. */
+const verify = async (path: string, { json }: { readonly json?: boolean }): Promise<number> => {
+  const verified = await readingSnapshot(path, "verifying", (reader) => reader.end());
+  if (json === true) printJson(snapshotJson(path, verified));
+  else print(`${path} is intact\n${snapshotText(verified)}`);
+  return 0;
+};
+
+export const declareSnapshot = (command: Command, finish: Finish): void => {
+  command.description("Backs up and restores the whole state of a cluster: the store, or a custom state machine.");
+  const subcommand = (name: string, summary: string, description: string): Command =>
+    command
+      .command(name)
+      .summary(summary)
+      .description(description)
+      .argument("<FILE>")
+      .addHelpText("after", exitCodes());
+  addClusterOptions(
+    subcommand(
+      "save",
+      "save the state of a running cluster in a file",
+      "Saves the state while the cluster keeps running. It includes every write that was acknowledged before. The file appears under its name once it is complete and verified. With - as FILE, writes to the standard output.",
+    ),
+  )
+    .option("--serializable", "save what one replica has, also without a majority; it may be stale")
+    .option("--member <ID>", "ask only this replica", idOption)
+    .addOption(timeoutOption())
+    .action(async (file, flags) => finish(await save(file, flags)));
+  subcommand(
+    "verify",
+    "check that a snapshot file is intact, and describe it",
+    "Reads the whole file and verifies its checksums. Exits with 64 if it is damaged or truncated.",
+  )
+    .option("--json", "print JSON")
+    .action(async (file, flags) => finish(await verify(file, flags)));
+  addReplicaOptions(
+    subcommand(
+      "restore",
+      "make the data directory of a replica from a snapshot file",
+      "Fills the empty data directory of a stopped replica. Run it for every replica, with the same file. The members in their configuration files then form a new cluster, which raises its revisions and ends all leases and watches, so that clients can keep running. If it is interrupted, repeat it.",
+    ),
+  )
+    .option("--machine <FILE>", "the module of a custom state machine, if the configuration names none")
+    .addOption(revisionOption())
+    .option("--json", "print JSON")
+    .action(async (file, flags) => finish(await restore(file, flags)));
+};

@@ -1,0 +1,15 @@
+import type { SnapshotChunk } from "./apply/service-snapshot.ts";
+import type { StateSize } from "./state-machine.ts";
+
+/** What a replica has for a backup: its start, the next chunks, or its failure. */
+export type BackupStep =
+  /** The backup has the state right after `index`. */
+  | {
+      readonly kind: "begun";
+      readonly index: number;
+      readonly machine: string;
+      readonly version: number;
+      readonly size: StateSize | null;
+    }
+  | { readonly kind: "chunks"; readonly chunks: readonly SnapshotChunk[]; readonly isLast: boolean }
+  | { readonly kind: "refused"; readonly why: "not ready" | "machine failed"; readonly detail?: string };

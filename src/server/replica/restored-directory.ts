@@ -1,0 +1,133 @@
+import { createHash } from "node:crypto";
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import type { SnapshotReader, VerifiedSnapshot } from "../../client/backup/snapshot-reader.ts";
+import { featuresNeededIn, needFeatures } from "../../host/directory/directory-identity.ts";
+import { DirectoryLock } from "../../host/directory/directory-lock.ts";
+import { DirectoryRefusedError } from "../../host/errors.ts";
+import type { Files } from "../../host/files/files.ts";
+import { NodeFileStore } from "../../host/files/node-file-store.ts";
+import { nodeFiles } from "../../host/files/node-files.ts";
+import type { NodeId } from "../../model/index.ts";
+import { epochsFeature, type Restore } from "../../replication/index.ts";
+import type { ReplicaConfiguration } from "../config/replica-configuration.ts";
+import type { ServedService } from "./replica-options.ts";
+import { unfinishedRestore, writeMarker } from "./restore-marker.ts";
+import { RestoredLog } from "./restored-log.ts";
+import { restoreState } from "./restored-state.ts";
+
+/** What a replica keeps in its directory, beside `replica.json`. */
+const dataNames: readonly string[] = ["log", "files", "members.json", "restored.json"];
+
+/** What the replicas of one restore have in common. */
+export const restoreIdOf = (sha256: string, voters: readonly NodeId[]): string =>
+  createHash("sha256")
+    .update(JSON.stringify([sha256, [...voters].sort((one, other) => one - other)]))
+    .digest("hex")
+    .slice(0, 16);
+
+/**
+ * Each restored replica knows the directories of all voters in advance. So it refuses a replica of the old cluster, an
+ * empty one, and one that was restored from another file: their logs could agree in index and term, and differ in state.
+ */
+const directoryId = (restoreId: string, member: NodeId): string => `restore-${restoreId}-${member}`;
+
+/**
+ * A data directory that is being restored from a snapshot file. From `begin` until `commit`, its `replica.json` names a
+ * feature that no release has. So after a crash it starts neither with a part of the data, nor as a new, empty replica.
+ */
+export class RestoredDirectory implements AsyncDisposable {
+  readonly #configuration: ReplicaConfiguration;
+  readonly #files: Required<Files>;
+  readonly #lock: DirectoryLock;
+  #isUnfinished = false;
+  #written: { readonly id: string; readonly features: readonly string[] } | null = null;
+
+  private constructor(configuration: ReplicaConfiguration, files: Files, lock: DirectoryLock) {
+    this.#configuration = configuration;
+    this.#files = files as Required<Files>;
+    this.#lock = lock;
+  }
+
+  /** Locks a directory that has no data, or an unfinished restore. @throws DirectoryRefusedError, DirectoryLockedError. */
+  static async open(configuration: ReplicaConfiguration, files: Files = nodeFiles): Promise<RestoredDirectory> {
+    const { directory } = configuration;
+    await files.makeDirectory(directory);
+    const lock = await DirectoryLock.take(directory);
+    try {
+      const hasData = (await files.list(directory)).some((name) => name === "replica.json" || dataNames.includes(name));
+      if (hasData && !(await featuresNeededIn(files, directory)).includes(unfinishedRestore))
+        throw new DirectoryRefusedError(`${directory} has the data of a replica: move it away, then restore again.`);
+      return new RestoredDirectory(configuration, files, lock);
+    } catch (error) {
+      await lock.release();
+      throw error;
+    }
+  }
+
+  async begin(): Promise<void> {
+    await this.#removeData();
+    await this.#identify("unfinished", [unfinishedRestore]);
+    this.#isUnfinished = true;
+  }
+
+  /** `restoreAfter` gets the floor of the last restore in the snapshot. @throws BackupError, and the errors of disks. */
+  async write(
+    reader: SnapshotReader,
+    machine: ServedService["machine"],
+    restoreAfter: (after: number) => Restore,
+  ): Promise<VerifiedSnapshot> {
+    const { directory, member, voters } = this.#configuration;
+    const { index } = await reader.header();
+    let failure: Error | null = null;
+    const onFailure = (error: Error | null): void => {
+      failure ??= error;
+    };
+    const checkStore = (): void => {
+      if (failure !== null) throw failure;
+    };
+    await using log = await RestoredLog.create(directory, this.#files);
+    const store = await NodeFileStore.open({
+      directory: join(directory, "files"),
+      files: this.#files,
+      onFailure,
+      onSpace: onFailure,
+    });
+    try {
+      const target = { machine, store, checkStore, saveChunk: log.add.bind(log) };
+      const { files, floor } = await restoreState(target, index, reader.chunks());
+      const verified = await reader.end();
+      const restoreId = restoreIdOf(verified.sha256, voters);
+      const directories = new Map(voters.map((voter) => [voter, directoryId(restoreId, voter)]));
+      await log.finish(index, files, member, { founder: Math.min(...voters), voters, directories });
+      await writeMarker(this.#files, directory, restoreAfter(floor));
+      this.#written = { id: directories.get(member)!, features: [...log.features.add(epochsFeature)] };
+      return verified;
+    } finally {
+      await store.abandon();
+    }
+  }
+
+  /** After `write`: lets the replica start. */
+  async commit(): Promise<void> {
+    // If this write fails, it may have taken effect, so the data must stay.
+    this.#isUnfinished = false;
+    await this.#identify(this.#written!.id, this.#written!.features);
+  }
+
+  /** Frees the space of an unfinished restore, and unlocks the directory. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    // The next restore removes what is left.
+    if (this.#isUnfinished) await this.#removeData().catch(() => undefined);
+    await this.#lock.release();
+  }
+
+  #identify(id: string, features: readonly string[]): Promise<void> {
+    const { directory, cluster, member } = this.#configuration;
+    return needFeatures(this.#files, directory, { cluster, member, directory: id }, features);
+  }
+
+  async #removeData(): Promise<void> {
+    for (const name of dataNames) await rm(join(this.#configuration.directory, name), { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,91 @@
+/*
+ * Builds the first snapshot of a restored replica, without running it. The state machine restores the portable chunks and
+ * slices its state again. With files that is a checkpoint, so that the log stays small and no start copies the content.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+import { BackupError } from "../../client/backup/backup-error.ts";
+import type { LocalFiles } from "../../model/files/checked-file.ts";
+import type { FileStore } from "../../model/files/file-store.ts";
+import { diskPollMs } from "../../replication/apply/hosted-files.ts";
+import {
+  addChunk,
+  beginRestore,
+  type IncomingSnapshot,
+  nextChunk,
+  takeSnapshot,
+} from "../../replication/apply/service-snapshot.ts";
+import { liveHeads, tableOf, volumeOf } from "../../replication/files/file-table.ts";
+import { type SnapshotChunk, slicingOf } from "../../replication/index.ts";
+import type { ServedService } from "./replica-options.ts";
+
+/** Replicas begin the names of their folders with a digit. */
+const folder = "snapshot";
+
+export interface RestoreTarget {
+  readonly machine: ServedService["machine"];
+  readonly store: FileStore;
+  /** Throws if a write to `store` has failed. */
+  readonly checkStore: () => void;
+  readonly saveChunk: (chunk: SnapshotChunk) => Promise<void>;
+}
+
+export interface RestoredState {
+  /** Durable. Undefined if the state machine keeps none. */
+  readonly files: LocalFiles | undefined;
+  /** The floor of the last restore before the snapshot was saved, or 0. */
+  readonly floor: number;
+}
+
+const awaitStore = async ({ checkStore }: RestoreTarget, isDone: () => boolean): Promise<void> => {
+  for (checkStore(); !isDone(); checkStore()) await sleep(diskPollMs);
+};
+
+/** Runs the state machine's code, whose errors are not internal ones. */
+const blamingMachine = <T>({ machine, checkStore }: RestoreTarget, run: () => T): T => {
+  try {
+    return run();
+  } catch (cause) {
+    checkStore();
+    throw new BackupError(
+      `the state machine "${machine.name}" cannot restore this snapshot: ${(cause as Error)?.message}. Use the program that saved it`,
+    );
+  }
+};
+
+export const restoreState = async (
+  target: RestoreTarget,
+  index: number,
+  chunks: AsyncIterable<SnapshotChunk>,
+): Promise<RestoredState> => {
+  const { store, saveChunk } = target;
+  const table = tableOf({ folder, lastFile: 0, heads: [] });
+  const onVolume = target.machine.onVolume?.(volumeOf(store, table));
+  const machine = onVolume ?? target.machine;
+  const portable = slicingOf(machine);
+  const hasRoom = (): boolean => !store.isBacklogged;
+  let state: IncomingSnapshot<unknown, unknown> | undefined;
+  for await (const chunk of chunks) {
+    blamingMachine(target, () => {
+      if (chunk.kind === "service") state = beginRestore(chunk, machine, machine.init());
+      else addChunk(state!, chunk, portable);
+    });
+    await awaitStore(target, hasRoom);
+  }
+  const slicing = onVolume?.checkpointing ?? portable;
+  // The configuration files say where the members are now.
+  const view = blamingMachine(target, () => takeSnapshot({ ...state!, addresses: new Map() }, index, slicing));
+  const heads = liveHeads(table);
+  const taking = { ...view, ...(onVolume && { checkpoint: { heads, last: null } }) };
+  for (let isLast = false; !isLast; ) {
+    const before = new Map(table.heads);
+    const next = blamingMachine(target, () => nextChunk(taking, slicing, machine));
+    for (const [file, head] of table.heads) if (head !== before.get(file)) heads.set(file, head);
+    isLast = next.isLast;
+    await saveChunk(next.chunk);
+    await awaitStore(target, hasRoom);
+  }
+  const sync = store.sync();
+  await awaitStore(target, () => store.synced >= sync);
+  const files = onVolume && { folder, lastFile: table.lastFile, heads: [...heads.values()] };
+  return { files, floor: state!.timeline?.floor ?? 0 };
+};
