@@ -1,4 +1,5 @@
 import { type IntervalHistogram, monitorEventLoopDelay } from "node:perf_hooks";
+import type { FileStore } from "../model/files/file-store.ts";
 import { DiskUsage } from "./files/disk-usage.ts";
 import type { HostEvent, NodeHostMetrics } from "./node-host-options.ts";
 import type { NodeSteps } from "./node-steps.ts";
@@ -16,6 +17,7 @@ export interface HostMonitorOptions {
   /** Milliseconds after which a pending write counts as stuck. */
   readonly stuckMs: number;
   readonly log: Pick<WriteAheadLog, "counts" | "size" | "pendingMs" | "resetMaxima">;
+  readonly files: Pick<FileStore, "names" | "lengthOf"> | undefined;
   readonly transport: Pick<Transport, "counts" | "sessionsOpen">;
   readonly steps: Pick<NodeSteps, "count" | "gate">;
   readonly onEvent: (event: HostEvent) => void;
@@ -50,7 +52,7 @@ export class HostMonitor {
   }
 
   metrics(): NodeHostMetrics {
-    const { log, transport, steps } = this.#options;
+    const { log, files, transport, steps } = this.#options;
     const { frames, syncs, syncMsMax } = log.counts;
     const { bytes, live, segments } = log.size;
     const { counts } = transport;
@@ -71,6 +73,7 @@ export class HostMonitor {
       logBytes: bytes,
       logBytesLive: live,
       segments,
+      filesBytes: files?.names().reduce((sum, name) => sum + files.lengthOf(name), 0) ?? 0,
       diskFreeBytes: this.#usage.freeBytes,
       diskSizeBytes: this.#usage.sizeBytes,
       syncPendingMs: log.pendingMs,

@@ -197,6 +197,8 @@ export interface NodeHostMetrics {
   readonly logBytes: number;
   readonly logBytesLive: number;
   readonly segments: number;
+  /** The size of the files that modules keep beside the log. */
+  readonly filesBytes: number;
   /** Space on the disk of the data directory available to this process, and the disk's size. Zero until known. */
   readonly diskFreeBytes: number;
   readonly diskSizeBytes: number;

@@ -85,6 +85,7 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
       directory: options.directory,
       stuckMs,
       log,
+      files: resources.fileStore,
       transport: this.#transport,
       steps: this.#steps,
       onEvent: (event) => this.#emit(event),

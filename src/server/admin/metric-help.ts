@@ -21,6 +21,7 @@ export const gaugeHelp = {
   logBytes: "Size of the log.",
   logBytesLive: "Bytes of the log that are still needed.",
   segments: "Files of the log.",
+  filesBytes: "Size of the files of the state machine. The data directory holds these and the log.",
   diskFreeBytes: "Available space on the disk of the data directory.",
   diskSizeBytes: "Size of the disk of the data directory.",
   syncPendingMs: "Age of the pending write to the log; 0 if there is none.",
@@ -29,6 +30,7 @@ export const gaugeHelp = {
   eventLoopDelayMsMax: "Longest delay of the event loop since the maxima were reset.",
   eventLoopDelayMsP99: "99th percentile of the delay of the event loop since the maxima were reset.",
   clients: "Connected clients.",
+  snapshotSaves: "Snapshot files that are being sent to operators.",
   certificateExpiresSeconds: "Unix time at which the certificate or its authority expires.",
   spaceLow: "1 if the disk is nearly full, else 0.",
   role: "0 follower, 1 pre-candidate, 2 candidate, 3 leader.",
@@ -43,3 +45,13 @@ export const gaugeHelp = {
   storeBytes: "Size of the store, as its quota counts it.",
   storeQuotaBytes: "Size beyond which the store refuses writes.",
 } as const;
+
+/** The HELP lines of the counts that the store reports. */
+export const storeCountHelp: ReadonlyMap<string, string> = new Map([
+  ["revision", "Current revision of the store."],
+  ["oldestRevision", "Oldest revision in the history."],
+  ["historyChanges", "Changes in the history."],
+  ["historyBytes", "Size of the history."],
+  ["leases", "Leases that have not ended."],
+  ["indexBytes", "Memory of the index of keys and leases."],
+]);

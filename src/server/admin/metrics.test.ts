@@ -16,7 +16,12 @@ const status: ReplicaStatus = {
   snapshot: 0,
   waiting: 0,
   divergedAt: null,
-  stateSize: { entries: 2, bytes: 800, bytesMax: 1_000 },
+  stateSize: {
+    entries: 2,
+    bytes: 800,
+    bytesMax: 1_000,
+    counts: { oldestRevision: 4, openOrders: 6, bytes: 1, "a b": 1 },
+  },
 };
 
 it("metrics have a help text, a type and a value each, and show how full disk and store are", () => {
@@ -41,6 +46,9 @@ it("metrics have a help text, a type and a value each, and show how full disk an
     quorate_store_entries: "2",
     quorate_store_bytes: "800",
     quorate_store_quota_bytes: "1000",
+    quorate_store_oldest_revision: "4",
+    quorate_store_open_orders: "6",
+    nodejs_heap_size_used_bytes: expect.stringMatching(/^[1-9]/),
     quorate_build_info: "1",
   });
   expect(text).toMatch(/^quorate_build_info\{version="\d+\.\d+\.\d+",node_version="[\d.]+"\} 1$/m);

@@ -1,14 +1,16 @@
+import { getHeapStatistics } from "node:v8";
 import { descriptorLimit } from "../../host/descriptors.ts";
 import type { NodeHostMetrics } from "../../host/index.ts";
 import type { ReplicaStatus } from "../../replication/index.ts";
 import { packageVersion } from "../../wire/package-version.ts";
-import { counterHelp, gaugeHelp } from "./metric-help.ts";
+import { counterHelp, gaugeHelp, storeCountHelp } from "./metric-help.ts";
 
 /** Metrics of a replica, in addition to those of its host. */
 export interface ServiceMetrics {
   readonly clients: number;
   readonly clientMessages: number;
   readonly clientsRefused: number;
+  readonly snapshotSaves?: number;
   /** Expiry of the certificate in seconds since 1970; absent without TLS. */
   readonly certificateExpiresSeconds?: number;
   /** 1 if the disk is nearly full, else 0. */
@@ -43,6 +45,19 @@ const storeMetrics = ({
 const metric = (name: string, help: string, value: number, labels = ""): string =>
   `# HELP ${name} ${help}\n# TYPE ${name} ${name.endsWith("_total") ? "counter" : "gauge"}\n${name}${labels} ${value}\n`;
 
+/** Other names are not valid in Prometheus, or would repeat one of `storeMetrics`. */
+const isCountName = (name: string): boolean =>
+  /^[a-z][a-zA-Z0-9]*$/.test(name) && !["entries", "bytes", "quotaBytes"].includes(name);
+
+/** The further numbers that the state machine reports. */
+const countMetrics = ({ stateSize }: ReplicaStatus): string =>
+  Object.entries(stateSize?.counts ?? {})
+    .filter(([name, value]) => isCountName(name) && Number.isFinite(value))
+    .map(([name, value]) =>
+      metric(`quorate_store_${snakeCase(name)}`, storeCountHelp.get(name) ?? "Reported by the state machine.", value),
+    )
+    .join("");
+
 type Field = keyof (NodeHostMetrics &
   ServiceMetrics &
   ReturnType<typeof raftMetrics> &
@@ -62,7 +77,11 @@ const ownMetric = ([field, value]: readonly [string, number]): string => {
 /** Metrics with the standard names of Prometheus client libraries. */
 const processMetrics = (): string => {
   const limit = descriptorLimit();
+  const heap = getHeapStatistics();
   return (
+    metric("nodejs_heap_size_used_bytes", "Used part of the JavaScript heap, including garbage.", heap.used_heap_size) +
+    metric("nodejs_heap_size_limit_bytes", "Size of the heap at which the process aborts.", heap.heap_size_limit) +
+    metric("nodejs_external_memory_bytes", "Memory of byte arrays, outside the heap.", heap.external_memory) +
     metric("process_resident_memory_bytes", "Memory that the process occupies.", process.memoryUsage.rss()) +
     metric(
       "process_start_time_seconds",
@@ -78,6 +97,7 @@ export const metricsText = (host: NodeHostMetrics, service: ServiceMetrics, stat
   Object.entries({ ...host, ...service, ...raftMetrics(status), ...storeMetrics(status) })
     .map(ownMetric)
     .join("") +
+  countMetrics(status) +
   metric(
     "quorate_build_info",
     "Versions of quorate and Node.",

@@ -9,7 +9,8 @@ const diskMsMax = 3_000;
 
 type ObservedReplica = Pick<ReplicaNode, "host" | "status" | "isSpaceLow" | "removedBy">;
 
-export interface FrontEndMetrics extends Pick<ServiceMetrics, "clients" | "clientMessages" | "clientsRefused"> {
+export interface FrontEndMetrics
+  extends Pick<ServiceMetrics, "clients" | "clientMessages" | "clientsRefused" | "snapshotSaves"> {
   /** Null without TLS. */
   readonly certificateExpiresAtMs: number | null;
 }
