@@ -10,13 +10,23 @@ import { type Checkpoint, nextChunk, type OutgoingSnapshot } from "./service-sna
 
 export const beginCheckpoint = (table: FileTable): Checkpoint => ({ heads: liveHeads(table), last: null });
 
+/** Makes the next chunk, and adds the files that it has written to the checkpoint. */
+export const nextCheckpointChunk = (
+  { machine, checkpointing }: Pick<Settings, "machine" | "checkpointing">,
+  table: FileTable,
+  taking: OutgoingSnapshot<unknown>,
+): ReturnType<typeof nextChunk> => {
+  const before = new Map(table.heads);
+  const next = nextChunk(taking, checkpointing!, machine);
+  for (const [file, head] of table.heads) if (head !== before.get(file)) taking.checkpoint!.heads.set(file, head);
+  return next;
+};
+
 /** Makes the next chunk, and emits it unless it is the last. */
 const addChunk = (io: HostIO, settings: Settings, table: FileTable, taking: OutgoingSnapshot<unknown>): void => {
   const { index, number } = taking;
   const checkpoint = taking.checkpoint!;
-  const before = new Map(table.heads);
-  const { chunk, isLast } = nextChunk(taking, settings.checkpointing!, settings.machine);
-  for (const [file, head] of table.heads) if (head !== before.get(file)) checkpoint.heads.set(file, head);
+  const { chunk, isLast } = nextCheckpointChunk(settings, table, taking);
   if (isLast) checkpoint.last = { number, chunk, sync: io.disk.files.value!.sync() };
   else io.up.sliced(index, number, chunk, false);
 };

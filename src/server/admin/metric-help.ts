@@ -53,5 +53,6 @@ export const storeCountHelp: ReadonlyMap<string, string> = new Map([
   ["historyChanges", "Changes in the history."],
   ["historyBytes", "Size of the history."],
   ["leases", "Leases that have not ended."],
-  ["indexBytes", "Memory of the index of keys and leases."],
+  ["tombstones", "Deleted keys that the history still refers to."],
+  ["valueFileBytes", "Size of the files with values, including old versions and garbage."],
 ]);

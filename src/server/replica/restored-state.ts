@@ -2,10 +2,12 @@
  * Builds the first snapshot of a restored replica, without running it. The state machine restores the portable chunks and
  * slices its state again. With files that is a checkpoint, so that the log stays small and no start copies the content.
  */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackupError } from "../../client/backup/backup-error.ts";
 import type { LocalFiles } from "../../model/files/checked-file.ts";
 import type { FileStore } from "../../model/files/file-store.ts";
+import { beginCheckpoint, nextCheckpointChunk } from "../../replication/apply/checkpoints.ts";
 import { diskPollMs } from "../../replication/apply/hosted-files.ts";
 import {
   addChunk,
@@ -14,7 +16,7 @@ import {
   nextChunk,
   takeSnapshot,
 } from "../../replication/apply/service-snapshot.ts";
-import { liveHeads, tableOf, volumeOf } from "../../replication/files/file-table.ts";
+import { tableOf, volumeOf } from "../../replication/files/file-table.ts";
 import { type SnapshotChunk, slicingOf } from "../../replication/index.ts";
 import type { ServedService } from "./replica-options.ts";
 
@@ -74,18 +76,20 @@ export const restoreState = async (
   const slicing = onVolume?.checkpointing ?? portable;
   // The configuration files say where the members are now.
   const view = blamingMachine(target, () => takeSnapshot({ ...state!, addresses: new Map() }, index, slicing));
-  const heads = liveHeads(table);
-  const taking = { ...view, ...(onVolume && { checkpoint: { heads, last: null } }) };
+  const checkpoint = beginCheckpoint(table);
+  const taking = { ...view, ...(onVolume && { checkpoint }) };
   for (let isLast = false; !isLast; ) {
-    const before = new Map(table.heads);
-    const next = blamingMachine(target, () => nextChunk(taking, slicing, machine));
-    for (const [file, head] of table.heads) if (head !== before.get(file)) heads.set(file, head);
+    const next = blamingMachine(target, () =>
+      onVolume
+        ? nextCheckpointChunk({ machine, checkpointing: slicing }, table, taking)
+        : nextChunk(taking, slicing, machine),
+    );
     isLast = next.isLast;
     await saveChunk(next.chunk);
     await awaitStore(target, hasRoom);
   }
   const sync = store.sync();
   await awaitStore(target, () => store.synced >= sync);
-  const files = onVolume && { folder, lastFile: table.lastFile, heads: [...heads.values()] };
+  const files = onVolume && { folder, lastFile: table.lastFile, heads: [...checkpoint.heads.values()] };
   return { files, floor: state!.timeline?.floor ?? 0 };
 };
