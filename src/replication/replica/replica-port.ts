@@ -35,6 +35,8 @@ export interface ReplicaStatus {
    * The size of the state. Null if the state machine reports none. Releases before 0.2.0 omit this field and the next.
    */
   readonly stateSize?: StateSize | null;
+  /** The watches and other held queries of its clients. Absent with PBFT, and before release 0.3.0. */
+  readonly watches?: number;
   /** The disk is nearly full. */
   readonly spaceLow?: boolean;
   /**

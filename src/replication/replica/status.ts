@@ -19,6 +19,13 @@ export const onPeerHash = (s: Replica, io: ReplicaIO, peer: NodeId, report: Hash
   if (difference !== null) reportDivergence(io, difference);
 };
 
+/** The open queries that wait for changes, whether pushed or polled. The others are long answers. */
+const watchesOf = ({ schedule: { open, readers } }: Replica): number => {
+  let watches = open.size;
+  for (const { streams } of readers.values()) watches -= streams;
+  return watches;
+};
+
 /** Completes a status request, once the state machine has reported the hash and the size of the state. */
 export const reportStatus = (
   s: Replica,
@@ -26,4 +33,4 @@ export const reportStatus = (
   hashedAt: number,
   { hash, fault }: StateHash,
   stateSize: StateSize | null = null,
-): void => io.up.status({ ...statusOf(s, hashedAt, hash, fault), stateSize });
+): void => io.up.status({ ...statusOf(s, hashedAt, hash, fault), stateSize, watches: watchesOf(s) });

@@ -40,6 +40,7 @@ export const gaugeHelp = {
   appliedIndex: "Index of the last applied entry.",
   snapshotIndex: "Index of the last durable snapshot.",
   commandsWaiting: "Commands that were accepted and are not applied yet.",
+  watches: "Watches and other queries that wait for a change.",
   diverged: "1 if another replica had a different state after the same entries, else 0.",
   storeEntries: "Keys in the store, or entries of a custom state machine.",
   storeBytes: "Size of the store, as its quota counts it.",

@@ -22,7 +22,7 @@ const roles: readonly ReplicaStatus["role"][] = ["follower", "pre-candidate", "c
 const snakeCase = (name: string): string => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 
 /** The metrics of Raft. */
-const raftMetrics = ({ role, term, applied, commit, snapshot, waiting, divergedAt }: ReplicaStatus) => ({
+const raftMetrics = ({ role, term, applied, commit, snapshot, waiting, divergedAt, watches = 0 }: ReplicaStatus) => ({
   role: roles.indexOf(role),
   isLeader: role === "leader" ? 1 : 0,
   term,
@@ -30,6 +30,7 @@ const raftMetrics = ({ role, term, applied, commit, snapshot, waiting, divergedA
   appliedIndex: applied,
   snapshotIndex: snapshot,
   commandsWaiting: waiting,
+  watches,
   diverged: divergedAt === null ? 0 : 1,
 });
 
