@@ -7,6 +7,7 @@ import { type KeyValueState, leaseOfKey, oldestNeeded } from "../kv/key-value-st
 import { compactedBefore, refusal } from "../kv/refusal.ts";
 import { liesIn, spanOf } from "../kv/span.ts";
 import type { ChangesRequest, StoreEvent, StoreResult } from "../leases/coordination-types.ts";
+import { stretchesOf } from "../watch/stretches.ts";
 import { type Change, changeOf, type Header, placeOf, revisionOf, visitChanges } from "./change-log.ts";
 import { tombstoneFor, type Version, versionAt } from "./versions.ts";
 
@@ -79,7 +80,7 @@ export const changesAfter = (
     skip !== undefined || revisionOf(header) > all.revision
       ? all.events.length >= eventsMax || all.bytes >= resultBytesMax || all.scanned >= scannedMax
       : all.events.length >= wholeEventsMax || all.bytes >= wholeBytesMax;
-  visitChanges(history, disk, { after, skip: skip ?? 0, span }, (key, header) => {
+  const visit = (key: Bytes, header: Header): boolean => {
     if (isOver(header)) {
       all.next = header;
       return false;
@@ -91,7 +92,10 @@ export const changesAfter = (
     const event = eventOf(state, disk, key, change, previous);
     all.bytes += key.length + (event.entry?.value.length ?? 0) + (event.previous?.value.length ?? 0);
     return all.events.push(event) > 0;
-  });
+  };
+  for (const { last, ...from } of stretchesOf(request))
+    if (all.next === null)
+      visitChanges(history, disk, { ...from, span }, (key, header) => revisionOf(header) <= last && visit(key, header));
   meter.spent += all.scanned * changeWork;
   return resultOf(state, request, all);
 };

@@ -83,6 +83,38 @@ it("a slow reader is sent nothing, then catches up from the history, and progres
   expect(take()).toEqual([{ kind: "progress", position: 13, behind: [] }]);
 });
 
+it("a watch that is behind reads only the revisions of its keys, and misses none if there are many", () => {
+  const machine = storeMachine();
+  let work = 0;
+  const parts: NonNullable<typeof machine.parts> = {
+    ...machine.parts!,
+    part(state, query, cursor) {
+      const part = machine.parts!.part(state, query, cursor);
+      work += part.work!;
+      return part;
+    },
+  };
+  const { replica, drain, follow, events } = store(wrappedMachine(machine, { parts }));
+  follow([prefixKeys("m")]);
+  const workFor = (keys: readonly string[], othersEach: number): number => {
+    replica.request("keepsUp", reader, false);
+    const others = Array.from({ length: othersEach }, (_, at) => put(at % 2 === 0 ? "a" : "z"));
+    for (const key of keys) replica.execute(writer, [...others, put(key), ...others]);
+    work = 0;
+    replica.request("keepsUp", reader, true);
+    drain();
+    expect(events()).toEqual(keys.map((key) => `0 ${key}`));
+    return work;
+  };
+  const alone = workFor(["m1", "m2", "m3"], 0);
+  expect(workFor(["m4", "m5", "m6"], 400)).toBe(alone);
+  for (const count of [31, 32, 33, 34])
+    workFor(
+      Array.from({ length: count }, (_, at) => `m${at}`),
+      2,
+    );
+});
+
 it("a retry does not repeat events, and an ended watch leaves neither events nor a timer", () => {
   const { replica, send, follow, take, events } = store();
   replica.execute(writer, [put("a")]);
