@@ -222,7 +222,7 @@ export interface MachineOnVolume<State, Command, Answer, Query = never, Result =
   /**
    * Does the work that `apply`, `passTime` or `afterRestore` has left, such as deleting many rows, and adds it to the meter
    * in bytes. Once `spent` exceeds `max`, it returns whether work is left. The replica then serves its peers and calls it
-   * again. It calls nothing else on this state in between.
+   * again. Apart from `size`, it calls nothing else on this state in between.
    */
   proceed?(state: State, meter: { spent: number; readonly max: number }): boolean;
   /**

@@ -13,9 +13,10 @@ const cachedStore = () => {
     cache: new MappedBlocks(8, 256),
     append: (name: string, bytes: Uint8Array) =>
       contents.set(name, Uint8Array.of(...(contents.get(name) ?? []), ...bytes)),
-    read: (name: string, offset: number, length: number) => (
-      store.reads++, contents.get(name)!.slice(offset, offset + length)
-    ),
+    read(name: string, offset: number, length: number) {
+      store.reads++;
+      return contents.get(name)!.slice(offset, offset + length);
+    },
   };
   return store as typeof store & FileStore;
 };

@@ -1,5 +1,5 @@
 /*
- * While an entry has paused, the state is halfway through a command. All requests wait then, and are handled in their
+ * While an entry has paused, the state is halfway through a command. All requests but those for the status wait then, and are handled in their
  * order afterwards. So the replica sees the same sequence of indications as without the pause. The log limits how many
  * entries can wait, and the replica asks one batch of queries at a time.
  */
@@ -34,7 +34,7 @@ export const withDeferral = ({ request, timer }: Handlers): Handlers => {
     };
   const requests = Object.entries(handlers).map(([name, handle]) => [name, deferring(name, handle)]);
   return {
-    request: Object.fromEntries(requests),
+    request: { ...Object.fromEntries(requests), askHash: request.askHash },
     timer: {
       ...timer,
       proceed(s, io) {

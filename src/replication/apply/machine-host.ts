@@ -30,7 +30,9 @@ const moveToFiles = (s: Host, io: HostIO, settings: Settings): void => {
   assert(s.index === 0 && s.table === undefined, "files are opened once, before the first entry");
   if (settings.onVolume === undefined || io.disk.files.value === null) return;
   s.table = newTable(s, io);
-  s.data = settingsOn(io, settings, s.table).machine.init();
+  const { machine } = settingsOn(io, settings, s.table);
+  s.data = machine.init();
+  s.lastHash = { index: 0, hash: hashOrFault(machine, s.data) };
 };
 
 const handlersOf = (settings: Settings): Module<HostSpec<unknown, unknown, unknown, unknown>>["upon"] => {
@@ -53,8 +55,10 @@ const handlersOf = (settings: Settings): Module<HostSpec<unknown, unknown, unkno
       },
       askHash(s, io) {
         const { machine } = of(s, io);
-        if (s.lastHash?.index !== s.index) s.lastHash = { index: s.index, hash: hashOrFault(machine, s.data) };
-        io.up.hashNow(s.index, s.lastHash.hash, sizeOrNull(machine, s.data));
+        // While an entry has paused, an earlier hash must do: the status must not wait.
+        const isUsable = s.lastHash !== null && (s.lastHash.index === s.index || s.applying !== undefined);
+        if (!isUsable) s.lastHash = { index: s.index, hash: hashOrFault(machine, s.data) };
+        io.up.hashNow(s.lastHash!.index, s.lastHash!.hash, sizeOrNull(machine, s.data));
       },
       snapshot: (s, io, mayBeCheckpoint = false) => beginSnapshot(s, of(s, io), mayBeCheckpoint),
       slice: (s, io) => sliceSnapshot(s, io, of(s, io)),

@@ -58,7 +58,7 @@ const installSnapshot = (
   s.timeMs = timeMs;
   s.timeline = timeline;
   s.index = index;
-  s.lastHash = null;
+  if (table === undefined) s.lastHash = null;
   s.incoming = null;
   io.mark("a restored snapshot");
   io.up.restored(index, timeMs);

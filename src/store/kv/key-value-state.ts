@@ -143,11 +143,16 @@ export const chargedBytes = (state: KeyValueState): number =>
 
 /** A 53-bit hash of the store, in constant time, from sums that every write updates. */
 export const storeHash = (state: KeyValueState): number => {
-  const { root, revision, coordination, history } = state;
+  const { root, revision, coordination } = state;
   const ofKeys =
     (hashWord(root.hashHigh, revision) >>> 0) * 0x20_0000 + (hashWord(root.hashLow, highWord(revision)) >>> 11);
   if (coordination === null) return ofKeys;
   const { leases, lastLease, compacted } = coordination;
-  const released = [ofKeys, lastLease, compacted, oldestAgreed(state), leaseTables.map((name) => leases[name].hashLow)];
-  return hashPlain53(history!.policy === null ? released : [released, history!.weight]);
+  return hashPlain53([
+    ofKeys,
+    lastLease,
+    compacted,
+    oldestAgreed(state),
+    leaseTables.map((name) => leases[name].hashLow),
+  ]);
 };

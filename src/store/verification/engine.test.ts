@@ -42,15 +42,22 @@ const drawCommand = (draw: Draw, keys: number, model: ModelStore): StoreCommand 
     value: "x".repeat(draw.pick("length", [0, 3, 9, 80])) + draw.pick("text", ["", `${model.revision}`]),
     lease: lease(),
   });
-  const only = (...success: KeyValueOperation[]): KeyValueOperation => ({ kind: "transaction", compare: [], success, failure: [] });
+  const only = (...success: KeyValueOperation[]): KeyValueOperation => ({
+    kind: "transaction",
+    compare: [],
+    success,
+    failure: [],
+  });
   const one = put();
   const roll = draw.below("command", 1_000);
   if (roll < 780) return one;
   if (roll < 830) return { kind: "delete", key: drawKey(draw, keys) };
   if (roll < 838) return { kind: "delete", ...drawKeys(draw, keys) };
-  if (roll < 900) return only(put(), { kind: "range", ...drawRange(draw, keys, model) }, put(), { kind: "range", ...all, limit: 2 });
+  if (roll < 900)
+    return only(put(), { kind: "range", ...drawRange(draw, keys, model) }, put(), { kind: "range", ...all, limit: 2 });
   // The only way to write a key twice in one revision.
-  if (roll < 920) return only(only(one), only({ kind: "delete", key: one.key, end: draw.pick("end", ["", `${one.key}\x01`]) }));
+  if (roll < 920)
+    return only(only(one), only({ kind: "delete", key: one.key, end: draw.pick("end", ["", `${one.key}\x01`]) }));
   if (roll < 975) return { kind: "grant", ttlMs: draw.pick("ttl", [500, 5_000]) };
   return roll < 990 ? { kind: "revoke", lease: lease() } : { kind: "compact", revision: drawRevision(draw, model) };
 };
@@ -71,14 +78,27 @@ const expectEvents = (store: HostedStore, model: ModelStore, first: ChangesReque
   ensureEqual(events, eventsOf(model, first, model.revision), "the events");
 };
 
-const retentions: readonly (Retention | undefined)[] = ["off", { revisions: 120 }, { ms: 900 }, { bytes: 20_000 }, undefined];
+const retentions: readonly (Retention | undefined)[] = [
+  "off",
+  { revisions: 120 },
+  { ms: 900 },
+  { bytes: 20_000 },
+  undefined,
+];
 
 it("replicas that clean and restore at different times agree with each other and with the model", () => {
   const exercised = new Set<string>();
   let run = 0;
   forSeeds(10, (draw) => {
     const [keys, retention] = [draw.pick("keys", [4, 30, 400]), retentions[run++ % retentions.length]];
-    const limits = { ...keyValueLimits, ...coordinationLimits, eventsMax: 7, partEntriesMax: 5, changesMax: 2_000, ...(retention && { retention }) };
+    const limits = {
+      ...keyValueLimits,
+      ...coordinationLimits,
+      eventsMax: 7,
+      partEntriesMax: 5,
+      changesMax: 2_000,
+      ...(retention && { retention }),
+    };
     const ofModel = { ...limits, retention: retention ?? {} };
     const layout = { fileBytesMin: 200, fileBytesMax: 2_000, tailBytesMax: draw.pick("tail", [40, 300]), batchKeys: 3 };
     const stores = [new HostedStore(limits, layout).adopt(), new HostedStore(limits).adopt()];
@@ -89,7 +109,8 @@ it("replicas that clean and restore at different times agree with each other and
       const { oldest } = stores[0]!.state.history!;
       const isExact = typeof retention !== "object" || retention.revisions !== undefined;
       ensure(isExact ? oldest === next.oldest : oldest >= next.oldest, "the history is as long as it should be");
-      ensureEqual(stores[1]!.hash, stores[0]!.hash, "the hash");
+      const [one, other] = stores.map(({ hash, state }) => [hash, state.history!.weight]);
+      ensureEqual(one, other, "the hash and the weight");
       model = { ...next, oldest };
     };
     const execute = (): void => {
@@ -107,7 +128,11 @@ it("replicas that clean and restore at different times agree with each other and
     const read = (store: HostedStore, seen: ModelStore): void => {
       const request = drawRange(draw, keys, seen);
       ensureEqual(store.query(request), askModel(seen, request, ofModel), "a range");
-      const watch = { keys: drawKeys(draw, keys), after: drawRevision(draw, seen) - 1, previous: draw.chance("previous", 0.5) };
+      const watch = {
+        keys: drawKeys(draw, keys),
+        after: drawRevision(draw, seen) - 1,
+        previous: draw.chance("previous", 0.5),
+      };
       expectEvents(store, seen, { kind: "changes", ...watch, ...(draw.chance("splits", 0.5) && { skip: 0 }) });
     };
     const restore = (at: number): void => {

@@ -15,41 +15,39 @@ const connect = ({ cluster }: LocalReplicas) =>
   KeyValueClient.open({ cluster: cluster.clusterFile, timeoutMs: 60_000 });
 const folderOf = ({ cluster }: LocalReplicas, id: number): string =>
   join(readReplicaConfiguration(cluster.replicaFiles.get(id)!).directory, "files");
-const valueOf = (number: number): string => `${number}`.padEnd(50_000, "-");
+const textOf = (number: number): string => `${number}`.padEnd(50_000, "-");
 
 const putMany = async (kv: KeyValueClient, from: number, to: number): Promise<void> => {
-  for (let number = from; number < to; number++) await kv.put(`key ${number % 50}`, valueOf(number));
+  for (let number = from; number < to; number++) await kv.put(`key ${number % 50}`, textOf(number));
 };
 
-const catchUp = async (replicas: LocalReplicas, id: number): Promise<void> => {
-  const goal = Math.max(...[...replicas.servers.values()].map((server) => server.status().applied));
+const catchUp = async (replicas: LocalReplicas, id: number, revision: number): Promise<void> => {
   const late = await replicas.startOne(id);
-  await eventually("it catches up", () => late.status().applied >= goal);
+  await eventually("it catches up", () => late.status().stateSize?.counts?.["revision"] === revision);
 };
 
 it("a short absence is made up from the log, a long one by the files, and the history survives both", async () => {
   await using replicas = await start();
   await using kv = await connect(replicas);
   await putMany(kv, 0, 60);
-  const id = [0, 1, 2].find((each) => replicas.servers.get(each)!.status().role !== "leader")!;
+  const id = 2;
+  await kv.connection.transferLeadership(0);
+  await kv.put("first", "");
   const received = () => readdirSync(folderOf(replicas, id)).filter((name) => name.includes("r"));
-  const { applied } = [...replicas.servers.values()]
-    .map((server) => server.status())
-    .find(({ role }) => role === "leader")!;
-  await eventually("it is current", () => replicas.servers.get(id)!.status().applied >= applied);
+  await eventually("it is current", () => replicas.servers.get(id)!.status().stateSize?.entries === 51);
   // It may have joined late.
   const before = received();
   await replicas.stopOne(id);
   await putMany(kv, 60, 75);
-  await catchUp(replicas, id);
+  await catchUp(replicas, id, 77);
   expect(received().filter((name) => !before.includes(name))).toEqual([]);
   await replicas.stopOne(id);
   await putMany(kv, 75, 260);
-  await catchUp(replicas, id);
+  await catchUp(replicas, id, 262);
   expect(received().filter((name) => !before.includes(name))).not.toEqual([]);
   await kv.connection.transferLeadership(id);
-  expect((await kv.get("key 3", { revision: 55 }))?.text).toBe(valueOf(53));
-  expect((await kv.get("key 3"))?.text).toBe(valueOf(253));
+  expect((await kv.get("key 3", { revision: 55 }))?.text).toBe(textOf(53));
+  expect((await kv.get("key 3"))?.text).toBe(textOf(253));
   expect(replicas.failures).toEqual([]);
 });
 
@@ -60,7 +58,7 @@ it("a flipped bit in any of the store's files ends the replica, and is never ser
     await using kv = await connect(replicas);
     await Promise.all(keys.map((key) => kv.put(key, key.padEnd(400, "-"))));
     const { applied } = replicas.servers.get(0)!.status();
-    for (const number of [1, 2]) await kv.put("last", valueOf(number).repeat(5));
+    for (const number of [1, 2]) await kv.put("last", textOf(number).repeat(5));
     await eventually("a checkpoint", () => replicas.servers.get(0)!.status().snapshot > applied);
   }
   await replicas.stopOne(0);
