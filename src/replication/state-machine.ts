@@ -88,8 +88,6 @@ export interface LongPolling<State, Query, Result> {
     concern(query: Query): boolean;
     /** The topics that have changed. Queries with another topic are not tested. If absent, all queries are tested. */
     readonly topics?: readonly string[];
-    /** For each of `topics`, the position of its change, ascending. See `narrowed`. */
-    readonly positions?: readonly number[];
     /**
      * If this number differs from that of the previous call, all long polls are tested, whatever their topic. Clients
      * that follow a query get a progress report once it exceeds the position of their last one.
@@ -102,9 +100,7 @@ export interface LongPolling<State, Query, Result> {
   readonly following?: {
     /** The query to run first. It receives whatever the client sent, and must not throw. */
     first(query: Query): Query;
-    /** Rewrites a query to read only the changes at these positions. No other change has affected it. */
-    narrowed?(query: Query, positions: readonly number[]): Query;
-    /** The query to run after a result, with the same topics, and whether that result reached `position`. Null if nothing follows. */
+    /** The query to run after a result, and whether that result reached `position`. Null if nothing follows. */
     next(query: Query, result: Result, position: number): { readonly query: Query; readonly isCurrent: boolean } | null;
   };
 }

@@ -2,7 +2,7 @@ import { pinOf } from "../files/file-table.ts";
 import { plainBytes } from "../plain-bytes.ts";
 import type { Part } from "../state-machine.ts";
 import { callMachine } from "./call-machine.ts";
-import { dropHeld, hold, holdAgain, noHeldQueries, wake, wakeConcerned } from "./held-queries.ts";
+import { dropHeld, hold, noHeldQueries, wake, wakeConcerned } from "./held-queries.ts";
 import type { Answered, Answering, Host, HostIO, Settings } from "./host-options.ts";
 import { pinnedTable, settingsOn } from "./hosted-files.ts";
 import { isAnswerTooLarge, isExhausted, type Meter, newMeter } from "./work.ts";
@@ -51,15 +51,12 @@ const answerFollowed = (
   meter: Meter,
 ): Answered<unknown> => {
   const polling = settings.machine.polling!;
-  const positions = s.followed?.waiting.get(id)?.positions;
-  const asked = (positions && polling.following!.narrowed?.(query, positions)) ?? query;
-  const one = answer(s, io, settings, id, { index: s.index, view: s.data, query: asked, cursor: null }, meter);
-  const isWhole = one.kind === "answer" && one.isLast;
-  const next = isWhole ? polling.following!.next(query, one.result, polling.position(s.data)) : null;
-  if (s.followed !== undefined && next?.isCurrent !== true) dropHeld(s.followed, id);
-  if (!isWhole || next === null) return one;
+  const one = answer(s, io, settings, id, { index: s.index, view: s.data, query, cursor: null }, meter);
+  if (one.kind !== "answer" || !one.isLast) return one;
+  const next = polling.following!.next(query, one.result, polling.position(s.data));
+  if (next === null) return one;
   s.followed ??= noHeldQueries();
-  if (next.isCurrent) holdAgain(s.followed, polling, id, next.query);
+  if (next.isCurrent) hold(s.followed, polling, id, next.query);
   else s.followed.woken.set(id, next.query);
   return { kind: "followed", result: one.result, isCurrent: next.isCurrent };
 };
@@ -105,14 +102,10 @@ export const wakeQueries = (s: Host, io: HostIO, { machine }: Settings, position
   const { held, followed } = s;
   const polling = machine.polling!;
   const changes = polling.changesSince(s.data, position);
-  const { horizon = 0, topics } = changes;
-  const forPolls = {
-    concern: (query: unknown) => changes.concern(query),
-    ...(topics && horizon === held.horizon && { topics }),
-  };
-  const polls = held.waiting.size === 0 ? [] : wakeConcerned(held, polling, forPolls, position);
+  const { horizon = 0 } = changes;
+  const polls = wakeConcerned(held, polling, changes, position, horizon !== held.horizon);
   held.horizon = horizon;
-  const ids = followed === undefined ? polls : polls.concat(wakeConcerned(followed, polling, changes, position));
+  const ids = followed === undefined ? polls : polls.concat(wakeConcerned(followed, polling, changes, position, false));
   if (ids.length > 0) io.up.woken(ids);
   // The clients of quiet queries must learn the position in time, or they could not resume at another replica.
   if (followed === undefined || horizon <= followed.horizon + 1) return;

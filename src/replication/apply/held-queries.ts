@@ -1,30 +1,14 @@
 import type { LongPolling } from "../state-machine.ts";
 import { findIntervals, type IntervalTree, withInterval, withoutInterval } from "./interval-tree.ts";
 
-interface Waiting<Query> {
-  readonly query: Query;
-  readonly topic: string | null;
-  /** The start of its interval in `byRange`. */
-  readonly from?: string;
-  /** Present if the query is also in `woken`: the positions of all changes that have affected it. */
-  positions?: number[];
-}
-
-/**
- * A followed query stays in the index for this many changes after it was woken, so that its answer needs to read only
- * those. Otherwise each of many woken queries would read all recent changes, and the further they fell behind, the slower
- * they would get.
- */
-export const positionsMax = 32;
-
 /** Queries that wait for a change. They are indexed by topic, so that a log entry need not test each of them. */
 export interface HeldQueries<Query> {
-  /** The indexed queries. */
-  readonly waiting: Map<number, Waiting<Query>>;
+  /** Queries that no change has affected so far. `from` is the start of a query's interval in `byRange`. */
+  readonly waiting: Map<number, { readonly query: Query; readonly topic: string | null; readonly from?: string }>;
   readonly byTopic: Map<string, Set<number>>;
   byRange?: IntervalTree;
   readonly withoutTopic: Set<number>;
-  /** Queries that a change has affected, and that are not answered yet. */
+  /** Queries that a change has affected, and that are not answered yet. Further changes cost them nothing. */
   readonly woken: Map<number, Query>;
   /** Long polls: the last `horizon` of the state machine. Followed queries: the position of the last progress report. */
   horizon: number;
@@ -74,47 +58,30 @@ export const wake = (held: Held, polling: Polling, id: number, position: number)
   held.woken.set(id, polling.resumed(query, position));
 };
 
-/** Holds a query again. If it is still indexed, it must have the same topics. */
-export const holdAgain = (held: Held, polling: Polling, id: number, query: unknown): void => {
-  const waiting = held.waiting.get(id);
-  if (waiting === undefined) return hold(held, polling, id, query);
-  const { positions: _answered, ...indexed } = waiting;
-  held.waiting.set(id, { ...indexed, query });
-};
-
-/** Adds a change to a woken query. If there are too many, or its position is unknown, the query leaves the index. */
-const addPosition = (held: Held, id: number, positions: number[], changedAt: number | undefined): void => {
-  if (changedAt !== undefined && positions.push(changedAt) <= positionsMax) return;
-  const query = held.woken.get(id);
-  dropHeld(held, id);
-  held.woken.set(id, query);
-};
-
-/**
- * Wakes the queries that the changes after a position affect. Returns their ids, oldest first. If `changes` has
- * `positions`, it records them with the queries.
- */
-export const wakeConcerned = (held: Held, polling: Polling, changes: Changes, position: number): number[] => {
+/** Wakes the queries that the changes after a position affect. Returns their ids, oldest first. */
+export const wakeConcerned = (
+  held: Held,
+  polling: Polling,
+  changes: Changes,
+  position: number,
+  testsAll: boolean,
+): number[] => {
   const ids: number[] = [];
-  const test = (id: number, changedAt?: number): void => {
-    const waiting = held.waiting.get(id)!;
-    if (waiting.positions !== undefined) return addPosition(held, id, waiting.positions, changedAt);
-    if (!changes.concern(waiting.query)) return;
+  const test = (id: number): void => {
+    if (!changes.concern(held.waiting.get(id)!.query)) return;
+    wake(held, polling, id, position);
     ids.push(id);
-    if (changedAt === undefined) return wake(held, polling, id, position);
-    waiting.positions = [changedAt];
-    held.woken.set(id, polling.resumed(waiting.query, position));
   };
-  const { topics, positions } = changes;
-  if (topics === undefined) for (const id of held.waiting.keys()) test(id);
+  const { topics } = changes;
+  if (topics === undefined || testsAll) for (const id of held.waiting.keys()) test(id);
   else if (topics.length > 0 && held.waiting.size > 0) {
-    for (const id of held.withoutTopic) test(id);
+    held.withoutTopic.forEach(test);
+    // A woken query leaves the index at once, so many changes of one range find it only once.
     const inRange: number[] = [];
-    for (let at = 0; at < topics.length; at++) {
-      const ofTopic = held.byTopic.get(topics[at]!);
-      if (ofTopic !== undefined) for (const id of ofTopic) test(id, positions?.[at]);
-      findIntervals(held.byRange ?? null, topics[at]!, inRange);
-      while (inRange.length > 0) test(inRange.pop()!, positions?.[at]);
+    for (const topic of topics) {
+      held.byTopic.get(topic)?.forEach(test);
+      findIntervals(held.byRange ?? null, topic, inRange);
+      while (inRange.length > 0) test(inRange.pop()!);
     }
   }
   return ids.sort((one, other) => one - other);

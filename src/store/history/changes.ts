@@ -7,8 +7,8 @@ import { type KeyValueState, leaseOfKey, oldestNeeded } from "../kv/key-value-st
 import { compactedBefore, refusal } from "../kv/refusal.ts";
 import { liesIn, spanOf } from "../kv/span.ts";
 import type { ChangesRequest, StoreEvent, StoreResult } from "../leases/coordination-types.ts";
-import { stretchesOf } from "../watch/stretches.ts";
 import { type Change, changeOf, type Header, placeOf, revisionOf, visitChanges } from "./change-log.ts";
+import { sparseChanges } from "./sparse-changes.ts";
 import { tombstoneFor, type Version, versionAt } from "./versions.ts";
 
 /** A result ends at the first opportunity after so many bytes, or after so many changes were looked at. */
@@ -93,9 +93,9 @@ export const changesAfter = (
     all.bytes += key.length + (event.entry?.value.length ?? 0) + (event.previous?.value.length ?? 0);
     return all.events.push(event) > 0;
   };
-  for (const { last, ...from } of stretchesOf(request))
-    if (all.next === null)
-      visitChanges(history, disk, { ...from, span }, (key, header) => revisionOf(header) <= last && visit(key, header));
+  const sparse = skip ? null : sparseChanges(state, disk, span, after);
+  if (sparse === null) visitChanges(history, disk, { after, skip: skip ?? 0, span }, visit);
+  else sparse.every(([key, header]) => visit(key, header));
   meter.spent += all.scanned * changeWork;
   return resultOf(state, request, all);
 };

@@ -8,7 +8,7 @@ import { assert } from "../../model/index.ts";
 import { type Cell, cellOf, emptyValue, integerBytes, type Links } from "../backend/cell.ts";
 import type { Disk } from "../backend/stream.ts";
 import { treeWrite } from "../backend/tree.ts";
-import { type Filter, treeCount, treeVisit } from "../backend/tree-reads.ts";
+import { type CellVisitor, type Filter, treeCount, treeVisit } from "../backend/tree-reads.ts";
 import type { Bytes } from "../kv/bytes.ts";
 import type { Span } from "../kv/span.ts";
 import { changeOf, headerAt, revisionOf, skipOf } from "./change-log.ts";
@@ -50,6 +50,10 @@ const aliveAt = (revision: number): Filter => ({ createdBy: revision, modifiedAf
 /** Counts the keys of a span that existed at a revision and were deleted later. */
 export const countDeletedAfter = ({ tombstones }: History, span: Span, revision: number): number =>
   treeCount(tombstones, rowsOf(span), aliveAt(revision));
+
+/** Visits the tombstones of a span. Returns false if the visitor ended that. */
+export const visitTombstones = ({ tombstones }: History, span: Span, visit: CellVisitor, filter: Filter): boolean =>
+  treeVisit(tombstones, rowsOf(span), (row, tombstone) => visit(keyOf(row), tombstone), false, filter);
 
 /** A key that was deleted. */
 export interface Deleted {

@@ -1,6 +1,5 @@
 import { anything, fieldsOf, kindsOf, listOf, optional, type Shape } from "../../model/index.ts";
 import { isUint8Array } from "../../model/plain/realm.ts";
-import { positionsMax } from "../../replication/apply/held-queries.ts";
 import type { CoordinationCommand, CoordinationQuery } from "../leases/coordination-types.ts";
 import { isBytes } from "./bytes.ts";
 import type { Keys, KeyValueCompare, KeyValueOperation, RangeRequest } from "./key-value-types.ts";
@@ -112,7 +111,6 @@ export const isCoordinationQuery = kindsOf<CoordinationQuery>({
     previous: optional(flag),
     only: optional(among("put", "delete")),
     skip: optional(number),
-    changedAt: optional((value) => Array.isArray(value) && value.length <= positionsMax && value.every(number)),
   },
   lease: { lease: number },
   leases: {},

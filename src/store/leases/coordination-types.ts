@@ -48,8 +48,6 @@ export interface ChangesRequest {
    * never split. Releases before 0.3.0 refuse this field.
    */
   readonly skip?: number;
-  /** A promise that the keys have changed only at these revisions, ascending. The replica's index of watches sets it. */
-  readonly changedAt?: readonly number[];
 }
 
 /** Queries on leases and on the history. */

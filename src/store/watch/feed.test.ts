@@ -108,7 +108,7 @@ it("a watch that is behind reads only the revisions of its keys, and misses none
   };
   const alone = workFor(["m1", "m2", "m3"], 0);
   expect(workFor(["m4", "m5", "m6"], 400)).toBe(alone);
-  for (const count of [31, 32, 33, 34])
+  for (const count of [63, 64, 65])
     workFor(
       Array.from({ length: count }, (_, at) => `m${at}`),
       2,

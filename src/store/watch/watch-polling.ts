@@ -1,7 +1,7 @@
 import type { LongPolling } from "../../replication/state-machine.ts";
 import type { Disk } from "../backend/stream.ts";
 import { countBelow } from "../backend/tree-node.ts";
-import { revisionOf, visitChanges } from "../history/change-log.ts";
+import { visitChanges } from "../history/change-log.ts";
 import { recentRevision } from "../history/history.ts";
 import type { Bytes } from "../kv/bytes.ts";
 import type { KeyValueState } from "../kv/key-value-state.ts";
@@ -30,19 +30,13 @@ export const watchPolling = (disk: Disk): LongPolling<KeyValueState, StoreQuery,
   changesSince({ history }, position) {
     const horizon = recentRevision(history!);
     const changed: Bytes[] = [];
-    const positions: number[] = [];
     // After a restore or a snapshot, the history may lack some of these changes.
     const isKnown = position + 1 >= history!.oldest;
-    if (isKnown)
-      visitChanges(history!, disk, { after: position }, (key, header) => {
-        positions.push(revisionOf(header));
-        return changed.push(key) <= listedKeysMax;
-      });
+    if (isKnown) visitChanges(history!, disk, { after: position }, (key) => changed.push(key) <= listedKeysMax);
     if (!isKnown || changed.length > listedKeysMax) return { horizon, concern: () => true };
     let sorted: Bytes[] | undefined;
     return {
       topics: changed,
-      positions,
       horizon,
       concern(query) {
         const { keys, after } = query as ChangesRequest;
@@ -57,7 +51,6 @@ export const watchPolling = (disk: Disk): LongPolling<KeyValueState, StoreQuery,
   following: {
     // Clients omit `skip`, since they don't know yet whether this replica accepts it.
     first: (query) => ((query as ChangesRequest | null)?.kind === "changes" ? { skip: 0, ...query } : query),
-    narrowed: (query, changedAt) => ({ ...(query as ChangesRequest), after: changedAt[0]! - 1, changedAt }),
     next(query, result, revision) {
       if (result.kind !== "changes") return null;
       const next = { ...(query as ChangesRequest), after: result.until, skip: result.skip ?? 0 };
