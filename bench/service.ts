@@ -2,6 +2,7 @@
 // etcd runs beside them, driven by its own Go client. Building that driver needs Go.
 //   --etcd PATH, --dragonboat PATH   the peers, if they are not on PATH
 //   --only etcd|quorate, --seconds N, --rounds N, --directory DIR, --keep, --json, --summary
+//   --rows all|NAME[=SIZE],…   instead: the rows of bench/service/rows, each on new clusters
 //   --keys N     instead: memory and event loop with N keys
 //   --log-mb N   instead: the start of a replica whose log has N megabytes
 //   --kills N    instead: the outage after each of N kills of the leader
@@ -23,7 +24,9 @@ import {
 import { residentBytes } from "./service/processes.ts";
 import { startQuorate } from "./service/quorate.ts";
 import { type Row, requestTables } from "./service/request-tables.ts";
-import type { Filling, Served, System, SystemOptions } from "./service/system.ts";
+import { medianRound } from "./service/rows/row.ts";
+import { runRows } from "./service/rows/run-rows.ts";
+import type { Filling, System, SystemOptions } from "./service/system.ts";
 import { shapes, sharedClient, type Workload } from "./service/workload.ts";
 import { figure, measurementsText } from "./support/measurement.ts";
 import { machineText, option, peerProgram } from "./support/options.ts";
@@ -52,17 +55,10 @@ const workloads: readonly Workload[] = [
 const rows: Row[] = [];
 const wholes: SystemSummary[] = [];
 
-/** Runs several rounds and keeps the one with the median rate. */
 const measure = async (system: System, workload: Workload): Promise<void> => {
-  const what = `${workload.operation}s, ${workload.name}`;
-  const results: Served[] = [];
-  for (let round = 0; round < rounds; round++) results.push(await system.serve(workload));
-  if (results.some(({ failed }) => failed > 0)) throw new Error(`calls to ${system.name} failed: ${what}`);
-  results.sort((one, other) => one.perSecond - other.perSecond);
-  rows.push({ system: system.name, workload, ...results[rounds >>> 1]! });
-  console.error(
-    `${system.name.padEnd(8)} ${what}: ${results.map(({ perSecond }) => `${figure(perSecond)}/s`).join(" ")}`,
-  );
+  const served = await medianRound(system, workload, rounds);
+  rows.push({ system: system.name, workload, ...served });
+  console.error(`${system.name.padEnd(8)} ${workload.operation}s, ${workload.name}: ${figure(served.perSecond)}/s`);
 };
 
 const fill = async (system: System, how: Filling): Promise<void> => {
@@ -108,6 +104,10 @@ const withSystem = async (
 };
 
 const main = async (): Promise<void> => {
+  if (process.argv.includes("--rows")) {
+    process.exitCode = await runRows(directory);
+    return;
+  }
   const only = filling?.kind === "log" ? "quorate" : option("only");
   const etcd = only === "quorate" ? undefined : etcdName();
   if (!json) console.log(machineText());

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -20,6 +21,8 @@ import (
 
 const (
 	callTimeout = 30 * time.Second
+	// Ends a driver that the benchmark has left behind.
+	watchTimeout = time.Hour
 	// A put that was forwarded to a dead leader is never answered, so attempts are short.
 	attemptTimeout = 200 * time.Millisecond
 	attemptsMax    = 1000
@@ -35,6 +38,12 @@ type task struct {
 	ValueBytes  int
 	Seconds     float64
 	LeaderPid   int
+	FirstCall   int64
+	Revision    int64
+	RangeKeys   int64
+	PageKeys    int64
+	KeysEnd     string
+	Watches     int
 }
 
 func check(err error) {
@@ -64,21 +73,41 @@ func putUntilDone(client *clientv3.Client) {
 	})
 }
 
-func call(client *clientv3.Client, operation string, number int64, value string) (err error) {
+func keyOf(number int64) string {
+	return fmt.Sprintf("key/%012d", number)
+}
+
+func call(t *task, client *clientv3.Client, operation string, number int64, value string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), callTimeout)
 	defer cancel()
-	key := fmt.Sprintf("key/%012d", number)
+	read := func(count int64, options ...clientv3.OpOption) error {
+		response, err := client.Get(ctx, keyOf(number), options...)
+		if err == nil && int64(len(response.Kvs)) != count {
+			return fmt.Errorf("a read returned %d keys instead of %d", len(response.Kvs), count)
+		}
+		return err
+	}
 	switch operation {
 	case "put":
-		_, err = client.Put(ctx, key, value)
+		_, err := client.Put(ctx, keyOf(number), value)
+		return err
 	case "linearizable get":
-		_, err = client.Get(ctx, key)
+		return read(1)
 	case "serializable get":
-		_, err = client.Get(ctx, key, clientv3.WithSerializable())
-	default:
-		log.Fatalf("there is no operation %q", operation)
+		return read(1, clientv3.WithSerializable())
+	case "range":
+		return read(t.RangeKeys, clientv3.WithRange(keyOf(number+t.RangeKeys)))
+	case "page":
+		return read(t.PageKeys, clientv3.WithRange(t.KeysEnd), clientv3.WithLimit(t.PageKeys), clientv3.WithRev(t.Revision))
 	}
-	return err
+	return fmt.Errorf("there is no operation %q", operation)
+}
+
+// The CPU time of this process so far, in microseconds.
+func cpuUs() float64 {
+	var usage syscall.Rusage
+	check(syscall.Getrusage(syscall.RUSAGE_SELF, &usage))
+	return float64(usage.Utime.Nano()+usage.Stime.Nano()) / 1000
 }
 
 // The same closed loop as in bench/service/load.ts.
@@ -86,14 +115,17 @@ func load(t task, clients []*clientv3.Client, value string) map[string]any {
 	duration := time.Duration(t.Seconds * float64(time.Second))
 	from := time.Now().Add(duration / 5)
 	until := from.Add(duration)
+	cpuBefore := cpuUs()
 	tookMs := make([][]float64, t.Outstanding)
 	var calls, failed atomic.Int64
 	var callers sync.WaitGroup
 	for caller := range t.Outstanding {
 		callers.Go(func() {
 			for start := time.Now(); start.Before(until); start = time.Now() {
-				if call(clients[caller%len(clients)], t.Operation, calls.Add(1)*7919%t.Keys, value) != nil {
-					failed.Add(1)
+				if err := call(&t, clients[caller%len(clients)], t.Operation, (t.FirstCall+calls.Add(1))*7919%t.Keys, value); err != nil {
+					if failed.Add(1) == 1 {
+						log.Print(err)
+					}
 				} else if end := time.Now(); !end.Before(from) && end.Before(until) {
 					tookMs[caller] = append(tookMs[caller], end.Sub(start).Seconds()*1000)
 				}
@@ -101,6 +133,7 @@ func load(t task, clients []*clientv3.Client, value string) map[string]any {
 		})
 	}
 	callers.Wait()
+	usedUs := cpuUs() - cpuBefore
 	all := slices.Concat(tookMs...)
 	if len(all) == 0 {
 		log.Fatal("no call was answered: raise --seconds")
@@ -113,6 +146,7 @@ func load(t task, clients []*clientv3.Client, value string) map[string]any {
 		"p99Ms":       all[len(all)*99/100],
 		"calls":       calls.Load(),
 		"failed":      failed.Load(),
+		"clientCpuUs": usedUs / float64(calls.Load()),
 	}
 }
 
@@ -123,12 +157,35 @@ func fill(t task, client *clientv3.Client, value string) int64 {
 	for range t.Outstanding {
 		callers.Go(func() {
 			for count := taken.Add(1); count <= t.Keys; count = taken.Add(1) {
-				check(call(client, "put", count-1, value))
+				check(call(&t, client, "put", count-1, value))
 			}
 		})
 	}
 	callers.Wait()
 	return t.Keys
+}
+
+// Starts watches on keys that no workload writes, and returns the last one.
+func startWatches(t task, client *clientv3.Client) (last clientv3.WatchChan) {
+	for number := range t.Watches {
+		last = client.Watch(context.Background(), fmt.Sprintf("watched/%d", number), clientv3.WithCreatedNotify())
+		created := <-last
+		check(created.Err())
+	}
+	return last
+}
+
+// Waits for the first events of a watch, and returns their number.
+func awaitEvents(watch clientv3.WatchChan) int {
+	select {
+	case response := <-watch:
+		if len(response.Events) > 0 {
+			return len(response.Events)
+		}
+	case <-time.After(watchTimeout):
+	}
+	log.Fatal("an idle watch ended without its event")
+	return 0
 }
 
 // Returns the index of the leader among the endpoints.
@@ -168,6 +225,7 @@ func main() {
 		putUntilDone(client)
 		clients = append(clients, client)
 	}
+	lastWatch := startWatches(t, clients[0])
 	fmt.Println("connected")
 	value, out := strings.Repeat("x", t.ValueBytes), json.NewEncoder(os.Stdout)
 	switch t.Kind {
@@ -175,6 +233,8 @@ func main() {
 		check(out.Encode(load(t, clients, value)))
 	case "fill":
 		check(out.Encode(fill(t, clients[0], value)))
+	case "watch":
+		check(out.Encode(awaitEvents(lastWatch)))
 	case "leader":
 		check(out.Encode(leader(t, clients[0])))
 	case "failover":

@@ -1,14 +1,15 @@
 import { spawn, spawnSync } from "node:child_process";
 import { resolve } from "node:path";
 import { createInterface } from "node:readline";
-import { valueBytes, type Workload } from "./workload.ts";
+import { keysEnd, pageKeys, rangeKeys, valueBytes, type Workload } from "./workload.ts";
 
 const program = resolve(".cache", "etcd-driver");
 
 /** A task for the Go program in bench/etcd-driver. */
 export type Task =
   | ({ readonly kind: "load" } & Workload)
-  | { readonly kind: "fill"; readonly keys: number; readonly outstanding: number }
+  | { readonly kind: "fill"; readonly keys: number; readonly outstanding: number; readonly valueBytes: number }
+  | { readonly kind: "watch"; readonly watches: number }
   | { readonly kind: "leader" }
   | { readonly kind: "failover"; readonly leaderPid: number };
 
@@ -22,14 +23,18 @@ export const buildDriver = (): void => {
 export const drive = async <Result>(
   endpoints: readonly string[],
   task: Task,
-  onConnected?: () => void,
+  onConnected?: (pid: number) => void,
 ): Promise<Result> => {
-  const { stdout } = spawn(program, [JSON.stringify({ ...task, endpoints, valueBytes })], {
-    stdio: ["ignore", "pipe", "inherit"],
-  });
+  const { stdout, pid } = spawn(
+    program,
+    [JSON.stringify({ valueBytes, rangeKeys, pageKeys, keysEnd, ...task, endpoints })],
+    {
+      stdio: ["ignore", "pipe", "inherit"],
+    },
+  );
   for await (const line of createInterface(stdout)) {
     if (line !== "connected") return JSON.parse(line) as Result;
-    onConnected?.();
+    onConnected?.(pid!);
   }
   throw new Error(`the task "${task.kind}" failed on etcd: see the error above`);
 };

@@ -1,12 +1,13 @@
-import { execFileSync } from "node:child_process";
+import { type ChildProcess, execFileSync } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { peerProgram } from "../support/options.ts";
+import { awaitApplied } from "./catch-up.ts";
 import { buildDriver, drive } from "./etcd-driver.ts";
-import type { LoadResult } from "./load.ts";
 import { cpuSeconds, freePort, start, terminate } from "./processes.ts";
-import type { System, SystemOptions } from "./system.ts";
-import { sharedClient } from "./workload.ts";
+import type { Served, System, SystemOptions, Watches } from "./system.ts";
+import { fillOutstanding, valueBytes } from "./workload.ts";
 
 interface Member {
   readonly name: string;
@@ -14,26 +15,80 @@ interface Member {
   readonly peer: number;
 }
 
-const argsOf = (member: Member, members: readonly Member[], directory: string): string[] => [
+const founders = ["a", "b", "c"];
+
+const endpointOf = ({ client }: Member): string => `127.0.0.1:${client}`;
+
+const argsOf = (member: Member, members: readonly Member[], { directory, quotaBytes = 0 }: SystemOptions): string[] => [
   ...["--name", member.name, "--data-dir", join(directory, member.name), "--log-level", "error"],
   ...["--listen-client-urls", `http://127.0.0.1:${member.client}`],
   ...["--advertise-client-urls", `http://127.0.0.1:${member.client}`],
   ...["--listen-peer-urls", `http://127.0.0.1:${member.peer}`],
   ...["--initial-advertise-peer-urls", `http://127.0.0.1:${member.peer}`],
   ...["--initial-cluster", members.map(({ name, peer }) => `${name}=http://127.0.0.1:${peer}`).join(",")],
-  ...["--initial-cluster-state", "new", "--quota-backend-bytes", String(8 * 2 ** 30)],
+  ...["--initial-cluster-state", members.length > founders.length ? "existing" : "new"],
+  ...["--quota-backend-bytes", String(Math.max(quotaBytes, 8 * 2 ** 30))],
 ];
 
+const memberNamed = async (name: string): Promise<Member> => ({
+  name,
+  client: await freePort(),
+  peer: await freePort(),
+});
+
+/** Calls etcd's JSON gateway, for steps that are not measured as calls. Returns null if that fails. */
+const post = async <Answer>({ client }: Member, path: string, body: object = {}): Promise<Answer | null> => {
+  const request = { method: "POST", body: JSON.stringify(body), signal: AbortSignal.timeout(30_000) };
+  const response = await fetch(`http://127.0.0.1:${client}/v3/${path}`, request).catch(() => null);
+  const text = await response?.text().catch(() => undefined);
+  return response?.ok === true && text !== undefined ? (JSON.parse(text) as Answer) : null;
+};
+
+interface Status {
+  readonly header: { readonly revision: string };
+  readonly raftAppliedIndex?: string;
+}
+
+const appliedAt = async (member: Member): Promise<number> =>
+  Number((await post<Status>(member, "maintenance/status"))?.raftAppliedIndex ?? -1);
+
+const statusOf = async (member: Member): Promise<Status> => {
+  const status = await post<Status>(member, "maintenance/status");
+  if (status === null) throw new Error(`etcd's member ${member.name} does not report its status`);
+  return status;
+};
+
+/** etcd refuses a new member until the others have been connected for 5 seconds. */
+const addLearner = async (leader: Member, { peer }: Member): Promise<void> => {
+  for (let attempt = 0; attempt < 30; attempt++) {
+    if (await post(leader, "cluster/member/add", { peerURLs: [`http://127.0.0.1:${peer}`], isLearner: true })) return;
+    await sleep(1_000);
+  }
+  throw new Error("etcd refuses to add a learner");
+};
+
+/** The driver ends when its last watch gets an event. */
+const watchAt = (leader: Member, watches: number): Promise<Watches> =>
+  new Promise((resolve, reject) => {
+    const close = async (): Promise<void> => {
+      await post(leader, "kv/put", { key: btoa(`watched/${watches - 1}`), value: btoa("1") });
+      await ended;
+    };
+    const ended = drive([endpointOf(leader)], { kind: "watch", watches }, (clientPid) => resolve({ clientPid, close }));
+    ended.catch(reject);
+  });
+
 /** Starts three etcd members. Load is sent directly to the leader, so etcd pays nothing for forwarding. */
-export const startEtcd = async ({ directory }: SystemOptions): Promise<System> => {
+export const startEtcd = async (options: SystemOptions): Promise<System> => {
   buildDriver();
-  mkdirSync(directory, { recursive: true });
+  mkdirSync(options.directory, { recursive: true });
   const members: Member[] = [];
-  for (const name of ["a", "b", "c"]) members.push({ name, client: await freePort(), peer: await freePort() });
-  const startOne = (member: Member) => start(peerProgram("etcd") ?? "etcd", argsOf(member, members, directory));
+  for (const name of founders) members.push(await memberNamed(name));
+  const startOne = (member: Member): ChildProcess =>
+    start(peerProgram("etcd") ?? "etcd", argsOf(member, members, options));
   const children = members.map(startOne);
   const pids = (): readonly number[] => children.map((child) => child.pid!);
-  const endpoints = members.map(({ client }) => `127.0.0.1:${client}`);
+  const endpoints = members.map(endpointOf);
   const findLeader = (): Promise<number> => drive(endpoints, { kind: "leader" });
   const atLeader = async (): Promise<readonly string[]> => [endpoints[await findLeader()]!];
   return {
@@ -41,14 +96,32 @@ export const startEtcd = async ({ directory }: SystemOptions): Promise<System> =
     pids,
     async serve(workload) {
       let before = 0;
-      const result = await drive<LoadResult>(await atLeader(), { kind: "load", ...workload }, () => {
+      const result = await drive<Omit<Served, "cpuUs">>(await atLeader(), { kind: "load", ...workload }, () => {
         before = cpuSeconds(pids());
       });
       return { ...result, cpuUs: ((cpuSeconds(pids()) - before) * 1e6) / result.calls };
     },
     async fill(filling) {
       if (filling.kind !== "keys") throw new Error("etcd is filled by --keys only");
-      return drive(await atLeader(), { kind: "fill", keys: filling.count, outstanding: sharedClient.outstanding });
+      const sizes = { keys: filling.count, valueBytes: filling.valueBytes ?? valueBytes };
+      return drive(await atLeader(), { kind: "fill", ...sizes, outstanding: fillOutstanding });
+    },
+    revision: async () => Number((await statusOf(members[await findLeader()]!)).header.revision),
+    watch: async (count) => watchAt(members[await findLeader()]!, count),
+    async restartOne() {
+      const at = ((await findLeader()) + 1) % founders.length;
+      const index = Number((await statusOf(members[at]!)).raftAppliedIndex);
+      await terminate(children[at]!);
+      children[at] = startOne(members[at]!);
+      return awaitApplied(children[at], () => appliedAt(members[at]!), index);
+    },
+    async addEmpty() {
+      const [leader, added] = [members[await findLeader()]!, await memberNamed("d")];
+      const index = Number((await statusOf(leader)).raftAppliedIndex);
+      await addLearner(leader, added);
+      members.push(added);
+      children.push(startOne(added));
+      return awaitApplied(children.at(-1)!, () => appliedAt(added), index);
     },
     async killLeader() {
       const leader = await findLeader();

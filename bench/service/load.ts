@@ -6,6 +6,8 @@ export interface LoadResult {
   /** The total number of calls, including the warm-up. */
   readonly calls: number;
   readonly failed: number;
+  /** The error of the first call that failed. */
+  readonly failure?: unknown;
 }
 
 const quantile = (sorted: Float64Array, share: number): number =>
@@ -23,6 +25,7 @@ export const load = async (
   const took: number[] = [];
   let count = 0;
   let failed = 0;
+  let failure: unknown;
   const from = performance.now() + seconds * 200;
   const until = from + seconds * 1_000;
   const one = async (caller: number): Promise<void> => {
@@ -31,7 +34,8 @@ export const load = async (
       if (start >= until) return;
       try {
         await request(count++, caller);
-      } catch {
+      } catch (error) {
+        failure ??= error;
         failed++;
         continue;
       }
@@ -48,5 +52,6 @@ export const load = async (
     p99Ms: quantile(sorted, 0.99),
     calls: count,
     failed,
+    failure,
   };
 };

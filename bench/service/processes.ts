@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:net";
 
 /** A free port of the loopback interface. */
@@ -26,12 +26,19 @@ export const cpuSeconds = (pids: readonly number[]): number =>
     return sum + (Number(fields[11]) + Number(fields[12])) / ticksPerSecond;
   }, 0);
 
+/** A field of a process's status, in bytes. 0 if the process has ended. */
+const statusBytes = (pid: number, field: "VmRSS" | "RssAnon"): number => {
+  const file = `/proc/${pid}/status`;
+  const line = existsSync(file) ? new RegExp(`${field}:\\s+(\\d+) kB`).exec(readFileSync(file, "utf8")) : null;
+  return Number(line?.[1] ?? 0) * 1024;
+};
+
 /** Resident memory of processes, in bytes. Linux only. */
 export const residentBytes = (pids: readonly number[]): number =>
-  pids.reduce((sum, pid) => {
-    const line = /VmRSS:\s+(\d+) kB/.exec(readFileSync(`/proc/${pid}/status`, "utf8"));
-    return sum + Number(line?.[1] ?? 0) * 1024;
-  }, 0);
+  pids.reduce((sum, pid) => sum + statusBytes(pid, "VmRSS"), 0);
+
+/** Resident memory of a process without mapped files, which belong to the page cache. Linux only. */
+export const anonymousBytes = (pid: number): number => statusBytes(pid, "RssAnon");
 
 /** Starts a process and discards its output. */
 export const start = (command: string, args: readonly string[], env: NodeJS.ProcessEnv = process.env): ChildProcess =>

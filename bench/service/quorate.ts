@@ -1,163 +1,127 @@
-import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { KeyValueClient } from "quorate/client";
-import { makeLocalCluster } from "quorate/node";
-import { type ClusterFile, readClusterFile, replicaNodeOptions } from "#internals";
-import { load } from "./load.ts";
-import { cpuSeconds, start, terminate } from "./processes.ts";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { KeyValueClient } from "quorate/client";
+import { type Build, currentBuild } from "./builds.ts";
+import { cpuSeconds, terminate } from "./processes.ts";
+import { QuorateCluster } from "./quorate-cluster.ts";
+import { fill, type OpenClient, serve, watch } from "./quorate-load.ts";
 import { folderBytes, preparePageCache, readFolder } from "./restart.ts";
-import type { Filling, LoopStalls, Restart, Served, System, SystemOptions } from "./system.ts";
-import { keyOf, sharedClient, valueBytes, type Workload } from "./workload.ts";
+import type { LogFrom, Restart, System, SystemOptions } from "./system.ts";
 
-const loopWatch = new URL("loop-watch.js", import.meta.url).href;
-const command = join(process.cwd(), "dist", "cli", "main.js");
+const leaderMsMax = 120_000;
 
 const leaderOf = async (client: KeyValueClient): Promise<number> => {
-  for (;;) {
+  for (const until = performance.now() + leaderMsMax; performance.now() < until; await sleep(20)) {
     const reports = await client.connection.status().catch(() => new Map());
     for (const report of reports.values()) if (report?.role === "leader") return report.member;
-    await new Promise((resolve) => setTimeout(resolve, 20));
   }
+  throw new Error("the cluster has no leader after two minutes");
 };
 
-/** Returns a replica's applied index, or -1 if it doesn't respond. */
-const appliedAt = async ({ members }: ClusterFile, id: number): Promise<number> => {
-  const { admin } = members.find((member) => member.id === id)!;
-  const page = await fetch(`http://${admin!.host}:${admin!.port}/metrics`).catch(() => null);
-  return Number(/^quorate_applied_index (\d+)$/m.exec((await page?.text()) ?? "")?.[1] ?? -1);
+const followerOf = async (client: KeyValueClient): Promise<number> => ((await leaderOf(client)) + 1) % 3;
+
+/** Returns the applied index of a replica that must be running. */
+const indexAt = async (cluster: QuorateCluster, id: number): Promise<number> => {
+  await cluster.awaitApplied(id, 1);
+  const index = await cluster.appliedAt(id);
+  if (index < 0) throw new Error(`replica ${id} does not report its applied index`);
+  return index;
 };
 
-/** Waits until a replica has applied `index`, and returns the elapsed milliseconds. */
-const awaitApplied = async (file: ClusterFile, id: number, index: number): Promise<number> => {
-  const started = performance.now();
-  while ((await appliedAt(file, id)) < index) await new Promise((resolve) => setTimeout(resolve, 20));
-  return performance.now() - started;
-};
-
-const value = Buffer.alloc(valueBytes, "x");
-/** The log size is checked once per this many keys. */
-const keysPerSizeCheck = 1_024;
-
-const calls: Record<Workload["operation"], (client: KeyValueClient, key: string) => Promise<unknown>> = {
-  put: (client, key) => client.put(key, value),
-  "linearizable get": (client, key) => client.get(key),
-  "serializable get": (client, key) => client.get(key, "serializable"),
-};
-
-const serve = async (cluster: string, pids: readonly number[], workload: Workload): Promise<Served> => {
-  const { operation, outstanding, seconds, keys } = workload;
-  const clients: KeyValueClient[] = [];
-  try {
-    while (clients.length < workload.clients) {
-      clients.push(await KeyValueClient.open({ cluster, timeoutMs: 30_000 }));
-      await clients.at(-1)!.put("warm", "up");
-    }
-    const before = cpuSeconds(pids);
-    const result = await load(outstanding, seconds, (count, caller) =>
-      calls[operation](clients[caller % clients.length]!, keyOf((count * 7_919) % keys)),
-    );
-    return { ...result, cpuUs: ((cpuSeconds(pids) - before) * 1e6) / result.calls };
-  } finally {
-    await Promise.all(clients.map((client) => client.close()));
-  }
-};
-
-const fill = async (client: KeyValueClient, filling: Filling, logs: readonly string[]): Promise<number> => {
-  let keys = 0;
-  let isFull = false;
-  const wantsMore = (): boolean => {
-    if (filling.kind === "keys") return keys < filling.count;
-    isFull ||= keys % keysPerSizeCheck === 0 && logs.some((log) => folderBytes(log) >= filling.mb * 1e6);
-    return !isFull;
-  };
-  const caller = async (): Promise<void> => {
-    while (wantsMore()) await client.put(keyOf(keys++), value);
-  };
-  await Promise.all(Array.from({ length: sharedClient.outstanding }, caller));
-  return keys;
-};
-
-/** Three replicas of the key-value store with their default settings. */
-export const startQuorate = async ({
-  directory,
-  watchesLoops = false,
-  tls = false,
-}: SystemOptions): Promise<System> => {
-  const { replicaFiles, clusterFile } = await makeLocalCluster({
-    directory,
-    cluster: "bench",
-    replicas: 3,
-    open: !tls,
-  });
-  const file = readClusterFile(clusterFile);
-  const children = new Map<number, ChildProcess>();
-  const watchFile = (id: number): string => join(directory, `loop-${id}.json`);
-  const startOne = (id: number): void => {
-    const watch = watchesLoops ? ["--import", loopWatch] : [];
-    const args = [...watch, ...replicaNodeOptions, command, "serve", "--config", replicaFiles.get(id)!];
-    children.set(id, start(process.execPath, args, { ...process.env, QUORATE_LOOP_WATCH: watchFile(id) }));
-  };
-  const logOf = (id: number): string => join(directory, `replica-${id}`, "log");
-  for (const id of replicaFiles.keys()) startOne(id);
-  const client = await KeyValueClient.open({ cluster: clusterFile, timeoutMs: 30_000 });
-  let leader = await leaderOf(client);
+const killLeader = async (cluster: QuorateCluster, client: KeyValueClient): Promise<number> => {
+  const leader = await leaderOf(client);
+  // The session of this client may have expired while other clients were measured.
   await client.put("warm", "up");
-  const pids = (): readonly number[] => [...children.values()].map((child) => child.pid!);
+  const killed = performance.now();
+  cluster.children.get(leader)!.kill("SIGKILL");
+  await client.put("after", "1");
+  const tookMs = performance.now() - killed;
+  cluster.startOne(leader);
+  // Wait until the restarted replica has caught up. Otherwise the next kill would leave no ready majority.
+  await cluster.awaitApplied(leader, await indexAt(cluster, await leaderOf(client)));
+  return tookMs;
+};
+
+const restartAll = async (cluster: QuorateCluster, client: KeyValueClient): Promise<number> => {
+  await Promise.all([...cluster.children.values()].map((child) => child.kill("SIGKILL") && once(child, "exit")));
+  const startedAt = [...cluster.children.keys()].map((id) => {
+    const now = performance.now();
+    cluster.startOne(id);
+    return now;
+  });
+  await client.put("after", "1");
+  return performance.now() - startedAt[1]!;
+};
+
+/** Stops a replica, runs `whileStopped`, and times its start. */
+const restart = async <T>(cluster: QuorateCluster, id: number, whileStopped: () => T) => {
+  const index = await indexAt(cluster, id);
+  await terminate(cluster.children.get(id)!);
+  const prepared = whileStopped();
+  cluster.startOne(id);
+  const aliveMs = await cluster.awaitApplied(id, 0);
+  const startMs = aliveMs + (await cluster.awaitApplied(id, index));
+  return { ...prepared, aliveMs, startMs, startCpuSeconds: cpuSeconds([cluster.children.get(id)!.pid!]) };
+};
+
+const timeLogRead = (log: string, from: LogFrom): Pick<Restart, "logBytes" | "readMs"> => {
+  preparePageCache(log, from);
+  const readMs = readFolder(log);
+  preparePageCache(log, from);
+  return { logBytes: folderBytes(log), readMs };
+};
+
+const addEmpty = async (cluster: QuorateCluster, client: KeyValueClient): Promise<number> => {
+  const index = await indexAt(cluster, await leaderOf(client));
+  const { id, ...address } = await cluster.configureJoiner();
+  await client.connection.setAddress(id, address);
+  await client.connection.changeMembers({ learners: [id] });
+  cluster.startOne(id);
+  return cluster.awaitApplied(id, index);
+};
+
+/** Waits for the first write. The first watch turns the history on in a release that starts without it. */
+const prepare = async (client: KeyValueClient): Promise<void> => {
+  await client.put("warm", "up");
+  const first = client.watch("warm");
+  await first.started;
+  first.close();
+};
+
+/** Three replicas of the key-value store, with its history on. */
+export const startQuorate = async (options: SystemOptions, build: Build = currentBuild): Promise<System> => {
+  const cluster = await QuorateCluster.start(options, build.command);
+  const open: OpenClient = () => build.open({ cluster: cluster.clusterFile, timeoutMs: 30_000 });
+  const client = await open();
+  const stop = async (): Promise<void> => {
+    await client.close();
+    await Promise.all([...cluster.children.values()].map(terminate));
+  };
+  await prepare(client).catch((error: unknown) => stop().then(() => Promise.reject(error)));
   return {
-    name: tls ? "with TLS" : "quorate",
-    pids,
-    serve: (workload) => serve(clusterFile, pids(), workload),
-    fill: (filling) => fill(client, filling, [...children.keys()].map(logOf)),
-    async killLeader() {
-      leader = await leaderOf(client);
-      // The session of this client may have expired while other clients were measured.
-      await client.put("warm", "up");
-      const killed = performance.now();
-      children.get(leader)!.kill("SIGKILL");
-      await client.put("after", "1");
-      const tookMs = performance.now() - killed;
-      startOne(leader);
-      // Wait until the restarted replica has caught up. Otherwise the next kill would leave no ready majority.
-      await awaitApplied(file, leader, await appliedAt(file, await leaderOf(client)));
-      return tookMs;
-    },
-    async restartAll() {
-      await Promise.all([...children.values()].map((child) => child.kill("SIGKILL") && once(child, "exit")));
-      const startedAt = [...children.keys()].map((id) => {
-        const now = performance.now();
-        startOne(id);
-        return now;
-      });
-      await client.put("after", "1");
-      return performance.now() - startedAt[1]!;
-    },
-    loopHeld: () =>
-      (watchesLoops ? [...children.keys()] : []).map(
-        (id) => JSON.parse(readFileSync(watchFile(id), "utf8")) as LoopStalls,
+    name: options.tls === true ? "with TLS" : build.name,
+    pids: () => cluster.pids,
+    serve: (workload) => serve(open, cluster.pids, workload),
+    fill: (filling) =>
+      fill(
+        open,
+        filling,
+        [...cluster.children.keys()].map((id) => cluster.logOf(id)),
       ),
+    revision: async () => (await client.range("warm")).revision,
+    watch: (count) => watch(open, count),
+    restartOne: async () => (await restart(cluster, await followerOf(client), () => ({}))).startMs,
+    addEmpty: () => addEmpty(cluster, client),
+    killLeader: () => killLeader(cluster, client),
+    restartAll: () => restartAll(cluster, client),
+    loopHeld: () => cluster.loopStalls,
     async restartFollower(from, times) {
-      leader = await leaderOf(client);
-      const id = [...children.keys()].find((one) => one !== leader)!;
+      const id = await followerOf(client);
       const restarts: Restart[] = [];
-      for (let done = 0; done < times; done++) {
-        const index = await appliedAt(file, id);
-        await terminate(children.get(id)!);
-        const logBytes = folderBytes(logOf(id));
-        preparePageCache(logOf(id), from);
-        const readMs = readFolder(logOf(id));
-        preparePageCache(logOf(id), from);
-        startOne(id);
-        const aliveMs = await awaitApplied(file, id, 0);
-        const startMs = aliveMs + (await awaitApplied(file, id, index));
-        restarts.push({ logBytes, readMs, aliveMs, startMs, startCpuSeconds: cpuSeconds([children.get(id)!.pid!]) });
-      }
+      while (restarts.length < times)
+        restarts.push(await restart(cluster, id, () => timeLogRead(cluster.logOf(id), from)));
       return restarts;
     },
-    async stop() {
-      await client.close();
-      await Promise.all([...children.values()].map(terminate));
-    },
+    stop,
   };
 };

@@ -4,10 +4,21 @@ import type { Workload } from "./workload.ts";
 export interface Served extends LoadResult {
   /** CPU time of all replicas per call. */
   readonly cpuUs: number;
+  /** CPU time of the process with the clients per call. */
+  readonly clientCpuUs: number;
+}
+
+/** Idle watches of one client. */
+export interface Watches {
+  readonly clientPid: number;
+  /** Checks that a watch still gets its event, then ends the client. */
+  readonly close: () => Promise<void>;
 }
 
 /** When to stop filling: at a number of keys, or when a replica's log reaches a size (1 MB is 10^6 bytes). */
-export type Filling = { readonly kind: "keys"; readonly count: number } | { readonly kind: "log"; readonly mb: number };
+export type Filling =
+  | { readonly kind: "keys"; readonly count: number; readonly valueBytes?: number }
+  | { readonly kind: "log"; readonly mb: number };
 
 /** A key-value store under test: three local replica processes that sync every write. */
 export interface System {
@@ -17,6 +28,14 @@ export interface System {
   readonly serve: (workload: Workload) => Promise<Served>;
   /** Puts distinct keys and returns their number. */
   readonly fill: (filling: Filling) => Promise<number>;
+  /** The current revision of the store. */
+  readonly revision: () => Promise<number>;
+  /** Starts watches, each on its own key. */
+  readonly watch: (count: number) => Promise<Watches>;
+  /** Stops a follower and starts it. Returns the milliseconds from its start until it has applied all that it had. */
+  readonly restartOne: () => Promise<number>;
+  /** Adds a replica without data as a learner. Returns the milliseconds until it has caught up. */
+  readonly addEmpty: () => Promise<number>;
   /** Kills the leader and returns the milliseconds until a put succeeds. Then restarts the killed replica. */
   readonly killLeader: () => Promise<number>;
   /** The event loop stalls of each replica since its start. */
@@ -60,6 +79,8 @@ export interface SystemOptions {
   /** Measure event loop stalls, at a small cost in throughput. */
   readonly watchesLoops?: boolean;
   readonly tls?: boolean;
+  /** Raises the quota of the store. */
+  readonly quotaBytes?: number;
   /** An empty directory for this system's data. */
   readonly directory: string;
 }

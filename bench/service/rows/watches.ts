@@ -1,0 +1,41 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { cpuSeconds } from "../processes.ts";
+import { sharedClient, type Workload } from "../workload.ts";
+import { medianRound, type Row } from "./row.ts";
+
+const keys = 10_000;
+/** Time for the work that the previous phase left behind, such as garbage collection. */
+const settleMs = 2_000;
+
+/** The CPU use of each process while no call is made, in percent of a core. */
+const idlePercents = async (pids: readonly number[], seconds: number): Promise<readonly number[]> => {
+  await sleep(settleMs);
+  const before = pids.map((pid) => cpuSeconds([pid]));
+  await sleep(seconds * 1_000);
+  return pids.map((pid, at) => (100 * (cpuSeconds([pid]) - before[at]!)) / seconds);
+};
+
+export const watches: Row = {
+  unit: "idle watches",
+  size: 10_000,
+  sizeMin: 1,
+  async measure(system, { size, seconds, rounds }) {
+    await system.fill({ kind: "keys", count: keys });
+    const puts: Workload = { ...sharedClient, operation: "put", keys, seconds };
+    await system.serve(puts);
+    const alone = await medianRound(system, puts, rounds);
+    const without = await idlePercents(system.pids(), seconds);
+    const watching = await system.watch(size);
+    const [client, ...replicas] = await idlePercents([watching.clientPid, ...system.pids()], seconds);
+    const beside = await medianRound(system, puts, rounds);
+    await watching.close();
+    return [
+      { what: "busiest replica without watches, % of a core", value: Math.max(...without) },
+      { what: "busiest replica with watches, % of a core", value: Math.max(...replicas) },
+      { what: "the watching client, % of a core", value: client! },
+      { what: "CPU of all replicas per put without watches, µs", value: alone.cpuUs },
+      { what: "CPU of all replicas per put with watches, µs", value: beside.cpuUs },
+      { what: "with / without", value: beside.cpuUs / alone.cpuUs },
+    ];
+  },
+};
