@@ -1,8 +1,11 @@
 import type { Socket } from "node:net";
 import { FrameError } from "../host/index.ts";
+import { atTurnEnd } from "../host/timers/turn-end.ts";
 import { FrameSplitter, frameLengthBytes } from "../host/transport/frame-splitter.ts";
+import { SendBuffer } from "../host/transport/send-buffer.ts";
 import { heartbeatFrame } from "../host/transport/wire.ts";
 import { decodeWithin, type EncodeOptions, type EncodeTarget, encodeInto } from "../model/index.ts";
+import { onBytes } from "./direct-reads.ts";
 
 const compact: EncodeOptions = { compact: true };
 const trustedCompact: EncodeOptions = { compact: true, trust: true };
@@ -10,12 +13,7 @@ const trustedCompact: EncodeOptions = { compact: true, trust: true };
 /** With this much in the buffer, it is sent before the end of the turn, so that the peer can start to process it. */
 const flushedBytes = 64 * 1024;
 
-const firstBytes = 4 * 1024;
-/** Larger buffers are not reused, and at most this many are kept. */
-const bufferBytesKeptMax = 1024 * 1024;
-const buffersKeptMax = 4;
-
-/** Interval between two calls of `tend`: the longest time without sending a frame. */
+/** Interval between two calls of `checkLiveness`: the longest time without sending a frame. */
 export const livenessCheckMs: number = 2_000;
 /** After this many intervals without data from the peer, the connection ends. */
 const silentChecksMax = 3;
@@ -24,6 +22,12 @@ const silentChecksMax = 3;
  * without heartbeats.
  */
 const keepAliveMs = 10_000;
+
+const widen = (out: EncodeTarget): void => {
+  const wider = new Uint8Array(2 * out.bytes.length);
+  wider.set(out.bytes);
+  out.bytes = wider;
+};
 
 /** Limits of one connection. */
 export interface FrameLimits {
@@ -52,9 +56,7 @@ export class FrameSocket {
   readonly #listener: FrameListener;
   readonly #trusts: boolean;
   #limits: FrameLimits;
-  #out: EncodeTarget = { bytes: new Uint8Array(firstBytes), at: 0 };
-  /** Buffers for reuse. */
-  readonly #free: EncodeTarget[] = [];
+  readonly #out: SendBuffer;
   readonly #splitter: FrameSplitter;
   #flushing = false;
   #ended = false;
@@ -70,12 +72,13 @@ export class FrameSocket {
   constructor(socket: Socket, limits: FrameLimits, listener: FrameListener, trusts = false) {
     this.#trusts = trusts;
     this.#socket = socket;
+    this.#out = new SendBuffer(socket);
     this.#limits = limits;
     this.#splitter = new FrameSplitter(limits.frameBytesMax);
     this.#listener = listener;
     socket.setNoDelay(true);
     socket.setKeepAlive(true, keepAliveMs);
-    socket.on("data", (bytes: Buffer) => this.#read(bytes));
+    onBytes(socket, (bytes, length) => this.#read(bytes, length));
     socket.on("drain", () => listener.onDrained?.());
     socket.on("error", (error) => this.#end(error));
     socket.on("close", () => this.#end(null));
@@ -89,7 +92,7 @@ export class FrameSocket {
 
   /** Number of bytes waiting to be sent. */
   get waitingBytes(): number {
-    return this.#out.at + this.#socket.writableLength;
+    return this.#out.length + this.#socket.writableLength;
   }
 
   /** Stops reading until `resume`. The peer experiences back-pressure once the buffers in between are full. */
@@ -112,11 +115,13 @@ export class FrameSocket {
   /** Starts heartbeats, if the peer allows them. */
   startHeartbeats(): void {
     this.#heartbeats = "exchanged";
-    this.#write(heartbeatFrame);
+    this.#hasSent = true;
+    this.#socket.write(heartbeatFrame);
   }
 
-  /** Sends a heartbeat on a quiet connection, or ends it after too long a silence. Must be called every `tendMs`. */
+  /** Sends a heartbeat on a quiet connection, or ends it after too long a silence. Must be called every `livenessCheckMs`. */
   checkLiveness(): void {
+    this.#out.reclaim();
     if (this.#heartbeats !== "exchanged" || this.#ended || this.#closing) return;
     // Counts calls, not milliseconds: after a pause, a process must first read what has arrived in the meantime.
     this.#silentChecks = this.#hasReceived || this.#isPaused ? 0 : this.#silentChecks + 1;
@@ -125,7 +130,7 @@ export class FrameSocket {
       const error = new Error(`no data for ${(silentChecksMax * livenessCheckMs) / 1_000} s`);
       return this.#end(Object.assign(error, { code: "ETIMEDOUT" }));
     }
-    if (!this.#hasSent) this.#write(heartbeatFrame);
+    if (!this.#hasSent) this.#socket.write(heartbeatFrame);
     this.#hasSent = false;
   }
 
@@ -140,10 +145,23 @@ export class FrameSocket {
   }
 
   #send(value: unknown, options: EncodeOptions): void {
+    this.#append(value, options);
+    if (this.#out.length >= flushedBytes) return this.flush();
+    if (this.#flushing) return;
+    this.#flushing = true;
+    atTurnEnd(this.#flushAtTurnEnd);
+  }
+
+  readonly #flushAtTurnEnd = (): void => {
+    this.#flushing = false;
+    this.flush();
+  };
+
+  #append(value: unknown, options: EncodeOptions): void {
     if (this.#ended) return;
-    const out = this.#out;
+    const out = this.#out.target;
     const start = out.at;
-    if (out.bytes.length < start + frameLengthBytes) this.#widen(start + frameLengthBytes);
+    if (out.bytes.length < start + frameLengthBytes) widen(out);
     out.at = start + frameLengthBytes;
     try {
       encodeInto(out, value, "message", options);
@@ -151,33 +169,17 @@ export class FrameSocket {
       out.at = start;
       throw error;
     }
-    new DataView(out.bytes.buffer).setUint32(start, out.at - start - frameLengthBytes, true);
+    const length = out.at - start - frameLengthBytes;
+    for (let byte = 0; byte < frameLengthBytes; byte++) out.bytes[start + byte] = length >>> (8 * byte);
     if (out.at + this.#socket.writableLength > this.#limits.queueBytesMax)
-      return this.destroy(new FrameError(`more than ${this.#limits.queueBytesMax} bytes are waiting for the peer`));
-    if (out.at >= flushedBytes) return this.flush();
-    if (this.#flushing) return;
-    this.#flushing = true;
-    setImmediate(() => {
-      this.#flushing = false;
-      this.flush();
-    });
+      this.destroy(new FrameError(`more than ${this.#limits.queueBytesMax} bytes are waiting for the peer`));
   }
 
   /** Writes the buffer to the socket now, when the caller knows that nothing follows in this turn. */
   flush(): void {
-    const out = this.#out;
-    if (out.at === 0 || this.#ended) return;
-    // The socket uses the buffer until it is written, so continue with another one.
-    this.#out = this.#free.pop() ?? { bytes: new Uint8Array(firstBytes), at: 0 };
-    this.#write(out.bytes.subarray(0, out.at), () => {
-      out.at = 0;
-      if (out.bytes.length <= bufferBytesKeptMax && this.#free.length < buffersKeptMax) this.#free.push(out);
-    });
-  }
-
-  #write(bytes: Uint8Array, done?: () => void): void {
+    if (this.#out.length === 0 || this.#ended) return;
     this.#hasSent = true;
-    this.#socket.write(bytes, done);
+    this.#out.flush();
   }
 
   /** Sends what is waiting, then closes. */
@@ -192,23 +194,19 @@ export class FrameSocket {
     this.#end(error);
   }
 
-  #widen(length: number): void {
-    const wider = new Uint8Array(2 * length);
-    wider.set(this.#out.bytes);
-    this.#out.bytes = wider;
-  }
-
-  #read(bytes: Buffer): void {
+  #read(bytes: Uint8Array, length: number): void {
     this.#hasReceived = true;
     try {
-      this.#splitter.push(bytes, (frames, from, to) => {
-        if (from === to && this.#heartbeats !== "none") this.#heartbeats = "exchanged";
-        else this.#listener.onValue(this.#valueOf(frames, from, to));
-      });
+      this.#splitter.push(bytes, this.#onFrame, length);
     } catch (error) {
       this.#end(error as Error);
     }
   }
+
+  readonly #onFrame = (frames: Uint8Array, from: number, to: number): void => {
+    if (from === to && this.#heartbeats !== "none") this.#heartbeats = "exchanged";
+    else this.#listener.onValue(this.#valueOf(frames, from, to));
+  };
 
   #valueOf(frames: Uint8Array, from: number, to: number): unknown {
     try {

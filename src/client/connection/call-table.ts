@@ -1,4 +1,6 @@
-const slots = 4_096;
+/** The table starts small, so that a process with many clients keeps their tables in the CPU's cache. */
+const slotsMin = 2;
+const slotsMax = 4_096;
 
 /**
  * Pending calls by number. Numbers increase, so each of the latest calls has a slot in an array; only older ones that
@@ -7,33 +9,38 @@ const slots = 4_096;
  * allocations.
  */
 export class CallTable<T> {
-  readonly #numbers: number[] = new Array<number>(slots).fill(0);
-  readonly #calls: (T | undefined)[] = new Array<T | undefined>(slots).fill(undefined);
+  #numbers: number[] = new Array<number>(slotsMin).fill(0);
+  #calls: (T | undefined)[] = new Array<T | undefined>(slotsMin).fill(undefined);
+  /** The number of occupied slots. */
+  #used = 0;
   readonly #others = new Map<number, T>();
 
   /** Adds a call. */
   set(number: number, call: T): void {
-    const slot = number % slots;
+    if (2 * this.#used >= this.#calls.length && this.#calls.length < slotsMax) this.#grow();
+    const slot = number % this.#calls.length;
     if (this.#calls[slot] !== undefined) {
       this.#others.set(number, call);
       return;
     }
     this.#numbers[slot] = number;
     this.#calls[slot] = call;
+    this.#used++;
   }
 
   /** Whether a call is pending. */
   has(number: number): boolean {
-    const slot = number % slots;
+    const slot = number % this.#calls.length;
     return (this.#calls[slot] !== undefined && this.#numbers[slot] === number) || this.#others.has(number);
   }
 
   /** Removes and returns a call; undefined if it is not pending. */
   take(number: number): T | undefined {
-    const slot = number % slots;
+    const slot = number % this.#calls.length;
     const call = this.#calls[slot];
     if (call !== undefined && this.#numbers[slot] === number) {
       this.#calls[slot] = undefined;
+      this.#used--;
       return call;
     }
     const other = this.#others.get(number);
@@ -42,7 +49,7 @@ export class CallTable<T> {
   }
 
   get isEmpty(): boolean {
-    return this.#others.size === 0 && this.#calls.every((call) => call === undefined);
+    return this.#others.size === 0 && this.#used === 0;
   }
 
   /** The numbers of all pending calls. */
@@ -54,7 +61,21 @@ export class CallTable<T> {
   takeAll(): T[] {
     const all = [...this.#calls.filter((call) => call !== undefined), ...this.#others.values()];
     this.#calls.fill(undefined);
+    this.#used = 0;
     this.#others.clear();
     return all;
+  }
+
+  /** Doubles the table. Numbers in different slots stay in different slots. */
+  #grow(): void {
+    const [numbers, calls] = [this.#numbers, this.#calls];
+    this.#numbers = new Array<number>(2 * calls.length).fill(0);
+    this.#calls = new Array<T | undefined>(2 * calls.length).fill(undefined);
+    calls.forEach((call, from) => {
+      if (call === undefined) return;
+      const slot = numbers[from]! % this.#calls.length;
+      this.#numbers[slot] = numbers[from]!;
+      this.#calls[slot] = call;
+    });
   }
 }

@@ -1,5 +1,6 @@
 import { type Authenticator, hostSessions, type SessionNews, sessionChannelPrefix } from "../../host/index.ts";
 import { TimerQueue } from "../../host/timers/timer-queue.ts";
+import { atTurnEnd } from "../../host/timers/turn-end.ts";
 import { authenticatorOf } from "../../host/tls/signatures.ts";
 import { listenerOf, type PortOf, requestsOf } from "../../host/typed-port.ts";
 import {
@@ -143,12 +144,14 @@ export class ClientHost<Stack extends AnyBound> {
   #wantSettled(): void {
     if (this.#settling) return;
     this.#settling = true;
-    setImmediate(() => {
-      this.#settling = false;
-      this.#guard(() => this.#machine.settle());
-      this.#options.carrier.flush();
-    });
+    atTurnEnd(this.#settle);
   }
+
+  readonly #settle = (): void => {
+    this.#settling = false;
+    this.#guard(() => this.#machine.settle());
+    this.#options.carrier.flush();
+  };
 
   #guard(step: () => void): void {
     if (this.#stopped) return;

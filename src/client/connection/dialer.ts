@@ -5,6 +5,7 @@ import { type Address, CertificateError, nameIn, readClientCredentials, type Sec
 import type { Credentials } from "../../host/tls/credentials.ts";
 import { connectMsMax, openSocket } from "../../host/transport/open-socket.ts";
 import type { NodeId } from "../../model/index.ts";
+import { connectWithDirectReads } from "../../wire/direct-reads.ts";
 import { tlsVersion } from "../../wire/tls-version.ts";
 
 /** Opens an authenticated connection to a replica. Rejects if that fails, or `signal` is aborted. */
@@ -72,7 +73,8 @@ const renewedPair = async (
  * @throws CertificateError if the files do not belong together, are not valid now, or are for another cluster.
  */
 export const dialerOf = async (security: Security, cluster: string): Promise<Dial> => {
-  if (security.kind === "open") return (_member, address, signal, timeoutMs) => openSocket(address, signal, timeoutMs);
+  if (security.kind === "open")
+    return (_member, address, signal, timeoutMs) => openSocket(address, signal, timeoutMs, connectWithDirectReads);
   const currentPair = await renewedPair(security, cluster);
   return async (member, address, signal, timeoutMs = connectMsMax) => {
     const { ca, cert, key } = await currentPair();

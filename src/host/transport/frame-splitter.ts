@@ -18,7 +18,7 @@ export class FrameSplitter {
 
   constructor(frameBytesMax: number) {
     this.frameBytesMax = frameBytesMax;
-    // Every connection has a cutter, and decodes its frames.
+    // Every connection has a splitter, and decodes its frames.
     compileFrequentShapes();
   }
 
@@ -27,18 +27,19 @@ export class FrameSplitter {
     this.#stopped = true;
   }
 
-  /** @throws FrameError if a frame is too long, and what `onFrame` throws. */
-  push(chunk: Uint8Array, onFrame: FrameListener): void {
+  /** Takes the first `length` bytes of a chunk. @throws FrameError if a frame is too long, and what `onFrame` throws. */
+  push(chunk: Uint8Array, onFrame: FrameListener, length: number = chunk.length): void {
     let at = 0;
-    while (this.#partial !== null && at < chunk.length && !this.#stopped) at = this.#complete(chunk, at, onFrame);
-    while (chunk.length - at >= frameLengthBytes && !this.#stopped) {
+    while (this.#partial !== null && at < length && !this.#stopped)
+      at = this.#complete(chunk.subarray(0, length), at, onFrame);
+    while (length - at >= frameLengthBytes && !this.#stopped) {
       const end = at + frameLengthBytes + this.#lengthAt(chunk, at);
-      if (end > chunk.length) break;
+      if (end > length) break;
       const from = at + frameLengthBytes;
       at = end;
       onFrame(chunk, from, end);
     }
-    if (at < chunk.length && !this.#stopped) this.#keep(chunk, at);
+    if (at < length && !this.#stopped) this.#keep(chunk.subarray(0, length), at);
   }
 
   #lengthAt(bytes: Uint8Array, at: number): number {

@@ -1,7 +1,8 @@
 import type { Socket } from "node:net";
-import type { EncodeTarget, NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../model/index.ts";
 import type { TransportLimits } from "../node-host-options.ts";
 import type { FrameSplitter } from "./frame-splitter.ts";
+import { SendBuffer } from "./send-buffer.ts";
 import {
   heartbeatFrame,
   lateRefusalIn,
@@ -33,9 +34,6 @@ export interface SessionListener {
   overflow(session: PeerSession, bytes: number): void;
 }
 
-/** Larger buffers are not reused. */
-const bufferBytesKeptMax = 1_048_576;
-const buffersKept = 4;
 /** Time for a refusal to reach the peer. */
 const refusalMs = 1_000;
 /** With more than this in the buffer, it is sent before the turn ends, so that the peer can start to read. */
@@ -57,8 +55,7 @@ export class PeerSession {
   readonly #counts: TransportCounts;
   /** This node's channel for each channel number of the peer, or -1. */
   readonly #channels: readonly number[];
-  readonly #free: EncodeTarget[] = [];
-  #out: EncodeTarget = { bytes: new Uint8Array(16_384), at: 0 };
+  readonly #out: SendBuffer;
   #hasSent = false;
 
   constructor(
@@ -76,6 +73,7 @@ export class PeerSession {
     this.peer = parts.peer;
     this.number = parts.number;
     this.#socket = parts.socket;
+    this.#out = new SendBuffer(parts.socket);
     this.#splitter = parts.splitter;
     this.#channels = parts.channels;
     this.#listener = listener;
@@ -87,7 +85,7 @@ export class PeerSession {
 
   /** Buffers a message. Returns true if it is the first one, so that a flush is needed. */
   send(channel: number, keys: readonly number[] | null, body: unknown): boolean {
-    const out = this.#out;
+    const out = this.#out.target;
     const isFirst = out.at === 0;
     const start = out.at;
     putMessage(out, channel, keys, body);
@@ -106,19 +104,18 @@ export class PeerSession {
 
   /** Writes the buffer to the socket. */
   flush(): void {
-    const out = this.#out;
-    if (out.at === 0 || this.isOver) return;
-    this.#out = this.#free.pop() ?? { bytes: new Uint8Array(16_384), at: 0 };
-    this.#write(out.bytes.subarray(0, out.at), () => {
-      out.at = 0;
-      if (out.bytes.length <= bufferBytesKeptMax && this.#free.length < buffersKept) this.#free.push(out);
-    });
+    if (this.#out.length === 0 || this.isOver) return;
+    this.#countWrite(this.#out.length);
+    this.#out.flush();
   }
 
   /** Sends a heartbeat on a quiet session, or ends it after too long a silence. */
   checkLiveness(now: number): void {
     if (now - this.lastReceivedMs > this.#limits.silenceMsMax) return this.end();
-    if (!this.#hasSent) this.#write(heartbeatFrame);
+    if (!this.#hasSent) {
+      this.#countWrite(heartbeatFrame.length);
+      this.#socket.write(heartbeatFrame);
+    }
     this.#hasSent = false;
   }
 
@@ -178,11 +175,10 @@ export class PeerSession {
     this.#listener.ended(this);
   }
 
-  #write(bytes: Uint8Array, done?: () => void): void {
+  #countWrite(bytes: number): void {
     this.#hasSent = true;
     this.#counts.socketWrites++;
-    this.#counts.bytesSent += bytes.length;
-    this.#socket.write(bytes, done);
+    this.#counts.bytesSent += bytes;
   }
 
   #overflow(bytes: number): void {

@@ -1,0 +1,25 @@
+let tasks: (() => void)[] = [];
+/** A user's test may install fake timers and discard what they have scheduled. That must not stall later tests. */
+let scheduledWith: typeof setImmediate | undefined;
+
+const runTasks = (): void => {
+  const due = tasks;
+  tasks = [];
+  let done = 0;
+  try {
+    while (done < due.length) due[done++]!();
+  } finally {
+    // The exception of one task must not stall the connections of the others.
+    for (const task of due.slice(done)) atTurnEnd(task);
+  }
+};
+
+/**
+ * Runs a task after the input of this turn of the event loop. All tasks share one `setImmediate`, since a process with
+ * hundreds of connections would otherwise pay for one with each message.
+ */
+export const atTurnEnd = (task: () => void): void => {
+  if (tasks.push(task) > 1 && scheduledWith === setImmediate) return;
+  scheduledWith = setImmediate;
+  setImmediate(runTasks);
+};

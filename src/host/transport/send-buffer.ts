@@ -1,0 +1,78 @@
+import type { Socket } from "node:net";
+import type { EncodeTarget } from "../../model/index.ts";
+
+const firstBytes = 4 * 1024;
+/** Limits of the pool. A replica may answer this many connections in one turn. */
+const pooledMax = 512;
+const pooledBytesMax = 8 * 1024 * 1024;
+const bufferBytesMax = 1024 * 1024;
+/** A connection keeps at most this many buffers whose writes are pending. Others go to the garbage collector. */
+const lentMax = 4;
+
+/** Shared by all connections, last in, first out: the next message goes into memory that is still in the CPU's cache. */
+const pool: EncodeTarget[] = [];
+let pooledBytes = 0;
+
+const take = (): EncodeTarget => {
+  const buffer = pool.pop();
+  if (buffer === undefined) return { bytes: new Uint8Array(firstBytes), at: 0 };
+  pooledBytes -= buffer.bytes.length;
+  return buffer;
+};
+
+const recycle = (buffer: EncodeTarget): void => {
+  const { length } = buffer.bytes;
+  if (length > bufferBytesMax || pool.length === pooledMax || pooledBytes + length > pooledBytesMax) return;
+  buffer.at = 0;
+  pooledBytes += length;
+  pool.push(buffer);
+};
+
+/**
+ * Collects the bytes of the next write to a socket. A socket reads a buffer until its write is complete, so a buffer is
+ * reused only when the socket has nothing left to write. Checking that is cheaper than a callback, which costs a tick.
+ */
+export class SendBuffer {
+  readonly #socket: Pick<Socket, "write" | "writableLength" | "destroyed">;
+  #filling: EncodeTarget | null = null;
+  #lent: EncodeTarget[] | null = null;
+
+  constructor(socket: Pick<Socket, "write" | "writableLength" | "destroyed">) {
+    this.#socket = socket;
+  }
+
+  /** The buffer to encode into. Valid until the next `flush`. */
+  get target(): EncodeTarget {
+    if (this.#filling !== null) return this.#filling;
+    this.reclaim();
+    this.#filling = take();
+    return this.#filling;
+  }
+
+  /** The number of bytes collected since the last `flush`. */
+  get length(): number {
+    return this.#filling?.at ?? 0;
+  }
+
+  /** Writes the collected bytes to the socket. */
+  flush(): void {
+    const buffer = this.#filling;
+    if (buffer === null) return;
+    this.#filling = null;
+    if (buffer.at > 0) this.#socket.write(Buffer.from(buffer.bytes.buffer, 0, buffer.at));
+    if (this.#isWritten) return recycle(buffer);
+    this.#lent ??= [];
+    if (this.#lent.length < lentMax) this.#lent.push(buffer);
+  }
+
+  /** Returns the buffers of completed writes to the pool. Call it now and then, so that an idle connection holds none. */
+  reclaim(): void {
+    if (this.#lent === null || !this.#isWritten) return;
+    for (const buffer of this.#lent) recycle(buffer);
+    this.#lent = null;
+  }
+
+  get #isWritten(): boolean {
+    return this.#socket.writableLength === 0 && !this.#socket.destroyed;
+  }
+}

@@ -1,0 +1,34 @@
+import { connect, type Socket } from "node:net";
+import type { Address } from "../host/index.ts";
+
+/** Receives the bytes of one read. They are valid only during the call. */
+type Reader = (bytes: Uint8Array, length: number) => void;
+
+/** One buffer serves all sockets, because each read is handled before the next one starts. */
+let shared: Buffer | undefined;
+const readers = new WeakMap<Socket, { read: Reader }>();
+
+/**
+ * Creates a socket that reads into a shared buffer. This saves an allocation and the stream's machinery for each read.
+ * Node offers it neither for accepted connections nor for TLS over an open socket. Bytes that arrive before `onBytes`
+ * is called are dropped, so the peer must not speak first.
+ */
+export const connectWithDirectReads = ({ host, port }: Address): Socket => {
+  shared ??= Buffer.allocUnsafeSlow(64 * 1024);
+  const buffer = shared;
+  const reader: { read: Reader } = { read: () => undefined };
+  const callback = (length: number): boolean => {
+    reader.read(buffer, length);
+    return true;
+  };
+  const socket = connect({ host, port, onread: { buffer, callback } });
+  readers.set(socket, reader);
+  return socket;
+};
+
+/** Passes everything that a socket receives to `read`. */
+export const onBytes = (socket: Socket, read: Reader): void => {
+  const reader = readers.get(socket);
+  if (reader === undefined) socket.on("data", (bytes: Buffer) => read(bytes, bytes.length));
+  else reader.read = read;
+};
