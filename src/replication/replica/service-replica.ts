@@ -50,6 +50,12 @@ const onRefused = (s: Replica, io: ReplicaIO, id: number, reason: Refusal, leade
   onReadRefused(s, io, id, why, leader);
 };
 
+const onEntryAppended = (s: Replica, _io: ReplicaIO, id: number, index: number, term: number): void => {
+  const operation = s.operating.get(id);
+  if (operation === undefined) onAppended(s, id, index, term);
+  else operation.index = index;
+};
+
 const onRead = (s: Replica, io: ReplicaIO, id: number): void => {
   onReadReady(s, io, id);
   onBackupRead(s, io, id, true);
@@ -98,11 +104,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
         ...backupRequests,
       },
       log: {
-        appended(s, _io, id, index, term) {
-          const operation = s.operating.get(id);
-          if (operation === undefined) onAppended(s, id, index, term);
-          else operation.index = index;
-        },
+        appended: onEntryAppended,
         refused: onRefused,
         committed: onCommitted,
         readReady: onRead,
