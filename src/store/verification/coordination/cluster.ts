@@ -1,24 +1,18 @@
 import { type AnyProperty, at } from "../../../check/index.ts";
 import { type AnyBound, among, type Bound } from "../../../model/index.ts";
 import { coordinationFeature } from "../../../replication/entry.ts";
+import { withFiles } from "../../../replication/files/with-files.ts";
 import { type ReplicationRules, raftLog, sessions } from "../../../replication/replicate.ts";
 import { replicatedService } from "../../../replication/replicated-service.ts";
 import type { ServiceMessage } from "../../../replication/service-messages.ts";
 import { withIdOffset } from "../../../replication/verification/faulty-replicas.ts";
 import { sameStateAtIndex } from "../../../replication/verification/properties.ts";
-import { withFiles } from "../../../replication/files/with-files.ts";
-import type { Layout } from "../../backend/stream.ts";
-import { storeOnVolume } from "../../kv/key-value-machine.ts";
 import type { Call, Draw, Setup } from "../../../simulate/index.ts";
+import type { Layout } from "../../backend/stream.ts";
 import type { Coordinator } from "../../coordinator/coordinator-port.ts";
 import type { CoordinatorRules, StoreService } from "../../coordinator/coordinator-state.ts";
-import {
-  type KeyValueCompare,
-  type StoreAnswer,
-  type StoreQuery,
-  type StoreResult,
-  type storeMachine,
-} from "../../index.ts";
+import type { KeyValueCompare, StoreAnswer, StoreQuery, StoreResult, storeMachine } from "../../index.ts";
+import { storeOnVolume } from "../../kv/key-value-machine.ts";
 import { sameStateInEpoch } from "./restore-properties.ts";
 
 /** All rules of these scenarios. */
