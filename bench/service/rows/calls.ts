@@ -54,6 +54,8 @@ export const oldPage: Row = {
     const revision = await system.revision();
     await system.fill({ kind: "keys", count: Math.floor(size / 2) });
     const pages: Workload = { ...oneAtATime, operation: "page", keys: size - pageKeys, seconds };
+    // Warm up the JIT compiler, for both kinds of page.
+    for (const workload of [pages, { ...pages, revision }]) await system.serve({ ...workload, seconds: seconds / 2 });
     const current = await medianRound(system, pages, rounds);
     const old = await medianRound(system, { ...pages, revision }, rounds);
     return [

@@ -23,19 +23,21 @@ export const watches: Row = {
     await system.fill({ kind: "keys", count: keys });
     const puts: Workload = { ...sharedClient, operation: "put", keys, seconds };
     await system.serve(puts);
-    const alone = await medianRound(system, puts, rounds);
+    const before = await medianRound(system, puts, rounds);
     const without = await idlePercents(system.pids(), seconds);
     const watching = await system.watch(size);
     const [client, ...replicas] = await idlePercents([watching.clientPid, ...system.pids()], seconds);
     const beside = await medianRound(system, puts, rounds);
     await watching.close();
+    // The replicas get faster while they run, so a comparison with the first rounds alone would favor the watches.
+    const aloneUs = Math.min(before.cpuUs, (await medianRound(system, puts, rounds)).cpuUs);
     return [
       { what: "busiest replica without watches, % of a core", value: Math.max(...without) },
       { what: "busiest replica with watches, % of a core", value: Math.max(...replicas) },
       { what: "the watching client, % of a core", value: client! },
-      { what: "CPU of all replicas per put without watches, µs", value: alone.cpuUs },
+      { what: "CPU of all replicas per put without watches, µs", value: aloneUs },
       { what: "CPU of all replicas per put with watches, µs", value: beside.cpuUs },
-      { what: "with / without", value: beside.cpuUs / alone.cpuUs },
+      { what: "with / without", value: beside.cpuUs / aloneUs },
     ];
   },
 };
