@@ -61,6 +61,31 @@ const onRead = (s: Replica, io: ReplicaIO, id: number): void => {
   onBackupRead(s, io, id, true);
 };
 
+type Handlers = Module<ReplicaSpec<unknown, unknown, unknown, unknown>>["upon"];
+
+const machineHandlers = (settings: Settings): Handlers["machine"] => ({
+  applied(s, io, index, entry, end) {
+    onApplied(s, io, settings, index, entry, end);
+    endApplied(s, io, index);
+    countEntry(s, io, settings, index, entry);
+  },
+  hashed: onHashed,
+  hashNow: reportStatus,
+  addresses: (_s, io, addresses) => io.up.addresses(addresses),
+  due(s, _io, timeMs) {
+    s.dueMs = timeMs;
+  },
+  answered: (s, io, first, index, answers, work) => onAnswered(s, io, settings, first, index, answers, work),
+  woken: onDue,
+  further: (s, io, id, index, answer, work) => onPart(s, io, settings, id, index, answer, work),
+  position: (s, io, position, clients) => reportProgress(s, io, settings, position, clients),
+  sliced: onSliced,
+  slicedWithFiles: (s, io, index, number, chunk, files) => onSliced(s, io, index, number, chunk, true, files),
+  unusedFiles: onUnusedFiles,
+  restored: onRestored,
+  backedUp: (_s, io, id, step) => io.up.backedUp!(id, step),
+});
+
 const marks: readonly string[] = ["a batch of commands", "a batch of queries", "a forwarded request", "a snapshot"];
 
 /**
@@ -118,28 +143,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
         },
         membersChanged: (s, io, id) => endOperation(s, io, id, null),
       },
-      machine: {
-        applied(s, io, index, entry, end) {
-          onApplied(s, io, settings, index, entry, end);
-          endApplied(s, io, index);
-          countEntry(s, io, settings, index, entry);
-        },
-        hashed: onHashed,
-        hashNow: reportStatus,
-        addresses: (_s, io, addresses) => io.up.addresses(addresses),
-        due(s, _io, timeMs) {
-          s.dueMs = timeMs;
-        },
-        answered: (s, io, first, index, answers, work) => onAnswered(s, io, settings, first, index, answers, work),
-        woken: onDue,
-        further: (s, io, id, index, answer, work) => onPart(s, io, settings, id, index, answer, work),
-        position: (s, io, position, clients) => reportProgress(s, io, settings, position, clients),
-        sliced: onSliced,
-        slicedWithFiles: (s, io, index, number, chunk, files) => onSliced(s, io, index, number, chunk, true, files),
-        unusedFiles: onUnusedFiles,
-        restored: onRestored,
-        backedUp: (_s, io, id, step) => io.up.backedUp!(id, step),
-      },
+      machine: machineHandlers(settings),
       peers: { deliver: onPeerHash },
       forwards: {
         opened: (_s, io, peer) => io.forwards.send(peer, { kind: "ready" }),
