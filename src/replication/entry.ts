@@ -57,6 +57,9 @@ export const coordinationFeature = "coordination";
 /** The feature that lets snapshots refer to files. */
 export const checkpointsFeature = "checkpoints";
 
+/** Announced by a replica whose state machine is on files. Unlike other features, that depends on its program. */
+export const keepsFilesFeature = "keeps files";
+
 /**
  * For each kind of entry, the feature that a replica needs to apply it, or null if every release can. A release without
  * the feature would skip the entry and diverge.

@@ -36,12 +36,12 @@ const scenarioWith = (options: ServiceOptions): Prepared => {
   };
 };
 
-/** A replica hears that all others know checkpoints only when it restarts, so both kinds of snapshots meet. */
+/** A replica hears that all others keep files only when it restarts, so both kinds of snapshots meet. */
 const learnsAtRestart = (correct: ErasedModule) =>
   ({
     ...correct,
     start(s: { features: Map<number, string[]> }, io: { incarnation: number }) {
-      if (io.incarnation > 0) for (const peer of [0, 1, 2]) s.features.set(peer, ["checkpoints"]);
+      if (io.incarnation > 0) for (const peer of [0, 1, 2]) s.features.set(peer, ["keeps files"]);
       correct.start!(s as never, io as never);
     },
   }) as unknown as ErasedModule;

@@ -1,7 +1,7 @@
 import type { LocalFiles } from "../../model/files/checked-file.ts";
 import type { SnapshotChunk } from "../apply/service-snapshot.ts";
 import type { Entry } from "../entry.ts";
-import { checkpointsFeature } from "../entry.ts";
+import { keepsFilesFeature } from "../entry.ts";
 import { endRestores } from "./operations.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { everyMemberKnows, snapshotInterval, weightOf } from "./replica-state.ts";
@@ -16,7 +16,7 @@ export const openFiles = (io: ReplicaIO): void => {
 /** After the first checkpoint there is no way back, so a member that is out of reach no longer matters. */
 const takesCheckpoints = (s: Replica, io: ReplicaIO, { checkpoints }: Settings): boolean =>
   checkpoints !== undefined &&
-  (checkpoints === "always" || s.hasCheckpoint === true || everyMemberKnows(s, io.self, checkpointsFeature));
+  (checkpoints === "always" || s.hasCheckpoint === true || everyMemberKnows(s, io.self, keepsFilesFeature));
 
 /** A checkpoint costs the same whatever the size of the commands, so large ones count as several. That bounds the log. */
 const bytesPerCommand = 1_024;

@@ -1,6 +1,8 @@
 import { raft } from "../../consensus/raft/raft.ts";
-import { hostSessions, type NodeHostOptions } from "../../host/index.ts";
+import { hostSessions, type NodeHostOptions, nodeFiles } from "../../host/index.ts";
+import { featureNames } from "../../host/transport/features.ts";
 import { type Bound, stack } from "../../model/index.ts";
+import { keepsFilesFeature } from "../../replication/entry.ts";
 import { featureOfStored, replicatedService, type ServiceOptions } from "../../replication/index.ts";
 import { plainBytes } from "../../replication/plain-bytes.ts";
 import type { AnyService, ReplicaServerOptions, ServedService } from "./replica-options.ts";
@@ -33,7 +35,7 @@ const raftTimes = (electionTimeoutMs: number) =>
 /** What the protocol between the replicas adds to the options of the host. */
 export type ConsensusOptions = Pick<
   NodeHostOptions<ReplicaPort>,
-  "storage" | "founding" | "featureOf" | "signing" | "limits" | "admitsForgetful"
+  "storage" | "founding" | "featureOf" | "features" | "signing" | "limits" | "admitsForgetful"
 > & { readonly stack: Bound<ReplicaPort> };
 
 /**
@@ -57,6 +59,7 @@ export const raftHostOptions = (
   const log = stack(raft<unknown, unknown>({ ...times, bytesOf: plainBytes, ...kept, ...options, voters }), {
     sessions: hostSessions<never>("raft") as never,
   });
+  const keepsFiles = service.machine.onVolume !== undefined && (storage?.files ?? nodeFiles).readNow !== undefined;
   const replica = {
     epochs: needsEpochs ? "always" : "announced",
     checkpoints: "announced",
@@ -69,5 +72,6 @@ export const raftHostOptions = (
     ...(voters.length === 0 ? {} : { founding: { voters, founds: founds === true } }),
     storage: { residentBytesMax, ...storage },
     featureOf: featureOfStored,
+    features: keepsFiles ? [...featureNames, keepsFilesFeature] : featureNames,
   };
 };

@@ -119,7 +119,7 @@ export class ReplicaNode {
       // machine are copied.
       copies: false,
       on: this.#indications,
-      onBoot: (late) => this.#onBoot(late),
+      onBoot: (late) => this.#onBoot(late, consensus.features ?? featureNames),
       onEvent: (event) => this.#onHostEvent(event),
       onFailure: (error) => {
         this.detach();
@@ -199,11 +199,11 @@ export class ReplicaNode {
   }
 
   /** Catches the stack up if it boots after `start`, which happens when the cluster is founded only then. */
-  #onBoot(late: readonly NodeId[]): void {
+  #onBoot(late: readonly NodeId[], own: readonly string[]): void {
     if (this.#host === undefined) return;
-    // The stand-in dropped what the voters announced meanwhile. A late one has no data, so it can run this release.
+    // The stand-in dropped what the voters announced meanwhile. A late one has no data, so it can run this program.
     for (const peer of this.#options.configuration.voters) {
-      const features = late.includes(peer) ? featureNames : this.#host.featuresOf(peer);
+      const features = late.includes(peer) ? own : this.#host.featuresOf(peer);
       if (features.length > 0) this.requests.learnFeatures(peer, features);
     }
     this.requests.takeCommands(!this.#isSpaceLow);

@@ -7,7 +7,14 @@ import { type Member, MemberFiles } from "./member-files.ts";
 import { Namespaces } from "./namespaces.ts";
 import type { Network, NetworkKind } from "./network.ts";
 import { Proxies } from "./proxies.ts";
-import type { Consensus, ConsensusStatus, ReplicaCommand, ReplicaMessage, ReplicaOptions } from "./replica-ipc.ts";
+import type {
+  Consensus,
+  ConsensusStatus,
+  Moment,
+  ReplicaCommand,
+  ReplicaMessage,
+  ReplicaOptions,
+} from "./replica-ipc.ts";
 import { Sessions } from "./sessions.ts";
 import type { ExitStatus, Tally } from "./tally.ts";
 
@@ -151,6 +158,22 @@ export class Cluster {
     this.#tally.expectKill(id);
     process.child.kill("SIGKILL");
     await process.ended;
+  }
+
+  /** Kills a replica in the middle of some work, or at the timeout. Starts it if needed. Returns whether that work came. */
+  async killDuring(id: number, moment: Moment, timeoutMs: number): Promise<boolean> {
+    const { child } = this.#processes.get(id) ?? this.#spawn(id);
+    const hasCome = await new Promise<boolean>((resolve) => {
+      const late = setTimeout(resolve, timeoutMs, false);
+      child.on("message", ({ kind }: ReplicaMessage) => {
+        if (kind !== "frozen") return;
+        clearTimeout(late);
+        resolve(true);
+      });
+      this.#send(id, { kind: "freeze", moment });
+    });
+    await this.kill(id);
+    return hasCome;
   }
 
   pause(id: number): void {

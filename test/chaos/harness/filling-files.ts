@@ -36,6 +36,7 @@ export const fillingFiles = (files: Files): FillingFiles => {
       list: (path) => files.list(path),
       open: async (path) => fillable(await files.open(path)),
       readSmall: (path) => files.readSmall(path),
+      readNow: (path, offset, length) => files.readNow!(path, offset, length),
       writeSmall: async (path, bytes) => {
         needs(space === "enough");
         await files.writeSmall(path, bytes);

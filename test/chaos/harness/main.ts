@@ -8,6 +8,7 @@ import { exitCodeOf } from "./exit-code.ts";
 import { enterOwnNetwork } from "./namespaces.ts";
 import { type ChaosOptions, parseOptions, UsageError, usageText } from "./options.ts";
 import { type ChaosResult, runChaos, StartError } from "./run.ts";
+import { runStorage, storageTextOf } from "./storage-run.ts";
 
 const exitUsage = 64;
 const exitMissing = 69;
@@ -65,12 +66,13 @@ const run = async (options: ChaosOptions): Promise<number> => {
       process.exit(exitInterrupted);
     });
   if (options.calm) return await runCalmAndReport(directory, options);
-  const result = await runChaos(join(directory, "data"), options);
+  const result = await (options.storage ? runStorage : runChaos)(join(directory, "data"), options);
   const exitCode = exitCodeOf(result);
   // Keep the data of an unexpected failure for debugging.
   if (exitCode === 0 || options.broken !== null) rmSync(directory, { recursive: true, force: true });
   else process.stderr.write(`The data of the replicas is kept in ${directory}.\n`);
-  process.stdout.write(options.json ? `${JSON.stringify({ ...result, exitCode }, null, 2)}\n` : textOf(result));
+  const text = "levels" in result ? storageTextOf(result) : textOf(result);
+  process.stdout.write(options.json ? `${JSON.stringify({ ...result, exitCode }, null, 2)}\n` : text);
   return exitCode;
 };
 

@@ -10,6 +10,8 @@ export interface ChaosOptions {
   readonly network: NetworkKind;
   /** Inject no faults, and fail if the load alone causes an election. */
   readonly calm: boolean;
+  /** Run a heavy load on the files of the store, with kills during their work. */
+  readonly storage: boolean;
   /** The number of concurrent puts in a calm run. */
   readonly outstanding: number;
   /** The approximate limit in operations per second, or null for none. */
@@ -39,6 +41,8 @@ export const usageText = `npm run chaos -- [options]
                     network of the kernel, with a namespace for each replica (Linux)
   --calm            inject no faults: load alone, on replicas as \`quorate serve\` runs
                     them; an election or a failed put fails the run
+  --storage         heavy load, checked in bounded memory, with kills during
+                    checkpoints, cleaning and transfers
   --outstanding N   concurrent puts in a calm run (256)
   --rate N          approximate limit in operations per second (no limit)
   --json            print JSON
@@ -89,6 +93,7 @@ export const parseOptions = (args: readonly string[]): ChaosOptions => {
     broken: null,
     network: "proxies",
     calm: false,
+    storage: false,
     outstanding: 256,
     rate: null,
     json: false,
@@ -107,6 +112,7 @@ export const parseOptions = (args: readonly string[]): ChaosOptions => {
     else if (name === "--network")
       options = { ...options, network: oneOf("network", rest.shift(), ["proxies", "namespaces"]) };
     else if (name === "--calm") options = { ...options, calm: true };
+    else if (name === "--storage") options = { ...options, storage: true };
     else if (name === "--outstanding")
       options = { ...options, outstanding: numberOf("outstanding", rest.shift(), 1, 10_000) };
     else if (name === "--rate") options = { ...options, rate: numberOf("rate", rest.shift(), 1, 1_000_000) };
@@ -116,5 +122,7 @@ export const parseOptions = (args: readonly string[]): ChaosOptions => {
   }
   if (options.calm && options.broken !== null) throw new UsageError("--calm can't be combined with --broken");
   if (options.calm && options.network !== "proxies") throw new UsageError("--calm can't be combined with --network");
+  if (options.storage && (options.calm || options.broken !== null || options.consensus === "pbft"))
+    throw new UsageError("--storage can't be combined with --calm, --broken or --consensus");
   return withConsensus(options);
 };

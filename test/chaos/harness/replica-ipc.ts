@@ -30,12 +30,21 @@ export interface ReplicaOptions {
   readonly snapshotEvery: number;
   readonly entriesKept: number;
   readonly routes: Routes;
+  /** For `--storage`: the replica has default settings and a plain disk, and keeps its history for this long. */
+  readonly retentionMs?: number;
 }
+
+/** Work of the storage during which a replica can be killed. */
+export const moments = ["a checkpoint", "cleaning", "sending files", "receiving files", "a restore"] as const;
+
+export type Moment = (typeof moments)[number];
 
 /** An IPC message from the harness to a replica process. */
 export type ReplicaCommand =
   | { readonly kind: "space"; readonly space: Space }
-  | { readonly kind: "routes"; readonly routes: Routes };
+  | { readonly kind: "routes"; readonly routes: Routes }
+  /** The replica freezes at the next such moment, and reports that. */
+  | { readonly kind: "freeze"; readonly moment: Moment };
 
 /** The consensus status that a replica reports periodically. */
 export interface ConsensusStatus {
@@ -47,11 +56,13 @@ export interface ConsensusStatus {
   readonly voters: readonly number[];
   readonly votersOutgoing: readonly number[];
   readonly learners: readonly number[];
+  readonly residentBytes: number;
 }
 
 /** An IPC message from a replica process to the harness. */
 export type ReplicaMessage =
   | { readonly kind: "serving" }
+  | { readonly kind: "frozen" }
   | { readonly kind: "standing"; readonly standing: ConsensusStatus }
   | { readonly kind: "mark"; readonly name: string }
   | { readonly kind: "event"; readonly name: string }

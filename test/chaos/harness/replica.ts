@@ -18,6 +18,7 @@ import { storeOf } from "./broken-stores.ts";
 import { fillingFiles, type Space } from "./filling-files.ts";
 import { exitRefused, type ReplicaCommand, type ReplicaMessage, type ReplicaOptions } from "./replica-ipc.ts";
 import { followRoutes, setRoutes } from "./routes.ts";
+import { StorageMoments } from "./storage-moments.ts";
 
 const lyingStacks = { "to all": lyingStack, "to clients": wrongAnswersStack } as const;
 const exitFault = 70;
@@ -44,7 +45,8 @@ const lineOf = (event: HostEvent | ReplicaEvent): ReplicaMessage => {
 };
 
 const main = async (replicaOptions: ReplicaOptions): Promise<void> => {
-  const { file, broken, lies, syncMs, parts, snapshotEvery, entriesKept, routes } = replicaOptions;
+  const { file, broken, lies, syncMs, parts, snapshotEvery, entriesKept, routes, retentionMs } = replicaOptions;
+  const moments = new StorageMoments(() => report({ kind: "frozen" }));
   setRoutes(routes);
   followRoutes();
   const disk = fillingFiles(nodeFiles);
@@ -54,6 +56,7 @@ const main = async (replicaOptions: ReplicaOptions): Promise<void> => {
   process.on("disconnect", () => process.exit(0));
   process.on("message", (command: ReplicaCommand) => {
     if (command.kind === "routes") return setRoutes(command.routes);
+    if (command.kind === "freeze") return moments.freezeAt(command.moment);
     space = command.space;
     if (isServing) disk.setSpace(space);
   });
@@ -75,7 +78,7 @@ const main = async (replicaOptions: ReplicaOptions): Promise<void> => {
   };
   const buildStack = lies === null ? pbftStack : lyingStacks[lies];
   const server = await ReplicaServer.start(
-    withOverrides(options, {
+    withOverrides(retentionMs === undefined ? options : moments.observed(options, retentionMs), {
       pbftStack: (pbft, links) => buildStack({ ...pbft, checkpointEvery: snapshotEvery }, links),
     }),
   );
@@ -85,7 +88,11 @@ const main = async (replicaOptions: ReplicaOptions): Promise<void> => {
   setInterval(() => {
     // The state of the store always has a hash.
     const { role, term, commit, hashedAt, stateHash, configuration } = server.status();
-    report({ kind: "standing", standing: { role, term, commit, hashedAt, stateHash: stateHash!, ...configuration } });
+    const residentBytes = process.memoryUsage.rss();
+    report({
+      kind: "standing",
+      standing: { role, term, commit, hashedAt, stateHash: stateHash!, residentBytes, ...configuration },
+    });
   }, statusIntervalMs);
 };
 

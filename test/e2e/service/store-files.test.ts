@@ -17,6 +17,8 @@ const folderOf = ({ cluster }: LocalReplicas, id: number): string =>
   join(readReplicaConfiguration(cluster.replicaFiles.get(id)!).directory, "files");
 const textOf = (number: number): string => `${number}`.padEnd(50_000, "-");
 
+const decode = (bytes?: Uint8Array) => new TextDecoder().decode(bytes);
+
 const putMany = async (kv: KeyValueClient, from: number, to: number): Promise<void> => {
   for (let number = from; number < to; number++) await kv.put(`key ${number % 50}`, textOf(number));
 };
@@ -46,8 +48,8 @@ it("a short absence is made up from the log, a long one by the files, and the hi
   await catchUp(replicas, id, 262);
   expect(received().filter((name) => !before.includes(name))).not.toEqual([]);
   await kv.connection.transferLeadership(id);
-  expect((await kv.get("key 3", { revision: 55 }))?.text).toBe(textOf(53));
-  expect((await kv.get("key 3"))?.text).toBe(textOf(253));
+  expect(decode((await kv.range("key 3", { revision: 55 })).entries[0]?.value)).toBe(textOf(53));
+  expect(decode((await kv.get("key 3"))?.value)).toBe(textOf(253));
   expect(replicas.failures).toEqual([]);
 });
 
@@ -72,11 +74,21 @@ it("a flipped bit in any of the store's files ends the replica, and is never ser
     const kv = await connect(replicas);
     const reading = (async () => {
       for await (const { key, entry } of kv.watch({ prefix: "" }, { fromRevision: 2 }))
-        expect(key === "last" || entry?.text === key.padEnd(400, "-")).toBe(true);
+        expect(decode(key) === "last" || decode(entry?.value) === decode(key).padEnd(400, "-")).toBe(true);
     })();
     await eventually("the replica ends", () => replicas.failures.length > 0);
     expect(replicas.failures[0]).toMatchObject({ code: "LOG_CORRUPT", file });
     await Promise.all([kv.close(), reading, server.close()]);
     writeFileSync(file, intact);
   }
+});
+
+it("replicas take no checkpoints while one of them keeps its state in memory", async () => {
+  await using replicas = await LocalReplicas.start({ service, only: [] });
+  const inMemory = replicatedService({ ...keyValueMachine() }, service.options) as AnyService;
+  for (const id of [2, 0, 1]) await replicas.startOne(id, id === 2 ? { service: inMemory } : {});
+  await using kv = await connect(replicas);
+  await Promise.all(Array.from({ length: 300 }, () => kv.put("a", "")));
+  await eventually("a snapshot", () => replicas.servers.get(0)!.status().snapshot > 0);
+  expect(readFileSync(join(folderOf(replicas, 0), "..", "replica.json"), "utf8")).not.toContain("checkpoints");
 });
