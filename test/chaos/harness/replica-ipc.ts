@@ -57,6 +57,8 @@ export interface ConsensusStatus {
   readonly votersOutgoing: readonly number[];
   readonly learners: readonly number[];
   readonly residentBytes: number;
+  /** The index of its last snapshot. */
+  readonly snapshot: number;
 }
 
 /** An IPC message from a replica process to the harness. */

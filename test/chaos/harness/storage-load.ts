@@ -35,6 +35,8 @@ export class StorageLoad {
   readonly violations: string[] = [];
   operations = 0;
   events = 0;
+  /** Of the values that the watch has seen. */
+  bytes = 0;
   readonly #kv: KeyValueClient;
   readonly #rate: number;
   readonly #known = new Map<string, Known>();
@@ -142,6 +144,7 @@ export class StorageLoad {
       this.#expect("the next revision", revision, this.#watchedRevision + 1);
     this.#watchedRevision = revision;
     this.events++;
+    this.bytes += entry?.value.length ?? 0;
     this.#expect(`what revision ${revision} replaced`, stampOf(previous), this.#watched.get(key) ?? 0);
     this.#watched.set(key, stamp);
     if (!isBulk) this.#match(revision, `${key} ${stamp}`);

@@ -57,26 +57,29 @@ const restart = async (cluster: Cluster, id: number, violations: string[]): Prom
     violations.push(`replica ${id} does not catch up`);
 };
 
-/** Keeps a replica down until the leader has cut the log that it lacks: that shows as a shrinking log. */
-const fallBehind = async (cluster: Cluster, id: number): Promise<void> => {
+/** Keeps a replica down until the log that it lacks is more than the leader keeps, and a checkpoint has cut it. */
+const fallBehind = async (cluster: Cluster, load: StorageLoad, id: number): Promise<void> => {
   await cluster.kill(id);
-  let peak = 0;
-  const isCut = (): boolean => {
-    const bytes = bytesIn(join(cluster.directoryOf(cluster.leader ?? spared), "log"));
-    peak = Math.max(peak, bytes);
-    return bytes < 0.6 * peak;
-  };
-  await sleep(5_000);
-  await waitUntil(isCut, momentMsMax);
+  const from = load.bytes;
+  const keptBytes = (): number => Math.max(10e6, bytesIn(join(cluster.directoryOf(spared), "files")) / 2);
+  await waitUntil(() => load.bytes - from > keptBytes(), momentMsMax);
+  const commit = commitOf(cluster, spared);
+  await waitUntil(() => (cluster.statuses.get(cluster.leader ?? spared)?.snapshot ?? 0) > commit, momentMsMax);
 };
 
 /** Returns whether the kill came at that moment. */
-const killDuring = async (cluster: Cluster, kv: KeyValueClient, moment: Moment, [one, other]: readonly number[]) => {
+const killDuring = async (
+  cluster: Cluster,
+  kv: KeyValueClient,
+  load: StorageLoad,
+  moment: Moment,
+  [one, other]: readonly number[],
+) => {
   if (moment === "a restore") await cluster.kill(one!);
-  if (moment === "receiving files") await fallBehind(cluster, one!);
+  if (moment === "receiving files") await fallBehind(cluster, load, one!);
   if (moment !== "sending files") return cluster.killDuring(one!, moment, momentMsMax);
   await kv.connection.transferLeadership(one!).catch(() => undefined);
-  await fallBehind(cluster, other!);
+  await fallBehind(cluster, load, other!);
   return (await Promise.all([cluster.killDuring(one!, moment, momentMsMax), cluster.startOne(other!)]))[0];
 };
 
@@ -112,7 +115,7 @@ export const runStorage = async (directory: string, options: ChaosOptions): Prom
       for (const moment of kills["a checkpoint"] === undefined ? moments : random.shuffled(moments)) {
         if (!isFine()) break;
         const victims = random.shuffled(cluster.members.filter((id) => id !== spared));
-        if (await killDuring(cluster, kv, moment, victims)) kills[moment] = (kills[moment] ?? 0) + 1;
+        if (await killDuring(cluster, kv, load, moment, victims)) kills[moment] = (kills[moment] ?? 0) + 1;
         await sleep(random.between(0, 2_000));
         for (const id of victims) await restart(cluster, id, tally.violations);
       }

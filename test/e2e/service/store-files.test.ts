@@ -32,8 +32,8 @@ it("a short absence is made up from the log, a long one by the files, and the hi
   await using replicas = await start();
   await using kv = await connect(replicas);
   await putMany(kv, 0, 60);
-  const id = 2;
-  await kv.connection.transferLeadership(0);
+  const reports = [...(await kv.connection.status()).values()];
+  const id = (reports.find((report) => typeof report?.leader === "number")!.leader! + 1) % 3;
   await kv.put("first", "");
   const received = () => readdirSync(folderOf(replicas, id)).filter((name) => name.includes("r"));
   await eventually("it is current", () => replicas.servers.get(id)!.status().stateSize?.entries === 51);
