@@ -24,7 +24,7 @@ export const keyAt = ({ packed, size }: Leaf, index: number): Bytes =>
   readLatin1(packed, size * slotBytes + keyEnd(packed, index - 1), size * slotBytes + keyEnd(packed, index));
 
 /** Negative if the key at `index` is below `key`, and 0 if they are equal. */
-export const compareKeyAt = ({ packed, size }: Leaf, index: number, key: Bytes): number => {
+const compareKeyAt = ({ packed, size }: Leaf, index: number, key: Bytes): number => {
   const from = keyEnd(packed, index - 1);
   const length = keyEnd(packed, index) - from;
   const start = size * slotBytes + from;
