@@ -100,7 +100,10 @@ export const replicatedService = <State, Command, Answer, Query, Result>(
     passMs,
     commandsMax: limits.commandsMax,
     setting: machine.setting,
-    policy: machine.policy?.propose(machine.onVolume !== undefined),
+    policy: machine.policy?.propose({
+      hasFiles: machine.onVolume !== undefined,
+      memoryBytes: options.replica?.memoryBytes,
+    }),
     checkpoints: machine.onVolume && (options.replica?.checkpoints ?? "always"),
     rules,
   });
@@ -151,6 +154,7 @@ const serviceOptions: KnownOptions<ServiceOptions> = {
     tells: true,
     epochs: true,
     checkpoints: true,
+    memoryBytes: true,
     forwarding: { requestsMax: true, bytesMax: true },
   },
   client: { timeoutMs: true, retryMs: true, spreadsQueries: true, togetherMax: true },

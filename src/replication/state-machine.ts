@@ -107,8 +107,11 @@ export interface LongPolling<State, Query, Result> {
 
 /** Each leader logs its policy at the start of its term, once every replica runs release 0.3.0 or later. */
 export interface MachinePolicy<State> {
-  /** This replica's policy, as plain data. `hasFiles` says whether it runs the state machine on files. */
-  propose(hasFiles: boolean): unknown;
+  /**
+   * This replica's policy, as plain data. It says whether it runs the state machine on files, and how much memory the
+   * state may take, if it knows.
+   */
+  propose(replica: { readonly hasFiles: boolean; readonly memoryBytes?: number | undefined }): unknown;
   /** Follows the leader's policy from now on. */
   adopt(state: State, policy: unknown): void;
 }

@@ -108,7 +108,7 @@ export const withFiles = <State extends object, Command, Answer, Query = never, 
     ...(passTime && { passTime: (state, timeMs) => finished(state, (own) => own.passTime!(state, timeMs)) }),
     ...(policy && {
       policy: {
-        propose: (hasFiles) => policy.propose(hasFiles),
+        propose: (replica) => policy.propose(replica),
         adopt: (state, value) => of(state).policy!.adopt(state, value),
       },
     }),

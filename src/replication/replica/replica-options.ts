@@ -52,6 +52,8 @@ export interface ReplicaOptions {
   readonly tells: boolean;
   /** This replica's value of the state machine's `setting`. */
   readonly setting?: number | undefined;
+  /** The memory that the state may take. A server sets it from the limits of its process. */
+  readonly memoryBytes?: number;
   /** What this replica's state machine proposes as its `policy`. */
   readonly policy?: unknown;
   /**

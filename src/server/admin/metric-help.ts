@@ -55,5 +55,6 @@ export const storeCountHelp: ReadonlyMap<string, string> = new Map([
   ["historyBytes", "Size of the history."],
   ["leases", "Leases that have not ended."],
   ["tombstones", "Deleted keys that the history still refers to."],
+  ["indexBytes", "Estimated memory of the keys and leases."],
   ["valueFileBytes", "Size of the files with values, including old versions and garbage."],
 ]);

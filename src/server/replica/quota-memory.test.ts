@@ -8,7 +8,7 @@ it("the default quota fits into 2 GiB of memory", () => expect(quotaWarning(quot
 
 it.each([
   [{ ...ample, heapBytes: 112 * mebibyte }, /heap is limited to 112 MiB.*--max-old-space-size=167,/],
-  [{ ...ample, memoryBytes: 512 * mebibyte }, /has 512 MiB of memory.*give it 1.6 GiB,/],
+  [{ ...ample, memoryBytes: 512 * mebibyte }, /has 512 MiB of memory.*give it 1.9 GiB,/],
 ])("the warning names the tighter limit, and the highest quota that fits", (limits, text) => {
   const warning = quotaWarning(quota, limits)!;
   expect(warning).toMatch(text);
@@ -18,4 +18,4 @@ it.each([
 });
 
 it("no quota is suggested if even an empty store is short of memory", () =>
-  expect(quotaWarning(quota, { ...ample, memoryBytes: 128 * mebibyte })).toMatch(/give it 1.6 GiB$/));
+  expect(quotaWarning(quota, { ...ample, memoryBytes: 128 * mebibyte })).toMatch(/give it 1.9 GiB$/));

@@ -5,13 +5,16 @@
 import { totalmem } from "node:os";
 import { getHeapStatistics } from "node:v8";
 import { byteSize } from "../../model/text/numbers.ts";
+import { indexBytesPerKey } from "../../store/kv/key-value-state.ts";
 
 const mebibyte = 1_048_576;
 const keyBytes = 32;
 /** What one such key takes: of the quota, of the heap, and of all memory. */
 const chargedBytes = 128 + keyBytes;
 const heapBytes = 8;
-const memoryBytes = 70 + keyBytes + heapBytes;
+const indexBytes = indexBytesPerKey + keyBytes;
+/** A checkpoint keeps old copies of the parts of the index that change meanwhile. */
+const memoryBytes = indexBytes * 1.25;
 /** What a busy replica with an empty store needs. */
 const baseHeapBytes = 64 * mebibyte;
 const baseMemoryBytes = 192 * mebibyte;
@@ -27,11 +30,24 @@ export const memoryLimits = (): MemoryLimits => ({
   memoryBytes: Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY),
 });
 
+const keysFitting = (limits: MemoryLimits) => ({
+  keysInHeap: (limits.heapBytes - baseHeapBytes) / heapBytes,
+  keysInMemory: (limits.memoryBytes - baseMemoryBytes) / memoryBytes,
+});
+
+/** Even a replica with too little memory accepts a small store. */
+const stateBytesMin = 32 * mebibyte;
+
+/** The memory that the index of the keys may take. */
+export const memoryForState = (limits: MemoryLimits): number => {
+  const { keysInHeap, keysInMemory } = keysFitting(limits);
+  return Math.max(stateBytesMin, Math.floor(Math.min(keysInHeap, keysInMemory) * indexBytes));
+};
+
 /** The warning if a store could run out of memory before it reaches its quota; otherwise null. */
 export const quotaWarning = (quotaBytes: number, limits: MemoryLimits): string | null => {
   const keys = quotaBytes / chargedBytes;
-  const keysInHeap = (limits.heapBytes - baseHeapBytes) / heapBytes;
-  const keysInMemory = (limits.memoryBytes - baseMemoryBytes) / memoryBytes;
+  const { keysInHeap, keysInMemory } = keysFitting(limits);
   const fitting = Math.min(keysInHeap, keysInMemory);
   if (keys <= fitting) return null;
   const heapMebibytes = Math.ceil((baseHeapBytes + keys * heapBytes) / mebibyte);
@@ -47,8 +63,8 @@ export const quotaWarning = (quotaBytes: number, limits: MemoryLimits): string |
         ];
   const safeQuota = Math.floor((fitting * chargedBytes) / mebibyte) * mebibyte;
   return (
-    `the quota of the store is ${byteSize(quotaBytes)}, but ${limit}. With many small keys, the replica would crash ` +
-    `before the store refuses writes. Unless your values are large, ${remedy}` +
+    `the quota of the store is ${byteSize(quotaBytes)}, but ${limit}. With many small keys, the store will refuse new ` +
+    `ones before it reaches its quota. Unless your values are large, ${remedy}` +
     (safeQuota > 0 ? `, or lower quotaBytes to ${safeQuota}` : "")
   );
 };

@@ -5,6 +5,7 @@ import { type Bound, stack } from "../../model/index.ts";
 import { keepsFilesFeature } from "../../replication/entry.ts";
 import { featureOfStored, replicatedService, type ServiceOptions } from "../../replication/index.ts";
 import { plainBytes } from "../../replication/plain-bytes.ts";
+import { memoryForState, memoryLimits } from "./quota-memory.ts";
 import type { AnyService, ReplicaServerOptions, ServedService } from "./replica-options.ts";
 import type { DirectoryMarks } from "./restore-marker.ts";
 import type { ReplicaPort } from "./waiting-replica.ts";
@@ -63,6 +64,7 @@ export const raftHostOptions = (
   const replica = {
     epochs: needsEpochs ? "always" : "announced",
     checkpoints: "announced",
+    memoryBytes: service.options.replica?.memoryBytes ?? memoryForState(memoryLimits()),
     ...(snapshotEvery !== undefined && { snapshotEvery }),
   } as const;
   return {

@@ -37,6 +37,8 @@ export interface Policy {
   readonly bytes: number;
   /** Whether `changesMax` and `bytesMax` are kept whatever the bounds say. */
   readonly keepsMinimum: boolean;
+  /** The store refuses new keys while its index takes more memory. */
+  readonly indexBytesMax?: number;
 }
 
 /** The changes of a store since its last compaction. */

@@ -4,7 +4,12 @@ import { prefixKeys } from "../kv/prefix-keys.ts";
 import type { ChangesRequest } from "../leases/coordination-types.ts";
 import { HostedStore } from "../test-support/hosted-store.ts";
 
-const put = (key: string, bytes = 1, lease = 0): KeyValueOperation => ({ kind: "put", key, value: new Uint8Array(bytes), lease });
+const put = (key: string, bytes = 1, lease = 0): KeyValueOperation => ({
+  kind: "put",
+  key,
+  value: new Uint8Array(bytes),
+  lease,
+});
 const repeat = (count: number, act: (at: number) => unknown): void => {
   for (let at = 0; at < count; at++) act(at);
 };
@@ -42,7 +47,12 @@ describe("retention", () => {
 
   it("that is off counts the history against the quota, until a compaction", () => {
     const store = new HostedStore({ retention: "off", storeBytesMax: 10_000 }).adopt();
-    const inTransaction: KeyValueOperation = { kind: "transaction", compare: [], success: [put("a", 1_000)], failure: [] };
+    const inTransaction: KeyValueOperation = {
+      kind: "transaction",
+      compare: [],
+      success: [put("a", 1_000)],
+      failure: [],
+    };
     repeat(8, () => expect(store.apply(put("a", 1_000)).kind).toBe("done"));
     for (const write of [put("a", 1_000), inTransaction]) expect(store.apply(write)).toMatchObject({ why: "no space" });
     store.passTime(1e9);
@@ -135,5 +145,23 @@ it.each<[string, (store: HostedStore) => unknown]>([
   repeat(6_000, (at) => store.apply(put(`${at}`, 1, 1)));
   end(store);
   expect(store.steps).toBeGreaterThanOrEqual(3);
-  expect(store.state).toMatchObject({ revision: 6_002, root: { size: 0 }, coordination: { leases: { ofKey: { size: 0 } } } });
+  expect(store.state).toMatchObject({
+    revision: 6_002,
+    root: { size: 0 },
+    coordination: { leases: { ofKey: { size: 0 } } },
+  });
+});
+
+it("a store whose index fills the leader's memory refuses new keys, and takes other writes", () => {
+  const store = new HostedStore().adopt(10_000);
+  const outcomeOf = (...success: KeyValueOperation[]) =>
+    [success[0]!, { kind: "transaction", compare: [], success, failure: [] } as const].map(
+      (each) => store.apply(each).kind,
+    );
+  repeat(100, (at) => expect(store.apply(put(`${at}`.padEnd(22, "-"), 5_000)).kind).toBe("done"));
+  expect(store.apply(put("new"))).toMatchObject({ why: "no space" });
+  expect(outcomeOf(put("new"))).toEqual(["refused", "refused"]);
+  expect(outcomeOf(put("1".padEnd(22, "-"), 9_000))).toEqual(["done", "done"]);
+  store.apply({ kind: "delete", ...prefixKeys("1") });
+  expect(outcomeOf(put("new"))).toEqual(["done", "done"]);
 });

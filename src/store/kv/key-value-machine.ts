@@ -32,7 +32,7 @@ import { watchPolling } from "../watch/watch-polling.ts";
 import { clean } from "./cleaning.ts";
 import { keysRefusal } from "./command-refusal.ts";
 import { isCoordinationCommand, isCoordinationQuery, isRangeRequest } from "./command-shape.ts";
-import { chargedBytes, emptyStore, type KeyValueState, storeHash } from "./key-value-state.ts";
+import { chargedBytes, emptyStore, indexBytes, type KeyValueState, storeHash } from "./key-value-state.ts";
 import {
   type KeyValueAnswer,
   type KeyValueLimits,
@@ -116,6 +116,7 @@ const sizeOf = (state: KeyValueState, bytesMax: number): StateSize => {
       leases: coordination?.leases.ttlMs.size ?? 0,
       tombstones: history?.tombstones.size ?? 0,
       valueFileBytes: values.bytes,
+      indexBytes: indexBytes(state),
     },
   };
 };
@@ -142,7 +143,10 @@ export const storeOnVolume = (
       if (feature === coordinationFeature) enableCoordination(state);
     },
     policy: {
-      propose: (hasFiles) => policyOf(bounds.retention, hasFiles),
+      propose: ({ hasFiles, memoryBytes }) => ({
+        ...policyOf(bounds.retention, hasFiles),
+        ...(memoryBytes && { indexBytesMax: memoryBytes }),
+      }),
       adopt: (state, policy) => adoptPolicy(state, policy as Policy),
     },
     isKeepAlive: (command) => command?.kind === "renew" || command?.kind === "grant",

@@ -45,6 +45,8 @@ export interface Cleaning {
 export interface KeyValueState {
   /** The index of all keys. Its nodes keep the sums from which hash and size are computed. */
   root: TreeNode;
+  /** The bytes of all keys. */
+  keysLength: number;
   /** The index of the keys of locks and elections. */
   queues: TreeNode;
   /** The revision of the last write; an empty store has 1. */
@@ -69,6 +71,7 @@ export interface KeyValueState {
 /** A store without keys. */
 export const emptyStore = (history: History | null = null): KeyValueState => ({
   root: emptyTree(),
+  keysLength: 0,
   queues: emptyTree(),
   revision: 1,
   edition: 1,
@@ -140,6 +143,21 @@ export const chargesHistory = ({ history }: KeyValueState): boolean => history !
 /** The bytes that count against the quota. */
 export const chargedBytes = (state: KeyValueState): number =>
   state.root.bytes + (chargesHistory(state) ? state.history!.weight : 0);
+
+/** The memory that a row of a tree takes beside its key, with the free room in its leaf. */
+export const indexBytesPerKey = 78;
+
+/** An estimate of the memory of keys and leases. Replicas agree on it, so it leaves out the tombstones. */
+export const indexBytes = ({ root, queues, keysLength, coordination }: KeyValueState): number => {
+  const copies = root.size + queues.size + 2 * (coordination?.leases.ofKey.size ?? 0);
+  return Math.floor(copies * (indexBytesPerKey + keysLength / Math.max(1, root.size)));
+};
+
+/** Whether the leader has no memory for further keys. */
+export const isIndexFull = (state: KeyValueState): boolean => {
+  const bytesMax = state.history?.policy?.indexBytesMax;
+  return bytesMax !== undefined && indexBytes(state) >= bytesMax;
+};
 
 /** A 53-bit hash of the store, in constant time, from sums that every write updates. */
 export const storeHash = (state: KeyValueState): number => {

@@ -16,6 +16,7 @@ import {
   chargedBytes,
   chargesHistory,
   draftOf,
+  isIndexFull,
   type KeyValueState,
   leaseOfKey,
   oldestReadable,
@@ -177,6 +178,7 @@ const putRefusal = (
   if (refusal !== null) return refusal;
   if (hasEndedLease(state, command)) return "lease ended";
   const { key, value } = command;
+  if (isIndexFull(state) && treeFind(state.root, key) === null && !fitsReserve(state, command)) return "no space";
   // Look up the old value only if the store is nearly full.
   if (chargedBytes(state) + key.length + value.length + keyBytes <= storeBytesMax) return null;
   if (isMetered && fitsReserve(state, command)) return null;
@@ -266,7 +268,8 @@ const applyOnDraft = (state: KeyValueState, command: KeyValueOperation, context:
   if (response.kind === "refused") return response;
   if (writes.length === 0) return { kind: "done", revision: state.revision, response };
   const grows = growthOf(state, draft, writes);
-  const lacksSpace = grows > 0 && chargedBytes(state) + grows > context.storeBytesMax;
+  const lacksMemory = isIndexFull(state) && draft.root.size > state.root.size;
+  const lacksSpace = lacksMemory || (grows > 0 && chargedBytes(state) + grows > context.storeBytesMax);
   if (lacksSpace && !(context.isMetered && fitsReserve(state, command))) return refusalFor(state, "no space");
   leave(state, [...writes, { kind: "end revision" }]);
   return { kind: "done", revision: state.revision + 1, response };
@@ -295,6 +298,7 @@ export const applyOperation = (
   if (why !== null) return refusalFor(state, why);
   const isSafe =
     chargedBytes(state) + growthMax(command) <= storeBytesMax &&
+    !isIndexFull(state) &&
     !needsDraft(state, command) &&
     !(isMetered && mayBeTooLarge(command, context));
   if (!isSafe) return applyOnDraft(state, command, context);

@@ -27,15 +27,27 @@ const record = ({ history, coordination }: KeyValueState, disk: Disk, key: Bytes
 export const releaseReplaced = ({ values }: KeyValueState, replaced: Cell, revision: number): void =>
   releaseValue(values, replaced, replaced.modRevision === revision ? revision + 1 : revision);
 
+/** Does what a new key needs beside its cell. */
+export const addKey = (state: KeyValueState, key: Bytes, createRevision: number): void => {
+  state.keysLength += key.length;
+  state.queues = withQueued(state.queues, key, createRevision, state.edition);
+};
+
 /** Writes a key at the next revision. */
-export const put = (state: KeyValueState, disk: Disk, key: Bytes, bytes: Bytes | Uint8Array, newLease: number): void => {
+export const put = (
+  state: KeyValueState,
+  disk: Disk,
+  key: Bytes,
+  bytes: Bytes | Uint8Array,
+  newLease: number,
+): void => {
   const { values, edition } = state;
   const revision = state.revision + 1;
   const value = storeValue(values, disk, bytes, revision);
   const lease = setLeaseOfKey(state, key, newLease);
   const next = (replaced: Cell | null): Cell => {
     retainValue(values, value);
-    if (replaced === null) state.queues = withQueued(state.queues, key, revision, edition);
+    if (replaced === null) addKey(state, key, revision);
     else releaseReplaced(state, replaced, revision);
     const links = record(state, disk, key, { revision, isDeletion: false, replaced, lease });
     return cellOf(value, replaced?.createRevision ?? revision, revision, (replaced?.version ?? 0) + 1, links);
@@ -49,6 +61,7 @@ export const bury = (state: KeyValueState, disk: Disk, key: Bytes, replaced: Cel
   const { createRevision } = replaced;
   const revision = state.revision + 1;
   const lease = setLeaseOfKey(state, key, 0);
+  state.keysLength -= key.length;
   state.queues = withoutQueued(state.queues, key, createRevision, edition);
   releaseReplaced(state, replaced, revision);
   if (history === null || !isRecorded) return;

@@ -21,6 +21,7 @@ type Chunk =
   | {
       readonly kind: "head";
       readonly revision: number;
+      readonly keysLength: number;
       readonly values: ValueFiles;
       readonly history: Omit<History, "closed" | "tombstones" | "changesMax" | "bytesMax">;
       readonly numbers: Omit<Coordination, "leases"> | null;
@@ -39,12 +40,13 @@ const holderOf = (state: KeyValueState, tree: TreeName): Record<TreeName, TreeNo
   return (holder ?? noLeases()) as Record<TreeName, TreeNode>;
 };
 
-const headOf = ({ revision, values, history, coordination }: KeyValueState): Chunk => {
+const headOf = ({ revision, keysLength, values, history, coordination }: KeyValueState): Chunk => {
   const { closed, tombstones, changesMax, bytesMax, log, ...rest } = history!;
   const { leases, ...numbers } = coordination ?? {};
   return {
     kind: "head",
     revision,
+    keysLength,
     values: copyValueFiles(values),
     history: { ...rest, log: viewOfStream(log) },
     numbers: coordination && (numbers as Coordination),
@@ -80,8 +82,12 @@ const segmentsSection =
     return { chunk, next: end < closed.length ? String(end) : null };
   };
 
-const restoreHead = (state: KeyValueState, { revision, values, history, numbers }: Chunk & { kind: "head" }): void => {
+const restoreHead = (
+  state: KeyValueState,
+  { revision, keysLength, values, history, numbers }: Chunk & { kind: "head" },
+): void => {
   state.revision = revision;
+  state.keysLength = keysLength;
   state.values = copyValueFiles(values);
   state.history = { ...state.history!, ...history, open: { ...history.open }, log: viewOfStream(history.log) };
   state.coordination = numbers && { ...numbers, leases: noLeases() };

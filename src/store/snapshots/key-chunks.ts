@@ -8,7 +8,7 @@ import { treeVisit } from "../backend/tree-reads.ts";
 import { retainValue, storeValue, type ValueSource, valueBytes } from "../backend/value-files.ts";
 import { type Bytes, isBytes } from "../kv/bytes.ts";
 import type { KeyValueState } from "../kv/key-value-state.ts";
-import { withQueued } from "../leases/queue-index.ts";
+import { addKey } from "../kv/writes.ts";
 
 /** The values of some keys in a snapshot. */
 export interface LeafValues {
@@ -103,7 +103,7 @@ export const addEntry = (state: KeyValueState, disk: Disk, entry: SavedEntry): v
   retainValue(state.values, value);
   const cell = cellOf(value, createRevision, modRevision, version, noLinks);
   state.root = treeWrite(state.root, key, () => cell, state.edition);
-  state.queues = withQueued(state.queues, key, createRevision, state.edition);
+  addKey(state, key, createRevision);
 };
 
 /** A chunk of version 1. Each key has five items: the key, its value as text, both revisions, the version. */

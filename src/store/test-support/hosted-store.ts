@@ -43,7 +43,9 @@ class CountingVolume implements Volume {
   }
 
   copy(): CountingVolume {
-    const files = [...this.files].map(([file, { bytes, length }]) => [file, { bytes: bytes.slice(0, length), length }] as const);
+    const files = [...this.files].map(
+      ([file, { bytes, length }]) => [file, { bytes: bytes.slice(0, length), length }] as const,
+    );
     return Object.assign(new CountingVolume(), { files: new Map(files), lastFile: this.lastFile });
   }
 }
@@ -74,9 +76,9 @@ export class HostedStore {
   }
 
   /** As at the first epoch. */
-  adopt(): this {
+  adopt(memoryBytes?: number): this {
     const { propose, adopt } = this.machine.policy!;
-    adopt(this.state, propose(true));
+    adopt(this.state, propose({ hasFiles: true, memoryBytes }));
     return this;
   }
 

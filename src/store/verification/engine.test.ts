@@ -109,8 +109,8 @@ it("replicas that clean and restore at different times agree with each other and
       const { oldest } = stores[0]!.state.history!;
       const isExact = typeof retention !== "object" || retention.revisions !== undefined;
       ensure(isExact ? oldest === next.oldest : oldest >= next.oldest, "the history is as long as it should be");
-      const [one, other] = stores.map(({ hash, state }) => [hash, state.history!.weight]);
-      ensureEqual(one, other, "the hash and the weight");
+      const [one, other] = stores.map(({ hash, state }) => [hash, state.history!.weight, state.keysLength]);
+      ensureEqual(one, other, "the hash and the sums");
       model = { ...next, oldest };
     };
     const execute = (): void => {
