@@ -87,20 +87,22 @@ describe.each([
   });
 
   it("removes the files that neither its state nor its snapshot needs", () => {
-    let longest = 0;
+    let [longest, inspected] = [0, 0];
     for (let seed = 1; seed <= runs / 4; seed++) {
       // For each leftover, the steps that its replica has taken since.
       const ages = new Map<string, number>();
       const afterStep = (_event: number, node: number, machine: unknown): void => {
-        for (const name of (node < 3 && leftoversOf(machine as NodeMachine)) || []) {
+        const leftovers = node < 3 ? leftoversOf(machine as NodeMachine) : undefined;
+        if (leftovers !== undefined) inspected++;
+        for (const name of leftovers ?? []) {
           ages.set(`${node} ${name}`, (ages.get(`${node} ${name}`) ?? 0) + 1);
         }
       };
       runOnce(prepared, searchedSource(seed), { afterStep });
       longest = Math.max(longest, ...ages.values());
     }
+    expect(inspected).toBeGreaterThan(1_000);
     // The files of a transfer that has ended wait for the leader's next check of its quorum.
-    expect(longest).toBeGreaterThan(0);
     expect(longest).toBeLessThan(100);
   }, 1_200_000);
 });

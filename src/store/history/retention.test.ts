@@ -138,7 +138,13 @@ it.each<[string, (store: HostedStore) => unknown]>([
   ["a deletion", (store) => store.apply({ kind: "delete", ...prefixKeys("") })],
   ["a revocation", (store) => store.apply({ kind: "revoke", lease: 1 })],
   ["an expiry", (store) => store.passTime(5_000)],
-  ["a restore", (store) => (store.machine.afterRestore!(store.state, 0), store.finish())],
+  [
+    "a restore",
+    (store) => {
+      store.machine.afterRestore!(store.state, 0);
+      store.finish();
+    },
+  ],
 ])("%s of 6,000 keys takes several steps and one revision", (_name, end) => {
   const store = new HostedStore().adopt();
   store.apply({ kind: "grant", ttlMs: 1_000 });
