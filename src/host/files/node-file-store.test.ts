@@ -64,6 +64,21 @@ it("a full disk delays the sync and causes a backlog, until there is space", asy
   expect([store.isBacklogged, events]).toEqual([false, ["space low", "space back"]]);
 });
 
+it("a removal does not wait behind a write that needs its space", async () => {
+  const { store, files, events } = await opened();
+  store.append("old", Uint8Array.of(1));
+  await synced(store);
+  const open = files.open.bind(files);
+  const full = Object.assign(new Error("full"), { code: "ENOSPC" });
+  files.open = (path) => (files.contents.has(join("files", "old")) ? Promise.reject(full) : open(path));
+  store.append("new", Uint8Array.of(1));
+  store.sync();
+  await vi.waitUntil(() => events.length > 0, { timeout: 60_000 });
+  store.remove("old");
+  await synced(store);
+  expect(events).toEqual(["space low", "space back"]);
+});
+
 it("a failed write ends the node, and no sync completes", async () => {
   const { store, files, events } = await opened();
   files.before = () => Promise.reject(Object.assign(new Error("broken"), { code: "EIO" }));

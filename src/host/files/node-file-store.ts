@@ -35,7 +35,7 @@ interface OpenFile {
 
 const fileOf = (length: number): OpenFile => ({ written: length, queued: [], buffered: noBytes(), length });
 
-/** The files of a node, in a directory. Changes reach the disk one after the other, off the event loop. */
+/** The files of a node, in a directory. Writes reach the disk one after the other, off the event loop. */
 export class NodeFileStore implements FileStore {
   readonly blockBytes = 1_024;
   readonly cache: MappedBlocks = new MappedBlocks(this.blockBytes, cacheBytes);
@@ -46,6 +46,9 @@ export class NodeFileStore implements FileStore {
   readonly #open = new Map<string, OpenFile>();
   readonly #fullDisk: FullDiskWait;
   #work: Promise<void> = Promise.resolve();
+  #removals: Promise<void> = Promise.resolve();
+  /** For each name, its last change in `#work`, until that is done. */
+  readonly #changes = new Map<string, Promise<void>>();
   #timer: NodeJS.Timeout | undefined;
   #bufferedBytes = 0;
   #queuedBytes = 0;
@@ -119,7 +122,12 @@ export class NodeFileStore implements FileStore {
 
   remove(name: string): void {
     this.#closeReader(name);
-    if (this.#open.delete(name)) this.#enqueue(name, () => this.#options.files.remove(this.#pathOf(name)));
+    if (!this.#open.delete(name)) return;
+    const remove = async (): Promise<void> =>
+      this.#isOver ? undefined : this.#options.files.remove(this.#pathOf(name));
+    if (this.#changes.has(name)) return this.#enqueue(name, remove);
+    // It must not wait behind a write that needs its space.
+    this.#removals = this.#removals.then(remove).catch((error: Error) => void this.#fail(error));
   }
 
   sync(): number {
@@ -143,7 +151,7 @@ export class NodeFileStore implements FileStore {
     clearTimeout(this.#timer);
     this.#fullDisk.set(false);
     for (const name of this.#readers.keys()) this.#closeReader(name);
-    await this.#work;
+    await Promise.all([this.#work, this.#removals]);
   }
 
   #pathOf(name: string): string {
@@ -205,9 +213,12 @@ export class NodeFileStore implements FileStore {
       await change();
       this.#noteSpace(null);
     };
-    this.#work = this.#work
+    const work: Promise<void> = Promise.all([this.#work, this.#removals])
       .then(() => (this.#isOver ? undefined : this.#fullDisk.write(this.#pathOf(name), attempt)))
-      .catch((error: Error) => void this.#fail(error));
+      .catch((error: Error) => void this.#fail(error))
+      .finally(() => this.#changes.get(name) === work && this.#changes.delete(name));
+    this.#work = work;
+    this.#changes.set(name, work);
   }
 
   #noteSpace(lack: DiskFullError | null): void {

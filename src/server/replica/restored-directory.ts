@@ -19,16 +19,16 @@ import { restoreState } from "./restored-state.ts";
 /** What a replica keeps in its directory, beside `replica.json`. */
 const dataNames: readonly string[] = ["log", "files", "members.json", "restored.json"];
 
-/** What the replicas of one restore have in common. */
-export const restoreIdOf = (sha256: string, voters: readonly NodeId[]): string =>
+/** What the replicas of one restore have in common. `id` tells two restores of the same file apart. */
+const digestOf = (id: string, sha256: string, voters: readonly NodeId[]): string =>
   createHash("sha256")
-    .update(JSON.stringify([sha256, [...voters].sort((one, other) => one - other)]))
+    .update(JSON.stringify([id, sha256, [...voters].sort((one, other) => one - other)]))
     .digest("hex")
     .slice(0, 16);
 
 /**
  * Each restored replica knows the directories of all voters in advance. So it refuses a replica of the old cluster, an
- * empty one, and one that was restored from another file: their logs could agree in index and term, and differ in state.
+ * empty one, and one that was restored from another file or at another time: their logs could agree in index and term, and differ in state.
  */
 const directoryId = (restoreId: string, member: NodeId): string => `restore-${restoreId}-${member}`;
 
@@ -76,6 +76,7 @@ export class RestoredDirectory implements AsyncDisposable {
     reader: SnapshotReader,
     machine: ServedService["machine"],
     restoreAfter: (after: number) => Restore,
+    id: string,
   ): Promise<VerifiedSnapshot> {
     const { directory, member, voters } = this.#configuration;
     const { index } = await reader.header();
@@ -97,7 +98,7 @@ export class RestoredDirectory implements AsyncDisposable {
       const target = { machine, store, checkStore, saveChunk: log.add.bind(log) };
       const { files, floor } = await restoreState(target, index, reader.chunks());
       const verified = await reader.end();
-      const restoreId = restoreIdOf(verified.sha256, voters);
+      const restoreId = digestOf(id, verified.sha256, voters);
       const directories = new Map(voters.map((voter) => [voter, directoryId(restoreId, voter)]));
       await log.finish(index, files, member, { founder: Math.min(...voters), voters, directories });
       await writeMarker(this.#files, directory, restoreAfter(floor));

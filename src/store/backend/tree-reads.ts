@@ -16,6 +16,8 @@ export const treeFind = (root: TreeNode, key: Bytes): Cell | null => {
 export interface Filter {
   readonly createdBy: number;
   readonly modifiedAfter: number;
+  /** Counts the cells of the leaves that the bounds could not decide. That number differs between replicas. */
+  readonly scanned?: { spent: number };
 }
 
 /** Receives keys until it returns false. */
@@ -27,14 +29,16 @@ const hasNone = (node: TreeNode, filter: Filter | null): boolean =>
 const hasOnly = (node: TreeNode, filter: Filter | null): boolean =>
   filter === null || (node.createdMax <= filter.createdBy && node.modifiedMin > filter.modifiedAfter);
 
-const passes = ({ packed }: TreeNode, index: number, filter: Filter | null): boolean =>
+const passes = ({ packed, modifiedMin }: TreeNode, index: number, filter: Filter | null): boolean =>
   filter === null ||
   (createRevisionIn(packed, index * slotBytes) <= filter.createdBy &&
-    modRevisionIn(packed, index * slotBytes) > filter.modifiedAfter);
+    (modifiedMin > filter.modifiedAfter || modRevisionIn(packed, index * slotBytes) > filter.modifiedAfter));
 
 /** The first key or child of a node that may lie in the span. */
-const firstIn = (node: TreeNode, { from }: Span): number =>
-  node.children === null ? rankInLeaf(node, from) : childFor(node, from);
+const firstIn = (node: TreeNode, { from }: Span): number => {
+  if (from === "") return 0;
+  return node.children === null ? rankInLeaf(node, from) : childFor(node, from);
+};
 
 const lastIn = (node: TreeNode, { end }: Span): number => {
   if (node.children === null) return (end === null ? node.size : rankInLeaf(node, end)) - 1;
@@ -53,6 +57,7 @@ export const treeVisit = (
 ): boolean => {
   if (hasNone(node, filter)) return true;
   const [first, last] = [firstIn(node, span), lastIn(node, span)];
+  if (node.children === null && filter?.scanned !== undefined) filter.scanned.spent += node.size;
   for (let step = 0; step <= last - first; step++) {
     const at = descending ? last - step : first + step;
     const goesOn =
@@ -64,17 +69,23 @@ export const treeVisit = (
   return true;
 };
 
+const countPassing = (leaf: TreeNode, first: number, last: number, filter: Filter): number => {
+  let count = 0;
+  for (let index = first; index <= last; index++) if (passes(leaf, index, filter)) count++;
+  if (filter.scanned !== undefined) filter.scanned.spent += leaf.size;
+  return count;
+};
+
 /** Counts the keys of a span. */
 export const treeCount = (node: TreeNode, span: Span, filter: Filter | null = null): number => {
   if (hasNone(node, filter)) return 0;
   if (span === everyKey && hasOnly(node, filter)) return node.size;
   const [first, last] = [firstIn(node, span), lastIn(node, span)];
-  if (node.children === null && hasOnly(node, filter)) return Math.max(0, last + 1 - first);
+  if (node.children === null)
+    return hasOnly(node, filter) ? Math.max(0, last + 1 - first) : countPassing(node, first, last, filter!);
   let count = 0;
-  for (let at = first; at <= last; at++) {
-    if (node.children === null) count += Number(passes(node, at, filter));
-    else count += treeCount(node.children[at]!, at === first || at === last ? span : everyKey, filter);
-  }
+  for (let at = first; at <= last; at++)
+    count += treeCount(node.children[at]!, at === first || at === last ? span : everyKey, filter);
   return count;
 };
 

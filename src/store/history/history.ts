@@ -11,6 +11,8 @@ export interface SegmentCounts {
   bytes: number;
   /** What it counts against a limit: about `bytes` plus an overhead for each change. */
   weight: number;
+  /** About the memory of its tombstones. */
+  memory: number;
   /** The service times of its first and last change. 0 without a policy. */
   firstMs: number;
   lastMs: number;
@@ -52,8 +54,10 @@ export interface History {
   changes: number;
   bytes: number;
   weight: number;
-  /** The weight of the revision that is being written. */
+  memory: number;
+  /** Those of the revision that is being written. */
   revisionWeight: number;
+  revisionMemory: number;
   readonly changesMax: number;
   readonly bytesMax: number;
   /** Null while replicas of older releases may apply the log. The history is then trimmed exactly as theirs is. */
@@ -69,6 +73,7 @@ const emptySegment = (): Segment => ({
   changes: 0,
   bytes: 0,
   weight: 0,
+  memory: 0,
   firstMs: 0,
   lastMs: 0,
   start: 0,
@@ -88,7 +93,9 @@ export const emptyHistory = ({ changesMax, historyBytesMax }: CoordinationLimits
   changes: 0,
   bytes: 0,
   weight: 0,
+  memory: 0,
   revisionWeight: 0,
+  revisionMemory: 0,
   changesMax,
   bytesMax: historyBytesMax,
   policy: null,
@@ -115,12 +122,13 @@ export const closeSegment = (history: History): void => {
 
 export const addCounts = (
   history: History,
-  { changes, bytes, weight }: Readonly<SegmentCounts>,
+  { changes, bytes, weight, memory }: Readonly<SegmentCounts>,
   sign: 1 | -1,
 ): void => {
   history.changes += sign * changes;
   history.bytes += sign * bytes;
   history.weight += sign * weight;
+  history.memory += sign * memory;
 };
 
 /** Release 0.2.0 has these bounds for a segment. */
@@ -141,12 +149,20 @@ const isFull = ({ open, policy, changesMax }: History, bytes: number, timeMs: nu
 /** One revision counts as at most this share of the bytes. So no single write can push out what a watch still needs. */
 const revisionShareMax = 1 / 4;
 
+const shareOf = (amount: number, bound: number | undefined, ofRevision: number): number =>
+  bound ? Math.min(amount, Math.ceil(bound * revisionShareMax) - ofRevision) : amount;
+
+export const tombstoneBytes = (key: Bytes): number => 90 + key.length;
+
+/** The bound of the tombstones in the history, or 0. Twice as many may exist before they are removed. */
+export const memoryMaxOf = (policy: Policy | null): number => Math.ceil((policy?.indexBytesMax ?? 0) / 4);
+
 /** Counts a change that is about to be logged, and starts a new segment for it if needed. */
-export const countChange = (history: History, bytes: number, timeMs: number): void => {
+export const countChange = (history: History, bytes: number, tombstone: number, timeMs: number): void => {
   const { policy } = history;
   if (isFull(history, bytes, timeMs)) closeSegment(history);
-  const room = policy?.bytes ? Math.ceil(policy.bytes * revisionShareMax) - history.revisionWeight : Infinity;
-  const weight = Math.min(bytes + keyBytes, room);
+  const weight = shareOf(bytes + keyBytes, policy?.bytes, history.revisionWeight);
+  const memory = shareOf(tombstone, memoryMaxOf(policy), history.revisionMemory);
   const { open } = history;
   if (policy !== null) open.lastMs = timeMs;
   if (open.changes === 0) open.firstMs = open.lastMs;
@@ -157,11 +173,18 @@ export const countChange = (history: History, bytes: number, timeMs: number): vo
   history.bytes += bytes;
   history.weight += weight;
   history.revisionWeight += weight;
+  open.memory += memory;
+  history.memory += memory;
+  history.revisionMemory += memory;
 };
+
+/** Whether the deletion of so many keys, with so many bytes of keys and values, clears the history as in 0.2.0. */
+export const overflows = (history: History | null, count: number, bytes: number): boolean =>
+  history?.policy === null && (count > history.changesMax || bytes > history.bytesMax);
 
 /** Forgets all changes. */
 export const clearHistory = (history: History, oldest: number): void => {
-  Object.assign(history, { oldest, closed: [], open: emptySegment(), changes: 0, bytes: 0, weight: 0 });
+  Object.assign(history, { oldest, closed: [], open: emptySegment(), changes: 0, bytes: 0, weight: 0, memory: 0 });
 };
 
 /** The index of the first segment with a change at or after this place of a revision. The open one if there is none. */

@@ -41,6 +41,7 @@ describe("retention", () => {
   it("by bytes stays within its bound, and never makes a write fail", () => {
     const store = new HostedStore({ retention: { bytes: 100_000 }, storeBytesMax: 2_000 }).adopt();
     repeat(500, () => expect(store.apply(put("a", 1_000)).kind).toBe("done"));
+    store.passTime(0);
     expect(store.state.history!.weight).toBeLessThanOrEqual(100_000);
     expect(store.state.history!.weight).toBeGreaterThan(90_000);
   });
@@ -63,6 +64,30 @@ describe("retention", () => {
     expect(store.apply(inTransaction).kind).toBe("done");
   });
 
+  it("drops nothing within an entry, so that the watches of other keys can pass its changes", () => {
+    const store = new HostedStore({ retention: { revisions: 5 } }).adopt();
+    repeat(50, () => store.apply(put("a")));
+    expect(store.machine.polling!.changesSince(store.state, 1).topics).toHaveLength(50);
+    store.passTime(0);
+    expect([46, 47].map((revision) => isReadable(store, revision))).toEqual([false, true]);
+  });
+
+  it("drops history early whose tombstones would take too much of the memory", () => {
+    const store = new HostedStore({ retention: { ms: 1e9 }, changesMax: 1_000 }).adopt(40_000);
+    repeat(500, (at) => [put(`${at}`), { kind: "delete", key: `${at}` } as const].map((each) => store.apply(each)));
+    store.passTime(0);
+    store.clean();
+    expect(store.state.history!.tombstones.size).toBeGreaterThan(90);
+    expect(store.state.history!.tombstones.size).toBeLessThan(110);
+  });
+
+  it("that is off limits the history of locks in a full store", () => {
+    const store = new HostedStore({ retention: "off", storeBytesMax: 1 }).adopt();
+    store.apply({ kind: "grant", ttlMs: 1_000 });
+    const outcomes = Array.from({ length: 4_200 }, () => store.apply(put("_locks/a/1", 4_000, 1)).kind);
+    expect([outcomes[4_000], outcomes.at(-1)]).toEqual(["done", "refused"]);
+  });
+
   it("keeps a current watch alive when one write exceeds the bound", () => {
     const store = new HostedStore({ retention: { bytes: 100_000 } }).adopt();
     store.apply({ kind: "grant", ttlMs: 1_000 });
@@ -71,6 +96,7 @@ describe("retention", () => {
     store.apply(put("other"));
     store.apply({ kind: "revoke", lease: 1 });
     store.apply(put("other"));
+    store.passTime(0);
     expect(store.query(watch("other", revision))).toMatchObject({ events: { length: 2 } });
     expect(store.query(watch("big/", revision))).toMatchObject({ events: { length: 50 } });
   });
@@ -97,6 +123,14 @@ describe("the cost of the history", () => {
     expect(store.volume.reads).toBe(100 + 51);
   });
 
+  it("a count of the past is charged for the keys that it tests", () => {
+    const store = new HostedStore().adopt();
+    repeat(2_000, (at) => store.apply(put(`${(at * 7_919) % 2_000}`)));
+    const workAt = (revision: number) =>
+      store.machine.parts!.part(store.state, { ...prefixKeys(""), countOnly: true, revision }, null).work;
+    expect([workAt(1_000), workAt(2_001)]).toEqual([4 * 2_000, 0]);
+  });
+
   it("a watch of other keys doesn't read a large deletion", () => {
     const store = new HostedStore().adopt();
     repeat(5_000, (at) => store.apply(put(`big/${at}`)));
@@ -115,6 +149,7 @@ describe("cleaning", () => {
     repeat(5_000, (at) => {
       store.apply(put(at % 20 === 0 ? `stays/${at}` : `goes/${at}`, 100));
       store.apply({ kind: "delete", key: `goes/${at - 1}` });
+      store.passTime(0);
       store.machine.maintain!(store.state);
     });
     expect(store.state.values.bytes).toBeLessThan(2 * 250 * 100 + 20_000);

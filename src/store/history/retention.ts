@@ -1,6 +1,6 @@
 // Decides how much history is kept. Everything here is replicated: it depends only on the log.
 import type { Retention } from "../leases/coordination-types.ts";
-import { addCounts, closeSegment, type History, type Policy, type Segment } from "./history.ts";
+import { addCounts, closeSegment, type History, memoryMaxOf, type Policy, type Segment } from "./history.ts";
 
 const defaultOnFiles: Policy = { ms: 600_000, revisions: 0, bytes: 1_073_741_824, keepsMinimum: true };
 const defaultInMemory: Policy = { ms: 10_000, revisions: 0, bytes: 67_108_864, keepsMinimum: true };
@@ -18,9 +18,10 @@ export const isUnbounded = ({ policy }: History): boolean =>
 /** The changes up to this revision no longer count against any limit. */
 export const dischargeUpTo = (history: History, revision: number): void => {
   const discharged = (segment: Readonly<Segment>): Segment => {
-    if (segment.last > revision || segment.weight === 0) return segment;
+    if (segment.last > revision || segment.weight + segment.memory === 0) return segment;
     history.weight -= segment.weight;
-    return { ...segment, weight: 0 };
+    history.memory -= segment.memory;
+    return { ...segment, weight: 0, memory: 0 };
   };
   history.closed = history.closed.map(discharged);
   history.open = discharged(history.open);
@@ -49,7 +50,8 @@ const isDue = (history: History, segment: Readonly<Segment>, revision: number, t
   if (segment.last < history.oldest) return true;
   if (policy.keepsMinimum && changes - segment.changes < changesMax && bytes - segment.bytes < bytesMax) return false;
   if (policy.ms > 0 && timeMs - segment.lastMs > policy.ms) return true;
-  return policy.bytes > 0 && history.weight > policy.bytes && segment.last < revision;
+  if (segment.last >= revision || isUnbounded(history)) return false;
+  return (policy.bytes > 0 && history.weight > policy.bytes) || history.memory > (memoryMaxOf(policy) || Infinity);
 };
 
 /** Automatic compaction. `revision` is that of the store. */

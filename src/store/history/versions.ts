@@ -5,6 +5,7 @@
  * are in the change log.
  */
 import { assert } from "../../model/index.ts";
+import type { Meter } from "../../replication/apply/work.ts";
 import { type Cell, cellOf, emptyValue, integerBytes, type Links } from "../backend/cell.ts";
 import type { Disk } from "../backend/stream.ts";
 import { treeWrite } from "../backend/tree.ts";
@@ -45,11 +46,17 @@ export const addTombstone = (
   history.tombstones = treeWrite(history.tombstones, rowOf(key, revision), () => tombstone, edition);
 };
 
-const aliveAt = (revision: number): Filter => ({ createdBy: revision, modifiedAfter: revision });
+/** The revision to read, and a meter for the scans that finding its keys takes. */
+export interface Past {
+  readonly revision: number;
+  readonly scanned: Meter;
+}
+
+const aliveAt = ({ revision, scanned }: Past): Filter => ({ createdBy: revision, modifiedAfter: revision, scanned });
 
 /** Counts the keys of a span that existed at a revision and were deleted later. */
-export const countDeletedAfter = ({ tombstones }: History, span: Span, revision: number): number =>
-  treeCount(tombstones, rowsOf(span), aliveAt(revision));
+export const countDeletedAfter = ({ tombstones }: History, span: Span, past: Past): number =>
+  treeCount(tombstones, rowsOf(span), aliveAt(past));
 
 /** Visits the tombstones of a span. Returns false if the visitor ended that. */
 export const visitTombstones = ({ tombstones }: History, span: Span, visit: CellVisitor, filter: Filter): boolean =>
@@ -62,18 +69,13 @@ export interface Deleted {
 }
 
 /** The first or last key of a span that existed at a revision and was deleted later. */
-export const nextDeletedAfter = (
-  history: History,
-  span: Span,
-  revision: number,
-  descending: boolean,
-): Deleted | null => {
+export const nextDeletedAfter = (history: History, span: Span, past: Past, descending: boolean): Deleted | null => {
   let found: Deleted | null = null;
   const take = (row: Bytes, tombstone: Cell): boolean => {
     found = { key: keyOf(row), tombstone };
     return false;
   };
-  treeVisit(history.tombstones, rowsOf(span), take, descending, aliveAt(revision));
+  treeVisit(history.tombstones, rowsOf(span), take, descending, aliveAt(past));
   return found;
 };
 

@@ -87,8 +87,15 @@ const partOf = (
   const meter = newMeter(sliceWork);
   const result = cursor === null ? resultUnlessRange(state, disk, query, limits, meter) : null;
   if (result !== null) return { result, next: null, work: meter.spent + plainBytes(result) };
-  const { response, next } = rangePart(state, disk, query as RangeRequest, cursor, meter, limits.partEntriesMax);
-  return { result: { kind: "done", revision: state.revision, response }, next, work: meter.spent };
+  const { response, next, localWork } = rangePart(
+    state,
+    disk,
+    query as RangeRequest,
+    cursor,
+    meter,
+    limits.partEntriesMax,
+  );
+  return { result: { kind: "done", revision: state.revision, response }, next, work: meter.spent + localWork };
 };
 
 /** Joins the parts of a range result. */

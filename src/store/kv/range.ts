@@ -1,10 +1,10 @@
-import { isExhausted, type Meter } from "../../replication/apply/work.ts";
+import { isExhausted, type Meter, newMeter } from "../../replication/apply/work.ts";
 import type { Cell } from "../backend/cell.ts";
 import type { Disk } from "../backend/stream.ts";
 import { keyBytes } from "../backend/sums.ts";
 import { treeFind } from "../backend/tree-reads.ts";
 import { keyValueOf, type ValueForm } from "../backend/value-files.ts";
-import { type Version, versionAt } from "../history/versions.ts";
+import { type Past, type Version, versionAt } from "../history/versions.ts";
 import { queueCandidates } from "../leases/queue-index.ts";
 import type { Bytes } from "./bytes.ts";
 import { countKeys, type Visitor, visitKeys } from "./key-source.ts";
@@ -46,6 +46,7 @@ export interface RangeCursor {
 interface PartReader extends Sorter {
   readonly state: KeyValueState;
   readonly request: RangeRequest;
+  readonly past: Past | null;
   readonly entriesMax: number;
   readonly entries: KeyValue[];
   more: boolean;
@@ -56,6 +57,9 @@ export const visitWork = 32;
 
 const isFull = ({ entries, entriesMax, meter }: PartReader): boolean =>
   entries.length >= entriesMax || isExhausted(meter);
+
+/** The work of testing the revisions of a key. */
+const scanWork = 4;
 
 /** The work of finding a version in the history. */
 const pastWork = 128;
@@ -109,7 +113,7 @@ const scan = (reading: PartReader, cursor: RangeCursor, span: Span): void => {
   const { heap } = cursor;
   const descending = heap === null && request.sort?.descending === true;
   cursor.span = null;
-  visitKeys(state, span, request.revision ?? 0, descending, (key, cell) => {
+  visitKeys(state, span, reading.past, descending, (key, cell) => {
     const past = versionOf(reading, cell);
     const isWanted = passesFilters(request, past?.cell ?? cell);
     reading.more = isWanted && cursor.left === 0;
@@ -134,7 +138,7 @@ const takeSorted = (reading: PartReader, cursor: RangeCursor, heap: SortHeap): v
   const add: Visitor = (key, cell) => addEntry(reading, key, cell, versionOf(reading, cell));
   if (!sortKeys(heap, reading)) return;
   for (; heap.sorted.length > 0 && cursor.left > 0 && !isFull(reading); cursor.left--)
-    visitKeys(reading.state, spanOf({ key: popKey(heap) }), reading.request.revision ?? 0, false, add);
+    visitKeys(reading.state, spanOf({ key: popKey(heap) }), reading.past, false, add);
   reading.more = cursor.left === 0 && (heap.sorted.length > 0 || heap.hasOverflowed);
   if (reading.more || heap.sorted.length > 0 || !heap.hasOverflowed) return;
   heap.hasOverflowed = false;
@@ -143,7 +147,8 @@ const takeSorted = (reading: PartReader, cursor: RangeCursor, heap: SortHeap): v
 
 /**
  * Reads the next part, until it is full or the meter is exhausted, and advances the cursor in place. The first part has
- * `count`, and the last one has `more`. A part is empty if all its work went into filtering or sorting.
+ * `count`, and the last one has `more`. A part is empty if all its work went into filtering or sorting. `localWork` differs
+ * between replicas, so it is not on the meter, and must not decide about a command.
  */
 export const rangePart = (
   state: KeyValueState,
@@ -152,27 +157,33 @@ export const rangePart = (
   from: RangeCursor | null,
   meter: Meter,
   entriesMax: number,
-): { readonly response: RangeResponse; readonly next: RangeCursor | null } => {
+): { readonly response: RangeResponse; readonly next: RangeCursor | null; readonly localWork: number } => {
+  const past = request.revision ? { revision: request.revision, scanned: newMeter() } : null;
   const reading: PartReader = {
     state,
     values: state.values,
     disk,
     request,
+    past,
     meter,
     entriesMax,
     entries: [],
     more: false,
   };
   if (request.end === undefined && !request.revision && request.countOnly !== true)
-    return { response: readSingleKey(reading), next: null };
+    return { response: readSingleKey(reading), next: null, localWork: 0 };
   const cursor = from ?? firstCursor(reading);
   const { heap } = cursor;
-  const count = from === null ? countKeys(state, spanOf(request), request.revision ?? 0) : 0;
+  const count = from === null ? countKeys(state, spanOf(request), reading.past) : 0;
   if (cursor.span !== null) scan(reading, cursor, cursor.span);
   if (cursor.span === null && heap !== null) takeSorted(reading, cursor, heap);
   const { entries, more } = reading;
   const isDone = more || (cursor.span === null && (heap === null || heap.rows.length + heap.sorted.length === 0));
-  return { response: { kind: "range", entries, count, more }, next: isDone ? null : cursor };
+  return {
+    response: { kind: "range", entries, count, more },
+    next: isDone ? null : cursor,
+    localWork: (past?.scanned.spent ?? 0) * scanWork,
+  };
 };
 
 /** Reads a range in one piece. If the meter is exhausted afterwards, the response may be incomplete. */
@@ -185,5 +196,5 @@ export const hasTooManyKeys = (state: KeyValueState, request: RangeRequest, { sp
     request;
   if (!end || countOnly || limit || revision) return false;
   const isFiltered = modRevisionMin || modRevisionMax || createRevisionMin || createRevisionMax;
-  return spent + countKeys(state, spanOf(request), 0) * (isFiltered ? visitWork : visitWork + keyBytes) > max;
+  return spent + countKeys(state, spanOf(request), null) * (isFiltered ? visitWork : visitWork + keyBytes) > max;
 };

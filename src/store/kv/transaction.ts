@@ -2,7 +2,6 @@ import { isExhausted, type Meter } from "../../replication/apply/work.ts";
 import type { Cell } from "../backend/cell.ts";
 import type { Disk } from "../backend/stream.ts";
 import { keyBytes } from "../backend/sums.ts";
-import { treeDeleteRange } from "../backend/tree.ts";
 import { treeFind } from "../backend/tree-reads.ts";
 import { valueAs } from "../backend/value-files.ts";
 import { changesSince } from "../history/history.ts";
@@ -37,7 +36,7 @@ import { hasTooManyKeys, range, visitWork } from "./range.ts";
 import { refusal as refusalFor, revisionRefusal } from "./refusal.ts";
 import { keyComparisonWork } from "./sort-heap.ts";
 import { spanOf } from "./span.ts";
-import { leave } from "./unfinished.ts";
+import { leave, withoutSpan } from "./unfinished.ts";
 import { readWork } from "./value-order.ts";
 import { endRevision, put, remove } from "./writes.ts";
 
@@ -63,7 +62,7 @@ export interface CommandContext {
 /** A command in progress. */
 interface Attempt extends CommandContext {
   /** The store as it was before the command, and the writes so far. Null if the command runs on the store itself. */
-  readonly draft: { readonly base: KeyValueState; readonly writes: Write[] } | null;
+  readonly draft: { readonly base: KeyValueState; readonly writes: Write[]; hasClearedHistory: boolean } | null;
 }
 
 const matches = (compare: KeyValueCompare, found: Bytes | number | null): boolean => {
@@ -93,7 +92,7 @@ const actual = (
 const holds = (state: KeyValueState, compare: KeyValueCompare, { disk, meter }: Attempt): boolean => {
   let found = false;
   let all = true;
-  visitKeys(state, spanOf(compare), 0, false, (key, cell) => {
+  visitKeys(state, spanOf(compare), null, false, (key, cell) => {
     found = true;
     meter.spent += visitWork + keyComparisonWork(key) + (compare.target === "value" ? readWork + cell.length : 0);
     all = !isExhausted(meter) && matches(compare, actual(state, disk, compare, key, cell));
@@ -106,9 +105,11 @@ const holds = (state: KeyValueState, compare: KeyValueCompare, { disk, meter }: 
 const removeAll = (state: KeyValueState, keys: Keys, { disk, draft }: Attempt): number => {
   if (draft === null) return Number(remove(state, disk, keys.key));
   const span = spanOf(keys);
-  const count = countKeys(state, span, 0);
+  const count = countKeys(state, span, null);
   if (count === 0) return 0;
-  state.root = treeDeleteRange(state.root, span, state.edition);
+  const { rest, clears } = withoutSpan(state.root, span, state.edition, draft.base.history);
+  state.root = rest;
+  draft.hasClearedHistory ||= clears;
   draft.writes.push({ kind: "delete range", span });
   return count;
 };
@@ -147,6 +148,8 @@ const performDelete = (
   return previous === undefined ? { kind: "delete", deleted } : { kind: "delete", deleted, previous };
 };
 
+const leafKeys = 64;
+
 const performRange = (
   present: KeyValueState,
   request: RangeRequest,
@@ -155,10 +158,15 @@ const performRange = (
   const { revision = 0, end } = request;
   const state = revision === 0 ? present : draft!.base;
   if (hasTooManyKeys(state, request, meter)) return refusalFor(state, "too large");
-  const refused = revision === 0 ? null : revisionRefusal(state, revision, oldestReadable(state));
+  const oldest = (): number => (draft!.hasClearedHistory ? state.revision + 2 : oldestReadable(state));
+  const refused = revision === 0 ? null : revisionRefusal(state, revision, oldest());
   if (refused !== null) return refused;
-  // Counting may look at each key that was created or deleted since.
-  if (revision !== 0 && end) meter.spent += changesSince(state.history!, revision);
+  // Counting may look at the leaf of each key that was created or deleted since.
+  if (revision !== 0 && end) {
+    const changes = changesSince(state.history!, revision);
+    meter.spent += changes + Math.min(state.root.size, leafKeys * changes);
+  }
+  if (isExhausted(meter)) return refusalFor(state, "too large");
   const response = range(state, disk, request, meter);
   return isExhausted(meter) ? refusalFor(state, "too large") : response;
 };
@@ -178,10 +186,11 @@ const putRefusal = (
   if (refusal !== null) return refusal;
   if (hasEndedLease(state, command)) return "lease ended";
   const { key, value } = command;
-  if (isIndexFull(state) && treeFind(state.root, key) === null && !fitsReserve(state, command)) return "no space";
+  if (isIndexFull(state) && treeFind(state.root, key) === null && !fitsReserve(state, command, storeBytesMax))
+    return "no space";
   // Look up the old value only if the store is nearly full.
   if (chargedBytes(state) + key.length + value.length + keyBytes <= storeBytesMax) return null;
-  if (isMetered && fitsReserve(state, command)) return null;
+  if (isMetered && fitsReserve(state, command, storeBytesMax)) return null;
   const before = chargesHistory(state) ? null : treeFind(state.root, key);
   const grows = before === null ? key.length + value.length + keyBytes : value.length - before.length;
   return grows > 0 && chargedBytes(state) + grows > storeBytesMax ? "no space" : null;
@@ -264,13 +273,14 @@ const growthOf = (state: KeyValueState, draft: KeyValueState, writes: readonly W
 
 const applyOnDraft = (state: KeyValueState, command: KeyValueOperation, context: CommandContext): KeyValueAnswer => {
   const [draft, writes] = [draftOf(state), [] as Write[]];
-  const response = perform(draft, command, { ...context, draft: { base: state, writes } });
+  const response = perform(draft, command, { ...context, draft: { base: state, writes, hasClearedHistory: false } });
   if (response.kind === "refused") return response;
   if (writes.length === 0) return { kind: "done", revision: state.revision, response };
   const grows = growthOf(state, draft, writes);
   const lacksMemory = isIndexFull(state) && draft.root.size > state.root.size;
   const lacksSpace = lacksMemory || (grows > 0 && chargedBytes(state) + grows > context.storeBytesMax);
-  if (lacksSpace && !(context.isMetered && fitsReserve(state, command))) return refusalFor(state, "no space");
+  if (lacksSpace && !(context.isMetered && fitsReserve(state, command, context.storeBytesMax)))
+    return refusalFor(state, "no space");
   leave(state, [...writes, { kind: "end revision" }]);
   return { kind: "done", revision: state.revision + 1, response };
 };

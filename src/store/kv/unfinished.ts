@@ -7,8 +7,9 @@ import type { Cell } from "../backend/cell.ts";
 import type { Disk } from "../backend/stream.ts";
 import { keyBytes } from "../backend/sums.ts";
 import { treeDeleteRange } from "../backend/tree.ts";
+import type { TreeNode } from "../backend/tree-node.ts";
 import { treeVisit } from "../backend/tree-reads.ts";
-import { clearHistory } from "../history/history.ts";
+import { clearHistory, type History, overflows } from "../history/history.ts";
 import { keysOf, leasedKeys, noLeases } from "../leases/leases.ts";
 import type { Bytes } from "./bytes.ts";
 import type { KeyValueState, Write } from "./key-value-state.ts";
@@ -23,12 +24,16 @@ export const leave = (state: KeyValueState, writes: readonly Write[]): void => {
   state.unfinished = [...writes.toReversed(), ...state.unfinished];
 };
 
-/** Release 0.2.0 clears its history if a deletion would overflow it. Returns whether this one does. */
-const overflows = ({ root, history, edition }: KeyValueState, span: Span): boolean => {
-  if (history === null || history.policy !== null) return false;
-  const rest = treeDeleteRange(root, span, edition + 1);
-  const count = root.size - rest.size;
-  return count > history.changesMax || root.bytes - rest.bytes - count * keyBytes > history.bytesMax;
+/** The tree without the keys of a span, and whether their deletion clears this history. It may change `root`. */
+export const withoutSpan = (
+  root: TreeNode,
+  span: Span,
+  edition: number,
+  history: History | null,
+): { readonly rest: TreeNode; readonly clears: boolean } => {
+  const { size, bytes } = root;
+  const rest = treeDeleteRange(root, span, edition);
+  return { rest, clears: overflows(history, size - rest.size, bytes - rest.bytes - (size - rest.size) * keyBytes) };
 };
 
 /** Returns whether the span may have more keys. */
@@ -75,7 +80,7 @@ const advance = (state: KeyValueState, disk: Disk, write: Write, meter: Meter): 
       meter.spent += disk.writeWork + write.key.length;
       return null;
     case "delete range": {
-      const isRecorded = !overflows(state, write.span);
+      const isRecorded = !withoutSpan(state.root, write.span, state.edition + 1, state.history).clears;
       if (!isRecorded) clearHistory(state.history!, state.revision + 2);
       return { kind: "delete keys", span: write.span, isRecorded };
     }

@@ -5,7 +5,7 @@ import { treeDelete, treeWrite } from "../backend/tree.ts";
 import { treeFind } from "../backend/tree-reads.ts";
 import { releaseValue, retainValue, storeValue } from "../backend/value-files.ts";
 import { type Change, logChange } from "../history/change-log.ts";
-import { countChange } from "../history/history.ts";
+import { clearHistory, countChange, overflows, tombstoneBytes } from "../history/history.ts";
 import { trimHistory } from "../history/retention.ts";
 import { addTombstone } from "../history/versions.ts";
 import { attachKey } from "../leases/leases.ts";
@@ -19,7 +19,12 @@ const setLeaseOfKey = ({ coordination, edition }: KeyValueState, key: Bytes, lea
 
 const record = ({ history, coordination }: KeyValueState, disk: Disk, key: Bytes, change: Change): Links => {
   if (history === null) return noLinks;
-  countChange(history, key.length + (change.replaced?.length ?? 0), coordination?.timeMs ?? 0);
+  countChange(
+    history,
+    key.length + (change.replaced?.length ?? 0),
+    change.isDeletion ? tombstoneBytes(key) : 0,
+    coordination?.timeMs ?? 0,
+  );
   return logChange(history, disk, key, change);
 };
 
@@ -73,7 +78,9 @@ export const bury = (state: KeyValueState, disk: Disk, key: Bytes, replaced: Cel
 export const remove = (state: KeyValueState, disk: Disk, key: Bytes, isRecorded = true): boolean => {
   const cell = treeFind(state.root, key);
   if (cell === null) return false;
-  bury(state, disk, key, cell, isRecorded);
+  const clears = overflows(state.history, 1, key.length + cell.length);
+  if (clears) clearHistory(state.history!, state.revision + 2);
+  bury(state, disk, key, cell, isRecorded && !clears);
   state.root = treeDelete(state.root, key, state.edition);
   return true;
 };
@@ -84,5 +91,7 @@ export const endRevision = (state: KeyValueState): void => {
   state.revision++;
   if (history === null) return;
   history.revisionWeight = 0;
-  trimHistory(history, state.revision, coordination?.timeMs ?? 0);
+  history.revisionMemory = 0;
+  // With a policy, that waits for the next entry: the watches must first see the changes of this one.
+  if (history.policy === null) trimHistory(history, state.revision, coordination?.timeMs ?? 0);
 };

@@ -1,5 +1,5 @@
 import { operationsIn } from "../kv/command-refusal.ts";
-import { type KeyValueState, leaseOfKey } from "../kv/key-value-state.ts";
+import { chargesHistory, type KeyValueState, leaseOfKey } from "../kv/key-value-state.ts";
 import type { KeyValueOperation } from "../kv/key-value-types.ts";
 import { queueOf } from "./queue-index.ts";
 
@@ -22,8 +22,12 @@ const reservedKeysMax = 10_000;
 /** Maximum bytes of key and value for a lock's key that is accepted over the quota. */
 const reservedKeyBytesMax = 4_096;
 
+/** How far their history may exceed the quota, if it counts against that. */
+const reservedHistoryBytesMax = 16_777_216;
+
 /** Whether a command may exceed the quota because it only joins a queue: a job that frees space may need a lock. */
-export const fitsReserve = (state: KeyValueState, command: KeyValueOperation): boolean => {
+export const fitsReserve = (state: KeyValueState, command: KeyValueOperation, quotaBytes: number): boolean => {
+  if (chargesHistory(state) && state.history!.weight > quotaBytes + reservedHistoryBytesMax) return false;
   const puts = operationsIn(command).filter((each) => each.kind === "put");
   const joinsQueue = (put: Put): boolean =>
     queueOf(put.key) !== null &&

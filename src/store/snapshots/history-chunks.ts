@@ -6,7 +6,7 @@ import { treeDelete, treeWrite } from "../backend/tree.ts";
 import { treeFind } from "../backend/tree-reads.ts";
 import { retainValue, storeValue, valueBytes } from "../backend/value-files.ts";
 import { type Change, changeOf, logChange, visitSegment } from "../history/change-log.ts";
-import { addCounts, closeSegment, type Segment, type SegmentCounts } from "../history/history.ts";
+import { addCounts, closeSegment, type Segment, type SegmentCounts, tombstoneBytes } from "../history/history.ts";
 import { addTombstone } from "../history/versions.ts";
 import type { Bytes } from "../kv/bytes.ts";
 import { type KeyValueState, oldestNeeded } from "../kv/key-value-state.ts";
@@ -34,7 +34,7 @@ const isKept = (state: KeyValueState, { revision, replaced }: Change): boolean =
   revision > oldestNeeded(state) || (replaced?.modRevision === revision && revision >= state.history!.oldest);
 
 export const savedSegment = (state: KeyValueState, disk: Disk, segment: Readonly<Segment>): SavedSegment => {
-  const { changes, bytes, weight, firstMs, lastMs } = segment;
+  const { changes, bytes, weight, memory, firstMs, lastMs } = segment;
   const [keys, slots, values] = [[] as Bytes[], [] as number[], new Uint8Array(bytes)];
   let used = 0;
   visitSegment(state.history!, disk, segment, segment.start, (key, header) => {
@@ -49,7 +49,9 @@ export const savedSegment = (state: KeyValueState, disk: Disk, segment: Readonly
     return keys.push(key) > 0;
   });
   const saved = { keys, slots, values: values.slice(0, used), used, bytes };
-  return state.history!.policy === null ? saved : { ...saved, counts: { changes, bytes, weight, firstMs, lastMs } };
+  return state.history!.policy === null
+    ? saved
+    : { ...saved, counts: { changes, bytes, weight, memory, firstMs, lastMs } };
 };
 
 /** The change at an index. The version that it replaced is stored, and linked to the earlier change of its key. */
@@ -91,7 +93,11 @@ const addChange = (state: KeyValueState, disk: Disk, key: Bytes, change: Change)
 export const addSegment = (state: KeyValueState, disk: Disk, saved: SavedSegment): void => {
   const { keys, bytes } = saved;
   const history = state.history!;
-  const counts = saved.counts ?? { changes: keys.length, bytes, weight: bytes + keys.length * keyBytes };
+  const memory = keys.reduce(
+    (sum, key, index) => sum + (saved.slots[index * slotWidth]! < 0 ? tombstoneBytes(key) : 0),
+    0,
+  );
+  const counts = saved.counts ?? { changes: keys.length, bytes, weight: bytes + keys.length * keyBytes, memory };
   closeSegment(history);
   addCounts(history, Object.assign(history.open, counts), 1);
   for (const [index, key] of keys.entries()) addChange(state, disk, key, restoredChange(state, disk, saved, index));

@@ -33,6 +33,12 @@ const withoutLease = (store: ModelStore, lease: number, limits: ModelLimits): Mo
   leases: store.leases.filter((one) => one.lease !== lease),
 });
 
+const oldestRetained = ({ changes, revision, oldest }: ModelStore, { retention = {} }: ModelLimits): number => {
+  const { revisions = Infinity } = retention === "off" ? {} : retention;
+  const forgotten = changes.findLast((change) => change.revision <= revision - revisions);
+  return Math.max(oldest, forgotten === undefined ? 0 : forgotten.revision + 1);
+};
+
 /** Advances the service time. Leases expire in the order of their deadlines, each at a revision of its own. */
 export const passTimeOnModel = (store: ModelStore, nowMs: number, limits: StoreModelLimits): ModelStore => {
   const timeMs = Math.max(store.timeMs, Math.floor(nowMs));
@@ -40,7 +46,11 @@ export const passTimeOnModel = (store: ModelStore, nowMs: number, limits: StoreM
     .map(({ lease, renewedAtMs, ttlMs }) => ({ lease, deadlineMs: renewedAtMs + ttlMs + limits.graceMs }))
     .filter(({ deadlineMs }) => deadlineMs <= timeMs)
     .sort((a, b) => a.deadlineMs - b.deadlineMs || a.lease - b.lease)
-    .reduce((state, { lease }) => withoutLease(state, lease, limits), { ...store, timeMs });
+    .reduce((state, { lease }) => withoutLease(state, lease, limits), {
+      ...store,
+      timeMs,
+      oldest: oldestRetained(store, limits),
+    });
 };
 
 interface Executed {
@@ -116,7 +126,11 @@ export const changesRefusal = (store: ModelStore, after: number): KeyValueRefuse
 const asArray = (entry: KeyValue | null): KeyValue | null => entry && shown(entry, { asArrays: true });
 
 /** The events of a watch up to the revision `until`. */
-export const eventsOf = ({ changes, compacted }: ModelStore, request: ChangesRequest, until: number): readonly StoreEvent[] =>
+export const eventsOf = (
+  { changes, compacted }: ModelStore,
+  request: ChangesRequest,
+  until: number,
+): readonly StoreEvent[] =>
   changes
     .filter(({ revision, key }) => revision > request.after && revision <= until && contains(request.keys, key))
     .filter(({ entry }) => request.only !== (entry === null ? "put" : "delete"))

@@ -109,7 +109,12 @@ it("replicas that clean and restore at different times agree with each other and
       const { oldest } = stores[0]!.state.history!;
       const isExact = typeof retention !== "object" || retention.revisions !== undefined;
       ensure(isExact ? oldest === next.oldest : oldest >= next.oldest, "the history is as long as it should be");
-      const [one, other] = stores.map(({ hash, state }) => [hash, state.history!.weight, state.keysLength]);
+      const [one, other] = stores.map(({ hash, state }) => [
+        hash,
+        state.history!.weight,
+        state.history!.memory,
+        state.keysLength,
+      ]);
       ensureEqual(one, other, "the hash and the sums");
       model = { ...next, oldest };
     };

@@ -222,11 +222,7 @@ const perform = (store: ModelStore, operation: KeyValueOperation, limits: ModelL
 export const committed = (store: ModelStore, { changesMax, retention }: ModelLimits): ModelStore => {
   const { changes } = store;
   const revision = changes.at(-1)?.revision ?? store.revision;
-  if (retention !== undefined) {
-    const { revisions = Infinity } = retention === "off" ? {} : retention;
-    const forgotten = changes.findLast((change) => change.revision <= revision - revisions);
-    return { ...store, revision, oldest: Math.max(store.oldest, forgotten === undefined ? 0 : forgotten.revision + 1) };
-  }
+  if (retention !== undefined) return { ...store, revision };
   const forgotten = changesMax === undefined ? undefined : changes.at(-changesMax - 1);
   const oldest = Math.max(store.oldest, forgotten === undefined ? 0 : forgotten.revision + 1);
   return { ...store, revision, oldest };

@@ -38,8 +38,8 @@ const start = async (options: Parameters<typeof LocalReplicas.start>[0]) => {
     file,
     configurationOf,
     run: (action: string, ...flags: string[]) => quorateHere(["snapshot", action, file, "--data", directory, ...flags]),
-    restoreOne: (id: number, from = file) =>
-      quorateHere(["snapshot", "restore", from, "--config", replicaFiles.get(id)!]),
+    restoreOne: (id: number, from = file, flags = ["--id", "one"]) =>
+      quorateHere(["snapshot", "restore", from, ...flags, "--config", replicaFiles.get(id)!]),
     async loseDisks() {
       await Promise.all([...local.servers.keys()].map((id) => local.stopOne(id)));
       for (const id of replicaFiles.keys()) rmSync(configurationOf(id).directory, { recursive: true });
@@ -89,7 +89,7 @@ describe("the store", () => {
     expect(cluster.local.failures).toEqual([]);
   });
 
-  it("replicas refuse one that was restored from another file", async () => {
+  it.each(["from another file", "without their id"])("replicas refuse one that was restored %s", async (how) => {
     const cluster = await start({ replicas: 3 });
     const kv = await cluster.connect();
     await kv.put("k", "older");
@@ -99,7 +99,9 @@ describe("the store", () => {
     await kv.put("k", "newer");
     await cluster.run("save");
     await cluster.loseDisks();
-    for (const id of [0, 1, 2]) expect(await cluster.restoreOne(id, id < 2 ? older : undefined)).toMatchObject(done);
+    for (const id of [0, 1]) expect(await cluster.restoreOne(id, older)).toMatchObject(done);
+    const last = how === "from another file" ? cluster.restoreOne(2) : cluster.restoreOne(2, older, []);
+    expect(await last).toMatchObject(done);
     expect(await cluster.restoreOne(0)).toMatchObject(refused(64, /has the data of a replica/));
     await cluster.restart();
     expect(await textAt(kv, "k")).toBe("older");
@@ -151,7 +153,12 @@ describe("a state machine with files", () => {
   const restoreWith = async (cluster: Awaited<ReturnType<typeof start>>, bytes: Uint8Array, files: Files) => {
     await using directory = await RestoredDirectory.open(cluster.configurationOf(0), files);
     await directory.begin();
-    await directory.write(new SnapshotReader("f", Readable.from([bytes])), machine, (after) => restoreAfter(after, {}));
+    await directory.write(
+      new SnapshotReader("f", Readable.from([bytes])),
+      machine,
+      (after) => restoreAfter(after, {}),
+      "one",
+    );
     await directory.commit();
   };
 

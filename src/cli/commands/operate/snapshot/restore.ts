@@ -1,8 +1,9 @@
+import { randomBytes } from "node:crypto";
 import { statSync } from "node:fs";
 import type { SnapshotReader, VerifiedSnapshot } from "../../../../client/backup/snapshot-reader.ts";
 import { usage } from "../../../../runners/cli-error.ts";
 import { type AnyService, type ReplicaConfiguration, readReplicaConfiguration } from "../../../../server/index.ts";
-import { RestoredDirectory, restoreIdOf } from "../../../../server/replica/restored-directory.ts";
+import { RestoredDirectory } from "../../../../server/replica/restored-directory.ts";
 import { type FloorFlags, restoreAfter } from "../../../options/restore-floor.ts";
 import { print, printJson } from "../../../terminal/terminal.ts";
 import { loadService } from "../load-machine.ts";
@@ -12,6 +13,7 @@ import { readingSnapshot, snapshotJson, snapshotText } from "./snapshot-file.ts"
 /** Options of `quorate snapshot restore`. */
 export interface RestoreFlags extends FloorFlags, ReplicaFlags {
   readonly machine?: string;
+  readonly id?: string;
   readonly json?: boolean;
 }
 
@@ -34,6 +36,7 @@ const restoreAll = async (
   path: string,
   configurations: readonly ReplicaConfiguration[],
   flags: RestoreFlags,
+  id: string,
 ): Promise<VerifiedSnapshot> => {
   const directories: RestoredDirectory[] = [];
   let verified: VerifiedSnapshot | undefined;
@@ -44,7 +47,7 @@ const restoreAll = async (
       verified = await readingSnapshot(path, `restoring replica ${configuration.member}`, async (reader) => {
         await checkMachine(reader, machine);
         if (at === 0) for (const directory of directories) await directory.begin();
-        return directories[at]!.write(reader, machine, (after) => restoreAfter(after, flags));
+        return directories[at]!.write(reader, machine, (after) => restoreAfter(after, flags), id);
       });
     }
     for (const directory of directories) await directory.commit();
@@ -62,11 +65,14 @@ export const restore = async (path: string, flags: RestoreFlags): Promise<number
     throw usage(`${path} is a pipe, but --data reads it once for each replica: give a file`);
   // A wrong clock or option should fail now, and not after the last byte.
   restoreAfter(0, flags);
-  const verified = await restoreAll(path, configurations, flags);
+  const { id = randomBytes(6).toString("hex") } = flags;
+  if (!/^[\w-]{1,64}$/.test(id))
+    throw usage("--id takes the id that the first restore has printed: letters, digits, - and _");
+  const verified = await restoreAll(path, configurations, flags, id);
   const replicas = configurations.map(({ member, voters }) => ({
     member,
     voters,
-    restoreId: restoreIdOf(verified.sha256, voters),
+    restoreId: id,
   }));
   if (flags.json === true) {
     printJson({ ...snapshotJson(path, verified), replicas });
@@ -74,7 +80,8 @@ export const restore = async (path: string, flags: RestoreFlags): Promise<number
   }
   const lines = replicas.map(({ member, restoreId }) => `replica ${member} is restored, with id ${restoreId}\n`);
   const others = replicas[0]!.voters.filter((voter) => !replicas.some(({ member }) => member === voter));
-  const next = others.length === 0 ? "" : `Restore replica ${others.join(", ")} too: each must print the same id.\n`;
+  const next =
+    others.length === 0 ? "" : `Restore replica ${others.join(", ")} too, from the same file and with --id ${id}.\n`;
   print(
     `${path}\n${snapshotText(verified)}${lines.join("")}${next}When the cluster starts, it raises its revisions and ends leases and watches.\n`,
   );
