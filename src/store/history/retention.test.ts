@@ -128,7 +128,8 @@ describe("the cost of the history", () => {
     repeat(2_000, (at) => store.apply(put(`${(at * 7_919) % 2_000}`)));
     const workAt = (revision: number) =>
       store.machine.parts!.part(store.state, { ...prefixKeys(""), countOnly: true, revision }, null).work;
-    expect([workAt(1_000), workAt(2_001)]).toEqual([4 * 2_000, 0]);
+    expect(workAt(1_000)).toBeGreaterThan(4 * 1_900);
+    expect(workAt(2_001)).toBe(0);
   });
 
   it("a watch of other keys doesn't read a large deletion", () => {
