@@ -23,8 +23,7 @@ export class LogCorruptError extends Error {
   constructor(file: string, offset: number, what: string) {
     super(
       `${file}, byte ${offset}: ${what}. These bytes had been synced, so this is damage and not a torn write. ` +
-        "Do not truncate the file: this replica may have voted or acknowledged what is lost. Restore the directory from " +
-        "an up-to-date copy of this same replica, or remove the replica from the cluster and add a new one, " +
+        "Do not truncate the file: this replica may have voted or acknowledged what is lost. Remove the replica from the cluster and add a new one, " +
         "with a new id and an empty directory.",
     );
     this.file = file;

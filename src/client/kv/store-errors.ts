@@ -21,7 +21,8 @@ const refusalTexts: { readonly [K in KeyValueRefusal]: string } = {
   "too many leases": `the store has too many leases, by default ${coordinationLimits.leasesMax}: revoke some, or let keys share one`,
   compacted: "the revision is compacted: read the current keys",
   "future revision": "the store has not reached that revision: use one that a read or write has returned",
-  "no space": `the store is full: delete something, or raise its quota (quotaBytes, ${keyValueLimits.storeBytesMax} by default) or, if only new keys are refused, the memory of its replicas`,
+  "no space":
+    "the store is full: delete something, and compact the history if retention is off; or raise its quota (quotaBytes) or, if only new keys are refused, the memory of its replicas",
 };
 
 /** The store rejected a command or query. Nothing was changed. */

@@ -19,6 +19,7 @@ import {
   type TreeNode,
   widen,
 } from "./tree-node.ts";
+import { treeCount } from "./tree-reads.ts";
 
 /** The most keys of a leaf, and children of an inner node. */
 const widthMax = 64;
@@ -183,6 +184,15 @@ export const treeDeleteRange = (root: TreeNode, span: Span, edition: number): Tr
 
 export const treeDelete = (root: TreeNode, key: Bytes, edition: number): TreeNode =>
   treeDeleteRange(root, { from: key, end: `${key}\0` }, edition);
+
+/** Removes some of the tree's keys, given in ascending order. Neighbors are removed together. */
+export const treeDeleteAll = (root: TreeNode, keys: readonly Bytes[], edition: number): TreeNode => {
+  if (keys.length === 0) return root;
+  const span = { from: keys[0]!, end: `${keys.at(-1)}\0` };
+  if (keys.length === 1 || treeCount(root, span) === keys.length) return treeDeleteRange(root, span, edition);
+  const half = keys.length >>> 1;
+  return treeDeleteAll(treeDeleteAll(root, keys.slice(0, half), edition), keys.slice(half), edition);
+};
 
 const appendIn = (own: OwnNode, leaf: TreeNode): Split | null => {
   const at = own.keys.length - 1;

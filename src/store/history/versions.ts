@@ -5,8 +5,9 @@
  * are in the change log.
  */
 import { assert } from "../../model/index.ts";
+import { readLatin1 } from "../../model/plain/latin1.ts";
 import type { Meter } from "../../replication/apply/work.ts";
-import { type Cell, cellOf, emptyValue, integerBytes, type Links } from "../backend/cell.ts";
+import { type Cell, cellOf, emptyValue, integerBytes, type Links, writeInteger } from "../backend/cell.ts";
 import type { Disk } from "../backend/stream.ts";
 import { treeWrite } from "../backend/tree.ts";
 import { type CellVisitor, type Filter, treeCount, treeVisit } from "../backend/tree-reads.ts";
@@ -22,13 +23,13 @@ export interface Version {
 }
 
 /** Tombstones sort by key and then by revision. Zero bytes in the key are escaped, so that two of them can end it. */
-const escaped = (key: Bytes): Bytes => key.replaceAll("\0", "\0\x01");
+const escaped = (key: Bytes): Bytes => (key.includes("\0") ? key.replaceAll("\0", "\0\x01") : key);
+
+const digits = new Uint8Array(integerBytes);
 
 const rowOf = (key: Bytes, revision: number): Bytes => {
-  let digits = "";
-  for (let rest = revision; digits.length < integerBytes; rest = Math.floor(rest / 256))
-    digits = String.fromCharCode(rest % 256) + digits;
-  return `${escaped(key)}\0\0${digits}`;
+  writeInteger(digits, 0, revision);
+  return `${escaped(key)}\0\0${readLatin1(digits.reverse(), 0, integerBytes)}`;
 };
 
 const keyOf = (row: Bytes): Bytes => row.slice(0, -2 - integerBytes).replaceAll("\0\x01", "\0");

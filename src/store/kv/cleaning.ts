@@ -6,7 +6,7 @@
 import { cellOf, locationIn } from "../backend/cell.ts";
 import { keyAt, slotBytes } from "../backend/leaf.ts";
 import { type Disk, fileOf } from "../backend/stream.ts";
-import { treeDelete, treeWrite } from "../backend/tree.ts";
+import { treeDeleteAll, treeWrite } from "../backend/tree.ts";
 import { treeFind, treeLeaves, treeVisit } from "../backend/tree-reads.ts";
 import { releaseValue, retainValue, storeValue, valueBytes } from "../backend/value-files.ts";
 import { type History, segmentAt } from "../history/history.ts";
@@ -113,7 +113,7 @@ const pruneTombstones = ({ cleaning, revision, edition }: KeyValueState, history
     else if (modRevision < oldest) rows.push(row);
     return cleaning.pruning === null;
   });
-  for (const row of rows) history.tombstones = treeDelete(history.tombstones, row, edition);
+  history.tombstones = treeDeleteAll(tombstones, rows, edition);
   if (cleaning.pruning === null) cleaning.prunedAt = Math.max(revision, oldest);
   return cleaning.pruning !== null;
 };

@@ -138,6 +138,8 @@ export const storeOnVolume = (
 ): StoreOnVolume => {
   checkRetention(limits);
   const bounds: Limits = { ...keyValueLimits, ...coordinationLimits, ...limits };
+  // Beside older releases, their longest lease applies.
+  const released: Limits = { ...bounds, ttlMsMax: limits.ttlMsMax ?? 86_400_000 };
   const disk: Disk = { ...layout, volume };
   return {
     name: "key-value store",
@@ -166,7 +168,7 @@ export const storeOnVolume = (
       context.meter.spent += visitWork;
       if (command?.kind === "put") return applyPut(state, command, context);
       if (state.coordination !== null && isCoordinationCommand(command))
-        return applyCoordination(state, command, bounds, idOffset);
+        return applyCoordination(state, command, isMetered ? bounds : released, idOffset);
       return applyOperation(state, command as KeyValueOperation, context);
     },
     proceed: (state, meter) => proceed(state, disk, meter),

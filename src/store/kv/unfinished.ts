@@ -3,18 +3,17 @@
  * the replica sends its heartbeats. Later commands and queries wait, so they see all of the writes or none.
  */
 import { isExhausted, type Meter } from "../../replication/apply/work.ts";
-import type { Cell } from "../backend/cell.ts";
 import type { Disk } from "../backend/stream.ts";
 import { keyBytes } from "../backend/sums.ts";
+import { keysIn } from "../backend/table.ts";
 import { treeDeleteRange } from "../backend/tree.ts";
 import type { TreeNode } from "../backend/tree-node.ts";
-import { treeVisit } from "../backend/tree-reads.ts";
 import { clearHistory, type History, overflows } from "../history/history.ts";
 import { keysOf, leasedKeys, noLeases } from "../leases/leases.ts";
 import type { Bytes } from "./bytes.ts";
 import type { KeyValueState, Write } from "./key-value-state.ts";
 import type { Span } from "./span.ts";
-import { bury, endRevision, put, remove } from "./writes.ts";
+import { endRevision, put, removeKeys } from "./writes.ts";
 
 /** A batch of long keys ends early. */
 const batchBytesMax = 1_048_576;
@@ -36,34 +35,19 @@ export const withoutSpan = (
   return { rest, clears: overflows(history, size - rest.size, bytes - rest.bytes - (size - rest.size) * keyBytes) };
 };
 
-/** Returns whether the span may have more keys. */
-const deleteBatch = (state: KeyValueState, disk: Disk, span: Span, isRecorded: boolean, meter: Meter): boolean => {
-  const batch: (readonly [Bytes, Cell])[] = [];
-  let bytes = 0;
-  const isWhole = treeVisit(state.root, span, (key, cell) => {
-    bytes += key.length;
-    return batch.push([key, cell]) < disk.batchKeys && bytes < batchBytesMax;
-  });
-  if (batch.length === 0) return false;
-  for (const [key, cell] of batch) bury(state, disk, key, cell, isRecorded);
-  state.root = treeDeleteRange(state.root, { from: span.from, end: `${batch.at(-1)![0]}\0` }, state.edition);
-  meter.spent += batch.length * disk.writeWork + bytes;
-  return !isWhole;
-};
-
-const deleteEach = (
+/** Deletes the first of these keys, up to a limit of bytes. Returns whether there were any. */
+const deleteSome = (
   state: KeyValueState,
   disk: Disk,
   keys: readonly Bytes[],
   isRecorded: boolean,
   meter: Meter,
 ): boolean => {
-  for (const key of keys) {
-    remove(state, disk, key, isRecorded);
-    meter.spent += 2 * (disk.writeWork + key.length);
-    if (isExhausted(meter)) break;
-  }
-  return keys.length > 0;
+  let [count, bytes] = [0, 0];
+  while (count < keys.length && bytes < batchBytesMax) bytes += keys[count++]!.length;
+  removeKeys(state, disk, keys.slice(0, count), isRecorded);
+  meter.spent += count * disk.writeWork + bytes;
+  return count > 0;
 };
 
 const restart = (state: KeyValueState, revision: number): void => {
@@ -84,17 +68,19 @@ const advance = (state: KeyValueState, disk: Disk, write: Write, meter: Meter): 
       if (!isRecorded) clearHistory(state.history!, state.revision + 2);
       return { kind: "delete keys", span: write.span, isRecorded };
     }
-    case "delete keys":
-      return deleteBatch(state, disk, write.span, write.isRecorded, meter) ? write : null;
+    case "delete keys": {
+      const keys = keysIn(state.root, write.span.from, write.span.end, disk.batchKeys);
+      return deleteSome(state, disk, keys, write.isRecorded, meter) ? write : null;
+    }
     case "delete leased": {
       const keys = keysOf(state.coordination!.leases, write.lease, disk.batchKeys);
-      return deleteEach(state, disk, keys, true, meter) ? write : null;
+      return deleteSome(state, disk, keys, true, meter) ? write : null;
     }
     case "end revision":
       endRevision(state);
       return null;
     case "restart":
-      if (deleteEach(state, disk, leasedKeys(state.coordination!.leases, disk.batchKeys), false, meter)) return write;
+      if (deleteSome(state, disk, leasedKeys(state.coordination!.leases, disk.batchKeys), false, meter)) return write;
       restart(state, write.revision);
       return null;
   }

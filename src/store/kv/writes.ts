@@ -1,21 +1,17 @@
 // The writes of single keys. Each keeps the index, the leases, the queues, the history and the use of files in step.
 import { type Cell, cellOf, type Links, noLinks } from "../backend/cell.ts";
 import type { Disk } from "../backend/stream.ts";
-import { treeDelete, treeWrite } from "../backend/tree.ts";
+import { treeDeleteAll, treeWrite } from "../backend/tree.ts";
 import { treeFind } from "../backend/tree-reads.ts";
 import { releaseValue, retainValue, storeValue } from "../backend/value-files.ts";
 import { type Change, logChange } from "../history/change-log.ts";
 import { clearHistory, countChange, overflows, tombstoneBytes } from "../history/history.ts";
 import { trimHistory } from "../history/retention.ts";
 import { addTombstone } from "../history/versions.ts";
-import { attachKey } from "../leases/leases.ts";
+import { attachKey, detachKeys } from "../leases/leases.ts";
 import { withoutQueued, withQueued } from "../leases/queue-index.ts";
 import type { Bytes } from "./bytes.ts";
 import type { KeyValueState } from "./key-value-state.ts";
-
-/** Returns the lease that the key had. */
-const setLeaseOfKey = ({ coordination, edition }: KeyValueState, key: Bytes, lease: number): number =>
-  coordination === null ? 0 : attachKey(coordination.leases, key, lease, edition);
 
 const record = ({ history, coordination }: KeyValueState, disk: Disk, key: Bytes, change: Change): Links => {
   if (history === null) return noLinks;
@@ -46,10 +42,10 @@ export const put = (
   bytes: Bytes | Uint8Array,
   newLease: number,
 ): void => {
-  const { values, edition } = state;
+  const { values, coordination, edition } = state;
   const revision = state.revision + 1;
   const value = storeValue(values, disk, bytes, revision);
-  const lease = setLeaseOfKey(state, key, newLease);
+  const lease = coordination === null ? 0 : attachKey(coordination.leases, key, newLease, edition);
   const next = (replaced: Cell | null): Cell => {
     retainValue(values, value);
     if (replaced === null) addKey(state, key, revision);
@@ -60,29 +56,41 @@ export const put = (
   state.root = treeWrite(state.root, key, next, edition);
 };
 
-/** Does everything that the deletion of a key needs, except for removing it from `root`. */
-export const bury = (state: KeyValueState, disk: Disk, key: Bytes, replaced: Cell, isRecorded: boolean): void => {
+/** Does what the deletion of a key needs beside removing it from `root` and from its lease. */
+const bury = (
+  state: KeyValueState,
+  disk: Disk,
+  key: Bytes,
+  replaced: Cell,
+  lease: number,
+  isRecorded: boolean,
+): void => {
   const { history, edition } = state;
   const { createRevision } = replaced;
   const revision = state.revision + 1;
-  const lease = setLeaseOfKey(state, key, 0);
   state.keysLength -= key.length;
   state.queues = withoutQueued(state.queues, key, createRevision, edition);
   releaseReplaced(state, replaced, revision);
   if (history === null || !isRecorded) return;
+  if (overflows(history, 1, key.length + replaced.length)) return clearHistory(history, revision + 1);
   const links = record(state, disk, key, { revision, isDeletion: true, replaced, lease });
   addTombstone(history, key, { createRevision, revision }, links, edition);
 };
 
+/** Deletes existing keys, given in ascending order, at the next revision. */
+export const removeKeys = (state: KeyValueState, disk: Disk, keys: readonly Bytes[], isRecorded: boolean): void => {
+  const { coordination, edition } = state;
+  const leases = coordination === null ? [] : detachKeys(coordination.leases, keys, edition);
+  for (const [at, key] of keys.entries())
+    bury(state, disk, key, treeFind(state.root, key)!, leases[at] ?? 0, isRecorded);
+  state.root = treeDeleteAll(state.root, keys, edition);
+};
+
 /** Deletes a key at the next revision. Returns whether it existed. */
-export const remove = (state: KeyValueState, disk: Disk, key: Bytes, isRecorded = true): boolean => {
-  const cell = treeFind(state.root, key);
-  if (cell === null) return false;
-  const clears = overflows(state.history, 1, key.length + cell.length);
-  if (clears) clearHistory(state.history!, state.revision + 2);
-  bury(state, disk, key, cell, isRecorded && !clears);
-  state.root = treeDelete(state.root, key, state.edition);
-  return true;
+export const remove = (state: KeyValueState, disk: Disk, key: Bytes): boolean => {
+  const exists = treeFind(state.root, key) !== null;
+  if (exists) removeKeys(state, disk, [key], true);
+  return exists;
 };
 
 /** Advances the revision, after all writes of a command. */

@@ -105,7 +105,7 @@ export interface CoordinationLimits {
 export const coordinationLimits: CoordinationLimits = {
   leasesMax: 100_000,
   ttlMsMin: 500,
-  ttlMsMax: 86_400_000,
+  ttlMsMax: 1_814_400_000,
   graceMs: 100,
   changesMax: 100_000,
   historyBytesMax: 33_554_432,

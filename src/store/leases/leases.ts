@@ -1,5 +1,5 @@
 import { digits, keysIn, numberIn, rowOf, sortable, withRow } from "../backend/table.ts";
-import { treeDelete } from "../backend/tree.ts";
+import { treeDelete, treeDeleteAll } from "../backend/tree.ts";
 import { emptyTree, type TreeNode } from "../backend/tree-node.ts";
 import type { Bytes } from "../kv/bytes.ts";
 
@@ -75,5 +75,15 @@ export const attachKey = (leases: Leases, key: Bytes, lease: number, edition: nu
   if (before !== 0) leases.keys = treeDelete(leases.keys, sortable(before) + key, edition);
   if (lease !== 0) leases.keys = withRow(leases.keys, sortable(lease) + key, lease, edition);
   leases.ofKey = lease === 0 ? treeDelete(leases.ofKey, key, edition) : withRow(leases.ofKey, key, lease, edition);
+  return before;
+};
+
+/** Detaches keys, given in ascending order, from their leases. Returns the lease that each had. */
+export const detachKeys = (leases: Leases, keys: readonly Bytes[], edition: number): readonly number[] => {
+  const before = keys.map((key) => leaseOf(leases, key));
+  const leased = keys.filter((_key, at) => before[at] !== 0);
+  const rows = keys.flatMap((key, at) => (before[at] === 0 ? [] : sortable(before[at]!) + key));
+  leases.ofKey = treeDeleteAll(leases.ofKey, leased, edition);
+  leases.keys = treeDeleteAll(leases.keys, rows.sort(), edition);
   return before;
 };

@@ -120,3 +120,10 @@ it("a full store accepts only leased keys of queues, up to 10,000 of 4,096 bytes
     "no space",
   ]);
 });
+
+it("a lease may last more than a day, unless older releases may apply its grant", () => {
+  const grant = { kind: "grant", ttlMs: 86_460_000 } as const;
+  const { state, apply } = storeOf();
+  expect(apply(grant)).toBe("lease");
+  expect(storeMachine().apply(state, grant, { index: 0, place: 0, timeMs: 0 })).toMatchObject({ why: "malformed" });
+});
