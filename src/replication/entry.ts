@@ -55,7 +55,7 @@ export type Entry =
 export const coordinationFeature = "coordination";
 
 /** The feature that lets snapshots refer to files. */
-export const checkpointsFeature = "checkpoints";
+const checkpointsFeature = "checkpoints";
 
 /** Announced by a replica whose state machine is on files. Unlike other features, that depends on its program. */
 export const keepsFilesFeature = "keeps files";

@@ -31,14 +31,14 @@ export const idOption: (text: string) => number = wholeNumber(0, memberMax);
 const daySeconds = 86_400;
 
 export const secondsFrom =
-  (min: number) =>
+  (min: number, max: number = daySeconds) =>
   (text: string): number => {
     const seconds = /^\d*\.?\d+$/.test(text) ? Number(text) : Number.NaN;
-    if (seconds >= min && seconds <= daySeconds) return seconds;
-    throw new InvalidArgumentError(`It must be a number of seconds from ${min} to ${daySeconds}.`);
+    if (seconds >= min && seconds <= max) return seconds;
+    throw new InvalidArgumentError(`It must be a number of seconds from ${min} to ${max}.`);
   };
 
-export const ttlSeconds: (text: string) => number = secondsFrom(0.5);
+export const ttlSeconds: (text: string) => number = secondsFrom(0.5, 21 * daySeconds);
 
 export const withClientOptions = (command: Command): Command => addClusterOptions(command).addOption(timeoutOption());
 

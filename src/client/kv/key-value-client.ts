@@ -26,8 +26,8 @@ import { type CacheOptions, type KeyValueCache, openCache } from "../coordinatio
 import { CoordinatorHost } from "../coordination/coordinator-host.ts";
 import { campaign, type Leader, type Leadership, observeLeader, readLeader } from "../coordination/election.ts";
 import { type Lease, type LeaseOptions, type ManualLeases, manualLeases, takeLease } from "../coordination/lease.ts";
-import { type Registration, type RegistrationOptions, register } from "../coordination/registration.ts";
 import { type Lock, type LockOptions, takeLock } from "../coordination/lock.ts";
+import { type Registration, type RegistrationOptions, register } from "../coordination/registration.ts";
 import { startWatch, type Watch, type WatchOptions } from "../coordination/watch.ts";
 import { deleteFirst } from "./delete-first.ts";
 import { type BytesLike, type Entry, entryOf, type KeySelector, toBytes, toKeys, toValue } from "./entries.ts";

@@ -1,6 +1,6 @@
-import type { HostState } from "../apply/host-options.ts";
 import { type AnyProperty, property } from "../../check/index.ts";
 import { hashPlain53, type NodeId } from "../../model/index.ts";
+import type { HostState } from "../apply/host-options.ts";
 import {
   addChunk,
   beginRestore,
@@ -80,7 +80,8 @@ export const sameReplicatedState = <State, Command, Answer, Query, Result>(
     inspect(s, look, report) {
       for (const node of look.node === undefined ? s.nodes : [look.node]) {
         const state = look.state(node, path) as HostState<State, unknown, unknown> | undefined;
-        if (state === undefined || state.applying !== undefined || state.index === 0 || state.index === s.at.get(node)) continue;
+        if (state === undefined || state.applying !== undefined || state.index === 0 || state.index === s.at.get(node))
+          continue;
         // The replica itself reports a state that is not plain data.
         if (hashOrFault(machine, state.data).hash === null) continue;
         s.at.set(node, state.index);

@@ -58,7 +58,10 @@ it("a tree behaves like a sorted map, and its views never change", () => {
     const write = (step: number): void => {
       const key = drawKey(draw, padding);
       const cell = cellFor(model.get(key)?.createRevision ?? step, step);
-      const next = (before: Cell | null) => (ensureEqual(before, model.get(key) ?? null, "the old cell"), cell);
+      const next = (before: Cell | null) => {
+        ensureEqual(before, model.get(key) ?? null, "the old cell");
+        return cell;
+      };
       root = treeWrite(root, key, next, edition);
       model.set(key, cell);
     };
@@ -77,13 +80,20 @@ it("a tree behaves like a sorted map, and its views never change", () => {
       const all = sorted().filter(([key]) => liesIn(key, span));
       const some = all.filter(([, c]) => c.createRevision <= filter.createdBy && c.modRevision > filter.modifiedAfter);
       ensureEqual([rowsOf(root, span), treeCount(root, span)], [all, all.length], "a range");
-      ensureEqual([rowsOf(root, span, true, filter), treeCount(root, span, filter)], [some.reverse(), some.length], "some");
+      ensureEqual(
+        [rowsOf(root, span, true, filter), treeCount(root, span, filter)],
+        [some.reverse(), some.length],
+        "some",
+      );
     };
     const rebuild = (): void => {
       views.push([root, sorted()]);
       edition++;
       if (draw.chance("from leaves", 0.5))
-        root = leavesOf(root).reduce((tree, leaf) => treeAppend(tree, leafWith(leaf.packed, leaf, 0), edition), emptyTree());
+        root = leavesOf(root).reduce(
+          (tree, leaf) => treeAppend(tree, leafWith(leaf.packed, leaf, 0), edition),
+          emptyTree(),
+        );
     };
     for (let step = 1; step <= 2_000; step++)
       takeAction(draw, [

@@ -75,7 +75,11 @@ export const retainValue = ({ usage, drafted }: ValueFiles, { location, length }
 };
 
 /** The value is no longer current. Revisions before `neededBefore` still have it. */
-export const releaseValue = ({ usage, drafted }: ValueFiles, { location, length }: StoredValue, neededBefore: number): void => {
+export const releaseValue = (
+  { usage, drafted }: ValueFiles,
+  { location, length }: StoredValue,
+  neededBefore: number,
+): void => {
   if (length === 0 || drafted !== undefined) return;
   const own = usage.get(fileOf(location))!;
   own.liveBytes -= length;

@@ -89,7 +89,9 @@ export const watchesFollowModel = (limits: StoreModelLimits): AnyProperty =>
         // A compaction may have come between a change and its event, which then lacks what the change replaced.
         const due = eventsOf({ ...latestOf(s), compacted: 0 }, rest, until).map(({ previous, ...event }, at) => {
           const mayLack = s.versions.some(({ store }) => store.compacted === event.revision);
-          return previous === undefined || (mayLack && events[at]?.previous === undefined) ? event : { ...event, previous };
+          return previous === undefined || (mayLack && events[at]?.previous === undefined)
+            ? event
+            : { ...event, previous };
         });
         if (until <= rest.after || until > latestOf(s).revision)
           report.violated(`the watch of process ${node} goes from revision ${rest.after} to ${until}`);
