@@ -27,9 +27,12 @@ export interface Disk extends Layout {
   readonly volume: Volume;
 }
 
-/** How long a file may grow if there are so many bytes in all. */
-export const fileBytesFor = ({ fileBytesMin, fileBytesMax }: Layout, bytes: number): number =>
-  Math.min(fileBytesMax, Math.max(fileBytesMin, bytes / 16));
+/**
+ * How long the current file may grow if there are so many bytes in all. After many files they grow anyway, so that a small
+ * store with many writes doesn't use up the numbers.
+ */
+export const fileBytesFor = ({ file }: Stream, { fileBytesMin, fileBytesMax }: Layout, bytes: number): number =>
+  Math.min(fileBytesMax, Math.max(fileBytesMin, bytes / 16, 4_096 * Math.floor(file / 1_024)));
 
 const offsetRange = 0x200_0000;
 
@@ -77,7 +80,7 @@ export const startFile = (stream: Stream, disk: Disk): void => {
   stream.flushed = 0;
   assert(
     Number.isSafeInteger(locationOf(stream.file + 1, 0)),
-    "locations are exact: replace this replica by a new one",
+    "the store has file numbers left: restore it from a snapshot file",
   );
 };
 

@@ -56,7 +56,7 @@ export const storeValue = (
   const { stream, usage, drafted } = values;
   const bytes = typeof value === "string" ? arrayOf(value) : value;
   if (drafted !== undefined) return { location: drafted.push(bytes), length: bytes.length, hash: 0 };
-  if (stream.file === 0 || lengthOf(stream) >= fileBytesFor(disk, values.bytes)) {
+  if (stream.file === 0 || lengthOf(stream) >= fileBytesFor(stream, disk, values.bytes)) {
     startFile(stream, disk);
     usage.set(stream.file, { bytes: 0, liveBytes: 0, neededBefore: 0, writtenAt: 0 });
   }

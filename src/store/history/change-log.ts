@@ -96,7 +96,7 @@ const boundOf = (key: Bytes): Bytes => (key.length > boundLengthMax ? key.slice(
 
 const beginSegment = (history: History, disk: Disk, key: Bytes, revision: number): void => {
   const { log, open } = history;
-  if (log.file === 0 || lengthOf(log) >= fileBytesFor(disk, history.changes * headerBytes)) {
+  if (log.file === 0 || lengthOf(log) >= fileBytesFor(log, disk, history.changes * headerBytes)) {
     startFile(log, disk);
     history.files = [...history.files, log.file];
   }

@@ -135,7 +135,8 @@ export const addCounts = (
 const releasedBytesMax = 65_536;
 const segmentsMin = 100;
 /** A segment is read in one step for a snapshot. */
-const segmentWeightMax = 1_048_576;
+const segmentBytesMax = 1_048_576;
+const segmentChangesMax = 1_000;
 /** A bound of a policy is divided into at least so many segments. */
 const segmentsPerBound = 16;
 
@@ -143,7 +144,11 @@ const isFull = ({ open, policy, changesMax }: History, bytes: number, timeMs: nu
   if (open.changes * segmentsMin >= changesMax) return true;
   if (policy === null) return open.bytes + bytes > releasedBytesMax;
   if (policy.ms > 0 && (timeMs - open.firstMs) * segmentsPerBound > policy.ms) return true;
-  return open.bytes + bytes > segmentWeightMax || (policy.bytes > 0 && open.weight * segmentsPerBound > policy.bytes);
+  return (
+    open.bytes + bytes > segmentBytesMax ||
+    open.changes >= segmentChangesMax ||
+    (policy.bytes > 0 && open.weight * segmentsPerBound > policy.bytes)
+  );
 };
 
 /** One revision counts as at most this share of the bytes. So no single write can push out what a watch still needs. */

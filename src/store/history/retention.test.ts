@@ -143,6 +143,16 @@ describe("the cost of the history", () => {
 });
 
 describe("cleaning", () => {
+  it("a small store that has used millions of files makes large ones", () => {
+    const store = new HostedStore({ retention: { revisions: 1 } }).adopt();
+    store.volume.lastFile = 2 ** 27;
+    repeat(20, () => store.apply(put("a", 300_000)));
+    expect(store.volume.files.size).toBe(2);
+    expect(store.query({ key: "a", revision: 2 })).toMatchObject({
+      response: { entries: [{ value: { length: 300_000 } }] },
+    });
+  });
+
   const layout = { fileBytesMin: 2_000, fileBytesMax: 2_000, tailBytesMax: 100 };
 
   it("keeps files and tombstones level, although each file has a value that stays", () => {
