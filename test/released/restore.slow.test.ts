@@ -16,7 +16,8 @@ it("a 0.2.0 client keeps working after its cluster is lost and a backup is impor
   }
   await mixed.startAll("current");
   await mixed.json("current", "kv", "import", releasedFile("0.2.0", "backup.jsonl"));
-  await expectEnded(holder);
+  // If its watch reaches the new cluster before the import, it is ahead of the store.
+  await expectEnded(holder, /^COMPACTED|^KEY_VALUE future revision$/);
   expect(await kv.compareAndSet("colour", "blue", "red")).toBe(true);
 });
 

@@ -149,7 +149,7 @@ describe("cleaning", () => {
     repeat(20, () => store.apply(put("a", 300_000)));
     expect(store.volume.files.size).toBe(2);
     expect(store.query({ key: "a", revision: 2 })).toMatchObject({
-      response: { entries: [{ value: { length: 300_000 } }] },
+      response: { entries: [{ modRevision: 2, value: expect.stringMatching(/^.{300000}$/s) }] },
     });
   });
 

@@ -103,7 +103,7 @@ describe("replicas as processes", () => {
     const damaged = await processes.refusal(processes.fileOf(2));
     expect(damaged).toMatchObject({ code: 74 });
     expect(damaged.output).toMatch(/byte \d+/);
-    expect(damaged.output).toContain("Restore the directory");
+    expect(damaged.output).toContain("Remove the replica from the cluster and add a new one");
 
     rmSync(directory, { recursive: true });
     const empty = await processes.refusal(processes.fileOf(2));

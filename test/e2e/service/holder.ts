@@ -24,8 +24,9 @@ export const holdAndWatch = async (kv: KeyValueClient, name: string): Promise<Ho
 };
 
 /** Asserts that a restore has ended the holder's watch and lock, and fenced off its writes. */
-export const expectEnded = async ({ kv, lock, watchEnd }: Holder): Promise<void> => {
-  expect(await watchEnd).toMatchObject({ code: "COMPACTED" });
+export const expectEnded = async ({ kv, lock, watchEnd }: Holder, end = /^COMPACTED/): Promise<void> => {
+  const { code, why } = (await watchEnd) as { code: string; why?: string };
+  expect(`${code} ${why}`).toMatch(end);
   await eventually("the holder knows that its lock is lost", () => !lock.isHeld);
   // The first command may fail, because it discovers that the session is gone.
   await kv.delete("quiet").catch(() => undefined);
