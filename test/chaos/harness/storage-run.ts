@@ -35,7 +35,7 @@ const settings = {
   entriesKept: 1,
   retentionMs: 30_000,
 } as const;
-const rateDefault = 3_000;
+const rateDefault = 1_500;
 const momentMsMax = 120_000;
 /** This replica is never killed. */
 const spared = 0;
@@ -115,7 +115,10 @@ export const runStorage = async (directory: string, options: ChaosOptions): Prom
       for (const moment of kills["a checkpoint"] === undefined ? moments : random.shuffled(moments)) {
         if (!isFine()) break;
         const victims = random.shuffled(cluster.members.filter((id) => id !== spared));
-        if (await killDuring(cluster, kv, load, moment, victims)) kills[moment] = (kills[moment] ?? 0) + 1;
+        const isHit = await killDuring(cluster, kv, load, moment, victims);
+        if (isHit) kills[moment] = (kills[moment] ?? 0) + 1;
+        const at = `${Math.round((performance.now() - startedAtMs) / 1_000)} s, ${load.operations} operations`;
+        process.stderr.write(`${at}: ${isHit ? "killed during" : "waited in vain for"} ${moment}\n`);
         await sleep(random.between(0, 2_000));
         for (const id of victims) await restart(cluster, id, tally.violations);
       }
