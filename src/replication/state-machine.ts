@@ -112,8 +112,8 @@ export interface MachinePolicy<State> {
    * state may take, if it knows.
    */
   propose(replica: { readonly hasFiles: boolean; readonly memoryBytes?: number | undefined }): unknown;
-  /** Follows the leader's policy from now on. */
-  adopt(state: State, policy: unknown): void;
+  /** Follows the leader's policy from now on, which is `timeMs` in service time. */
+  adopt(state: State, policy: unknown, timeMs: number): void;
 }
 
 /** The size of a state, for operators. */

@@ -8,7 +8,7 @@ import type { Files, LogFile, Reader } from "./files.ts";
 import { MappedBlocks } from "./mapped-blocks.ts";
 import { storageError } from "./node-files.ts";
 
-/** Appended bytes are written once there are so many, or after this time. Each write is a sync, so fewer are better. */
+/** Appended bytes are written once they reach this size, or after this time. Each write is a sync, so fewer are better. */
 const writeBytes = 1024 * 1024;
 const writeAfterMs = 200;
 const backlogBytesMax = 16 * 1024 * 1024;

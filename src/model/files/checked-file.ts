@@ -37,7 +37,7 @@ const firstSum = (file: number, block: number): number => hashWord(hashWord(0x51
 
 export const emptyHead = (file: number): FileHead => ({ file, length: 0, tailSum: firstSum(file, 0) });
 
-/** The size of so much content with its checksums. */
+/** The size of content of this length with its checksums. */
 const storedLength = (length: number, blockBytes: number): number =>
   length + sumBytes * Math.floor(length / blockBytes);
 
@@ -69,7 +69,7 @@ const sumAt = (bytes: Uint8Array, at: number): number =>
 
 /** Longer reads would push many other blocks out of the cache. */
 const cachedReadBytesMax = 32_768;
-/** A read that continues the last one is probably one of many in a row. It fetches so many more blocks. */
+/** A read that continues the last one is probably one of many in a row. It fetches this number of further blocks. */
 const blocksAhead = 15;
 
 /** Reads a range within `head`, and verifies the blocks that it touches. Damage ends the process. */

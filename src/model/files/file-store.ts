@@ -18,7 +18,7 @@ export interface FileStore {
   readonly blockBytes: number;
   /** The highest number of a `sync` that has completed. */
   readonly synced: number;
-  /** So much waits for the disk that nothing more should be appended for now. */
+  /** The disk is behind, so nothing more should be appended for now. */
   readonly isBacklogged: boolean;
   readonly cache?: BlockCache;
   /** A faster implementation of `crc32`. */

@@ -138,7 +138,7 @@ const applyOpen = ({ sessions, timeline }: Host, { limits }: Settings, index: nu
 };
 
 const applyEpoch = (s: Host, { machine }: Settings, epoch: Epoch): void => {
-  if (epoch.policy !== undefined) machine.policy?.adopt(s.data, epoch.policy);
+  if (epoch.policy !== undefined) machine.policy?.adopt(s.data, epoch.policy, s.timeMs);
   if (isPending(epoch.restore, s.timeline)) {
     // Sessions opened before the first epoch have sequential ids. After a restore, two clients may hold the same such
     // id, so drop these sessions. Later sessions have random ids and can stay.

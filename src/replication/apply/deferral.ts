@@ -9,7 +9,7 @@ import type { Host, HostIO, HostSpec } from "./host-options.ts";
 type Handlers = Module<HostSpec<unknown, unknown, unknown, unknown>>["upon"];
 type Handler = (s: Host, io: HostIO, ...args: unknown[]) => void;
 
-/** So many waiting requests are handled in a step, beside one for each that arrives. */
+/** The number of waiting requests that are handled in a step, beside one for each that arrives. */
 const requestsPerStep = 8;
 
 export const withDeferral = ({ request, timer }: Handlers): Handlers => {

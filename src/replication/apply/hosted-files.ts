@@ -48,7 +48,7 @@ export const reportUnusedFiles = (s: Host, io: HostIO): void => {
 export const diskPollMs = 5;
 /** The pause between two parts of upkeep, in which the replica serves its clients. */
 const maintainPauseMs = 1;
-/** Upkeep begins so long after an entry, so that it costs no wake-up for each. */
+/** Upkeep waits this long after an entry, so that not every entry costs a wake-up. */
 const maintainAfterMs = 50;
 
 export const maintainSoon = (s: Host, io: HostIO, { machine }: Settings): void => {

@@ -78,7 +78,7 @@ export const withFiles = <State extends object, Command, Answer, Query = never, 
   const sample = on(noFiles());
   checkMachine("withFiles", sample, true);
   const { parts, polling, policy, enable, afterRestore, passTime } = sample;
-  /** Whoever calls this state machine knows neither `proceed` nor `maintain`. */
+  /** The caller of this state machine knows neither `proceed` nor `maintain`. */
   const finished = <T>(state: State, change: (machine: ReturnType<typeof build>) => T): T => {
     const machine = of(state);
     const answer = change(machine);
@@ -109,7 +109,7 @@ export const withFiles = <State extends object, Command, Answer, Query = never, 
     ...(policy && {
       policy: {
         propose: (replica) => policy.propose(replica),
-        adopt: (state, value) => of(state).policy!.adopt(state, value),
+        adopt: (state, value, timeMs) => of(state).policy!.adopt(state, value, timeMs),
       },
     }),
   });

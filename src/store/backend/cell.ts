@@ -40,7 +40,7 @@ export const writeWord = (bytes: Uint8Array, at: number, word: number): void => 
   bytes[at + 3] = word >>> 24;
 };
 
-/** Every safe integer fits into so many bytes. */
+/** Every safe integer fits into this number of bytes. */
 export const integerBytes = 7;
 const wordRange = 0x1_0000_0000;
 

@@ -28,7 +28,7 @@ export interface Disk extends Layout {
 }
 
 /**
- * How long the current file may grow if there are so many bytes in all. After many files they grow anyway, so that a small
+ * How long the current file may grow if all files have `bytes`. After many files they grow anyway, so that a small
  * store with many writes doesn't use up the numbers.
  */
 export const fileBytesFor = ({ file }: Stream, { fileBytesMin, fileBytesMax }: Layout, bytes: number): number =>

@@ -75,7 +75,7 @@ export const skipOf = (history: History, { bytes, at }: Header): number =>
 const keptOrNone = (history: History, location: number): number =>
   location >= segmentAt(history, 0).start ? location : 0;
 
-/** Every so many versions of a key, its record is an anchor. */
+/** The record of every sixteenth version of a key is an anchor. */
 const anchorEvery = 16;
 
 /**
@@ -140,6 +140,9 @@ export const logChange = (history: History, disk: Disk, key: Bytes, change: Chan
   return { link, anchor: (replaced.version + 1) % anchorEvery === 0 ? link : replaced.anchor };
 };
 
+/** What looking at a change costs, where one with a short key costs 1. */
+export const scanCostOf = (key: Bytes): number => 1 + (key.length >>> 9);
+
 /** Receives changes until it returns false. */
 export type ChangeVisitor = (key: Bytes, header: Header) => boolean;
 
@@ -171,7 +174,7 @@ export const visitSegment = (
 
 /** The first change of a segment at or after this place of a revision. Most readers are close to the end. */
 const seek = (history: History, disk: Disk, segment: Readonly<Segment>, revision: number, place: number): number => {
-  if (segment.first > revision) return segment.start;
+  if (segment.first > revision || (segment.first === revision && place === 0)) return segment.start;
   let location = segment.end;
   while (location > segment.start) {
     const before = location - recordBytes(readWord(readStream(history.log, disk, location - 4, 4), 0));
@@ -196,9 +199,11 @@ export interface ChangesFrom {
 /** Visits changes in their order. */
 export const visitChanges = (history: History, disk: Disk, from: ChangesFrom, visit: ChangeVisitor): void => {
   const { after, skip = 0, span } = from;
-  for (let index = segmentFor(history, after + 1, skip); index <= history.closed.length; index++) {
+  const first = segmentFor(history, after + 1, skip);
+  for (let index = first; index <= history.closed.length; index++) {
     const segment = segmentAt(history, index);
     if (segment.last <= after || (span !== undefined && !overlaps(segment, span))) continue;
-    if (!visitSegment(history, disk, segment, seek(history, disk, segment, after + 1, skip), visit)) return;
+    const start = index === first ? seek(history, disk, segment, after + 1, skip) : segment.start;
+    if (!visitSegment(history, disk, segment, start, visit)) return;
   }
 };

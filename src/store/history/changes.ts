@@ -7,16 +7,17 @@ import { type KeyValueState, leaseOfKey, oldestNeeded } from "../kv/key-value-st
 import { compactedBefore, refusal } from "../kv/refusal.ts";
 import { liesIn, spanOf } from "../kv/span.ts";
 import type { ChangesRequest, StoreEvent, StoreResult } from "../leases/coordination-types.ts";
-import { type Change, changeOf, type Header, placeOf, revisionOf, visitChanges } from "./change-log.ts";
+import { type Change, changeOf, type Header, placeOf, revisionOf, scanCostOf, visitChanges } from "./change-log.ts";
 import { sparseChanges } from "./sparse-changes.ts";
 import { tombstoneFor, type Version, versionAt } from "./versions.ts";
 
-/** A result ends at the first opportunity after so many bytes, or after so many changes were looked at. */
+/** A result ends at the first opportunity after reaching one of these limits. */
 const resultBytesMax = 1_048_576;
 const scannedMax = 16_384;
 /** The most that a result may hold for a reader that doesn't accept split revisions. Release 0.2.0 kept no more. */
 const wholeEventsMax = 110_000;
 const wholeBytesMax = 41_943_040;
+const wholeScannedMax = wholeEventsMax + wholeBytesMax / 512;
 /** The work of looking at one change. */
 const changeWork = 16;
 
@@ -79,13 +80,13 @@ export const changesAfter = (
   const isOver = (header: Header): boolean =>
     skip !== undefined || revisionOf(header) > all.revision
       ? all.events.length >= eventsMax || all.bytes >= resultBytesMax || all.scanned >= scannedMax
-      : all.events.length >= wholeEventsMax || all.bytes >= wholeBytesMax;
+      : all.events.length >= wholeEventsMax || all.bytes >= wholeBytesMax || all.scanned >= wholeScannedMax;
   const visit = (key: Bytes, header: Header): boolean => {
     if (isOver(header)) {
       all.next = header;
       return false;
     }
-    all.scanned++;
+    all.scanned += scanCostOf(key);
     all.revision = revisionOf(header);
     const change = liesIn(key, span) ? changeOf(header) : null;
     if (change === null || only === (change.isDeletion ? "put" : "delete")) return true;

@@ -1,3 +1,4 @@
+import { integerBytes } from "../backend/cell.ts";
 import { noStream, type Stream, viewOfStream } from "../backend/stream.ts";
 import { keyBytes } from "../backend/sums.ts";
 import { emptyTree, type TreeNode } from "../backend/tree-node.ts";
@@ -55,9 +56,8 @@ export interface History {
   bytes: number;
   weight: number;
   memory: number;
-  /** Those of the revision that is being written. */
+  /** That of the revision that is being written. */
   revisionWeight: number;
-  revisionMemory: number;
   readonly changesMax: number;
   readonly bytesMax: number;
   /** Null while replicas of older releases may apply the log. The history is then trimmed exactly as theirs is. */
@@ -95,7 +95,6 @@ export const emptyHistory = ({ changesMax, historyBytesMax }: CoordinationLimits
   weight: 0,
   memory: 0,
   revisionWeight: 0,
-  revisionMemory: 0,
   changesMax,
   bytesMax: historyBytesMax,
   policy: null,
@@ -137,7 +136,7 @@ const segmentsMin = 100;
 /** A segment is read in one step for a snapshot. */
 const segmentBytesMax = 1_048_576;
 const segmentChangesMax = 1_000;
-/** A bound of a policy is divided into at least so many segments. */
+/** A bound of a policy is divided into at least this number of segments. */
 const segmentsPerBound = 16;
 
 const isFull = ({ open, policy, changesMax }: History, bytes: number, timeMs: number): boolean => {
@@ -157,17 +156,20 @@ const revisionShareMax = 1 / 4;
 const shareOf = (amount: number, bound: number | undefined, ofRevision: number): number =>
   bound ? Math.min(amount, Math.ceil(bound * revisionShareMax) - ofRevision) : amount;
 
+/** The end of a tombstone's row, behind the key. */
+export const tombstoneSuffixBytes = 2 + integerBytes;
+
 export const tombstoneBytes = (key: Bytes): number => 90 + key.length;
 
-/** The bound of the tombstones in the history, or 0. Twice as many may exist before they are removed. */
-export const memoryMaxOf = (policy: Policy | null): number => Math.ceil((policy?.indexBytesMax ?? 0) / 4);
+/** The memory of the tombstones, including those that are older than the history and not yet removed. */
+export const tombstonesBytes = ({ tombstones: { bytes, size } }: History): number =>
+  bytes + size * (tombstoneBytes("") - keyBytes - tombstoneSuffixBytes);
 
 /** Counts a change that is about to be logged, and starts a new segment for it if needed. */
-export const countChange = (history: History, bytes: number, tombstone: number, timeMs: number): void => {
+export const countChange = (history: History, bytes: number, memory: number, timeMs: number): void => {
   const { policy } = history;
   if (isFull(history, bytes, timeMs)) closeSegment(history);
   const weight = shareOf(bytes + keyBytes, policy?.bytes, history.revisionWeight);
-  const memory = shareOf(tombstone, memoryMaxOf(policy), history.revisionMemory);
   const { open } = history;
   if (policy !== null) open.lastMs = timeMs;
   if (open.changes === 0) open.firstMs = open.lastMs;
@@ -180,10 +182,9 @@ export const countChange = (history: History, bytes: number, tombstone: number, 
   history.revisionWeight += weight;
   open.memory += memory;
   history.memory += memory;
-  history.revisionMemory += memory;
 };
 
-/** Whether the deletion of so many keys, with so many bytes of keys and values, clears the history as in 0.2.0. */
+/** Whether deleting `count` keys, with `bytes` of keys and values, clears the history as in 0.2.0. */
 export const overflows = (history: History | null, count: number, bytes: number): boolean =>
   history?.policy === null && (count > history.changesMax || bytes > history.bytesMax);
 

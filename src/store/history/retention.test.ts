@@ -1,8 +1,10 @@
 import { describe, expect, it } from "vitest";
+import { indexBytes } from "../kv/key-value-state.ts";
 import type { KeyValueOperation } from "../kv/key-value-types.ts";
 import { prefixKeys } from "../kv/prefix-keys.ts";
 import type { ChangesRequest } from "../leases/coordination-types.ts";
 import { HostedStore } from "../test-support/hosted-store.ts";
+import { tombstonesBytes } from "./history.ts";
 
 const put = (key: string, bytes = 1, lease = 0): KeyValueOperation => ({
   kind: "put",
@@ -72,8 +74,36 @@ describe("retention", () => {
     expect([46, 47].map((revision) => isReadable(store, revision))).toEqual([false, true]);
   });
 
+  it("keeps the deletion of a full index until new keys need its memory", () => {
+    const store = new HostedStore({ retention: { ms: 1e9 }, changesMax: 1_000 }).adopt(100_000);
+    const memory = () => indexBytes(store.state) + tombstonesBytes(store.state.history!);
+    for (const round of [1, 2, 3, 4]) {
+      for (let at = 0; store.apply(put(`${round}/${at}`)).kind === "done"; at++) {
+        store.passTime(0);
+        store.clean();
+        expect(memory()).toBeLessThan(150_000);
+      }
+      const after = store.state.revision;
+      store.apply({ kind: "delete", ...prefixKeys("") });
+      if (round === 2) store.apply({ kind: "compact", revision: after + 1 });
+      store.apply(put("a"));
+      store.passTime(0);
+      expect(store.query(watch(`${round}/7`, after))).toMatchObject({ events: { length: 111 } });
+    }
+  });
+
+  it("counts the history from before an upgrade as new", () => {
+    const store = new HostedStore({ retention: { ms: 1_000 } });
+    repeat(10, () => store.apply({ kind: "put", key: "a", value: "" }, false));
+    store.passTime(5_000);
+    store.adopt().passTime(5_900);
+    expect(isReadable(store, 10)).toBe(true);
+    store.passTime(6_100);
+    expect(isReadable(store, 10)).toBe(false);
+  });
+
   it("drops history early whose tombstones would take too much of the memory", () => {
-    const store = new HostedStore({ retention: { ms: 1e9 }, changesMax: 1_000 }).adopt(40_000);
+    const store = new HostedStore({ retention: { ms: 1e9 }, changesMax: 1_000 }).adopt(8_000);
     repeat(500, (at) => [put(`${at}`), { kind: "delete", key: `${at}` } as const].map((each) => store.apply(each)));
     store.passTime(0);
     store.clean();
@@ -103,6 +133,23 @@ describe("retention", () => {
 });
 
 describe("the cost of the history", () => {
+  it("a watch reads a large revision in windows", () => {
+    const store = new HostedStore({}, { tailBytesMax: 1 }).adopt();
+    repeat(3_000, (at) => store.apply(put(`jobs/${at}`)));
+    const request = { ...watch("jobs/", store.state.revision), only: "put" } as const;
+    store.apply({ kind: "delete", ...prefixKeys("jobs/") });
+    store.volume.reads = 0;
+    expect(store.query({ ...request, skip: 0 })).toMatchObject({ events: [], until: 3_002 });
+    expect(store.volume.reads).toBeLessThan(40);
+  });
+
+  it("a watch looks at fewer changes in a step if their keys are long", () => {
+    const store = new HostedStore().adopt();
+    repeat(600, (at) => store.apply(put(`${at % 2 === 0 ? "a" : "z"}${at}`.padEnd(16_000))));
+    repeat(70, () => store.apply(put("m")));
+    expect(store.query(watch("m", 1))).toMatchObject({ events: [], until: 513, more: true });
+  });
+
   it("an old version of a key with 20,000 later ones takes few reads", () => {
     const store = new HostedStore().adopt();
     repeat(20_000, () => store.apply(put("a")));
@@ -214,6 +261,8 @@ it("a store whose index fills the leader's memory refuses new keys, and takes ot
   expect(store.apply(put("new"))).toMatchObject({ why: "no space" });
   expect(outcomeOf(put("new"))).toEqual(["refused", "refused"]);
   expect(outcomeOf(put("1".padEnd(22, "-"), 9_000))).toEqual(["done", "done"]);
+  const { lease } = store.apply({ kind: "grant", ttlMs: 10_000 }) as { lease: number };
+  expect(outcomeOf(put("1".padEnd(22, "-"), 1, lease))).toEqual(["refused", "refused"]);
   store.apply({ kind: "delete", ...prefixKeys("1") });
   expect(outcomeOf(put("new"))).toEqual(["done", "done"]);
 });

@@ -1,6 +1,6 @@
 // Decides how much history is kept. Everything here is replicated: it depends only on the log.
 import type { Retention } from "../leases/coordination-types.ts";
-import { addCounts, closeSegment, type History, memoryMaxOf, type Policy, type Segment } from "./history.ts";
+import { addCounts, closeSegment, type History, type Policy, type Segment } from "./history.ts";
 
 const defaultOnFiles: Policy = { ms: 600_000, revisions: 0, bytes: 1_073_741_824, keepsMinimum: true };
 const defaultInMemory: Policy = { ms: 10_000, revisions: 0, bytes: 67_108_864, keepsMinimum: true };
@@ -15,13 +15,12 @@ export const policyOf = (retention: Retention | undefined, hasFiles: boolean): P
 export const isUnbounded = ({ policy }: History): boolean =>
   policy !== null && policy.ms + policy.revisions + policy.bytes === 0;
 
-/** The changes up to this revision no longer count against any limit. */
-export const dischargeUpTo = (history: History, revision: number): void => {
+/** The changes up to this revision no longer count against the limit on this sum. */
+export const dischargeUpTo = (history: History, revision: number, sum: "weight" | "memory"): void => {
   const discharged = (segment: Readonly<Segment>): Segment => {
-    if (segment.last > revision || segment.weight + segment.memory === 0) return segment;
-    history.weight -= segment.weight;
-    history.memory -= segment.memory;
-    return { ...segment, weight: 0, memory: 0 };
+    if (segment.last > revision || segment[sum] === 0) return segment;
+    history[sum] -= segment[sum];
+    return { ...segment, [sum]: 0 };
   };
   history.closed = history.closed.map(discharged);
   history.open = discharged(history.open);
@@ -44,23 +43,42 @@ export const compactHistory = (history: History, revision: number): void => {
   dropWhile(history, ({ last }) => last < revision);
 };
 
-const isDue = (history: History, segment: Readonly<Segment>, revision: number, timeMs: number): boolean => {
+/** What automatic compaction knows of the store. */
+interface Present {
+  readonly revision: number;
+  readonly timeMs: number;
+  readonly indexBytes: number;
+}
+
+/**
+ * Index and tombstones together may take this many times the memory of a full index. A tombstone is up to a sixth larger
+ * than its key's row, so even the deletion of all keys fits. It is dropped only as new keys need the room.
+ */
+const memoryShareMax = 5 / 4;
+
+const lacksMemory = ({ policy, memory }: History, indexBytes: number): boolean => {
+  const bytesMax = policy?.indexBytesMax ?? Number.POSITIVE_INFINITY;
+  return memory + Math.min(indexBytes, bytesMax) > memoryShareMax * bytesMax;
+};
+
+const isDue = (history: History, segment: Readonly<Segment>, { revision, timeMs, indexBytes }: Present): boolean => {
   const { policy, changes, bytes, changesMax, bytesMax } = history;
   if (policy === null) return changes > changesMax || bytes > bytesMax;
   if (segment.last < history.oldest) return true;
   if (policy.keepsMinimum && changes - segment.changes < changesMax && bytes - segment.bytes < bytesMax) return false;
   if (policy.ms > 0 && timeMs - segment.lastMs > policy.ms) return true;
   if (segment.last >= revision || isUnbounded(history)) return false;
-  return (policy.bytes > 0 && history.weight > policy.bytes) || history.memory > (memoryMaxOf(policy) || Infinity);
+  return (policy.bytes > 0 && history.weight > policy.bytes) || lacksMemory(history, indexBytes);
 };
 
-/** Automatic compaction. `revision` is that of the store. */
-export const trimHistory = (history: History, revision: number, timeMs: number): void => {
+/** Automatic compaction. */
+export const trimHistory = (history: History, present: Present): void => {
+  const { revision, timeMs } = present;
   const { policy, open } = history;
   // The first change has revision 2.
   if (policy?.revisions && revision - policy.revisions >= 2)
     history.oldest = Math.max(history.oldest, revision - policy.revisions + 1);
   // The last changes of an idle store expire too.
   if (policy?.ms && timeMs - open.lastMs > policy.ms) closeSegment(history);
-  dropWhile(history, (segment) => isDue(history, segment, revision, timeMs));
+  dropWhile(history, (segment) => isDue(history, segment, present));
 };

@@ -14,7 +14,7 @@ import { type CellVisitor, type Filter, treeCount, treeVisit } from "../backend/
 import type { Bytes } from "../kv/bytes.ts";
 import type { Span } from "../kv/span.ts";
 import { changeOf, headerAt, revisionOf, skipOf } from "./change-log.ts";
-import type { History } from "./history.ts";
+import { type History, tombstoneSuffixBytes } from "./history.ts";
 
 /** A version of a key, and its lease. */
 export interface Version {
@@ -32,7 +32,7 @@ const rowOf = (key: Bytes, revision: number): Bytes => {
   return `${escaped(key)}\0\0${readLatin1(digits.reverse(), 0, integerBytes)}`;
 };
 
-const keyOf = (row: Bytes): Bytes => row.slice(0, -2 - integerBytes).replaceAll("\0\x01", "\0");
+const keyOf = (row: Bytes): Bytes => row.slice(0, -tombstoneSuffixBytes).replaceAll("\0\x01", "\0");
 
 const rowsOf = ({ from, end }: Span): Span => ({ from: escaped(from), end: end === null ? null : escaped(end) });
 

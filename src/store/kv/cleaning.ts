@@ -9,16 +9,16 @@ import { type Disk, fileOf } from "../backend/stream.ts";
 import { treeDeleteAll, treeWrite } from "../backend/tree.ts";
 import { treeFind, treeLeaves, treeVisit } from "../backend/tree-reads.ts";
 import { releaseValue, retainValue, storeValue, valueBytes } from "../backend/value-files.ts";
-import { type History, segmentAt } from "../history/history.ts";
+import { type History, segmentAt, tombstonesBytes } from "../history/history.ts";
 import type { Bytes } from "./bytes.ts";
 import { type KeyValueState, oldestNeeded } from "./key-value-state.ts";
 
 /** The most bytes that are moved in one step, and in one pass over the index. The latter is the space that it needs. */
 const stepBytesMax = 1_048_576;
 const passFilesMax = 16;
-/** Looking at a cell is so many times cheaper than moving or deleting it. */
+/** Looking at a cell is cheaper than moving or deleting it, by this factor. */
 const looksPerKey = 64;
-/** A pass over the index must free at least so many bytes for each key. */
+/** A pass over the index must free at least this number of bytes for each key. */
 const freedPerKeyMin = 8;
 
 const removeValueFiles = (state: KeyValueState, { volume }: Disk): void => {
@@ -100,11 +100,15 @@ const moveValues = (state: KeyValueState, disk: Disk): boolean => {
 
 /**
  * Removes some tombstones that are older than the history. A pass begins once all that survived the last one are that
- * old, so each is looked at about twice. Returns whether the pass goes on.
+ * old, or once a third of their memory is of no use. So each is looked at a few times. Returns whether the pass goes on.
  */
 const pruneTombstones = ({ cleaning, revision, edition }: KeyValueState, history: History, disk: Disk): boolean => {
   const { tombstones, oldest } = history;
-  if (cleaning.pruning === null && (tombstones.size === 0 || oldest <= cleaning.prunedAt)) return false;
+  const isWasteful = oldest > cleaning.prunedBelow && 2 * tombstonesBytes(history) > 3 * history.memory;
+  if (cleaning.pruning === null) {
+    if (tombstones.size === 0 || (oldest <= cleaning.prunedAt && !isWasteful)) return false;
+    cleaning.prunedBelow = oldest;
+  }
   const [from, rows] = [cleaning.pruning ?? "", [] as Bytes[]];
   let looks = 0;
   cleaning.pruning = null;

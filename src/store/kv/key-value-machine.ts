@@ -156,7 +156,7 @@ export const storeOnVolume = (
         ...policyOf(bounds.retention, hasFiles),
         ...(memoryBytes && { indexBytesMax: memoryBytes }),
       }),
-      adopt: (state, policy) => adoptPolicy(state, policy as Policy),
+      adopt: (state, policy, timeMs) => adoptPolicy(state, policy as Policy, timeMs),
     },
     isKeepAlive: (command) => command?.kind === "renew" || command?.kind === "grant",
     afterRestore: restartAbove,

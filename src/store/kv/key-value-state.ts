@@ -39,6 +39,8 @@ export interface Cleaning {
   pruning: Bytes | null;
   /** The revision at which that last ended. */
   prunedAt: number;
+  /** The oldest revision of the history when it last began. */
+  prunedBelow: number;
 }
 
 /** The state of a store. */
@@ -79,7 +81,7 @@ export const emptyStore = (history: History | null = null): KeyValueState => ({
   history,
   coordination: null,
   unfinished: [],
-  cleaning: { moving: null, pruning: null, prunedAt: 0 },
+  cleaning: { moving: null, pruning: null, prunedAt: 0, prunedBelow: 0 },
   relinking: emptyTree(),
 });
 

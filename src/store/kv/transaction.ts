@@ -15,6 +15,7 @@ import {
   chargedBytes,
   chargesHistory,
   draftOf,
+  indexBytes,
   isIndexFull,
   type KeyValueState,
   leaseOfKey,
@@ -174,6 +175,9 @@ const performRange = (
 const hasEndedLease = ({ coordination }: KeyValueState, { lease = 0 }: Put): boolean =>
   lease !== 0 && ttlOf(coordination!.leases, lease) === 0;
 
+const growsIndex = (state: KeyValueState, { key, lease = 0 }: Put): boolean =>
+  treeFind(state.root, key) === null || (lease !== 0 && leaseOfKey(state, key) === 0);
+
 /** Why a single put is refused, or null. */
 const putRefusal = (
   state: KeyValueState,
@@ -186,7 +190,7 @@ const putRefusal = (
   if (refusal !== null) return refusal;
   if (hasEndedLease(state, command)) return "lease ended";
   const { key, value } = command;
-  if (isIndexFull(state) && treeFind(state.root, key) === null && !fitsReserve(state, command, storeBytesMax))
+  if (isIndexFull(state) && growsIndex(state, command) && !fitsReserve(state, command, storeBytesMax))
     return "no space";
   // Look up the old value only if the store is nearly full.
   if (chargedBytes(state) + key.length + value.length + keyBytes <= storeBytesMax) return null;
@@ -277,7 +281,7 @@ const applyOnDraft = (state: KeyValueState, command: KeyValueOperation, context:
   if (response.kind === "refused") return response;
   if (writes.length === 0) return { kind: "done", revision: state.revision, response };
   const grows = growthOf(state, draft, writes);
-  const lacksMemory = isIndexFull(state) && draft.root.size > state.root.size;
+  const lacksMemory = isIndexFull(state) && indexBytes(draft) > indexBytes(state);
   const lacksSpace = lacksMemory || (grows > 0 && chargedBytes(state) + grows > context.storeBytesMax);
   if (lacksSpace && !(context.isMetered && fitsReserve(state, command, context.storeBytesMax)))
     return refusalFor(state, "no space");

@@ -95,11 +95,10 @@ export const remove = (state: KeyValueState, disk: Disk, key: Bytes): boolean =>
 
 /** Advances the revision, after all writes of a command. */
 export const endRevision = (state: KeyValueState): void => {
-  const { history, coordination } = state;
+  const { history } = state;
   state.revision++;
   if (history === null) return;
   history.revisionWeight = 0;
-  history.revisionMemory = 0;
   // With a policy, that waits for the next entry: the watches must first see the changes of this one.
-  if (history.policy === null) trimHistory(history, state.revision, coordination?.timeMs ?? 0);
+  if (history.policy === null) trimHistory(history, { revision: state.revision, timeMs: 0, indexBytes: 0 });
 };

@@ -1,6 +1,6 @@
 import { closeSegment, type Policy } from "../history/history.ts";
 import { compactHistory, dischargeUpTo, trimHistory } from "../history/retention.ts";
-import { type Coordination, type KeyValueState, oldestAgreed, type Write } from "../kv/key-value-state.ts";
+import { type Coordination, indexBytes, type KeyValueState, oldestAgreed, type Write } from "../kv/key-value-state.ts";
 import { compactedBefore, refusal } from "../kv/refusal.ts";
 import { leave } from "../kv/unfinished.ts";
 import type {
@@ -27,15 +27,17 @@ export const enableCoordination = (state: KeyValueState): void => {
 };
 
 /** Follows the leader's policy of retention. Every replica supports that by now, and so leases and watches too. */
-export const adoptPolicy = (state: KeyValueState, policy: Policy): void => {
+export const adoptPolicy = (state: KeyValueState, policy: Policy, timeMs: number): void => {
   enableCoordination(state);
-  const history = state.history!;
+  const [history, coordination] = [state.history!, state.coordination!];
+  coordination.timeMs = Math.floor(timeMs);
   if (history.policy === null) {
     // Replicas may disagree about the changes up to `enabledAt`, so those must not count.
-    dischargeUpTo(history, Math.max(state.coordination!.enabledAt, state.coordination!.compacted));
+    dischargeUpTo(history, Math.max(coordination.enabledAt, coordination.compacted), "weight");
+    dischargeUpTo(history, Math.max(coordination.enabledAt, coordination.compacted), "memory");
     // The changes so far have no time. They expire as if they were made now.
     closeSegment(history);
-    history.closed = history.closed.map((segment) => ({ ...segment, lastMs: state.coordination!.timeMs }));
+    history.closed = history.closed.map((segment) => ({ ...segment, lastMs: coordination.timeMs }));
   }
   history.policy = policy;
 };
@@ -55,7 +57,8 @@ export const passTime = (state: KeyValueState, timeMs: number): void => {
   const { coordination, history } = state;
   if (coordination === null) return;
   coordination.timeMs = Math.floor(timeMs);
-  if (history!.policy !== null) trimHistory(history!, state.revision, coordination.timeMs);
+  if (history!.policy !== null)
+    trimHistory(history!, { revision: state.revision, timeMs: coordination.timeMs, indexBytes: indexBytes(state) });
   const expired = expiredLeases(coordination.leases, coordination.timeMs, expiriesMax);
   if (expired.length > 0)
     leave(
@@ -87,7 +90,7 @@ const compact = (state: KeyValueState, revision: number): StoreAnswer => {
   if (revision <= compacted) return compactedBefore(state, compacted);
   coordination.compacted = revision;
   compactHistory(state.history!, revision);
-  if (state.history!.policy !== null) dischargeUpTo(state.history!, revision);
+  if (state.history!.policy !== null) dischargeUpTo(state.history!, revision, "weight");
   return { kind: "compacted", revision: state.revision };
 };
 

@@ -66,6 +66,7 @@ export class HostedStore {
   state: KeyValueState;
   /** The steps that the last command took. */
   steps = 0;
+  #timeMs = 0;
 
   constructor(limits: Limits = {}, layout: Partial<Layout> = {}, volume: CountingVolume = new CountingVolume()) {
     this.limits = limits;
@@ -78,7 +79,7 @@ export class HostedStore {
   /** As at the first epoch. */
   adopt(memoryBytes?: number): this {
     const { propose, adopt } = this.machine.policy!;
-    adopt(this.state, propose({ hasFiles: true, memoryBytes }));
+    adopt(this.state, propose({ hasFiles: true, memoryBytes }), this.#timeMs);
     return this;
   }
 
@@ -90,6 +91,7 @@ export class HostedStore {
   }
 
   passTime(timeMs: number): void {
+    this.#timeMs = timeMs;
     this.machine.passTime!(this.state, timeMs);
     this.finish();
   }

@@ -1,7 +1,7 @@
 import type { LongPolling } from "../../replication/state-machine.ts";
 import type { Disk } from "../backend/stream.ts";
 import { countBelow } from "../backend/tree-node.ts";
-import { visitChanges } from "../history/change-log.ts";
+import { scanCostOf, visitChanges } from "../history/change-log.ts";
 import { recentRevision } from "../history/history.ts";
 import type { Bytes } from "../kv/bytes.ts";
 import type { KeyValueState } from "../kv/key-value-state.ts";
@@ -32,8 +32,14 @@ export const watchPolling = (disk: Disk): LongPolling<KeyValueState, StoreQuery,
     const changed: Bytes[] = [];
     // After a restore or a snapshot, the history may lack some of these changes.
     const isKnown = position + 1 >= history!.oldest;
-    if (isKnown) visitChanges(history!, disk, { after: position }, (key) => changed.push(key) <= listedKeysMax);
-    if (!isKnown || changed.length > listedKeysMax) return { horizon, concern: () => true };
+    let cost = 0;
+    const list = (key: Bytes): boolean => {
+      changed.push(key);
+      cost += scanCostOf(key);
+      return cost <= listedKeysMax;
+    };
+    if (isKnown) visitChanges(history!, disk, { after: position }, list);
+    if (!isKnown || cost > listedKeysMax) return { horizon, concern: () => true };
     let sorted: Bytes[] | undefined;
     return {
       topics: changed,
