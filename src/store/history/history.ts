@@ -157,7 +157,7 @@ const shareOf = (amount: number, bound: number | undefined, ofRevision: number):
   bound ? Math.min(amount, Math.ceil(bound * revisionShareMax) - ofRevision) : amount;
 
 /** The end of a tombstone's row, behind the key. */
-export const tombstoneSuffixBytes = 2 + integerBytes;
+export const tombstoneSuffixBytes: number = 2 + integerBytes;
 
 export const tombstoneBytes = (key: Bytes): number => 90 + key.length;
 
