@@ -7,7 +7,7 @@
 //   --log-mb N   instead: the start of a replica whose log has N megabytes
 //   --kills N    instead: the outage after each of N kills of the leader
 
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { measureDragonboat } from "./service/dragonboat.ts";
@@ -91,7 +91,9 @@ const bench = async (system: System): Promise<void> => {
   wholes.push({ system: system.name, memoryMb, backMs, allBackMs: await system.restartAll?.() });
 };
 
-const directory = mkdtempSync(join(option("directory") ?? tmpdir(), "quorate-bench-"));
+const parent = option("directory") ?? tmpdir();
+mkdirSync(parent, { recursive: true });
+const directory = mkdtempSync(join(parent, "quorate-bench-"));
 
 const withSystem = async (
   name: string,

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { peerProgram } from "../support/options.ts";
 import { awaitApplied } from "./catch-up.ts";
 import { buildDriver, drive } from "./etcd-driver.ts";
-import { cpuSeconds, freePort, start, terminate } from "./processes.ts";
+import { cpuSeconds, freePort, start, stopWith, terminate } from "./processes.ts";
 import type { Served, System, SystemOptions, Watches } from "./system.ts";
 import { fillOutstanding, valueBytes } from "./workload.ts";
 
@@ -108,10 +108,10 @@ export const startEtcd = async (options: SystemOptions): Promise<System> => {
     },
     revision: async () => Number((await statusOf(members[await findLeader()]!)).header.revision),
     watch: async (count) => watchAt(members[await findLeader()]!, count),
-    async restartOne() {
+    async restartOne(signal) {
       const at = ((await findLeader()) + 1) % founders.length;
       const index = Number((await statusOf(members[at]!)).raftAppliedIndex);
-      await terminate(children[at]!);
+      await stopWith(children[at]!, signal);
       children[at] = startOne(members[at]!);
       return awaitApplied(children[at], () => appliedAt(members[at]!), index);
     },

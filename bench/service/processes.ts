@@ -44,8 +44,10 @@ export const anonymousBytes = (pid: number): number => statusBytes(pid, "RssAnon
 export const start = (command: string, args: readonly string[], env: NodeJS.ProcessEnv = process.env): ChildProcess =>
   spawn(command, args, { stdio: "ignore", env });
 
-/** Sends SIGTERM, then SIGKILL after three seconds, and waits for the exit. */
-export const terminate = (child: ChildProcess): Promise<void> =>
+export const terminate = (child: ChildProcess): Promise<void> => stopWith(child, "SIGTERM");
+
+/** Sends the signal, then SIGKILL after three seconds, and waits for the exit. */
+export const stopWith = (child: ChildProcess, signal: NodeJS.Signals): Promise<void> =>
   new Promise((resolve) => {
     if (child.exitCode !== null || child.signalCode !== null) return resolve();
     const hard = setTimeout(() => child.kill("SIGKILL"), 3_000);
@@ -53,5 +55,5 @@ export const terminate = (child: ChildProcess): Promise<void> =>
       clearTimeout(hard);
       resolve();
     });
-    child.kill("SIGTERM");
+    child.kill(signal);
   });

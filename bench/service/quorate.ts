@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KeyValueClient } from "quorate/client";
 import { type Build, currentBuild } from "./builds.ts";
-import { cpuSeconds, terminate } from "./processes.ts";
+import { cpuSeconds, stopWith, terminate } from "./processes.ts";
 import { QuorateCluster } from "./quorate-cluster.ts";
 import { fill, type OpenClient, serve, watch } from "./quorate-load.ts";
 import { folderBytes, preparePageCache, readFolder } from "./restart.ts";
@@ -54,9 +54,14 @@ const restartAll = async (cluster: QuorateCluster, client: KeyValueClient): Prom
 };
 
 /** Stops a replica, runs `whileStopped`, and times its start. */
-const restart = async <T>(cluster: QuorateCluster, id: number, whileStopped: () => T) => {
+const restart = async <T>(
+  cluster: QuorateCluster,
+  id: number,
+  whileStopped: () => T,
+  signal: NodeJS.Signals = "SIGTERM",
+) => {
   const index = await indexAt(cluster, id);
-  await terminate(cluster.children.get(id)!);
+  await stopWith(cluster.children.get(id)!, signal);
   const prepared = whileStopped();
   cluster.startOne(id);
   const aliveMs = await cluster.awaitApplied(id, 0);
@@ -110,7 +115,7 @@ export const startQuorate = async (options: SystemOptions, build: Build = curren
       ),
     revision: async () => (await client.range("warm")).revision,
     watch: (count) => watch(open, count),
-    restartOne: async () => (await restart(cluster, await followerOf(client), () => ({}))).startMs,
+    restartOne: async (signal) => (await restart(cluster, await followerOf(client), () => ({}), signal)).startMs,
     addEmpty: () => addEmpty(cluster, client),
     killLeader: () => killLeader(cluster, client),
     restartAll: () => restartAll(cluster, client),

@@ -33,7 +33,7 @@ export interface System {
   /** Starts watches, each on its own key. */
   readonly watch: (count: number) => Promise<Watches>;
   /** Stops a follower and starts it. Returns the milliseconds from its start until it has applied all that it had. */
-  readonly restartOne: () => Promise<number>;
+  readonly restartOne: (signal: NodeJS.Signals) => Promise<number>;
   /** Adds a replica without data as a learner. Returns the milliseconds until it has caught up. */
   readonly addEmpty: () => Promise<number>;
   /** Kills the leader and returns the milliseconds until a put succeeds. Then restarts the killed replica. */

@@ -30,11 +30,12 @@ export const start: Row = {
   quotaBytes: (size) => 4 * size * startValueBytes,
   async measure(system, { size, rounds }) {
     await system.fill({ kind: "keys", count: size, valueBytes: startValueBytes });
+    const afterKillMs = await system.restartOne("SIGKILL");
     const tookMs: number[] = [];
-    for (let round = 0; round < rounds; round++) tookMs.push(await system.restartOne());
+    for (let round = 0; round < rounds; round++) tookMs.push(await system.restartOne("SIGTERM"));
     return [
-      { what: "start of a follower, median, ms", value: median(tookMs) },
-      { what: "first start after the writes, ms", value: tookMs[0]! },
+      { what: "start of a follower after SIGKILL, ms", value: afterKillMs },
+      { what: "start after SIGTERM, median, ms", value: median(tookMs) },
     ];
   },
 };

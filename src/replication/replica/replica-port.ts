@@ -75,6 +75,8 @@ export interface ServiceReplica<Command, Answer, Query, Result> extends Port {
     readonly takeCommands: (takes: boolean) => void;
     /** Records the features that another replica announces whenever a session with it opens. */
     readonly learnFeatures: (peer: NodeId, features: readonly string[]) => void;
+    /** Takes a checkpoint if that shortens the next start. The replica keeps working. Absent with PBFT. */
+    readonly prepareStop?: () => void;
     /** Starts a backup: a portable snapshot that the caller pulls. Absent with PBFT, like the next two. */
     readonly beginBackup?: (id: number, consistency: Consistency) => void;
     /** Requests the next chunks of a backup that has begun. */
@@ -83,6 +85,8 @@ export interface ServiceReplica<Command, Answer, Query, Result> extends Port {
     readonly endBackup?: (id: number) => void;
   };
   readonly indications: {
+    /** The answer to `prepareStop`. */
+    readonly stopPrepared?: () => void;
     /** The answer to `beginBackup` or `continueBackup`. */
     readonly backedUp?: (id: number, step: BackupStep) => void;
     /** A message to send to a client. */

@@ -128,6 +128,8 @@ export interface ReplicaState<Query> {
   hasCheckpoint?: true;
   /** The state machine has given up files since the last snapshot began. */
   hasUnusedFiles?: true;
+  /** The host waits for the current checkpoint, and then stops the replica. */
+  isStopping?: true;
   /** The number of chunks in the last snapshot, as a measure of the state's size. */
   chunks: number;
   readonly hashes: HashReports;

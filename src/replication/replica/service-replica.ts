@@ -29,6 +29,7 @@ import {
   onSnapshotSaved,
   onUnusedFiles,
   openFiles,
+  prepareStop,
 } from "./snapshots.ts";
 import { onHashed, onPeerHash, reportStatus } from "./status.ts";
 
@@ -126,6 +127,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
         takeCommands: (s, io, takes) => setDiskSpace(s, io.log, takes),
         learnFeatures: (s, _io, peer, features) => void s.features.set(peer, features),
         operate: (s, io, id, operation) => operate(s, io, settings, id, operation),
+        prepareStop: (s, io) => prepareStop(s, io, settings),
         ...backupRequests,
       },
       log: {
@@ -137,7 +139,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
         restored: onSnapshotChunk,
         restoredWithFiles: (s, io, index, chunk, isLast, files) =>
           onSnapshotChunk(s, io, index, 0, chunk, isLast, files),
-        snapshotSaved: (s, _io, index) => onSnapshotSaved(s, index),
+        snapshotSaved: onSnapshotSaved,
         membership(s, _io, configuration) {
           s.configuration = configuration;
         },

@@ -44,10 +44,7 @@ export const onUnusedFiles = (s: Replica, io: ReplicaIO, names: readonly string[
   io.log.dropFiles!(names);
 };
 
-/** Counts an applied entry, and starts a snapshot if one is due. */
-export const countEntry = (s: Replica, io: ReplicaIO, settings: Settings, index: number, entry: Entry): void => {
-  s.weight += Math.max(weightOf(entry), takesCheckpoints(s, io, settings) ? weightByBytes(entry) : 0);
-  if (s.takingAt !== null || !isSnapshotDue(s, io, settings, entry)) return;
+const beginSnapshot = (s: Replica, io: ReplicaIO, settings: Settings, index: number): void => {
   io.mark("a snapshot");
   // More entries may be applied before the snapshot starts, so its first chunk corrects this index.
   s.takingAt = index;
@@ -56,6 +53,23 @@ export const countEntry = (s: Replica, io: ReplicaIO, settings: Settings, index:
   if (takesCheckpoints(s, io, settings)) io.machine.snapshot(true);
   else io.machine.snapshot();
   io.timers.slice.set(0);
+};
+
+/** Counts an applied entry, and starts a snapshot if one is due. */
+export const countEntry = (s: Replica, io: ReplicaIO, settings: Settings, index: number, entry: Entry): void => {
+  s.weight += Math.max(weightOf(entry), takesCheckpoints(s, io, settings) ? weightByBytes(entry) : 0);
+  if (s.takingAt === null && isSnapshotDue(s, io, settings, entry)) beginSnapshot(s, io, settings, index);
+};
+
+/** Replaying fewer commands takes less time than starting a process. */
+const commandsBeforeStopMin = 10_000;
+
+/** Takes a checkpoint if the next start would otherwise replay many commands. */
+export const prepareStop = (s: Replica, io: ReplicaIO, settings: Settings): void => {
+  const isWorthIt = s.takingAt !== null || s.weight - s.snapshotWeight >= commandsBeforeStopMin;
+  if (!isWorthIt || !takesCheckpoints(s, io, settings)) return io.up.stopPrepared!();
+  s.isStopping = true;
+  if (s.takingAt === null) beginSnapshot(s, io, settings, s.applied);
 };
 
 /** Passes a chunk of the new snapshot to the log, and schedules the next one. */
@@ -89,6 +103,8 @@ export const onSnapshotChunk = (
 ): void => {
   if (files !== undefined) s.hasCheckpoint = true;
   if (number === 0) s.takingAt = null;
+  // No snapshot may begin during the restore.
+  s.snapshotWeight = s.weight;
   if (chunk.kind === "service") s.timeline = chunk.timeline ?? null;
   s.chunks = number + 1;
   if (isLast) s.commit = Math.max(s.commit, index);
@@ -96,9 +112,10 @@ export const onSnapshotChunk = (
   else io.machine.restoreWithFiles!(index, chunk, files);
 };
 
-export const onSnapshotSaved = (s: Replica, index: number): void => {
+export const onSnapshotSaved = (s: Replica, io: ReplicaIO, index: number): void => {
   s.snapshotAt = Math.max(s.snapshotAt, index);
   if (s.takingAt === index) s.takingAt = null;
+  if (s.isStopping === true) io.up.stopPrepared!();
 };
 
 /** The state machine has restored a snapshot. */

@@ -26,6 +26,8 @@ export interface ReplicaNodeEvents extends ReplicaListener {
   readonly onFailure: (error: Error) => void;
 }
 
+const prepareStopMsMax = 2_500;
+
 /**
  * The stack of a replica on its host. Connects the two: the stack learns about disk space and the features of peers, and
  * the host learns the addresses that the log records.
@@ -43,12 +45,14 @@ export class ReplicaNode {
   #isSpaceLow = false;
   #isDetached = false;
   #firstStatus: { readonly resolve: () => void; readonly reject: (error: Error) => void } | null = null;
+  #endPreparing: (() => void) | null = null;
 
   readonly #indications = {
     reply: (client, message) => this.#events.onReply(client, message),
     status: (status) => this.#onStatus(status),
     operated: (operation, refusal, leader) => this.#events.onOperated(operation, refusal, leader),
     backedUp: (id, step) => this.#events.onBackup(id, step),
+    stopPrepared: () => this.#endPreparing?.(),
     addresses: (addresses) => this.#onAddresses(addresses),
     diverged: (index, peer) => this.#events.onEvent({ kind: "diverged", index, peer }),
   } satisfies Partial<ReplicaPort["indications"]>;
@@ -123,6 +127,7 @@ export class ReplicaNode {
       onEvent: (event) => this.#onHostEvent(event),
       onFailure: (error) => {
         this.detach();
+        this.#endPreparing?.();
         this.#firstStatus?.reject(error);
         events.onFailure(error);
       },
@@ -170,6 +175,19 @@ export class ReplicaNode {
       unlinked: [...refusals].map(([id, why]) => ({ id, why })),
       ...(waitsFor === null ? {} : { waitsFor }),
     };
+  }
+
+  /** Resolves after a checkpoint, if one shortens the next start. A full or slow disk must not hold up the stop. */
+  async prepareStop(): Promise<void> {
+    const { requests } = this;
+    if (requests.prepareStop === undefined || this.#isSpaceLow) return;
+    let late: NodeJS.Timeout | undefined;
+    await new Promise<void>((resolve) => {
+      late = setTimeout(resolve, prepareStopMsMax);
+      this.#endPreparing = resolve;
+      requests.prepareStop!();
+    });
+    clearTimeout(late);
   }
 
   /** Ignores all further `requests`. */

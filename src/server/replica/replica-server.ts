@@ -183,6 +183,7 @@ export class ReplicaServer implements AsyncDisposable {
 
   async #close(): Promise<void> {
     this.#ignoreSignal();
+    await this.#node.prepareStop();
     await this.#stopServing();
     await this.#node.close();
   }

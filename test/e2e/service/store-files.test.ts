@@ -53,6 +53,22 @@ it("a short absence is made up from the log, a long one by the files, and the hi
   expect(replicas.failures).toEqual([]);
 });
 
+it("a replica that stops after many commands takes a checkpoint first", async () => {
+  await using replicas = await LocalReplicas.start({
+    service: replicatedService(keyValueMachine()) as AnyService,
+    replicas: 1,
+  });
+  await using kv = await connect(replicas);
+  // A command counts once for each KiB.
+  await putMany(kv, 0, 250);
+  const { applied } = replicas.servers.get(0)!.status();
+  await replicas.stopOne(0);
+  const again = await replicas.startOne(0);
+  await eventually("it has started", () => again.status().applied >= applied);
+  expect(again.status().snapshot).toBeGreaterThanOrEqual(applied);
+  expect(decode((await kv.get("key 49"))?.value)).toBe(textOf(249));
+});
+
 it("a flipped bit in a file of the store ends the replica, and is never served", async () => {
   await using replicas = await LocalReplicas.start({ service, replicas: 1 });
   const keys = Array.from({ length: 3_000 }, (_, number) => `key ${number % 500}`);
