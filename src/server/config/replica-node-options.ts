@@ -6,5 +6,5 @@ export const replicaNodeOptions: readonly string[] = [
   "--no-parallel-scavenge",
   // Values lie outside the heap, but count towards its limit. With a small heap, every few megabytes of them would
   // start a full collection.
-  "--initial-old-space-size=128",
+  "--initial-old-space-size=48",
 ];

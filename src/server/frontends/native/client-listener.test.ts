@@ -23,7 +23,8 @@ class FakeSocket extends EventEmitter {
 
   setKeepAlive(): void {}
 
-  write(): boolean {
+  write(_bytes: Uint8Array, done: () => void): boolean {
+    done();
     return true;
   }
 
@@ -209,22 +210,6 @@ describe("ClientListener", () => {
     expect(seen.messages.length).toBeGreaterThan(connections);
     expect(seen.refused.length).toBeGreaterThan(connections / 4);
     expect(responders.size).toBe(0);
-  });
-
-  it("passes a delayed request on before it reports that its client has left", async () => {
-    const { seen, say } = await listening();
-    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
-    try {
-      const command = framed(requests[1]);
-      for (let client = 0; client < 64; client++) say(hello, command);
-      vi.advanceTimersByTime(50);
-      const socket = say(hello, command);
-      expect(seen.messages).toHaveLength(64);
-      socket.emit("close");
-      expect([seen.messages.length, seen.left]).toEqual([65, 1]);
-    } finally {
-      vi.useRealTimers();
-    }
   });
 
   it("reports 1,000 connections dropped at `connectionsMax` only once", async () => {

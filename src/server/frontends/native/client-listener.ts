@@ -12,7 +12,6 @@ import { type ClientLimits, defaultClientLimits } from "../client-limits.ts";
 import { detectHttp } from "../http/detect-http.ts";
 import type { ClientSocketServer } from "../socket-server.ts";
 import { NativeConnection, type NativeProtocolOptions } from "./native-connection.ts";
-import { RequestBatcher } from "./request-batcher.ts";
 
 /** Interval between two reports of connections closed because there were too many. */
 const dropReportMs = 10_000;
@@ -31,7 +30,6 @@ export class ClientListener {
   readonly #socketServer: ClientSocketServer;
   readonly #options: ClientListenerOptions;
   readonly #limits: ClientLimits;
-  readonly #batcher: RequestBatcher;
   /** The native clients whose greeting was accepted. */
   readonly #clients = new Set<FrameSocket>();
   #livenessTimer: NodeJS.Timeout | undefined;
@@ -43,7 +41,6 @@ export class ClientListener {
   constructor(socketServer: ClientSocketServer, options: ClientListenerOptions) {
     this.#socketServer = socketServer;
     this.#options = options;
-    this.#batcher = new RequestBatcher(options.handler);
     this.#limits = { ...defaultClientLimits, ...options.limits };
   }
 
@@ -82,7 +79,6 @@ export class ClientListener {
   /** Closes all connections after sending what is waiting. */
   async close(): Promise<void> {
     clearInterval(this.#livenessTimer);
-    this.#batcher.release();
     const closed = new Promise<void>((resolve) => this.#socketServer.server.close(() => resolve()));
     for (const socket of this.#clients) socket.close();
     setTimeout(() => {
@@ -130,7 +126,6 @@ export class ClientListener {
   #serveNative(socket: Socket, identity: Identity, helloTimer: NodeJS.Timeout): void {
     const { frames } = new NativeConnection(socket, identity, {
       ...this.#options,
-      batcher: this.#batcher,
       limits: this.#limits,
       onGreeting: (isAccepted) => {
         clearTimeout(helloTimer);

@@ -14,7 +14,6 @@ import type {
   ReplicaResponse,
 } from "../../requests/request-handler.ts";
 import { type ClientLimits, slowBytes } from "../client-limits.ts";
-import type { RequestBatcher } from "./request-batcher.ts";
 
 const helloBytesMax = 1_024;
 /** Time for a slow client to read everything that is waiting. Its unfinished result keeps an old state in memory. */
@@ -35,7 +34,6 @@ export interface NativeProtocolOptions {
 
 export interface NativeConnectionOptions extends NativeProtocolOptions {
   readonly handler: FrontEndHandler;
-  readonly batcher: RequestBatcher;
   readonly limits: ClientLimits;
   /** The first frame has arrived. `isAccepted` says whether it was a valid greeting. */
   readonly onGreeting: (isAccepted: boolean) => void;
@@ -63,7 +61,7 @@ export class NativeConnection {
       {
         onValue: (value) => {
           if (this.#connection === null) this.#onHello(value);
-          else options.batcher.handle(this.#connection, this.#validated(value));
+          else options.handler.handle(this.#connection, this.#validated(value));
         },
         onDrained: () => {
           if (this.#clearSlow() && this.#connection !== null) options.handler.setKeepsUp(this.#connection, true);
@@ -131,15 +129,12 @@ export class NativeConnection {
   }
 
   #onEnd(error: Error | null): void {
-    const { handler, batcher, onEnd, onRefused } = this.#options;
+    const { handler, onEnd, onRefused } = this.#options;
     const connection = this.#connection;
     this.#connection = null;
     this.#clearSlow();
     onEnd();
-    if (connection !== null) {
-      batcher.releaseFor(connection);
-      handler.close(connection);
-    }
+    if (connection !== null) handler.close(connection);
     // A client that crashed or disconnected was not refused.
     if (error !== null && !(connection !== null && isDisconnect(error))) onRefused(error);
   }
