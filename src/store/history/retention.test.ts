@@ -266,3 +266,13 @@ it("a store whose index fills the leader's memory refuses new keys, and takes ot
   store.apply({ kind: "delete", ...prefixKeys("1") });
   expect(outcomeOf(put("new"))).toEqual(["done", "done"]);
 });
+
+it("cleaning goes on until all old tombstones are removed", () => {
+  const store = new HostedStore({ retention: "off" }, { batchKeys: 2 }).adopt();
+  repeat(100, (at) => store.apply(put(`${at}`, 0)));
+  store.apply({ kind: "delete", ...prefixKeys("") });
+  store.apply(put("a"));
+  store.apply({ kind: "compact", revision: store.state.revision });
+  store.clean();
+  expect(store.state.history!.tombstones.size).toBe(0);
+});

@@ -1,0 +1,26 @@
+import { expect, it } from "vitest";
+import { HostedStore } from "../test-support/hosted-store.ts";
+import type { KeyValueOperation } from "./key-value-types.ts";
+
+const put = (key: string, value = "") => ({ kind: "put", key, value }) as const;
+const transaction = (fields) =>
+  ({ kind: "transaction", compare: [], success: [], failure: [], ...fields }) as KeyValueOperation;
+
+it("a transaction writes nothing if a later comparison of many keys exceeds its work", () => {
+  const store = new HostedStore().adopt();
+  const value = "x".repeat(1_000_000);
+  for (let at = 0; at < 20; at++) store.apply(put(`many/${at}`, value));
+  const compare = [{ key: "many/", end: "many0", target: "value", relation: "=", value }];
+  const command = transaction({ success: [put("first"), transaction({ compare })] });
+  expect(store.apply(command)).toMatchObject({ why: "too large" });
+  expect(store.query({ key: "first" })).toMatchObject({ revision: 21, response: { count: 0 } });
+});
+
+it.each(["success", "failure"])(
+  "before coordination, a lease in the %s branch is malformed, as for 0.1.0",
+  (branch) => {
+    const command = transaction({ [branch]: [{ ...put("a"), lease: 0 }] });
+    expect(new HostedStore().apply(command, false)).toMatchObject({ why: "malformed" });
+    expect(new HostedStore().adopt().apply(command).kind).toBe("done");
+  },
+);
