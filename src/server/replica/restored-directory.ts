@@ -116,6 +116,11 @@ export class RestoredDirectory implements AsyncDisposable {
     await this.#identify(this.#written!.id, this.#written!.features);
   }
 
+  /** Whether a replica would refuse the directory, because the restore has begun and is not committed. */
+  get isUnfinished(): boolean {
+    return this.#isUnfinished;
+  }
+
   /** Frees the space of an unfinished restore, and unlocks the directory. */
   async [Symbol.asyncDispose](): Promise<void> {
     // The next restore removes what is left.

@@ -138,7 +138,7 @@ describe("the store", () => {
     const cut = `${cluster.file}.cut`;
     writeFileSync(cut, readFileSync(cluster.file).subarray(0, -1));
     expect(await quorateHere(["snapshot", "verify", cut])).toMatchObject(refused(64, /is truncated/));
-    expect(await cluster.restoreOne(0, cut)).toMatchObject(refused(64, /is truncated/));
+    expect(await cluster.restoreOne(0, cut)).toMatchObject(refused(64, /is truncated.*restore is unfinished/s));
     await expect(cluster.restart()).rejects.toThrow(/did not finish/);
     expect(await cluster.restoreOne(0)).toMatchObject(done);
     await cluster.restart();

@@ -52,6 +52,10 @@ const restoreAll = async (
     }
     for (const directory of directories) await directory.commit();
     return verified!;
+  } catch (error) {
+    if (error instanceof Error && directories.some(({ isUnfinished }) => isUnfinished))
+      error.message = `${error.message.replace(/\.$/, "")}. The restore is unfinished: repeat it before you start the replica.`;
+    throw error;
   } finally {
     for (const directory of directories) await directory[Symbol.asyncDispose]();
   }
@@ -80,8 +84,8 @@ export const restore = async (path: string, flags: RestoreFlags): Promise<number
   }
   const lines = replicas.map(({ member, restoreId }) => `replica ${member} is restored, with id ${restoreId}\n`);
   const others = replicas[0]!.voters.filter((voter) => !replicas.some(({ member }) => member === voter));
-  const next =
-    others.length === 0 ? "" : `Restore replica ${others.join(", ")} too, from the same file and with --id ${id}.\n`;
+  const named = `${others.length === 1 ? "replica" : "replicas"} ${new Intl.ListFormat("en-GB").format(others.map(String))}`;
+  const next = others.length === 0 ? "" : `Restore ${named} too, from the same file and with --id ${id}.\n`;
   print(
     `${path}\n${snapshotText(verified)}${lines.join("")}${next}When the cluster starts, it raises its revisions and ends leases and watches.\n`,
   );
