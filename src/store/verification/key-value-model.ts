@@ -315,7 +315,7 @@ export const emptyModel: ModelStore = { revision: 1, entries: [], changes: [], o
 
 /**
  * A reference model of the key-value store, on a sorted list. It shares no code with the store, so histories that are
- * checked against it also reveal bugs in the store's commands. Commands must be well-formed.
+ * checked against it also reveal bugs in the store's commands. Commands must be well-formed, and read no old revision.
  */
 export const keyValueModel = (
   limits: ModelLimits,
@@ -323,10 +323,12 @@ export const keyValueModel = (
   specificationOf<ModelStore, MachineInput<KeyValueOperation, RangeRequest>, KeyValueAnswer | KeyValueResult>({
     name: "key-value store",
     init: () => emptyModel,
-    apply: (state, input) =>
-      input.kind === "query"
-        ? { state, output: queryModel(state, input.query, limits) }
-        : executeOnModel(state, input.command, limits),
+    apply(state, input) {
+      if (input.kind === "query") return { state, output: queryModel(state, input.query, limits) };
+      const { state: after, output } = executeOnModel(state, input.command, limits);
+      // With the changes, no two orders of the same commands would end in the same state, and a search would try them all.
+      return { state: { ...after, changes: [], oldest: after.revision }, output };
+    },
     readOnly: (input) => input.kind === "query",
     describe: describeMachineCall,
   });
