@@ -3,7 +3,7 @@ import { HostedStore } from "../test-support/hosted-store.ts";
 import type { KeyValueOperation } from "./key-value-types.ts";
 
 const put = (key: string, value = "") => ({ kind: "put", key, value }) as const;
-const transaction = (fields) =>
+const transaction = (fields: object) =>
   ({ kind: "transaction", compare: [], success: [], failure: [], ...fields }) as KeyValueOperation;
 
 it("a transaction writes nothing if a later comparison of many keys exceeds its work", () => {
