@@ -23,8 +23,7 @@ class FakeSocket extends EventEmitter {
 
   setKeepAlive(): void {}
 
-  write(_bytes: Uint8Array, done: () => void): boolean {
-    done();
+  write(): boolean {
     return true;
   }
 
