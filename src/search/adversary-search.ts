@@ -1,6 +1,7 @@
 import type { Verdict } from "../check/index.ts";
 import { type Fairness, followSchedule, keepUndecided, type UndecidedRun } from "../explore/index.ts";
 import { hashPlain, type Trace, toHex } from "../model/index.ts";
+import { listed } from "../model/text/lists.ts";
 import { grouped } from "../model/text/numbers.ts";
 import { type Prepared, replayString } from "../simulate/index.ts";
 import { withViolation } from "../trace/index.ts";
@@ -29,9 +30,6 @@ export interface AdversaryFinding {
   readonly report: AdversaryReport;
   readonly trace: Trace;
 }
-
-const listed = (parts: readonly string[]): string =>
-  parts.length < 2 ? parts.join("") : `${parts.slice(0, -1).join(", ")} and ${parts.at(-1)}`;
 
 /** `ballot, promised and refused are 3 higher, attempts and round are 1 higher` */
 const raisedText = ({ raised }: Fairness): string => {

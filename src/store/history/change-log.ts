@@ -140,8 +140,11 @@ export const logChange = (history: History, disk: Disk, key: Bytes, change: Chan
   return { link, anchor: (replaced.version + 1) % anchorEvery === 0 ? link : replaced.anchor };
 };
 
+/** Reading this much of a key takes as long as looking at a change. */
+export const keyBytesPerScan = 512;
+
 /** What looking at a change costs, where one with a short key costs 1. */
-export const scanCostOf = (key: Bytes): number => 1 + (key.length >>> 9);
+export const scanCostOf = (key: Bytes): number => 1 + Math.floor(key.length / keyBytesPerScan);
 
 /** Receives changes until it returns false. */
 export type ChangeVisitor = (key: Bytes, header: Header) => boolean;

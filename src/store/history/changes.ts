@@ -7,7 +7,16 @@ import { type KeyValueState, leaseOfKey, oldestNeeded } from "../kv/key-value-st
 import { compactedBefore, refusal } from "../kv/refusal.ts";
 import { liesIn, spanOf } from "../kv/span.ts";
 import type { ChangesRequest, StoreEvent, StoreResult } from "../leases/coordination-types.ts";
-import { type Change, changeOf, type Header, placeOf, revisionOf, scanCostOf, visitChanges } from "./change-log.ts";
+import {
+  type Change,
+  changeOf,
+  type Header,
+  keyBytesPerScan,
+  placeOf,
+  revisionOf,
+  scanCostOf,
+  visitChanges,
+} from "./change-log.ts";
 import { sparseChanges } from "./sparse-changes.ts";
 import { tombstoneFor, type Version, versionAt } from "./versions.ts";
 
@@ -17,7 +26,7 @@ const scannedMax = 16_384;
 /** The most that a result may hold for a reader that doesn't accept split revisions. Release 0.2.0 kept no more. */
 const wholeEventsMax = 110_000;
 const wholeBytesMax = 41_943_040;
-const wholeScannedMax = wholeEventsMax + wholeBytesMax / 512;
+const wholeScannedMax = wholeEventsMax + wholeBytesMax / keyBytesPerScan;
 /** The work of looking at one change. */
 const changeWork = 16;
 

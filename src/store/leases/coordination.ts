@@ -33,8 +33,9 @@ export const adoptPolicy = (state: KeyValueState, policy: Policy, timeMs: number
   coordination.timeMs = Math.floor(timeMs);
   if (history.policy === null) {
     // Replicas may disagree about the changes up to `enabledAt`, so those must not count.
-    dischargeUpTo(history, Math.max(coordination.enabledAt, coordination.compacted), "weight");
-    dischargeUpTo(history, Math.max(coordination.enabledAt, coordination.compacted), "memory");
+    const disputed = Math.max(coordination.enabledAt, coordination.compacted);
+    dischargeUpTo(history, disputed, "weight");
+    dischargeUpTo(history, disputed, "memory");
     // The changes so far have no time. They expire as if they were made now.
     closeSegment(history);
     history.closed = history.closed.map((segment) => ({ ...segment, lastMs: coordination.timeMs }));

@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { statSync } from "node:fs";
 import type { SnapshotReader, VerifiedSnapshot } from "../../../../client/backup/snapshot-reader.ts";
+import { listed } from "../../../../model/text/lists.ts";
 import { usage } from "../../../../runners/cli-error.ts";
 import { type AnyService, type ReplicaConfiguration, readReplicaConfiguration } from "../../../../server/index.ts";
 import { RestoredDirectory } from "../../../../server/replica/restored-directory.ts";
@@ -84,7 +85,7 @@ export const restore = async (path: string, flags: RestoreFlags): Promise<number
   }
   const lines = replicas.map(({ member, restoreId }) => `replica ${member} is restored, with id ${restoreId}\n`);
   const others = replicas[0]!.voters.filter((voter) => !replicas.some(({ member }) => member === voter));
-  const named = `${others.length === 1 ? "replica" : "replicas"} ${new Intl.ListFormat("en-GB").format(others.map(String))}`;
+  const named = `${others.length === 1 ? "replica" : "replicas"} ${listed(others.map(String))}`;
   const next = others.length === 0 ? "" : `Restore ${named} too, from the same file and with --id ${id}.\n`;
   print(
     `${path}\n${snapshotText(verified)}${lines.join("")}${next}When the cluster starts, it raises its revisions and ends leases and watches.\n`,
