@@ -24,3 +24,10 @@ it.each(["success", "failure"])(
     expect(new HostedStore().adopt().apply(command).kind).toBe("done");
   },
 );
+
+it("a value that a transaction replaces on a draft is released only once", () => {
+  const store = new HostedStore().adopt();
+  for (const key of ["kept", "replaced", "deleted"]) store.apply(put(key, "x".repeat(100)));
+  store.apply(transaction({ success: [put("replaced", "y"), { kind: "delete", key: "d", end: "e" }] }));
+  expect([...store.state.values.usage.values()]).toMatchObject([{ bytes: 301, liveBytes: 101 }]);
+});

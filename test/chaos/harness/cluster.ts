@@ -161,7 +161,7 @@ export class Cluster {
   }
 
   /** Kills a replica in the middle of some work, or at the timeout. Starts it if needed. Returns whether that work came. */
-  async killDuring(id: number, moment: Moment, timeoutMs: number): Promise<boolean> {
+  async killDuring(id: number, moment: Moment, skipped: number, timeoutMs: number): Promise<boolean> {
     const { child } = this.#processes.get(id) ?? this.#spawn(id);
     const hasCome = await new Promise<boolean>((resolve) => {
       const late = setTimeout(resolve, timeoutMs, false);
@@ -170,7 +170,7 @@ export class Cluster {
         clearTimeout(late);
         resolve(true);
       });
-      this.#send(id, { kind: "freeze", moment });
+      this.#send(id, { kind: "freeze", moment, skipped });
     });
     await this.kill(id);
     return hasCome;

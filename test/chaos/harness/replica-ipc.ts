@@ -44,7 +44,7 @@ export type ReplicaCommand =
   | { readonly kind: "space"; readonly space: Space }
   | { readonly kind: "routes"; readonly routes: Routes }
   /** The replica freezes at the next such moment, and reports that. */
-  | { readonly kind: "freeze"; readonly moment: Moment };
+  | { readonly kind: "freeze"; readonly moment: Moment; readonly skipped: number };
 
 /** The consensus status that a replica reports periodically. */
 export interface ConsensusStatus {

@@ -56,7 +56,7 @@ const main = async (replicaOptions: ReplicaOptions): Promise<void> => {
   process.on("disconnect", () => process.exit(0));
   process.on("message", (command: ReplicaCommand) => {
     if (command.kind === "routes") return setRoutes(command.routes);
-    if (command.kind === "freeze") return moments.freezeAt(command.moment);
+    if (command.kind === "freeze") return moments.freezeAt(command.moment, command.skipped);
     space = command.space;
     if (isServing) disk.setSpace(space);
   });

@@ -15,9 +15,9 @@ export class StorageMoments {
     this.#onFreeze = onFreeze;
   }
 
-  freezeAt(moment: Moment): void {
+  freezeAt(moment: Moment, skipped: number): void {
     this.#awaited = moment;
-    this.#left = Math.floor(Math.random() * 12);
+    this.#left = skipped;
   }
 
   /** Options with default settings and a plain disk, whose work is observed. */

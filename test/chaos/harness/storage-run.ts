@@ -73,14 +73,15 @@ const killDuring = async (
   kv: KeyValueClient,
   load: StorageLoad,
   moment: Moment,
+  skipped: number,
   [one, other]: readonly number[],
 ) => {
   if (moment === "a restore") await cluster.kill(one!);
   if (moment === "receiving files") await fallBehind(cluster, load, one!);
-  if (moment !== "sending files") return cluster.killDuring(one!, moment, momentMsMax);
+  if (moment !== "sending files") return cluster.killDuring(one!, moment, skipped, momentMsMax);
   await kv.connection.transferLeadership(one!).catch(() => undefined);
   await fallBehind(cluster, load, other!);
-  return (await Promise.all([cluster.killDuring(one!, moment, momentMsMax), cluster.startOne(other!)]))[0];
+  return (await Promise.all([cluster.killDuring(one!, moment, skipped, momentMsMax), cluster.startOne(other!)]))[0];
 };
 
 const peaksOf = (samples: readonly number[]): readonly number[] =>
@@ -115,7 +116,9 @@ export const runStorage = async (directory: string, options: ChaosOptions): Prom
       for (const moment of kills["a checkpoint"] === undefined ? moments : random.shuffled(moments)) {
         if (!isFine()) break;
         const victims = random.shuffled(cluster.members.filter((id) => id !== spared));
-        const isHit = await killDuring(cluster, kv, load, moment, victims);
+        // The work of a young store may have only a few steps.
+        const skipped = Math.floor(random.between(0, Math.min(12, 2 + (kills[moment] ?? 0))));
+        const isHit = await killDuring(cluster, kv, load, moment, skipped, victims);
         if (isHit) kills[moment] = (kills[moment] ?? 0) + 1;
         const at = `${Math.round((performance.now() - startedAtMs) / 1_000)} s, ${load.operations} operations`;
         process.stderr.write(`${at}: ${isHit ? "killed during" : "waited in vain for"} ${moment}\n`);

@@ -90,8 +90,9 @@ const callOf = (command: StoreCommand, nextLease: number): [path: string, body: 
 /** Returns etcd's response in the store's format. etcd's errors carry no revision. */
 export const answerOfEtcd = async (etcd: EtcdGateway, command: StoreCommand, nextLease = 0): Promise<object> => {
   const whole = await etcd.call(...callOf(command, nextLease));
-  if (whole.error !== undefined)
-    return { kind: "refused", why: refusals.find(([text]) => String(whole.error).includes(text))?.[1] ?? whole.error };
+  const { message } = whole;
+  if (message !== undefined)
+    return { kind: "refused", why: refusals.find(([text]) => message.includes(text))?.[1] ?? message };
   const reply = whole.result ?? whole;
   const revision = Number(reply.header.revision);
   if (command.kind === "revoke") return { kind: "revoked", revision };
