@@ -6,11 +6,14 @@ const put = (key: string, value = "") => ({ kind: "put", key, value }) as const;
 const transaction = (fields: object) =>
   ({ kind: "transaction", compare: [], success: [], failure: [], ...fields }) as KeyValueOperation;
 
-it("a transaction writes nothing if a later comparison of many keys exceeds its work", () => {
+const value = "x".repeat(1_000_000);
+
+it.each([
+  ["one of a range", [{ key: "many/", end: "many0", target: "value", relation: "=", value }]],
+  ["many of one key", Array(20).fill({ key: "many/0", target: "value", relation: "!=", value: "" })],
+])("a transaction writes nothing if later comparisons exceed its work: %s", (_name, compare) => {
   const store = new HostedStore().adopt();
-  const value = "x".repeat(1_000_000);
   for (let at = 0; at < 20; at++) store.apply(put(`many/${at}`, value));
-  const compare = [{ key: "many/", end: "many0", target: "value", relation: "=", value }];
   const command = transaction({ success: [put("first"), transaction({ compare })] });
   expect(store.apply(command)).toMatchObject({ why: "too large" });
   expect(store.query({ key: "first" })).toMatchObject({ revision: 21, response: { count: 0 } });
