@@ -250,6 +250,8 @@ const onMatch = (
     if (progress.nextIndex <= index) progress.nextIndex = index + 1;
     freeInflight(progress, index);
   }
+  // Should it fail now, it is an absent follower like any other, for which less of the log is kept.
+  if (progress.installs !== undefined && index >= s.commitIndex) delete progress.installs;
   if (index > s.commitIndex) commitByCounting(s, io, settings, leading);
   if (leading.change !== null) continueChange(s, io, settings, leading);
   if (leading.transfer !== null) handOver(s, io, settings, leading);
