@@ -167,6 +167,18 @@ describe("a leader", () => {
     expect(answersOf(host, "appended").map(([id]) => id)).toEqual([3]);
   });
 
+  it("a follower that was sent files has no claim to more log once it has caught up", () => {
+    const host = leader();
+    const progress = (host.machine.at("")!.state as RaftState).leading!.progress[2]!;
+    progress.installs = 0;
+    const reply = { kind: "AppendEntriesReply", term: 1, success: true, hintIndex: 0, hintTerm: 0, round: 0 } as const;
+    hear(host, 1, { ...reply, matchIndex: 1 });
+    hear(host, 2, { ...reply, matchIndex: 0 });
+    expect(progress.installs).toBe(0);
+    hear(host, 2, { ...reply, matchIndex: 1 });
+    expect(progress.installs).toBeUndefined();
+  });
+
   it("a leader sends entries before they are durable, but counts its own copy only afterwards", () => {
     const host = leader();
     const reply = { kind: "AppendEntriesReply", term: 1, success: true, hintIndex: 0, hintTerm: 0, round: 0 } as const;
