@@ -39,6 +39,7 @@ const rateDefault = 1_500;
 const momentMsMax = 120_000;
 /** This replica is never killed. */
 const spared = 0;
+const transfersMax = 20;
 const levelSecondsMin = 600;
 const growthMax = 1.25;
 
@@ -79,8 +80,12 @@ const killDuring = async (
   if (moment === "a restore") await cluster.kill(one!);
   if (moment === "receiving files") await fallBehind(cluster, load, one!);
   if (moment !== "sending files") return cluster.killDuring(one!, moment, skipped, momentMsMax);
-  await kv.connection.transferLeadership(one!).catch(() => undefined);
   await fallBehind(cluster, load, other!);
+  // Only the leader sends files. A transfer fails while its target is still catching up.
+  for (let attempt = 0; attempt < transfersMax && cluster.leader !== one; attempt++) {
+    await kv.connection.transferLeadership(one!).catch((error) => process.stderr.write(`${error}\n`));
+    await waitUntil(() => cluster.leader === one, 2_000);
+  }
   return (await Promise.all([cluster.killDuring(one!, moment, skipped, momentMsMax), cluster.startOne(other!)]))[0];
 };
 
