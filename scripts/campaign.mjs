@@ -1,17 +1,17 @@
 // `npm run campaign`: the checks that are too slow for `npm test`. It runs all tests with more seeds, including
-// *.long.test.ts, and then the chaos run. `npm run campaign -- tests|chaos` runs one part, and `--chaos-seconds N` sets
-// how long faults are injected.
+// *.long.test.ts, then those in Chromium, and then the chaos run. `npm run campaign -- tests|web|chaos` runs one part, and
+// `--chaos-seconds N` sets how long faults are injected.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { ensureReady, refuse, root } from "./build/setup.mjs";
 
-const parts = ["tests", "chaos"];
+const parts = ["tests", "web", "chaos"];
 const args = process.argv.slice(2);
 const at = args.indexOf("--chaos-seconds");
 const chaosSeconds = at < 0 ? "600" : String(args.splice(at, 2)[1]);
 if (!/^[1-9]\d*$/.test(chaosSeconds)) refuse(64, "--chaos-seconds takes a whole number of seconds.");
 const unknown = args.find((name) => !parts.includes(name));
-if (unknown !== undefined) refuse(64, `there is no part "${unknown}"; the parts are ${parts.join(" and ")}.`);
+if (unknown !== undefined) refuse(64, `there is no part "${unknown}"; the parts are ${parts.join(", ")}.`);
 const wanted = args.length === 0 ? parts : args;
 
 const node = (...command) =>
@@ -24,6 +24,7 @@ const node = (...command) =>
 ensureReady();
 const run = {
   tests: () => node(join(root, "scripts", "test.mjs"), "all-tests"),
+  web: () => node(join(root, "scripts", "test-web.mjs")),
   chaos: () => node(join(root, "scripts", "chaos.mjs"), "--seconds", chaosSeconds),
 };
 // Continue after a failed part, so that one campaign reports every failure.

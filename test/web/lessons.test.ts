@@ -58,6 +58,10 @@ const win = async (page: Page, solution: readonly string[]): Promise<void> => {
 
 const titleOf = (page: Page) => page.locator(".caption h2").evaluate((title) => title.firstChild!.textContent);
 
+/** Each walk takes seconds, so outside the campaign the two sites share the lessons. */
+const lessonsOn = (site: "served" | "static") =>
+  lessons.filter((_, at) => process.env["QUORATE_CAMPAIGN"] === "1" || at % 2 === Number(site === "static"));
+
 describe.each([
   { site: "served", viewport: { width: 1440, height: 900 }, colorScheme: "light" },
   { site: "static", viewport: { width: 390, height: 844 }, colorScheme: "dark" },
@@ -69,37 +73,40 @@ describe.each([
   });
   afterAll(() => shared.page.close());
 
-  it.each(lessons)("walks through $id, with caption and picture on the first screen", async ({ id, runs, rule }) => {
-    const { page, errors } = shared;
-    await page.goto(`${urls[site]}#lesson/${id}`);
-    const steps = runs.flatMap((run) => run.steps);
-    const lastFix = steps.findLastIndex(({ part }) => part === "fix");
-    // Axe takes most of the time, so it sees one step of each lesson, and each site another kind of step.
-    const audited = site === "served" ? steps.findIndex(({ question }) => question) : lastFix;
-    for (const [at, { title, question, verdict, game }] of steps.entries()) {
-      if (at > 0) await page.locator(".pager .primary").click();
-      await page.locator(`main[data-step="${at + 1}"] .space-time svg`).waitFor();
-      expect([await titleOf(page), new URL(page.url()).hash]).toEqual([
-        title,
-        `#lesson/${id}${at > 0 ? `/${at + 1}` : ""}`,
-      ]);
-      const picture = (await page.locator(".space-time").boundingBox())!;
-      expect(picture.y + picture.height, title).toBeLessThan(viewport.height);
-      expect(await page.evaluate("document.documentElement.scrollWidth"), title).toBe(viewport.width);
-      expect(await page.locator(".outcome.violated").count()).toBe(Number(verdict === "violated"));
-      if (game === undefined) expect(await page.locator(".code mark").textContent()).not.toBe("");
-      else await win(page, game.solution);
-      if (question !== undefined) await click(page, question.options.find(({ isRight }) => isRight)!.text);
-      if (at === lastFix) expect(await page.locator(".rule").textContent()).toContain(rule);
-      const offered = at < lastFix ? [] : exercises.filter(({ lesson }) => lesson === id);
-      if (at === 0 || at >= lastFix)
-        expect(await page.locator(".exercise code").allTextContents()).toEqual(
-          offered.map(({ name }) => `npx quorate exercise start ${name}`),
-        );
-      if (at === audited || game !== undefined) expect(await seriousFindings(page)).toEqual([]);
-    }
-    expect(errors.splice(0)).toEqual([]);
-  });
+  it.each(lessonsOn(site))(
+    "walks through $id, with caption and picture on the first screen",
+    async ({ id, runs, rule }) => {
+      const { page, errors } = shared;
+      await page.goto(`${urls[site]}#lesson/${id}`);
+      const steps = runs.flatMap((run) => run.steps);
+      const lastFix = steps.findLastIndex(({ part }) => part === "fix");
+      // Axe takes most of the time, so it sees one step of each lesson, and each site another kind of step.
+      const audited = site === "served" ? steps.findIndex(({ question }) => question) : lastFix;
+      for (const [at, { title, question, verdict, game }] of steps.entries()) {
+        if (at > 0) await page.locator(".pager .primary").click();
+        await page.locator(`main[data-step="${at + 1}"] .space-time svg`).waitFor();
+        expect([await titleOf(page), new URL(page.url()).hash]).toEqual([
+          title,
+          `#lesson/${id}${at > 0 ? `/${at + 1}` : ""}`,
+        ]);
+        const picture = (await page.locator(".space-time").boundingBox())!;
+        expect(picture.y + picture.height, title).toBeLessThan(viewport.height);
+        expect(await page.evaluate("document.documentElement.scrollWidth"), title).toBe(viewport.width);
+        expect(await page.locator(".outcome.violated").count()).toBe(Number(verdict === "violated"));
+        if (game === undefined) expect(await page.locator(".code mark").textContent()).not.toBe("");
+        else await win(page, game.solution);
+        if (question !== undefined) await click(page, question.options.find(({ isRight }) => isRight)!.text);
+        if (at === lastFix) expect(await page.locator(".rule").textContent()).toContain(rule);
+        const offered = at < lastFix ? [] : exercises.filter(({ lesson }) => lesson === id);
+        if (at === 0 || at >= lastFix)
+          expect(await page.locator(".exercise code").allTextContents()).toEqual(
+            offered.map(({ name }) => `npx quorate exercise start ${name}`),
+          );
+        if (at === audited || game !== undefined) expect(await seriousFindings(page)).toEqual([]);
+      }
+      expect(errors.splice(0)).toEqual([]);
+    },
+  );
 
   it("lists a lecturer's lesson first, shows its words as text, and plays its game", async () => {
     const page = await open(`${urls[site]}#lessons`, { viewport, colorScheme });
