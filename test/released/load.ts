@@ -20,11 +20,13 @@ export interface Found {
 
 /** One client of each build, both writing continuously. A failed write fails the test. */
 export class Load implements AsyncDisposable {
+  readonly #cluster: MixedCluster;
   readonly #writers: readonly Writer[];
   readonly #startedAt: number;
   #isOver = false;
 
-  private constructor(writers: readonly Writer[], startedAt: number) {
+  private constructor(cluster: MixedCluster, writers: readonly Writer[], startedAt: number) {
+    this.#cluster = cluster;
     this.#writers = writers;
     this.#startedAt = startedAt;
     for (const writer of writers) writer.over = this.#write(writer);
@@ -34,7 +36,7 @@ export class Load implements AsyncDisposable {
     const writers: Writer[] = [];
     for (const name of ["released", "current"] as const)
       writers.push({ name, client: await cluster.client(name), acknowledged: [], over: Promise.resolve() });
-    return new Load(writers, await writers[0]!.client.put("load", "begins"));
+    return new Load(cluster, writers, await writers[0]!.client.put("load", "begins"));
   }
 
   /** Waits until each client has 20 more acknowledged writes. */
@@ -50,6 +52,7 @@ export class Load implements AsyncDisposable {
   async makeLeader(id: NodeId): Promise<void> {
     const { connection } = this.#writers[1]!.client;
     await eventually(`replica ${id} leads`, async () => {
+      this.#cluster.assertRunning();
       const leader = leaderIn([...(await connection.status()).values()])?.member;
       if (leader === id) return true;
       // The transfer can fail if the target is still catching up or another leader change is in progress.

@@ -81,6 +81,12 @@ export class MixedCluster implements AsyncDisposable {
     });
   }
 
+  /** Throws with the output of a replica that has ended by itself. */
+  assertRunning(): void {
+    for (const [id, { child, build, output }] of this.#running)
+      if (child.exitCode !== null) throw new Error(`replica ${id} (${build}) ended: ${output}`);
+  }
+
   /** The output of a running replica so far. */
   outputOf(id: NodeId): string {
     return this.#running.get(id)!.output;

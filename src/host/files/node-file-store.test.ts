@@ -1,9 +1,12 @@
+import { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { seeded } from "../../model/index.ts";
 import { MemoryFiles } from "./memory-files.ts";
 import { NodeFileStore } from "./node-file-store.ts";
+import { nodeFiles } from "./node-files.ts";
 
 const opened = async (files = new MemoryFiles()) => {
   const events: string[] = [];
@@ -96,4 +99,23 @@ it("a failed read ends the node before its caller can catch the error", async ()
   files.contents.delete(join("files", "a"));
   expect(() => store.read("a", 0, 1)).toThrow("cannot read");
   expect(events).toEqual(["StorageFailedError"]);
+});
+
+it("a file that is removed before anything was written needs no directory", async () => {
+  const folder = mkdtempSync(join(tmpdir(), "quorate-files-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const failures: Error[] = [];
+  const store = await NodeFileStore.open({
+    directory: join(folder, "files"),
+    files: nodeFiles,
+    onFailure: (error) => failures.push(error),
+    onSpace: () => undefined,
+  });
+  store.append("short-lived", Uint8Array.of(1));
+  store.remove("short-lived");
+  store.append("kept", Uint8Array.of(2));
+  const number = store.sync();
+  await vi.waitUntil(() => store.synced >= number || failures.length > 0, { timeout: 60_000, interval: 1 });
+  expect(failures).toEqual([]);
+  expect(readdirSync(join(folder, "files"))).toEqual(["kept"]);
 });

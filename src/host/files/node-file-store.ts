@@ -31,9 +31,17 @@ interface OpenFile {
   readonly queued: Uint8Array[];
   buffered: GrowingBytes;
   length: number;
+  /** False until its first write is queued. */
+  hasName: boolean;
 }
 
-const fileOf = (length: number): OpenFile => ({ written: length, queued: [], buffered: noBytes(), length });
+const fileOf = (length: number, hasName = false): OpenFile => ({
+  written: length,
+  queued: [],
+  buffered: noBytes(),
+  length,
+  hasName,
+});
 
 /** The files of a node, in a directory. Writes reach the disk one after the other, off the event loop. */
 export class NodeFileStore implements FileStore {
@@ -68,7 +76,7 @@ export class NodeFileStore implements FileStore {
   static async open(options: FileStoreOptions): Promise<NodeFileStore> {
     const store = new NodeFileStore(options);
     for (const name of await options.files.list(options.directory))
-      store.#open.set(name, fileOf(await store.#using(name, (file) => file.size())));
+      store.#open.set(name, fileOf(await store.#using(name, (file) => file.size()), true));
     return store;
   }
 
@@ -116,13 +124,16 @@ export class NodeFileStore implements FileStore {
 
   /** Only for a file to which this process has not appended yet. */
   truncate(name: string, length: number): void {
-    this.#open.set(name, fileOf(length));
+    this.#open.set(name, fileOf(length, true));
     this.#enqueue(name, () => this.#using(name, (file) => file.truncate(length)));
   }
 
   remove(name: string): void {
     this.#closeReader(name);
-    if (!this.#open.delete(name)) return;
+    const file = this.#open.get(name);
+    this.#open.delete(name);
+    // If the file never reached the disk, its directory may not exist either.
+    if (file?.hasName !== true) return;
     const remove = async (): Promise<void> =>
       this.#isOver ? undefined : this.#options.files.remove(this.#pathOf(name));
     if (this.#changes.has(name)) return this.#enqueue(name, remove);
@@ -196,6 +207,7 @@ export class NodeFileStore implements FileStore {
   #write(name: string, file: OpenFile): void {
     const bytes = file.buffered.bytes.subarray(0, file.buffered.length);
     file.buffered = noBytes();
+    file.hasName = true;
     file.queued.push(bytes);
     this.#queuedBytes += bytes.length;
     this.#enqueue(name, async () => {
