@@ -1,6 +1,4 @@
 import type { HostEvent } from "../../host/index.ts";
-import { renewalText } from "../../host/tls/renewal-text.ts";
-import type { ReplicaConfiguration } from "../config/replica-configuration.ts";
 import type { ReplicaEvent } from "../replica/replica-event.ts";
 import type { ClientSocketServer } from "./socket-server.ts";
 
@@ -8,21 +6,21 @@ const dayMs = 24 * 60 * 60 * 1_000;
 /** Delay before certificate files are read again if they did not belong together. */
 const certificateRetryMs = 5_000;
 
-/** Keeps the certificate of the client address up to date, and warns before it expires. */
+type MonitoredServer = Pick<ClientSocketServer, "reload" | "expiresAtMs">;
+
+/** Keeps the certificate of a listener up to date, and warns before it expires. */
 export class CertificateMonitor {
-  readonly #server: ClientSocketServer;
-  readonly #configuration: ReplicaConfiguration;
+  readonly #server: MonitoredServer;
+  readonly #remedy: () => string;
   readonly #onEvent: (event: HostEvent | ReplicaEvent) => void;
   #daily: NodeJS.Timeout | undefined;
+  #polling: NodeJS.Timeout | undefined;
   #isStopped = false;
 
-  constructor(
-    server: ClientSocketServer,
-    configuration: ReplicaConfiguration,
-    onEvent: (event: HostEvent | ReplicaEvent) => void,
-  ) {
+  /** `remedy` says how to renew the certificate. */
+  constructor(server: MonitoredServer, remedy: () => string, onEvent: (event: HostEvent | ReplicaEvent) => void) {
     this.#server = server;
-    this.#configuration = configuration;
+    this.#remedy = remedy;
     this.#onEvent = onEvent;
   }
 
@@ -32,9 +30,15 @@ export class CertificateMonitor {
     this.#daily = setInterval(() => this.#checkExpiry(), dayMs).unref();
   }
 
+  /** Reloads the files every few seconds. Only for files that the host does not watch. */
+  poll(): void {
+    this.#polling = setInterval(() => this.reload(), certificateRetryMs).unref();
+  }
+
   stop(): void {
     this.#isStopped = true;
     clearInterval(this.#daily);
+    clearInterval(this.#polling);
   }
 
   /** The files may just be changing. Then the old pair stays in use, and the new one is read a little later. */
@@ -42,15 +46,13 @@ export class CertificateMonitor {
     this.#server.reload().catch((error: Error) => {
       if (this.#isStopped) return;
       this.#onEvent({ kind: "certificates refused", error });
-      setTimeout(() => this.#isStopped || this.reload(), certificateRetryMs).unref();
+      if (this.#polling === undefined) setTimeout(() => this.#isStopped || this.reload(), certificateRetryMs).unref();
     });
   }
 
   #checkExpiry(): void {
-    const { cluster, member, security } = this.#configuration;
     const atMs = this.#server.expiresAtMs();
-    if (atMs === null || atMs - Date.now() >= 30 * dayMs || security.kind !== "tls") return;
-    const remedy = renewalText(security.certificateFile, { kind: "member", cluster, member });
-    this.#onEvent({ kind: "certificate expires", atMs, remedy });
+    if (atMs !== null && atMs - Date.now() < 30 * dayMs)
+      this.#onEvent({ kind: "certificate expires", atMs, remedy: this.#remedy() });
   }
 }

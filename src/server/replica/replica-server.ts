@@ -1,11 +1,13 @@
 import { onAbort } from "../../host/abort-actions.ts";
 import type { Address, HostEvent } from "../../host/index.ts";
 import { systemTimers } from "../../host/timers/timer-source.ts";
+import { renewalText } from "../../host/tls/renewal-text.ts";
 import type { NodeId } from "../../model/index.ts";
 import type { ReplicaStatus } from "../../replication/index.ts";
 import type { AdminListener } from "../admin/admin-listener.ts";
 import { replicaPages } from "../admin/replica-pages.ts";
 import { checkReplicaServer } from "../config/check-options.ts";
+import type { ReplicaConfiguration } from "../config/replica-configuration.ts";
 import { CertificateMonitor } from "../frontends/certificate-monitor.ts";
 import { ClientRefusals } from "../frontends/client-refusals.ts";
 import { FrontEnds } from "../frontends/front-ends.ts";
@@ -22,6 +24,9 @@ import { ReplicaNode } from "./replica-node.ts";
 import type { ReplicaServerOptions } from "./replica-options.ts";
 import { overridesIn } from "./replica-overrides.ts";
 import { type DirectoryMarks, readMarks } from "./restore-marker.ts";
+
+const memberRenewalText = ({ cluster, member, security }: ReplicaConfiguration): string =>
+  security.kind === "tls" ? renewalText(security.certificateFile, { kind: "member", cluster, member }) : "";
 
 /**
  * One replica of a service: the stack that the simulator runs, on a real disk and real sockets, with a listener for
@@ -59,7 +64,11 @@ export class ReplicaServer implements AsyncDisposable {
       isUpgraded: () => this.#node.isUpgraded,
       onRefused: this.#refusals.add,
     });
-    this.#certificates = new CertificateMonitor(socketServer, configuration, (event) => this.#emit(event));
+    this.#certificates = new CertificateMonitor(
+      socketServer,
+      () => memberRenewalText(configuration),
+      (event) => this.#emit(event),
+    );
   }
 
   /**

@@ -1,20 +1,14 @@
-import type { AddressInfo, Socket } from "node:net";
-import type { TLSSocket } from "node:tls";
-import { descriptorShortage } from "../../../host/descriptors.ts";
+import type { Socket } from "node:net";
 import type { Address } from "../../../host/index.ts";
 import { timerMs } from "../../../host/timers/timer-limit.ts";
-import { handshakeFailureText } from "../../../host/transport/handshake-failure.ts";
-import { listenErrorOf } from "../../../host/transport/listen-error.ts";
 import { type FrameSocket, livenessCheckMs } from "../../../wire/frame-socket.ts";
 import type { Identity } from "../../requests/caller.ts";
 import type { FrontEndHandler } from "../../requests/request-handler.ts";
 import { type ClientLimits, defaultClientLimits } from "../client-limits.ts";
+import { ConnectionGate } from "../connection-gate.ts";
 import { detectHttp } from "../http/detect-http.ts";
 import type { ClientSocketServer } from "../socket-server.ts";
 import { NativeConnection, type NativeProtocolOptions } from "./native-connection.ts";
-
-/** Interval between two reports of connections closed because there were too many. */
-const dropReportMs = 10_000;
 
 export interface ClientListenerOptions extends NativeProtocolOptions {
   readonly handler: FrontEndHandler;
@@ -27,84 +21,45 @@ export interface ClientListenerOptions extends NativeProtocolOptions {
 
 /** Listens on the client address. Authenticates each connection, and serves it in the native protocol unless it speaks HTTP. */
 export class ClientListener {
-  readonly #socketServer: ClientSocketServer;
+  readonly #gate: ConnectionGate;
   readonly #options: ClientListenerOptions;
   readonly #limits: ClientLimits;
   /** The native clients whose greeting was accepted. */
   readonly #clients = new Set<FrameSocket>();
   #livenessTimer: NodeJS.Timeout | undefined;
-  /** Connections that were closed since the last report because there were too many. */
-  #dropped = 0;
-  #whyDropped = "";
-  #dropsReportedAt = Number.NEGATIVE_INFINITY;
 
-  constructor(socketServer: ClientSocketServer, options: ClientListenerOptions) {
-    this.#socketServer = socketServer;
+  constructor({ server, identify }: ClientSocketServer, options: ClientListenerOptions) {
     this.#options = options;
     this.#limits = { ...defaultClientLimits, ...options.limits };
+    this.#gate = new ConnectionGate(server, {
+      connectionsMax: this.#limits.connectionsMax,
+      onConnection: (socket) => {
+        const identity = identify(socket);
+        if (identity.kind !== "refused") return this.#accept(socket, identity);
+        socket.destroy();
+        options.onRefused(new Error(identity.why));
+      },
+      onRefused: options.onRefused,
+    });
   }
 
   /** @throws ListenError if it cannot listen on the address. */
   listen(address: Address): Promise<Address> {
-    const { server, identify } = this.#socketServer;
-    this.#livenessTimer = setInterval(() => this.#checkLiveness(), livenessCheckMs).unref();
-    server.maxConnections = this.#limits.connectionsMax;
-    server.on("connection", (socket: Socket) => {
-      const why = descriptorShortage(socket, "client");
-      if (why === null) return;
-      socket.destroy();
-      this.#drop(why);
-    });
-    const isSecure = "setSecureContext" in server;
-    server.on(isSecure ? "secureConnection" : "connection", (socket: Socket) => {
-      if (socket.destroyed) return;
-      const identity = identify(socket);
-      if (identity.kind !== "refused") return this.#accept(socket, identity);
-      socket.destroy();
-      this.#options.onRefused(new Error(identity.why));
-    });
-    server.on("tlsClientError", (cause: Error, socket: TLSSocket) =>
-      this.#options.onRefused(new Error(handshakeFailureText(cause, socket), { cause })),
-    );
-    server.on("drop", () => this.#drop(`limit of ${this.#limits.connectionsMax} connections reached`));
-    return new Promise((resolve, reject) => {
-      server.once("error", (cause) => reject(listenErrorOf(address, cause)));
-      server.listen(address.port, address.host, () => {
-        server.on("error", (error) => this.#options.onRefused(error));
-        resolve({ host: address.host, port: (server.address() as AddressInfo).port });
-      });
-    });
+    this.#livenessTimer = setInterval(() => {
+      for (const socket of this.#clients) socket.checkLiveness();
+    }, livenessCheckMs).unref();
+    return this.#gate.listen(address);
   }
 
   /** Closes all connections after sending what is waiting. */
   async close(): Promise<void> {
     clearInterval(this.#livenessTimer);
-    const closed = new Promise<void>((resolve) => this.#socketServer.server.close(() => resolve()));
+    const closed = this.#gate.close();
     for (const socket of this.#clients) socket.close();
     setTimeout(() => {
       for (const socket of this.#clients) socket.destroy();
     }, 500).unref();
     await closed;
-  }
-
-  #checkLiveness(): void {
-    for (const socket of this.#clients) socket.checkLiveness();
-    this.#reportDrops();
-  }
-
-  #drop(why: string): void {
-    this.#dropped++;
-    this.#whyDropped = why;
-    this.#reportDrops();
-  }
-
-  /** Reports the first refusal at once, later ones in intervals, since refused clients keep retrying. */
-  #reportDrops(): void {
-    const now = performance.now();
-    if (this.#dropped === 0 || now - this.#dropsReportedAt < dropReportMs) return;
-    this.#options.onRefused(new Error(this.#whyDropped), this.#dropped);
-    this.#dropped = 0;
-    this.#dropsReportedAt = now;
   }
 
   #accept(socket: Socket, identity: Identity): void {
