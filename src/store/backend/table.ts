@@ -15,9 +15,9 @@ export const sortable = (number: number): Bytes => number.toString(16).padStart(
 /** The number with which a key begins. */
 export const numberIn = (key: Bytes): number => Number.parseInt(key.slice(0, digits), 16);
 
-/** The number takes the place of the revision. */
-export const withRow = (table: TreeNode, key: Bytes, number: number, edition: number): TreeNode =>
-  treeWrite(table, key, () => cellOf(emptyValue, 0, number, 0, noLinks), edition);
+/** The number takes the place of the revision, and an optional second one that of the version. */
+export const withRow = (table: TreeNode, key: Bytes, number: number, edition: number, second = 0): TreeNode =>
+  treeWrite(table, key, () => cellOf(emptyValue, 0, number, second, noLinks), edition);
 
 /** The number of a key; 0 if it has none. */
 export const rowOf = (table: TreeNode, key: Bytes): number => treeFind(table, key)?.modRevision ?? 0;

@@ -1,5 +1,5 @@
+import type { EtcdKeyValue, LeaseId } from "../etcd/etcd-types.ts";
 import { arrayOf, type Bytes, bytesOf, copyOfBytes } from "../kv/bytes.ts";
-import type { KeyValue } from "../kv/key-value-types.ts";
 import { type Cell, emptyValue, hashOfValue, type StoredValue } from "./cell.ts";
 import {
   append,
@@ -115,7 +115,13 @@ export const valueAs = (source: ValueSource, value: StoredValue, form: ValueForm
 };
 
 /** An entry as clients see it. */
-export const keyValueOf = (source: ValueSource, key: Bytes, cell: Cell, lease: number, form: ValueForm): KeyValue => {
+export const keyValueOf = (
+  source: ValueSource,
+  key: Bytes,
+  cell: Cell,
+  lease: LeaseId,
+  form: ValueForm,
+): EtcdKeyValue => {
   const { createRevision, modRevision, version } = cell;
   const value = valueAs(source, cell, form);
   return lease === 0

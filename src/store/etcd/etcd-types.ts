@@ -10,7 +10,7 @@ export interface EtcdKeyValue extends Omit<KeyValue, "lease"> {
   readonly lease?: LeaseId;
 }
 
-/** Revisions and versions may be compared with -1, which stands for any negative number. */
+/** Revisions and versions may be compared with any safe integer. */
 export type EtcdCompare =
   | KeyValueCompare
   | (Keys & Pick<KeyValueCompare, "relation"> & { readonly target: "lease"; readonly value: LeaseId });
@@ -26,6 +26,12 @@ export interface EtcdPut {
   readonly ignoreLease?: boolean;
 }
 
+/** Its numbers may be negative, as in etcd. With `keysOnly`, entries have no lease unless they are sorted by value. */
+export interface EtcdRange extends RangeRequest {
+  /** The request named a field to sort by, but no order. etcd then sorts only the first `limit + 1` keys, unless it filters. */
+  readonly isOrderImplied?: boolean;
+}
+
 /** All conditions, nested ones too, see the store as it was before the transaction. */
 export interface EtcdTransaction {
   readonly kind: "transaction";
@@ -37,7 +43,7 @@ export interface EtcdTransaction {
 export type EtcdOperation =
   | EtcdPut
   | ({ readonly kind: "delete"; readonly previous?: boolean } & Keys)
-  | ({ readonly kind: "range" } & RangeRequest)
+  | ({ readonly kind: "range" } & EtcdRange)
   | EtcdTransaction;
 
 interface Dialect {
@@ -56,14 +62,14 @@ export type EtcdCommand = Dialect &
 
 export type EtcdQuery = Dialect &
   (
-    | RangeRequest
+    | EtcdRange
     /** A transaction without writes on any branch. */
     | EtcdTransaction
     /** `after` may lie in the future. With `"now"`, the first result is empty, and its `until` is the store's revision. */
     | (Omit<ChangesRequest, "after"> & { readonly after: number | "now" })
     | { readonly kind: "lease"; readonly lease: LeaseId; readonly withKeys: boolean }
     | { readonly kind: "leases" }
-    /** The hash of the keys at a revision, or with 0, at the current one. */
+    /** The hash of the keys at a revision, or with 0, at the current one. It may come in parts: the last one counts. */
     | { readonly kind: "hash"; readonly revision: number }
   );
 
@@ -87,6 +93,8 @@ export type EtcdRefusal =
   | "lease provided"
   | "lease exists"
   | "ttl too large"
+  /** An operation is inside more than `depthMax` transactions. */
+  | "too deep"
   /** A member may still run an older release, or the first leader has not logged its epoch yet. */
   | "not upgraded";
 

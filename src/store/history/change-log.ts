@@ -3,6 +3,7 @@
  * the record that wrote it, so the records of a key form a chain into the past. Values are in other files, so a watch
  * reads only those that it returns.
  */
+
 import { assert } from "../../model/index.ts";
 import { readLatin1, writeLatin1 } from "../../model/plain/latin1.ts";
 import {
@@ -20,8 +21,10 @@ import {
   writeWord,
 } from "../backend/cell.ts";
 import { type Disk, endOf, fileBytesFor, lengthOf, readStream, reserve, startFile } from "../backend/stream.ts";
+import type { LeaseId } from "../etcd/etcd-types.ts";
 import type { Bytes } from "../kv/bytes.ts";
 import type { Span } from "../kv/span.ts";
+import { joinLeaseId, leaseNumberOf, upperBitsOf } from "../leases/lease-id.ts";
 import { type History, type Segment, segmentAt, segmentFor } from "./history.ts";
 
 /** A change of one key. */
@@ -31,12 +34,12 @@ export interface Change {
   /** Null if the change created the key. */
   readonly replaced: Cell | null;
   /** The lease of the replaced version. */
-  readonly lease: number;
+  readonly lease: LeaseId;
 }
 
 /** The offsets of a record's fields. The key follows them, and then its length again, for reading backwards. */
-const [revisionField, leaseField, skipField, placeField, lengthField, kindField, cellField] = [
-  0, 7, 14, 21, 25, 29, 30,
+const [revisionField, leaseField, skipField, placeField, lengthField, flagsField, cellField] = [
+  0, 7, 14, 21, 25, 29, 31,
 ];
 const headerBytes = cellField + cellBytes;
 const recordBytes = (keyLength: number): number => headerBytes + keyLength + 4;
@@ -55,11 +58,13 @@ export const placeOf = ({ bytes, at }: Header): number => readWord(bytes, at + p
 export const changeOf = (header: Header): Change => {
   const { bytes, at } = header;
   const replaced = readCell(bytes, at + cellField);
+  // The lowest bit marks a deletion. The others are the upper bits of the lease.
+  const flags = bytes[at + flagsField]! | (bytes[at + flagsField + 1]! << 8);
   return {
     revision: revisionOf(header),
-    isDeletion: bytes[at + kindField] === 1,
+    isDeletion: (flags & 1) === 1,
     replaced: replaced.version === 0 ? null : replaced,
-    lease: readInteger(bytes, at + leaseField),
+    lease: joinLeaseId(readInteger(bytes, at + leaseField), flags >>> 1),
   };
 };
 
@@ -124,11 +129,13 @@ export const logChange = (history: History, disk: Disk, key: Bytes, change: Chan
   const at = reserve(log, disk, recordBytes(key.length));
   const { tail } = log;
   writeInteger(tail, at + revisionField, revision);
-  writeInteger(tail, at + leaseField, change.lease);
+  writeInteger(tail, at + leaseField, leaseNumberOf(change.lease));
   writeInteger(tail, at + skipField, skip);
   writeWord(tail, at + placeField, place);
   writeWord(tail, at + lengthField, key.length);
-  tail[at + kindField] = Number(change.isDeletion);
+  const flags = (upperBitsOf(change.lease) << 1) | Number(change.isDeletion);
+  tail[at + flagsField] = flags;
+  tail[at + flagsField + 1] = flags >>> 8;
   writeCell(tail, at + cellField, replaced);
   assert(writeLatin1(key, tail, at + headerBytes), "a key is bytes");
   writeWord(tail, at + headerBytes + key.length, key.length);

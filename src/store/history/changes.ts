@@ -1,12 +1,16 @@
-import type { Meter } from "../../replication/apply/work.ts";
+import { type Meter, newMeter } from "../../replication/apply/work.ts";
 import type { Disk } from "../backend/stream.ts";
 import { treeFind } from "../backend/tree-reads.ts";
 import { keyValueOf } from "../backend/value-files.ts";
+import { type AnyResult, isEtcd } from "../etcd/dialect.ts";
+import type { EtcdEvent, EtcdQuery } from "../etcd/etcd-types.ts";
 import type { Bytes } from "../kv/bytes.ts";
+import { visitKeys } from "../kv/key-source.ts";
 import { type KeyValueState, leaseOfKey, oldestNeeded } from "../kv/key-value-state.ts";
 import { compactedBefore, refusal } from "../kv/refusal.ts";
 import { liesIn, spanOf } from "../kv/span.ts";
-import type { ChangesRequest, StoreEvent, StoreResult } from "../leases/coordination-types.ts";
+import type { ChangesRequest } from "../leases/coordination-types.ts";
+import { shownLease } from "../leases/lease-id.ts";
 import {
   type Change,
   changeOf,
@@ -39,18 +43,44 @@ const writtenAt = (state: KeyValueState, disk: Disk, key: Bytes, revision: numbe
   return versionAt(history, disk, link, revision);
 };
 
-const eventOf = (state: KeyValueState, disk: Disk, key: Bytes, change: Change, previous: boolean): StoreEvent => {
+/** A request for changes, with or without the dialect. */
+export type AnyChangesRequest = ChangesRequest | Extract<EtcdQuery, { readonly kind: "changes" }>;
+
+/** The version that a key had before a revision that changed it. */
+const versionBefore = (state: KeyValueState, disk: Disk, key: Bytes, changedAt: number): Version | null => {
+  const revision = changedAt - 1;
+  let version: Version | null = null;
+  visitKeys(state, spanOf({ key }), { revision, scanned: newMeter() }, false, (_key, { link }) => {
+    version = versionAt(state.history!, disk, link, revision);
+    return false;
+  });
+  return version;
+};
+
+const eventOf = (
+  state: KeyValueState,
+  disk: Disk,
+  key: Bytes,
+  change: Change,
+  request: AnyChangesRequest,
+): EtcdEvent => {
   const { revision, isDeletion, replaced } = change;
-  const shown = ({ cell, lease }: Version) => keyValueOf({ values: state.values, disk }, key, cell, lease, "array");
+  const shown = ({ cell, lease }: Version) =>
+    keyValueOf({ values: state.values, disk }, key, cell, shownLease(lease, isEtcd(request)), "array");
   const entry = isDeletion ? null : shown(writtenAt(state, disk, key, revision));
   // A compaction frees what its own revision replaced.
-  if (!previous || revision <= oldestNeeded(state)) return { revision, key, entry };
-  return { revision, key, entry, previous: replaced && shown({ cell: replaced, lease: change.lease }) };
+  if (request.previous !== true || revision <= oldestNeeded(state)) return { revision, key, entry };
+  // etcd never shows a version that was written and deleted by the same revision.
+  const previous =
+    replaced?.modRevision === revision && isEtcd(request)
+      ? versionBefore(state, disk, key, revision)
+      : replaced && { cell: replaced, lease: change.lease };
+  return { revision, key, entry, previous: previous && shown(previous) };
 };
 
 /** A result that is being collected. */
 interface Collected {
-  readonly events: StoreEvent[];
+  readonly events: EtcdEvent[];
   bytes: number;
   scanned: number;
   /** The revision of the last change that was looked at. */
@@ -61,9 +91,9 @@ interface Collected {
 
 const resultOf = (
   state: KeyValueState,
-  request: ChangesRequest,
+  request: AnyChangesRequest,
   { events, revision, next }: Collected,
-): StoreResult => {
+): AnyResult => {
   if (next === null) return { kind: "changes", events, until: state.revision };
   if (revisionOf(next) > revision) return { kind: "changes", events, until: revision, more: true };
   const until = revision - 1;
@@ -76,13 +106,14 @@ const resultOf = (
 export const changesAfter = (
   state: KeyValueState,
   disk: Disk,
-  request: ChangesRequest,
+  request: AnyChangesRequest,
   eventsMax: number,
   meter: Meter,
-): StoreResult => {
-  const { keys, after, skip, previous = false, only } = request;
+): AnyResult => {
+  const { keys, after, skip, only } = request;
   const history = state.history!;
-  if (after > state.revision) return refusal(state, "future revision");
+  if (after === "now" || after > state.revision)
+    return isEtcd(request) ? { kind: "changes", events: [], until: state.revision } : refusal(state, "future revision");
   if (after + 1 < history.oldest) return compactedBefore(state, history.oldest);
   const span = spanOf(keys);
   const all: Collected = { events: [], bytes: 0, scanned: 0, revision: after, next: null };
@@ -99,7 +130,7 @@ export const changesAfter = (
     all.revision = revisionOf(header);
     const change = liesIn(key, span) ? changeOf(header) : null;
     if (change === null || only === (change.isDeletion ? "put" : "delete")) return true;
-    const event = eventOf(state, disk, key, change, previous);
+    const event = eventOf(state, disk, key, change, request);
     all.bytes += key.length + (event.entry?.value.length ?? 0) + (event.previous?.value.length ?? 0);
     return all.events.push(event) > 0;
   };

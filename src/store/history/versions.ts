@@ -4,6 +4,7 @@
  * and with the deletion in place of the last put. So memory alone tells which keys existed at a revision. Their versions
  * are in the change log.
  */
+
 import { assert } from "../../model/index.ts";
 import { readLatin1 } from "../../model/plain/latin1.ts";
 import type { Meter } from "../../replication/apply/work.ts";
@@ -11,6 +12,7 @@ import { type Cell, cellOf, emptyValue, integerBytes, type Links, writeInteger }
 import type { Disk } from "../backend/stream.ts";
 import { treeWrite } from "../backend/tree.ts";
 import { type CellVisitor, type Filter, treeCount, treeVisit } from "../backend/tree-reads.ts";
+import type { LeaseId } from "../etcd/etcd-types.ts";
 import type { Bytes } from "../kv/bytes.ts";
 import type { Span } from "../kv/span.ts";
 import { changeOf, headerAt, revisionOf, skipOf } from "./change-log.ts";
@@ -19,10 +21,13 @@ import { type History, tombstoneSuffixBytes } from "./history.ts";
 /** A version of a key, and its lease. */
 export interface Version {
   readonly cell: Cell;
-  readonly lease: number;
+  readonly lease: LeaseId;
 }
 
-/** Tombstones sort by key and then by revision. Zero bytes in the key are escaped, so that two of them can end it. */
+/**
+ * Tombstones sort by key and then by creation, because one revision can end two lives of a key but begin only one. Zero
+ * bytes in the key are escaped, so that two of them can end it.
+ */
 const escaped = (key: Bytes): Bytes => (key.includes("\0") ? key.replaceAll("\0", "\0\x01") : key);
 
 const digits = new Uint8Array(integerBytes);
@@ -44,7 +49,7 @@ export const addTombstone = (
   edition: number,
 ): void => {
   const tombstone = cellOf(emptyValue, createRevision, revision, 0, links);
-  history.tombstones = treeWrite(history.tombstones, rowOf(key, revision), () => tombstone, edition);
+  history.tombstones = treeWrite(history.tombstones, rowOf(key, createRevision), () => tombstone, edition);
 };
 
 /** The revision to read, and a meter for the scans that finding its keys takes. */
@@ -83,10 +88,11 @@ export const nextDeletedAfter = (history: History, span: Span, past: Past, desce
 /** The tombstone of the life in which a key was written at this revision, if that life has ended. */
 export const tombstoneFor = ({ tombstones }: History, key: Bytes, revision: number): Cell => {
   let found: Cell | undefined;
-  treeVisit(tombstones, { from: rowOf(key, revision), end: `${escaped(key)}\0\x01` }, (_row, tombstone) => {
+  const take: CellVisitor = (_row, tombstone) => {
     found = tombstone;
     return false;
-  });
+  };
+  treeVisit(tombstones, { from: rowOf(key, 0), end: rowOf(key, revision + 1) }, take, true);
   assert(found !== undefined, "a key that was written exists or has a tombstone");
   return found;
 };

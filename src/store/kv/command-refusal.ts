@@ -1,27 +1,27 @@
 import { isExhausted, type Meter } from "../../replication/apply/work.ts";
+import { isEtcd } from "../etcd/dialect.ts";
+import type { EtcdOperation, EtcdRefusal, EtcdTransaction } from "../etcd/etcd-types.ts";
 import type { Bytes } from "./bytes.ts";
-import { isKeyValueOperation, needsCoordination } from "./command-shape.ts";
+import { isEtcdOperation, isKeyValueOperation, isTooDeep, needsCoordination } from "./command-shape.ts";
 import type { KeyValueState } from "./key-value-state.ts";
-import type {
-  Keys,
-  KeyValueLimits,
-  KeyValueOperation,
-  KeyValueRefusal,
-  KeyValueTransaction,
-} from "./key-value-types.ts";
+import type { Keys, KeyValueLimits } from "./key-value-types.ts";
 import { liesIn, spanOf } from "./span.ts";
 
 /** Why these keys are refused, or null. */
-export const keysRefusal = ({ key, end = "" }: Keys, { keyBytesMax }: KeyValueLimits): KeyValueRefusal | null => {
+export const keysRefusal = ({ key, end = "" }: Keys, { keyBytesMax }: KeyValueLimits): EtcdRefusal | null => {
   if (key === "") return "empty key";
   return key.length > keyBytesMax || end.length > keyBytesMax ? "key too large" : null;
 };
 
-/** Which limit a well-formed operation exceeds, or null. */
-export const operationRefusal = (operation: KeyValueOperation, limits: KeyValueLimits): KeyValueRefusal | null => {
-  if (operation.kind === "transaction") return transactionRefusal(operation, limits);
+/** Why a well-formed put, deletion or range is refused, or null. */
+export const operationRefusal = (
+  operation: Exclude<EtcdOperation, EtcdTransaction>,
+  limits: KeyValueLimits,
+): EtcdRefusal | null => {
   const refusal = keysRefusal(operation, limits);
   if (refusal !== null || operation.kind !== "put") return refusal;
+  if (operation.ignoreValue === true && operation.value.length > 0) return "value provided";
+  if (operation.ignoreLease === true && operation.lease) return "lease provided";
   return operation.value.length > limits.valueBytesMax ? "value too large" : null;
 };
 
@@ -43,12 +43,15 @@ const addNested = (writes: Writes, success: Writes, failure: Writes): boolean =>
 };
 
 /** The writes of a branch, or null if it may write a key twice. */
-const writesOf = (operations: readonly KeyValueOperation[]): Writes | null => {
-  const deletes = operations.flatMap((operation) => (operation.kind === "delete" ? [spanOf(operation)] : []));
+const writesOf = (operations: readonly EtcdOperation[], isDialect: boolean): Writes | null => {
+  // etcd overlooks deletions without an upper bound, so its clients can replace all keys in one transaction.
+  const deletes = operations.flatMap((operation) =>
+    operation.kind === "delete" && !(isDialect && operation.end === "\0") ? [spanOf(operation)] : [],
+  );
   const writes: Writes = { puts: new Set(), deletes };
   for (const operation of operations) {
     if (operation.kind !== "transaction") continue;
-    const [success, failure] = [writesOf(operation.success), writesOf(operation.failure)];
+    const [success, failure] = [writesOf(operation.success, isDialect), writesOf(operation.failure, isDialect)];
     if (success === null || failure === null || !addNested(writes, success, failure)) return null;
   }
   for (const operation of operations) {
@@ -60,22 +63,39 @@ const writesOf = (operations: readonly KeyValueOperation[]): Writes | null => {
   return writes;
 };
 
-const transactionRefusal = (transaction: KeyValueTransaction, limits: KeyValueLimits): KeyValueRefusal | null => {
-  const { compare, success, failure } = transaction;
-  for (const list of [compare, success, failure]) if (list.length > limits.operationsMax) return "too many operations";
+const duplicateRefusal = (operation: EtcdOperation, isDialect: boolean): EtcdRefusal | null =>
+  operation.kind === "transaction" &&
+  (writesOf(operation.success, isDialect) === null || writesOf(operation.failure, isDialect) === null)
+    ? "duplicate key"
+    : null;
+
+/**
+ * Checks an operation and those nested in it. In the dialect, a nested transaction may have only the operations that the
+ * enclosing ones leave, and the caller looks for duplicate keys afterwards.
+ */
+const nestedRefusal = (
+  operation: EtcdOperation,
+  limits: KeyValueLimits,
+  operationsMax: number,
+  isDialect: boolean,
+): EtcdRefusal | null => {
+  if (operation.kind !== "transaction") return operationRefusal(operation, limits);
+  const { compare, success, failure } = operation;
+  const longest = Math.max(compare.length, success.length, failure.length);
+  if (longest > operationsMax) return "too many operations";
   for (const keys of compare) {
     const refusal = keysRefusal(keys, limits);
     if (refusal !== null) return refusal;
   }
-  for (const operation of [...success, ...failure]) {
-    const refusal = operationRefusal(operation, limits);
+  for (const each of [...success, ...failure]) {
+    const refusal = nestedRefusal(each, limits, isDialect ? operationsMax - longest : operationsMax, isDialect);
     if (refusal !== null) return refusal;
   }
-  return writesOf(success) === null || writesOf(failure) === null ? "duplicate key" : null;
+  return isDialect ? null : duplicateRefusal(operation, false);
 };
 
 /** Flattens an operation and those nested in it, on both branches. */
-export const operationsIn = (operation: KeyValueOperation, all: KeyValueOperation[] = []): KeyValueOperation[] => {
+export const operationsIn = (operation: EtcdOperation, all: EtcdOperation[] = []): EtcdOperation[] => {
   all.push(operation);
   if (operation.kind !== "transaction") return all;
   for (const each of operation.success) operationsIn(each, all);
@@ -91,22 +111,29 @@ const pairWork = 4;
  * The cost of validating a large transaction. Nesting allows very many operations, and `writesOf` compares each put
  * with each deletion.
  */
-const nestingWork = (command: KeyValueOperation): number => {
+const nestingWork = (command: EtcdOperation): number => {
   const all = operationsIn(command);
   if (all.length <= freeOperations) return 0;
-  const count = (kind: KeyValueOperation["kind"]): number => all.filter((each) => each.kind === kind).length;
+  const count = (kind: EtcdOperation["kind"]): number => all.filter((each) => each.kind === kind).length;
   return all.length * operationWork + count("put") * count("delete") * pairWork;
 };
 
 /** Why a command is refused regardless of the stored keys, or null. */
 export const commandRefusal = (
   { coordination }: KeyValueState,
-  command: KeyValueOperation,
+  command: EtcdOperation,
   limits: KeyValueLimits,
   meter: Meter,
-): KeyValueRefusal | null => {
+): EtcdRefusal | null => {
+  const isDialect = isEtcd(command);
   // Until the coordination feature is enabled, reject its fields as older releases do, so that all replicas agree.
-  if (!isKeyValueOperation(command) || (coordination === null && needsCoordination(command))) return "malformed";
+  const isWellFormed = isDialect
+    ? isEtcdOperation(command)
+    : isKeyValueOperation(command) && !(coordination === null && needsCoordination(command));
+  if (!isWellFormed) return "malformed";
+  if (isDialect && isTooDeep(command)) return "too deep";
   meter.spent += nestingWork(command);
-  return isExhausted(meter) ? "too large" : operationRefusal(command, limits);
+  if (isExhausted(meter)) return "too large";
+  const refusal = nestedRefusal(command, limits, limits.operationsMax, isDialect);
+  return refusal ?? (isDialect ? duplicateRefusal(command, true) : null);
 };

@@ -2,6 +2,7 @@ import { hashPlain53, hashWord } from "../../model/index.ts";
 import { highWord } from "../backend/sums.ts";
 import { emptyTree, type TreeNode } from "../backend/tree-node.ts";
 import { copyValueFiles, noValueFiles, type ValueFiles } from "../backend/value-files.ts";
+import type { LeaseId } from "../etcd/etcd-types.ts";
 import { type History, viewOfHistory } from "../history/history.ts";
 import { isUnbounded } from "../history/retention.ts";
 import { type Leases, leaseOf, leaseTables } from "../leases/leases.ts";
@@ -16,6 +17,8 @@ export interface Coordination {
   timeMs: number;
   /** The revision of the last manual compaction. */
   compacted: number;
+  /** etcd accepts one compaction at revision 0, which discards nothing. */
+  isCompactedAtZero?: true;
   /** The revision of the store when the feature was enabled. */
   readonly enabledAt: number;
 }
@@ -112,7 +115,7 @@ export const viewOf = (state: KeyValueState): KeyValueState => {
 };
 
 /** The lease of a key; 0 if it has none. */
-export const leaseOfKey = ({ coordination }: KeyValueState, key: Bytes): number =>
+export const leaseOfKey = ({ coordination }: KeyValueState, key: Bytes): LeaseId =>
   coordination === null ? 0 : leaseOf(coordination.leases, key);
 
 /** The oldest revision whose changes every replica knows. Only for a store with `coordination`. */
@@ -167,11 +170,11 @@ export const storeHash = (state: KeyValueState): number => {
   const ofKeys =
     (hashWord(root.hashHigh, revision) >>> 0) * 0x20_0000 + (hashWord(root.hashLow, highWord(revision)) >>> 11);
   if (coordination === null) return ofKeys;
-  const { leases, lastLease, compacted } = coordination;
+  const { leases, lastLease, compacted, isCompactedAtZero } = coordination;
   return hashPlain53([
     ofKeys,
     lastLease,
-    compacted,
+    isCompactedAtZero === true ? -1 - compacted : compacted,
     oldestAgreed(state),
     leaseTables.map((name) => leases[name].hashLow),
   ]);

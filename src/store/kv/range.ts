@@ -4,12 +4,14 @@ import type { Disk } from "../backend/stream.ts";
 import { keyBytes } from "../backend/sums.ts";
 import { treeFind } from "../backend/tree-reads.ts";
 import { keyValueOf, type ValueForm } from "../backend/value-files.ts";
+import { isEtcd } from "../etcd/dialect.ts";
+import type { EtcdKeyValue, EtcdRange, EtcdRangeResponse, LeaseId } from "../etcd/etcd-types.ts";
 import { type Past, type Version, versionAt } from "../history/versions.ts";
+import { shownLease } from "../leases/lease-id.ts";
 import { queueCandidates } from "../leases/queue-index.ts";
 import type { Bytes } from "./bytes.ts";
 import { countKeys, type Visitor, visitKeys } from "./key-source.ts";
 import { type KeyValueState, leaseOfKey } from "./key-value-state.ts";
-import type { KeyValue, RangeRequest, RangeResponse } from "./key-value-types.ts";
 import { emptyHeap, keyComparisonWork, popKey, pushKey, type Sorter, type SortHeap, sortKeys } from "./sort-heap.ts";
 import { type Span, spanOf } from "./span.ts";
 
@@ -19,7 +21,7 @@ import { type Span, spanOf } from "./span.ts";
  * heap has overflowed, another pass over the range selects the next keys.
  */
 
-const passesFilters = (request: RangeRequest, { createRevision, modRevision }: Cell): boolean => {
+const passesFilters = (request: EtcdRange, { createRevision, modRevision }: Cell): boolean => {
   const { modRevisionMin = 0, modRevisionMax = 0, createRevisionMin = 0, createRevisionMax = 0 } = request;
   return (
     modRevision >= modRevisionMin &&
@@ -29,7 +31,19 @@ const passesFilters = (request: RangeRequest, { createRevision, modRevision }: C
   );
 };
 
-const formOf = ({ keysOnly, asArrays }: RangeRequest): ValueForm =>
+const isFiltered = (request: EtcdRange): boolean =>
+  Boolean(request.modRevisionMin || request.modRevisionMax || request.createRevisionMin || request.createRevisionMax);
+
+/** The revision to read; 0 for the current one. */
+const revisionOf = ({ revision = 0 }: EtcdRange): number => Math.max(0, revision);
+
+const limitOf = ({ limit = 0 }: EtcdRange): number => (limit > 0 ? limit : Number.MAX_SAFE_INTEGER);
+
+/** How many keys a sort looks at. */
+const sortedMax = (request: EtcdRange): number =>
+  request.isOrderImplied === true && !isFiltered(request) ? limitOf(request) + 1 : Number.MAX_SAFE_INTEGER;
+
+const formOf = ({ keysOnly, asArrays }: EtcdRange): ValueForm =>
   keysOnly === true ? "none" : asArrays === true ? "array" : "text";
 
 /** The progress of a range read. */
@@ -40,15 +54,17 @@ export interface RangeCursor {
   readonly heap: SortHeap | null;
   /** How many more entries the limit allows. */
   left: number;
+  /** How many more keys this pass of a sort may look at. */
+  unsorted: number;
 }
 
 /** The part that is being read. */
 interface PartReader extends Sorter {
   readonly state: KeyValueState;
-  readonly request: RangeRequest;
+  readonly request: EtcdRange;
   readonly past: Past | null;
   readonly entriesMax: number;
-  readonly entries: KeyValue[];
+  readonly entries: EtcdKeyValue[];
   more: boolean;
 }
 
@@ -62,25 +78,30 @@ const isFull = ({ entries, entriesMax, meter }: PartReader): boolean =>
 const scanWork = 4;
 
 /** The work of finding a version in the history. */
-const pastWork = 128;
+export const pastWork = 128;
 
 /** The version of a visited key at the requested revision, or null if that is the current one. */
-const versionOf = ({ state, disk, request, meter }: PartReader, cell: Cell): Version | null => {
-  const { revision = 0 } = request;
-  if (revision === 0 || cell.modRevision <= revision) return null;
+const versionOf = ({ state, disk, past, meter }: PartReader, cell: Cell): Version | null => {
+  if (past === null || cell.modRevision <= past.revision) return null;
   meter.spent += pastWork;
-  return versionAt(state.history!, disk, cell.link, revision);
+  return versionAt(state.history!, disk, cell.link, past.revision);
+};
+
+const leaseShown = ({ state, request }: PartReader, key: Bytes, past: Version | null): LeaseId => {
+  // etcd answers such a request from its index, which has no leases.
+  if (request.keysOnly === true && isEtcd(request) && request.sort?.by !== "value") return 0;
+  return shownLease(past?.lease ?? leaseOfKey(state, key), isEtcd(request));
 };
 
 const addEntry = (reading: PartReader, key: Bytes, cell: Cell, past: Version | null): boolean => {
-  const { state, request, meter, entries } = reading;
-  const entry = keyValueOf(reading, key, past?.cell ?? cell, past?.lease ?? leaseOfKey(state, key), formOf(request));
+  const { request, meter, entries } = reading;
+  const entry = keyValueOf(reading, key, past?.cell ?? cell, leaseShown(reading, key, past), formOf(request));
   meter.spent += keyBytes + key.length + entry.value.length;
   return entries.push(entry) > 0;
 };
 
 /** A fast path for one key at the current revision: a single search of the tree. */
-const readSingleKey = (reading: PartReader): RangeResponse => {
+const readSingleKey = (reading: PartReader): EtcdRangeResponse => {
   const { state, request, entries } = reading;
   const cell = treeFind(state.root, request.key);
   if (cell === null) return { kind: "range", entries, count: 0, more: false };
@@ -93,18 +114,18 @@ const partsPerPass = 1_024;
 
 const firstCursor = (reading: PartReader): RangeCursor => {
   const { state, request, meter, entriesMax } = reading;
-  const { sort, limit = 0 } = request;
-  const left = limit === 0 ? Number.MAX_SAFE_INTEGER : limit;
-  if (request.countOnly === true) return { span: null, heap: null, left };
-  if (sort === undefined || sort.by === "key") return { span: spanOf(request), heap: null, left };
+  const { sort } = request;
+  const [left, unsorted] = [limitOf(request), sortedMax(request)];
+  if (request.countOnly === true) return { span: null, heap: null, left, unsorted };
+  if (sort === undefined || sort.by === "key") return { span: spanOf(request), heap: null, left, unsorted };
   const heap = emptyHeap(sort.by, sort.descending, Math.min(left, partsPerPass * entriesMax));
-  const keys = queueCandidates(state.queues, request);
+  const keys = isEtcd(request) ? null : queueCandidates(state.queues, request);
   const cells = keys?.map((key) => treeFind(state.root, key)) ?? [null];
   // The index of a draft still has the keys that the draft has deleted.
-  if (cells.includes(null)) return { span: spanOf(request), heap, left };
+  if (cells.includes(null)) return { span: spanOf(request), heap, left, unsorted };
   for (const [at, key] of keys!.entries()) pushKey(heap, key, cells[at]!, reading);
   meter.spent += cells.length * keyBytes;
-  return { span: null, heap, left };
+  return { span: null, heap, left, unsorted };
 };
 
 /** Visits keys until the part is full, and adds them to the part or to the heap. */
@@ -124,12 +145,12 @@ const scan = (reading: PartReader, cursor: RangeCursor, span: Span): void => {
     }
     meter.spent += visitWork + keyComparisonWork(key);
     if (!isWanted) return true;
-    if (heap !== null) pushKey(heap, key, past?.cell ?? cell, reading);
-    else {
+    if (heap === null) {
       cursor.left--;
-      addEntry(reading, key, cell, past);
+      return addEntry(reading, key, cell, past);
     }
-    return true;
+    pushKey(heap, key, past?.cell ?? cell, reading);
+    return --cursor.unsorted > 0;
   });
 };
 
@@ -143,6 +164,7 @@ const takeSorted = (reading: PartReader, cursor: RangeCursor, heap: SortHeap): v
   if (reading.more || heap.sorted.length > 0 || !heap.hasOverflowed) return;
   heap.hasOverflowed = false;
   cursor.span = spanOf(reading.request);
+  cursor.unsorted = sortedMax(reading.request);
 };
 
 /**
@@ -153,12 +175,13 @@ const takeSorted = (reading: PartReader, cursor: RangeCursor, heap: SortHeap): v
 export const rangePart = (
   state: KeyValueState,
   disk: Disk,
-  request: RangeRequest,
+  request: EtcdRange,
   from: RangeCursor | null,
   meter: Meter,
   entriesMax: number,
-): { readonly response: RangeResponse; readonly next: RangeCursor | null; readonly localWork: number } => {
-  const past = request.revision ? { revision: request.revision, scanned: newMeter() } : null;
+): { readonly response: EtcdRangeResponse; readonly next: RangeCursor | null; readonly localWork: number } => {
+  const revision = revisionOf(request);
+  const past = revision > 0 ? { revision, scanned: newMeter() } : null;
   const reading: PartReader = {
     state,
     values: state.values,
@@ -170,7 +193,7 @@ export const rangePart = (
     entries: [],
     more: false,
   };
-  if (request.end === undefined && !request.revision && request.countOnly !== true)
+  if (!request.end && past === null && request.countOnly !== true)
     return { response: readSingleKey(reading), next: null, localWork: 0 };
   const cursor = from ?? firstCursor(reading);
   const { heap } = cursor;
@@ -187,14 +210,13 @@ export const rangePart = (
 };
 
 /** Reads a range in one piece. If the meter is exhausted afterwards, the response may be incomplete. */
-export const range = (state: KeyValueState, disk: Disk, request: RangeRequest, meter: Meter): RangeResponse =>
+export const range = (state: KeyValueState, disk: Disk, request: EtcdRange, meter: Meter): EtcdRangeResponse =>
   rangePart(state, disk, request, null, meter, Number.MAX_SAFE_INTEGER).response;
 
 /** Whether the number of keys alone shows that a range would exhaust a meter. Takes logarithmic time. */
-export const hasTooManyKeys = (state: KeyValueState, request: RangeRequest, { spent, max }: Meter): boolean => {
-  const { end, countOnly, limit, revision, modRevisionMin, modRevisionMax, createRevisionMin, createRevisionMax } =
-    request;
-  if (!end || countOnly || limit || revision) return false;
-  const isFiltered = modRevisionMin || modRevisionMax || createRevisionMin || createRevisionMax;
-  return spent + countKeys(state, spanOf(request), null) * (isFiltered ? visitWork : visitWork + keyBytes) > max;
+export const hasTooManyKeys = (state: KeyValueState, request: EtcdRange, { spent, max }: Meter): boolean => {
+  const { end, countOnly, limit = 0 } = request;
+  if (!end || countOnly || limit > 0 || revisionOf(request) > 0) return false;
+  const work = isFiltered(request) ? visitWork : visitWork + keyBytes;
+  return spent + countKeys(state, spanOf(request), null) * work > max;
 };

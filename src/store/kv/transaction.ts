@@ -1,16 +1,27 @@
 import { isExhausted, type Meter } from "../../replication/apply/work.ts";
-import type { Cell } from "../backend/cell.ts";
 import type { Disk } from "../backend/stream.ts";
 import { keyBytes } from "../backend/sums.ts";
 import { treeFind } from "../backend/tree-reads.ts";
 import { valueAs } from "../backend/value-files.ts";
+import type {
+  EtcdAnswer,
+  EtcdOperation,
+  EtcdPut,
+  EtcdRange,
+  EtcdRangeResponse,
+  EtcdRefusal,
+  EtcdRefused,
+  EtcdResponse,
+  EtcdTransaction,
+} from "../etcd/etcd-types.ts";
 import { changesSince } from "../history/history.ts";
-import { ttlOf } from "../leases/leases.ts";
+import { compactedRevision } from "../leases/coordination.ts";
+import { findLease } from "../leases/leases.ts";
 import { fitsReserve, leaseAfter } from "../leases/queue-rules.ts";
-import type { Bytes } from "./bytes.ts";
 import { commandRefusal, operationRefusal, operationsIn } from "./command-refusal.ts";
 import { isPlainPut } from "./command-shape.ts";
-import { countKeys, visitKeys } from "./key-source.ts";
+import { holds } from "./conditions.ts";
+import { countKeys } from "./key-source.ts";
 import {
   chargedBytes,
   chargesHistory,
@@ -22,20 +33,9 @@ import {
   oldestReadable,
   type Write,
 } from "./key-value-state.ts";
-import type {
-  Keys,
-  KeyValueAnswer,
-  KeyValueCompare,
-  KeyValueLimits,
-  KeyValueOperation,
-  KeyValueRefusal,
-  KeyValueRefused,
-  KeyValueResponse,
-  RangeRequest,
-} from "./key-value-types.ts";
+import type { Keys, KeyValueLimits } from "./key-value-types.ts";
 import { hasTooManyKeys, range, visitWork } from "./range.ts";
-import { refusal as refusalFor, revisionRefusal } from "./refusal.ts";
-import { keyComparisonWork } from "./sort-heap.ts";
+import { compactedBefore, refusal as refusalFor, revisionRefusal } from "./refusal.ts";
 import { spanOf } from "./span.ts";
 import { leave, withoutSpan } from "./unfinished.ts";
 import { readWork } from "./value-order.ts";
@@ -58,7 +58,11 @@ export interface CommandContext {
    * then has no work limit, and the rules in `queue-rules.ts` do not apply.
    */
   readonly isMetered: boolean;
+  /** Whether the command has the dialect. */
+  readonly isEtcd: boolean;
 }
+
+type Outcome = Extract<EtcdAnswer, { readonly kind: "done" | "refused" }>;
 
 /** A command in progress. */
 interface Attempt extends CommandContext {
@@ -66,41 +70,8 @@ interface Attempt extends CommandContext {
   readonly draft: { readonly base: KeyValueState; readonly writes: Write[]; hasClearedHistory: boolean } | null;
 }
 
-const matches = (compare: KeyValueCompare, found: Bytes | number | null): boolean => {
-  const { relation, value } = compare;
-  // Every comparison with the value of an absent key fails, even "!=".
-  if (compare.target === "value" && found === null) return false;
-  const is = found ?? 0;
-  if (relation === "=") return is === value;
-  if (relation === "!=") return is !== value;
-  return relation === "<" ? is < value : is > value;
-};
-
-const actual = (
-  state: KeyValueState,
-  disk: Disk,
-  { target }: KeyValueCompare,
-  key: Bytes,
-  cell: Cell,
-): Bytes | number => {
-  if (target === "lease") return leaseOfKey(state, key);
-  if (target === "value") return valueAs({ values: state.values, disk }, cell, "text") as Bytes;
-  if (target === "create") return cell.createRevision;
-  return target === "mod" ? cell.modRevision : cell.version;
-};
-
-/** Whether a condition holds for all its keys. The result is meaningless if the meter is exhausted afterwards. */
-const holds = (state: KeyValueState, compare: KeyValueCompare, { disk, meter }: Attempt): boolean => {
-  let found = false;
-  let all = true;
-  visitKeys(state, spanOf(compare), null, false, (key, cell) => {
-    found = true;
-    meter.spent += visitWork + keyComparisonWork(key) + (compare.target === "value" ? readWork + cell.length : 0);
-    all = !isExhausted(meter) && matches(compare, actual(state, disk, compare, key, cell));
-    return all;
-  });
-  return found ? all : matches(compare, null);
-};
+const read = (state: KeyValueState, request: EtcdRange, { disk, meter, isEtcd }: CommandContext): EtcdRangeResponse =>
+  range(state, disk, isEtcd ? ({ ...request, dialect: "etcd" } as EtcdRange) : request, meter);
 
 /** Deletes a key or a range. Returns the number of deleted keys. */
 const removeAll = (state: KeyValueState, keys: Keys, { disk, draft }: Attempt): number => {
@@ -115,18 +86,13 @@ const removeAll = (state: KeyValueState, keys: Keys, { disk, draft }: Attempt): 
   return count;
 };
 
-type Put = KeyValueOperation & { readonly kind: "put" };
+const putDone: EtcdResponse = { kind: "put" };
 
-const putDone: KeyValueResponse = { kind: "put" };
-
-const performPut = (
-  state: KeyValueState,
-  command: Put,
-  { disk, meter, isMetered, draft }: Attempt,
-): KeyValueResponse => {
+const performPut = (state: KeyValueState, command: EtcdPut, attempt: Attempt): EtcdResponse => {
+  const { disk, isMetered, draft } = attempt;
   const { key, value } = command;
-  const previous = command.previous === true ? (range(state, disk, { key }, meter).entries[0] ?? null) : undefined;
-  const lease = isMetered ? leaseAfter(state, command) : (command.lease ?? 0);
+  const previous = command.previous === true ? (read(state, { key }, attempt).entries[0] ?? null) : undefined;
+  const lease = isMetered ? leaseAfter(state, command) : Number(command.lease ?? 0);
   put(state, disk, key, value, lease);
   draft?.writes.push({ kind: "put", key, value, lease });
   return previous === undefined ? putDone : { kind: "put", previous };
@@ -137,12 +103,12 @@ const deletedKeysCountedMax = 100_000;
 
 const performDelete = (
   state: KeyValueState,
-  operation: KeyValueOperation & { readonly kind: "delete" },
+  operation: EtcdOperation & { readonly kind: "delete" },
   attempt: Attempt,
-): KeyValueResponse | KeyValueRefused => {
-  const { disk, meter } = attempt;
+): EtcdResponse | EtcdRefused => {
+  const { meter } = attempt;
   if (operation.previous === true && hasTooManyKeys(state, operation, meter)) return refusalFor(state, "too large");
-  const previous = operation.previous === true ? range(state, disk, operation, meter).entries : undefined;
+  const previous = operation.previous === true ? read(state, operation, attempt).entries : undefined;
   if (isExhausted(meter)) return refusalFor(state, "too large");
   const deleted = removeAll(state, operation, attempt);
   meter.spent += Math.min(deleted, deletedKeysCountedMax) * visitWork;
@@ -151,12 +117,13 @@ const performDelete = (
 
 const leafKeys = 64;
 
-const performRange = (
-  present: KeyValueState,
-  request: RangeRequest,
-  { disk, meter, draft }: Attempt,
-): KeyValueResponse | KeyValueRefused => {
-  const { revision = 0, end } = request;
+const performRange = (present: KeyValueState, request: EtcdRange, attempt: Attempt): EtcdResponse | EtcdRefused => {
+  const { meter, draft } = attempt;
+  const { end, revision: wanted = 0 } = request;
+  // Only inside a transaction, etcd compares a negative revision with that of the last compaction.
+  if (wanted < 0 && wanted < compactedRevision(draft!.base))
+    return compactedBefore(present, oldestReadable(draft!.base));
+  const revision = Math.max(0, wanted);
   const state = revision === 0 ? present : draft!.base;
   if (hasTooManyKeys(state, request, meter)) return refusalFor(state, "too large");
   const oldest = (): number => (draft!.hasClearedHistory ? state.revision + 2 : oldestReadable(state));
@@ -168,53 +135,61 @@ const performRange = (
     meter.spent += changes + Math.min(state.root.size, leafKeys * changes);
   }
   if (isExhausted(meter)) return refusalFor(state, "too large");
-  const response = range(state, disk, request, meter);
+  const response = read(state, request, attempt);
   return isExhausted(meter) ? refusalFor(state, "too large") : response;
 };
 
-const hasEndedLease = ({ coordination }: KeyValueState, { lease = 0 }: Put): boolean =>
-  lease !== 0 && ttlOf(coordination!.leases, lease) === 0;
+const hasEndedLease = ({ coordination }: KeyValueState, { lease = 0 }: EtcdPut, { isEtcd }: CommandContext): boolean =>
+  lease !== 0 && findLease(coordination!.leases, lease, isEtcd) === 0;
 
-const growsIndex = (state: KeyValueState, { key, lease = 0 }: Put): boolean =>
+const keepsSomething = ({ ignoreValue, ignoreLease }: EtcdPut): boolean => ignoreValue === true || ignoreLease === true;
+
+/** The put with the value and the lease that it keeps, or why the stored keys and leases rule it out. */
+const resolvePut = (state: KeyValueState, command: EtcdPut, context: CommandContext): EtcdPut | EtcdRefusal => {
+  if (hasEndedLease(state, command, context)) return "lease ended";
+  if (!keepsSomething(command)) return command;
+  const cell = treeFind(state.root, command.key);
+  if (cell === null) return "key not found";
+  const lease = command.ignoreLease === true ? leaseOfKey(state, command.key) : (command.lease ?? 0);
+  if (command.ignoreValue !== true) return { ...command, lease };
+  context.meter.spent += readWork + cell.length;
+  return { ...command, lease, value: valueAs({ values: state.values, disk: context.disk }, cell, "array") };
+};
+
+const growsIndex = (state: KeyValueState, { key, lease = 0 }: EtcdPut): boolean =>
   treeFind(state.root, key) === null || (lease !== 0 && leaseOfKey(state, key) === 0);
 
-/** Why a single put is refused, or null. */
-const putRefusal = (
+/** Whether the quota or the memory rules out a single put. */
+const lacksSpaceFor = (
   state: KeyValueState,
-  command: Put,
-  { limits, storeBytesMax, meter, isMetered }: CommandContext,
-): KeyValueRefusal | null => {
-  const refusal = isPlainPut(command)
-    ? operationRefusal(command, limits)
-    : commandRefusal(state, command, limits, meter);
-  if (refusal !== null) return refusal;
-  if (hasEndedLease(state, command)) return "lease ended";
+  command: EtcdPut,
+  { storeBytesMax, isMetered }: CommandContext,
+): boolean => {
   const { key, value } = command;
-  if (isIndexFull(state) && growsIndex(state, command) && !fitsReserve(state, command, storeBytesMax))
-    return "no space";
+  if (isIndexFull(state) && growsIndex(state, command) && !fitsReserve(state, command, storeBytesMax)) return true;
   // Look up the old value only if the store is nearly full.
-  if (chargedBytes(state) + key.length + value.length + keyBytes <= storeBytesMax) return null;
-  if (isMetered && fitsReserve(state, command, storeBytesMax)) return null;
+  if (chargedBytes(state) + key.length + value.length + keyBytes <= storeBytesMax) return false;
+  if (isMetered && fitsReserve(state, command, storeBytesMax)) return false;
   const before = chargesHistory(state) ? null : treeFind(state.root, key);
   const grows = before === null ? key.length + value.length + keyBytes : value.length - before.length;
-  return grows > 0 && chargedBytes(state) + grows > storeBytesMax ? "no space" : null;
+  return grows > 0 && chargedBytes(state) + grows > storeBytesMax;
 };
 
 /** Performs an operation at the next revision. Later operations of the same command see its writes. */
-const perform = (
-  state: KeyValueState,
-  operation: KeyValueOperation,
-  context: Attempt,
-): KeyValueResponse | KeyValueRefused => {
+const perform = (state: KeyValueState, operation: EtcdOperation, context: Attempt): EtcdResponse | EtcdRefused => {
   const { meter } = context;
   if (isExhausted(meter)) return refusalFor(state, "too large");
   if (operation.kind === "range") return performRange(state, operation, context);
-  if (operation.kind === "put")
-    return hasEndedLease(state, operation) ? refusalFor(state, "lease ended") : performPut(state, operation, context);
+  if (operation.kind === "put") {
+    const resolved = resolvePut(state, operation, context);
+    return typeof resolved === "string" ? refusalFor(state, resolved) : performPut(state, resolved, context);
+  }
   if (operation.kind === "delete") return performDelete(state, operation, context);
-  const succeeded = operation.compare.every((compare) => holds(state, compare, context));
+  // In the dialect, conditions see no write of their command. Without a draft, none precedes them.
+  const compared = context.isEtcd ? (context.draft?.base ?? state) : state;
+  const succeeded = operation.compare.every((compare) => holds(compared, compare, context));
   if (isExhausted(meter)) return refusalFor(state, "too large");
-  const responses: KeyValueResponse[] = [];
+  const responses: EtcdResponse[] = [];
   for (const each of succeeded ? operation.success : operation.failure) {
     const response = perform(state, each, context);
     if (response.kind === "refused") return response;
@@ -223,49 +198,51 @@ const perform = (
   return { kind: "transaction", succeeded, responses };
 };
 
-const hasWritten = (response: KeyValueResponse): boolean => {
+const hasWritten = (response: EtcdResponse): boolean => {
   if (response.kind === "delete") return response.deleted > 0;
   if (response.kind === "transaction") return response.responses.some(hasWritten);
   return response.kind === "put";
 };
 
 /** Whether an operation may exhaust its meter after it has written something. */
-const mayBeTooLarge = (command: KeyValueOperation, { limits, meter }: CommandContext): boolean => {
+const mayBeTooLarge = (command: EtcdOperation, { limits, meter }: CommandContext): boolean => {
   if (command.kind !== "transaction") return false;
   const readWorkMax = limits.keyBytesMax + limits.valueBytesMax + 2 * keyBytes + readWork;
   let work = meter.spent;
   for (const each of operationsIn(command)) {
     const selectors = each.kind === "transaction" ? each.compare : [each];
-    if (selectors.some((keys) => "end" in keys)) return true;
+    if (selectors.some((keys) => "end" in keys && keys.end)) return true;
     const reads = each.kind === "transaction" || each.kind === "range" || each.previous === true;
     work += selectors.length * (reads ? readWorkMax : visitWork);
   }
   return work > meter.max;
 };
 
-/** Whether `perform` may refuse an operation or delete many keys, on any of its branches. */
-const needsDraft = (state: KeyValueState, operation: KeyValueOperation): boolean => {
-  if (operation.kind === "put") return hasEndedLease(state, operation);
+/** Whether `perform` may refuse an operation, delete many keys, or need the store as it was, on any of its branches. */
+const needsDraft = (state: KeyValueState, operation: EtcdOperation, context: CommandContext): boolean => {
+  if (operation.kind === "put") return keepsSomething(operation) || hasEndedLease(state, operation, context);
   if (operation.kind === "delete") return Boolean(operation.end);
-  if (operation.kind === "range") return "revision" in operation;
-  return [...operation.success, ...operation.failure].some((each) => needsDraft(state, each));
+  if (operation.kind === "range") return Boolean(operation.revision);
+  return [...operation.success, ...operation.failure].some(
+    (each) => (context.isEtcd && each.kind === "transaction") || needsDraft(state, each, context),
+  );
 };
 
 /** An upper bound of the bytes that a command adds to the store. */
-const growthMax = (operation: KeyValueOperation): number => {
+const growthMax = (operation: EtcdOperation): number => {
   if (operation.kind === "put") return operation.key.length + operation.value.length + keyBytes;
   if (operation.kind !== "transaction") return 0;
-  const sum = (branch: readonly KeyValueOperation[]): number =>
-    branch.reduce((bytes, each) => bytes + growthMax(each), 0);
+  const sum = (branch: readonly EtcdOperation[]): number => branch.reduce((bytes, each) => bytes + growthMax(each), 0);
   return Math.max(sum(operation.success), sum(operation.failure));
 };
 
-const atOnce = ({ disk, limits, storeBytesMax, meter, isMetered }: CommandContext): Attempt => ({
+const atOnce = ({ disk, limits, storeBytesMax, meter, isMetered, isEtcd }: CommandContext): Attempt => ({
   disk,
   limits,
   storeBytesMax,
   meter,
   isMetered,
+  isEtcd,
   draft: null,
 });
 
@@ -275,7 +252,7 @@ const growthOf = (state: KeyValueState, draft: KeyValueState, writes: readonly W
     ? writes.reduce((sum, each) => sum + (each.kind === "put" ? each.key.length + each.value.length + keyBytes : 0), 0)
     : draft.root.bytes - state.root.bytes;
 
-const applyOnDraft = (state: KeyValueState, command: KeyValueOperation, context: CommandContext): KeyValueAnswer => {
+const applyOnDraft = (state: KeyValueState, command: EtcdOperation, context: CommandContext): Outcome => {
   const [draft, writes] = [draftOf(state), [] as Write[]];
   const response = perform(draft, command, { ...context, draft: { base: state, writes, hasClearedHistory: false } });
   if (response.kind === "refused") return response;
@@ -290,10 +267,13 @@ const applyOnDraft = (state: KeyValueState, command: KeyValueOperation, context:
 };
 
 /** A fast path for a single put. It is validated before anything is written, so it needs no draft. */
-export const applyPut = (state: KeyValueState, command: Put, context: CommandContext): KeyValueAnswer => {
-  const why = putRefusal(state, command, context);
-  if (why !== null) return refusalFor(state, why);
-  const response = performPut(state, command, atOnce(context));
+export const applyPut = (state: KeyValueState, command: EtcdPut, context: CommandContext): Outcome => {
+  const { limits, meter } = context;
+  const why = isPlainPut(command) ? operationRefusal(command, limits) : commandRefusal(state, command, limits, meter);
+  const resolved = why ?? resolvePut(state, command, context);
+  if (typeof resolved === "string") return refusalFor(state, resolved);
+  if (lacksSpaceFor(state, resolved, context)) return refusalFor(state, "no space");
+  const response = performPut(state, resolved, atOnce(context));
   endRevision(state);
   return { kind: "done", revision: state.revision, response };
 };
@@ -302,22 +282,31 @@ export const applyPut = (state: KeyValueState, command: Put, context: CommandCon
  * Applies a command atomically. All its writes share one new revision. A command that only reads, or deletes nothing,
  * leaves the revision unchanged.
  */
-export const applyOperation = (
-  state: KeyValueState,
-  command: KeyValueOperation,
-  context: CommandContext,
-): KeyValueAnswer => {
+export const applyOperation = (state: KeyValueState, command: EtcdOperation, context: CommandContext): Outcome => {
   const { limits, storeBytesMax, meter, isMetered } = context;
   const why = commandRefusal(state, command, limits, meter);
   if (why !== null) return refusalFor(state, why);
   const isSafe =
     chargedBytes(state) + growthMax(command) <= storeBytesMax &&
     !isIndexFull(state) &&
-    !needsDraft(state, command) &&
+    !needsDraft(state, command, context) &&
     !(isMetered && mayBeTooLarge(command, context));
   if (!isSafe) return applyOnDraft(state, command, context);
   const response = perform(state, command, atOnce(context));
   if (response.kind === "refused") return response;
   if (hasWritten(response)) endRevision(state);
   return { kind: "done", revision: state.revision, response };
+};
+
+/** Answers a transaction of the dialect that is sent as a query. It is refused if any branch writes. */
+export const readTransaction = (
+  state: KeyValueState,
+  query: EtcdTransaction,
+  reader: Pick<CommandContext, "disk" | "limits" | "meter">,
+): Outcome => {
+  const why = commandRefusal(state, query, reader.limits, reader.meter);
+  if (why !== null) return refusalFor(state, why);
+  if (operationsIn(query).some(({ kind }) => kind === "put" || kind === "delete"))
+    return refusalFor(state, "malformed");
+  return applyOnDraft(state, query, { ...reader, storeBytesMax: 0, isMetered: true, isEtcd: true });
 };

@@ -1,9 +1,11 @@
 // The writes of single keys. Each keeps the index, the leases, the queues, the history and the use of files in step.
+
 import { type Cell, cellOf, type Links, noLinks } from "../backend/cell.ts";
 import type { Disk } from "../backend/stream.ts";
 import { treeDeleteAll, treeWrite } from "../backend/tree.ts";
 import { treeFind } from "../backend/tree-reads.ts";
 import { releaseValue, retainValue, storeValue } from "../backend/value-files.ts";
+import type { LeaseId } from "../etcd/etcd-types.ts";
 import { type Change, logChange } from "../history/change-log.ts";
 import { clearHistory, countChange, overflows, tombstoneBytes } from "../history/history.ts";
 import { trimHistory } from "../history/retention.ts";
@@ -62,7 +64,7 @@ const bury = (
   disk: Disk,
   key: Bytes,
   replaced: Cell,
-  lease: number,
+  lease: LeaseId,
   isRecorded: boolean,
 ): void => {
   const { history, edition } = state;

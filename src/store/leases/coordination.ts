@@ -1,17 +1,24 @@
+import { type AnyResult, isEtcd } from "../etcd/dialect.ts";
+import type { EtcdAnswer, EtcdCommand, EtcdQuery, LeaseId } from "../etcd/etcd-types.ts";
 import { closeSegment, type Policy } from "../history/history.ts";
 import { compactHistory, dischargeUpTo, trimHistory } from "../history/retention.ts";
 import { type Coordination, indexBytes, type KeyValueState, oldestAgreed, type Write } from "../kv/key-value-state.ts";
 import { compactedBefore, refusal } from "../kv/refusal.ts";
 import { leave } from "../kv/unfinished.ts";
-import type {
-  ChangesRequest,
-  CoordinationCommand,
-  CoordinationLimits,
-  CoordinationQuery,
-  StoreAnswer,
-  StoreResult,
-} from "./coordination-types.ts";
-import { allLeases, expiredLeases, expiryOf, keysOf, noLeases, removeLease, setLease, ttlOf } from "./leases.ts";
+import type { CoordinationCommand, CoordinationLimits, CoordinationQuery } from "./coordination-types.ts";
+import { leaseNumberOf, shownLease } from "./lease-id.ts";
+import {
+  allLeases,
+  expiredLeases,
+  expiryOf,
+  findLease,
+  keysOf,
+  leasesByExpiry,
+  noLeases,
+  removeLease,
+  setLease,
+  ttlOf,
+} from "./leases.ts";
 
 /*
  * Leases expire by the service time in the log. Before each entry, the store ends the leases whose time has passed and
@@ -83,46 +90,67 @@ const newLeaseId = (coordination: Coordination, idOffset: number): number => {
   return idOffset + coordination.lastLease;
 };
 
-const compact = (state: KeyValueState, revision: number): StoreAnswer => {
+/** The revision of the last compaction, manual or automatic. Before the first it is -1, as in etcd. */
+export const compactedRevision = (state: KeyValueState): number => {
+  const { enabledAt, compacted, isCompactedAtZero } = state.coordination!;
+  const oldest = oldestAgreed(state);
+  if (oldest > enabledAt + 1) return oldest;
+  return compacted > 0 || isCompactedAtZero === true ? compacted : -1;
+};
+
+type Command = CoordinationCommand | (EtcdCommand & { readonly kind: CoordinationCommand["kind"] });
+
+const compact = (state: KeyValueState, command: Command & { readonly kind: "compact" }): EtcdAnswer => {
+  const { revision } = command;
   const coordination = state.coordination!;
   if (revision > state.revision) return refusal(state, "future revision");
-  const oldest = oldestAgreed(state);
-  const compacted = oldest > coordination.enabledAt + 1 ? oldest : coordination.compacted;
-  if (revision <= compacted) return compactedBefore(state, compacted);
+  const compacted = compactedRevision(state);
+  const oldest = Math.max(0, compacted);
+  if (revision <= (isEtcd(command) ? compacted : oldest)) return compactedBefore(state, oldest);
+  if (revision === 0) coordination.isCompactedAtZero = true;
   coordination.compacted = revision;
   compactHistory(state.history!, revision);
   if (state.history!.policy !== null) dischargeUpTo(state.history!, revision, "weight");
   return { kind: "compacted", revision: state.revision };
 };
 
-const extend = (
-  { coordination, revision, edition }: KeyValueState,
-  lease: number,
-  ttlMs: number,
-  graceMs: number,
-): StoreAnswer => {
-  setLease(coordination!.leases, lease, ttlMs, coordination!.timeMs + ttlMs + graceMs, edition);
-  return { kind: "lease", lease, ttlMs, revision };
+const extend = (state: KeyValueState, command: Command, id: LeaseId, ttlMs: number, graceMs: number): EtcdAnswer => {
+  const { leases, timeMs } = state.coordination!;
+  setLease(leases, id, ttlMs, timeMs + ttlMs + graceMs, state.edition);
+  return { kind: "lease", lease: shownLease(id, isEtcd(command)), ttlMs, revision: state.revision };
+};
+
+const grant = (
+  state: KeyValueState,
+  command: Command & { readonly kind: "grant" },
+  { ttlMsMin, ttlMsMax, leasesMax, graceMs }: CoordinationLimits,
+  idOffset: number,
+): EtcdAnswer => {
+  const coordination = state.coordination!;
+  const ttlMs = isEtcd(command) ? Math.max(command.ttlMs, ttlMsMin) : command.ttlMs;
+  if (ttlMs < ttlMsMin || ttlMs > ttlMsMax) return refusal(state, isEtcd(command) ? "ttl too large" : "malformed");
+  const chosen = "lease" in command ? command.lease : 0;
+  const number = leaseNumberOf(chosen);
+  if (chosen !== 0 && (number === 0 || ttlOf(coordination.leases, number) !== 0)) return refusal(state, "lease exists");
+  if (coordination.leases.ttlMs.size >= leasesMax) return refusal(state, "too many leases");
+  return extend(state, command, chosen || newLeaseId(coordination, idOffset), ttlMs, graceMs);
 };
 
 /** Applies a well-formed command on leases or on the history. */
 export const applyCoordination = (
   state: KeyValueState,
-  command: CoordinationCommand,
+  command: Command,
   limits: CoordinationLimits,
   idOffset: number,
-): StoreAnswer => {
-  const coordination = state.coordination!;
-  if (command.kind === "compact") return compact(state, command.revision);
-  if (command.kind === "grant") {
-    if (command.ttlMs < limits.ttlMsMin || command.ttlMs > limits.ttlMsMax) return refusal(state, "malformed");
-    if (coordination.leases.ttlMs.size >= limits.leasesMax) return refusal(state, "too many leases");
-    return extend(state, newLeaseId(coordination, idOffset), command.ttlMs, limits.graceMs);
-  }
-  const ttlMs = ttlOf(coordination.leases, command.lease);
-  if (ttlMs === 0) return refusal(state, "lease ended");
-  if (command.kind === "renew") return extend(state, command.lease, ttlMs, limits.graceMs);
-  const writes = endLease(state, command.lease);
+): EtcdAnswer => {
+  if (command.kind === "compact") return compact(state, command);
+  if (command.kind === "grant") return grant(state, command, limits, idOffset);
+  const { leases } = state.coordination!;
+  const id = findLease(leases, command.lease, isEtcd(command));
+  if (id === 0) return refusal(state, "lease ended");
+  const lease = leaseNumberOf(id);
+  if (command.kind === "renew") return extend(state, command, id, ttlOf(leases, lease), limits.graceMs);
+  const writes = endLease(state, lease);
   leave(state, writes);
   return { kind: "revoked", revision: state.revision + Number(writes.length > 0) };
 };
@@ -130,13 +158,15 @@ export const applyCoordination = (
 /** Answers a well-formed query on leases. */
 export const queryLeases = (
   state: KeyValueState,
-  query: Exclude<CoordinationQuery, ChangesRequest>,
+  query: Extract<CoordinationQuery | EtcdQuery, { readonly kind: "lease" | "leases" }>,
   limits: CoordinationLimits,
-): StoreResult => {
+): AnyResult => {
   const { leases, timeMs } = state.coordination!;
-  if (query.kind === "leases") return { kind: "leases", leases: allLeases(leases) };
-  const ttlMs = ttlOf(leases, query.lease);
-  if (ttlMs === 0) return refusal(state, "lease ended");
-  const remainingMs = Math.max(0, expiryOf(leases, query.lease) - limits.graceMs - timeMs);
-  return { kind: "lease", ttlMs, remainingMs, keys: keysOf(leases, query.lease) };
+  if (query.kind === "leases")
+    return { kind: "leases", leases: isEtcd(query) ? leasesByExpiry(leases) : allLeases(leases) };
+  if (findLease(leases, query.lease, isEtcd(query)) === 0) return refusal(state, "lease ended");
+  const lease = leaseNumberOf(query.lease);
+  const remainingMs = Math.max(0, expiryOf(leases, lease) - limits.graceMs - timeMs);
+  const keys = "withKeys" in query && !query.withKeys ? [] : keysOf(leases, lease);
+  return { kind: "lease", ttlMs: ttlOf(leases, lease), remainingMs, keys };
 };

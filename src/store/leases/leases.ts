@@ -1,7 +1,10 @@
 import { digits, keysIn, numberIn, rowOf, sortable, withRow } from "../backend/table.ts";
 import { treeDelete, treeDeleteAll } from "../backend/tree.ts";
 import { emptyTree, type TreeNode } from "../backend/tree-node.ts";
+import { everyKey, treeFind, treeVisit } from "../backend/tree-reads.ts";
+import type { LeaseId } from "../etcd/etcd-types.ts";
 import type { Bytes } from "../kv/bytes.ts";
+import { joinLeaseId, leaseNumberOf, upperBitsOf } from "./lease-id.ts";
 
 export const leaseTables = ["ttlMs", "expiryMs", "byExpiry", "ofKey", "keys"] as const;
 
@@ -10,7 +13,8 @@ export type LeaseTable = (typeof leaseTables)[number];
 /**
  * All leases, in five sorted tables. Each table is a tree like the one that holds the store's keys, so copying or
  * hashing it takes constant time. `ttlMs` and `expiryMs` map a lease to these times. `ofKey` maps a key to its lease.
- * `byExpiry` lists the leases in order of expiry, and `keys` lists the keys of each lease.
+ * `byExpiry` lists the leases in order of expiry, and `keys` lists the keys of each lease. Rows name a lease by its
+ * number. Those of `ttlMs`, `byExpiry` and `ofKey` also have the upper bits of its id: see `lease-id.ts`.
  */
 export type Leases = Record<LeaseTable, TreeNode>;
 
@@ -28,8 +32,20 @@ export const ttlOf = (leases: Leases, lease: number): number => rowOf(leases.ttl
 /** The service time at which a lease expires. */
 export const expiryOf = (leases: Leases, lease: number): number => rowOf(leases.expiryMs, sortable(lease));
 
+/** The id of the lease that a request names; 0 if it has ended. Native requests name a lease by its number. */
+export const findLease = (leases: Leases, lease: LeaseId, isEtcd: boolean): LeaseId => {
+  const number = leaseNumberOf(lease);
+  const row = treeFind(leases.ttlMs, sortable(number));
+  if (row === null) return 0;
+  if (isEtcd) return row.version === upperBitsOf(lease) ? lease : 0;
+  return joinLeaseId(number, row.version);
+};
+
 /** The lease of a key; 0 if it has none. */
-export const leaseOf = ({ ofKey }: Leases, key: Bytes): number => (ofKey.size === 0 ? 0 : rowOf(ofKey, key));
+export const leaseOf = ({ ofKey }: Leases, key: Bytes): LeaseId => {
+  const row = ofKey.size === 0 ? null : treeFind(ofKey, key);
+  return row === null ? 0 : joinLeaseId(row.modRevision, row.version);
+};
 
 /** The first keys that have any lease. */
 export const leasedKeys = ({ ofKey }: Leases, limit: number): Bytes[] => keysIn(ofKey, "", null, limit);
@@ -40,6 +56,13 @@ export const keysOf = (leases: Leases, lease: number, limit?: number): Bytes[] =
 
 /** All leases, ascending. */
 export const allLeases = (leases: Leases): number[] => keysIn(leases.ttlMs, "", null).map(numberIn);
+
+/** The ids of all leases, in order of expiry. */
+export const leasesByExpiry = ({ byExpiry }: Leases): LeaseId[] => {
+  const ids: LeaseId[] = [];
+  treeVisit(byExpiry, everyKey, (_key, { modRevision, version }) => ids.push(joinLeaseId(modRevision, version)) > 0);
+  return ids;
+};
 
 /** When the next lease expires. */
 export const nextExpiryMs = ({ byExpiry }: Leases): number =>
@@ -54,11 +77,12 @@ const unschedule = (leases: Leases, lease: number, edition: number): void => {
 };
 
 /** Grants or renews a lease. */
-export const setLease = (leases: Leases, lease: number, ttlMs: number, expiryMs: number, edition: number): void => {
+export const setLease = (leases: Leases, id: LeaseId, ttlMs: number, expiryMs: number, edition: number): void => {
+  const [lease, upperBits] = [leaseNumberOf(id), upperBitsOf(id)];
   unschedule(leases, lease, edition);
-  if (ttlOf(leases, lease) !== ttlMs) leases.ttlMs = withRow(leases.ttlMs, sortable(lease), ttlMs, edition);
+  if (ttlOf(leases, lease) !== ttlMs) leases.ttlMs = withRow(leases.ttlMs, sortable(lease), ttlMs, edition, upperBits);
   leases.expiryMs = withRow(leases.expiryMs, sortable(lease), expiryMs, edition);
-  leases.byExpiry = withRow(leases.byExpiry, sortable(expiryMs) + sortable(lease), lease, edition);
+  leases.byExpiry = withRow(leases.byExpiry, sortable(expiryMs) + sortable(lease), lease, edition, upperBits);
 };
 
 /** Removes a lease, but not its keys. */
@@ -69,20 +93,25 @@ export const removeLease = (leases: Leases, lease: number, edition: number): voi
 };
 
 /** Attaches a key to a lease, or detaches it if the lease is 0. Returns its previous lease. */
-export const attachKey = (leases: Leases, key: Bytes, lease: number, edition: number): number => {
+export const attachKey = (leases: Leases, key: Bytes, lease: number, edition: number): LeaseId => {
   const before = leaseOf(leases, key);
-  if (before === lease) return before;
-  if (before !== 0) leases.keys = treeDelete(leases.keys, sortable(before) + key, edition);
-  if (lease !== 0) leases.keys = withRow(leases.keys, sortable(lease) + key, lease, edition);
-  leases.ofKey = lease === 0 ? treeDelete(leases.ofKey, key, edition) : withRow(leases.ofKey, key, lease, edition);
+  const number = leaseNumberOf(before);
+  if (number === lease) return before;
+  if (number !== 0) leases.keys = treeDelete(leases.keys, sortable(number) + key, edition);
+  if (lease === 0) leases.ofKey = treeDelete(leases.ofKey, key, edition);
+  else {
+    const upperBits = treeFind(leases.ttlMs, sortable(lease))!.version;
+    leases.keys = withRow(leases.keys, sortable(lease) + key, lease, edition);
+    leases.ofKey = withRow(leases.ofKey, key, lease, edition, upperBits);
+  }
   return before;
 };
 
 /** Detaches keys, given in ascending order, from their leases. Returns the lease that each had. */
-export const detachKeys = (leases: Leases, keys: readonly Bytes[], edition: number): readonly number[] => {
+export const detachKeys = (leases: Leases, keys: readonly Bytes[], edition: number): readonly LeaseId[] => {
   const before = keys.map((key) => leaseOf(leases, key));
   const leased = keys.filter((_key, at) => before[at] !== 0);
-  const rows = keys.flatMap((key, at) => (before[at] === 0 ? [] : sortable(before[at]!) + key));
+  const rows = keys.flatMap((key, at) => (before[at] === 0 ? [] : sortable(leaseNumberOf(before[at]!)) + key));
   leases.ofKey = treeDeleteAll(leases.ofKey, leased, edition);
   leases.keys = treeDeleteAll(leases.keys, rows.sort(), edition);
   return before;

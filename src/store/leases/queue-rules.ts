@@ -1,6 +1,7 @@
+import type { EtcdOperation, EtcdPut } from "../etcd/etcd-types.ts";
 import { operationsIn } from "../kv/command-refusal.ts";
 import { chargesHistory, type KeyValueState, leaseOfKey } from "../kv/key-value-state.ts";
-import type { KeyValueOperation } from "../kv/key-value-types.ts";
+import { leaseNumberOf } from "./lease-id.ts";
 import { queueOf } from "./queue-index.ts";
 
 /*
@@ -8,14 +9,12 @@ import { queueOf } from "./queue-index.ts";
  * release that has them (see `CommandContext.isMetered`), because older releases would compute a different state.
  */
 
-type Put = KeyValueOperation & { readonly kind: "put" };
-
 /**
- * The lease of a key after a put. A queue key keeps its lease if the put names none, or it would block the queue
- * forever.
+ * The number of a key's lease after a put. A queue key keeps its lease if the put names none, or it would block the
+ * queue forever.
  */
-export const leaseAfter = (state: KeyValueState, { key, lease = 0 }: Put): number =>
-  lease === 0 && queueOf(key) !== null ? leaseOfKey(state, key) : lease;
+export const leaseAfter = (state: KeyValueState, { key, lease = 0 }: EtcdPut): number =>
+  leaseNumberOf(lease === 0 && queueOf(key) !== null ? leaseOfKey(state, key) : lease);
 
 /** Even if the store is over its quota, it accepts up to this many keys of lock holders and waiters. */
 const reservedKeysMax = 10_000;
@@ -26,10 +25,10 @@ const reservedKeyBytesMax = 4_096;
 const reservedHistoryBytesMax = 16_777_216;
 
 /** Whether a command may exceed the quota because it only joins a queue: a job that frees space may need a lock. */
-export const fitsReserve = (state: KeyValueState, command: KeyValueOperation, quotaBytes: number): boolean => {
+export const fitsReserve = (state: KeyValueState, command: EtcdOperation, quotaBytes: number): boolean => {
   if (chargesHistory(state) && state.history!.weight > quotaBytes + reservedHistoryBytesMax) return false;
   const puts = operationsIn(command).filter((each) => each.kind === "put");
-  const joinsQueue = (put: Put): boolean =>
+  const joinsQueue = (put: EtcdPut): boolean =>
     queueOf(put.key) !== null &&
     leaseAfter(state, put) !== 0 &&
     put.key.length + put.value.length <= reservedKeyBytesMax;

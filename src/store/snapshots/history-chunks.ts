@@ -1,4 +1,5 @@
 // The history in a portable snapshot, one segment at a time. Release 0.2.0 reads and writes this format.
+
 import { type Cell, cellOf, emptyValue, noLinks } from "../backend/cell.ts";
 import type { Disk } from "../backend/stream.ts";
 import { keyBytes } from "../backend/sums.ts";
@@ -11,6 +12,7 @@ import { addTombstone } from "../history/versions.ts";
 import type { Bytes } from "../kv/bytes.ts";
 import { type KeyValueState, oldestNeeded } from "../kv/key-value-state.ts";
 import { releaseReplaced } from "../kv/writes.ts";
+import { joinLeaseId, leaseNumberOf, upperBitsOf } from "../leases/lease-id.ts";
 
 /** The changes of a segment, each with the version that it replaced. */
 export interface SavedSegment {
@@ -20,6 +22,8 @@ export interface SavedSegment {
    * both revisions, the version (0 if there was none) and the lease.
    */
   readonly slots: readonly number[];
+  /** The upper bits of each lease. Absent if all are 0, as they are until the history has a policy. */
+  readonly upperBits?: readonly number[];
   readonly values: Uint8Array;
   readonly used: number;
   readonly bytes: number;
@@ -36,6 +40,7 @@ const isKept = (state: KeyValueState, { revision, replaced }: Change): boolean =
 export const savedSegment = (state: KeyValueState, disk: Disk, segment: Readonly<Segment>): SavedSegment => {
   const { changes, bytes, weight, memory, firstMs, lastMs } = segment;
   const [keys, slots, values] = [[] as Bytes[], [] as number[], new Uint8Array(bytes)];
+  const upperBits: number[] = [];
   let used = 0;
   visitSegment(state.history!, disk, segment, segment.start, (key, header) => {
     const change = changeOf(header);
@@ -45,10 +50,18 @@ export const savedSegment = (state: KeyValueState, disk: Disk, segment: Readonly
       used += replaced.length;
     }
     const { createRevision = 0, modRevision = 0, version = 0 } = replaced ?? {};
-    slots.push(isDeletion ? -revision : revision, used, createRevision, modRevision, version, lease);
+    slots.push(isDeletion ? -revision : revision, used, createRevision, modRevision, version, leaseNumberOf(lease));
+    upperBits.push(upperBitsOf(lease));
     return keys.push(key) > 0;
   });
-  const saved = { keys, slots, values: values.slice(0, used), used, bytes };
+  const saved = {
+    keys,
+    slots,
+    values: values.slice(0, used),
+    used,
+    bytes,
+    ...(upperBits.some(Boolean) && { upperBits }),
+  };
   return state.history!.policy === null
     ? saved
     : { ...saved, counts: { changes, bytes, weight, memory, firstMs, lastMs } };
@@ -57,7 +70,8 @@ export const savedSegment = (state: KeyValueState, disk: Disk, segment: Readonly
 /** The change at an index. The version that it replaced is stored, and linked to the earlier change of its key. */
 const restoredChange = (state: KeyValueState, disk: Disk, saved: SavedSegment, index: number): Change => {
   const field = (number: number): number => saved.slots[index * slotWidth + number] ?? 0;
-  const [revision, isDeletion, lease] = [Math.abs(field(0)), field(0) < 0, field(5)];
+  const [revision, isDeletion] = [Math.abs(field(0)), field(0) < 0];
+  const lease = joinLeaseId(field(5), saved.upperBits?.[index] ?? 0);
   if (field(4) === 0) return { revision, isDeletion, replaced: null, lease };
   const value = storeValue(state.values, disk, saved.values.subarray(field(1 - slotWidth), field(1)), revision);
   const replaced = cellOf(

@@ -59,8 +59,8 @@ const addPart = (state: KeyValueState, disk: Disk, part: Part): void => {
     return;
   }
   const { leases } = state.coordination!;
-  for (const { key, modRevision } of part.leaves.flatMap(entriesOf))
-    leases[part.table] = withRow(leases[part.table], key, modRevision, state.edition);
+  for (const { key, modRevision, version } of part.leaves.flatMap(entriesOf))
+    leases[part.table] = withRow(leases[part.table], key, modRevision, state.edition, version);
 };
 
 const addKeys = (state: KeyValueState, disk: Disk, chunk: StoreChunk | TextChunk, version: number): void => {

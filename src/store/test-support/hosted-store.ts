@@ -4,6 +4,8 @@ import { commandWorkMax, newMeter } from "../../replication/apply/work.ts";
 import type { Volume } from "../../replication/files/volume.ts";
 import type { Slicing } from "../../replication/state-machine.ts";
 import { defaultLayout, type Layout } from "../backend/stream.ts";
+import type { AnyCommand, AnyQuery, AnyResult } from "../etcd/dialect.ts";
+import type { EtcdAnswer, EtcdCommand, EtcdQuery, EtcdResult } from "../etcd/etcd-types.ts";
 import { storeOnVolume } from "../kv/key-value-machine.ts";
 import type { KeyValueState } from "../kv/key-value-state.ts";
 import type { StoreAnswer, StoreCommand, StoreQuery, StoreResult } from "../leases/coordination-types.ts";
@@ -83,7 +85,9 @@ export class HostedStore {
     return this;
   }
 
-  apply(command: StoreCommand, isMetered = true): StoreAnswer {
+  apply(command: EtcdCommand, isMetered?: boolean): EtcdAnswer;
+  apply(command: StoreCommand, isMetered?: boolean): StoreAnswer;
+  apply(command: AnyCommand, isMetered = true): EtcdAnswer {
     const meter = isMetered ? newMeter(commandWorkMax) : undefined;
     const answer = this.machine.apply(this.state, command, { index: 0, place: 0, timeMs: 0, meter });
     this.finish();
@@ -101,7 +105,9 @@ export class HostedStore {
   }
 
   /** Reads in parts, and joins them. */
-  query(query: StoreQuery): StoreResult {
+  query(query: EtcdQuery): EtcdResult;
+  query(query: StoreQuery): StoreResult;
+  query(query: AnyQuery): AnyResult {
     const { part, join } = this.machine.parts!;
     const parts = [part(this.state, query, null)];
     while (parts.at(-1)!.next !== null) parts.push(part(this.state, query, parts.at(-1)!.next));

@@ -1,32 +1,33 @@
 import type { LongPolling } from "../../replication/state-machine.ts";
 import type { Disk } from "../backend/stream.ts";
 import { countBelow } from "../backend/tree-node.ts";
+import type { AnyQuery, AnyResult } from "../etcd/dialect.ts";
 import { scanCostOf, visitChanges } from "../history/change-log.ts";
+import type { AnyChangesRequest } from "../history/changes.ts";
 import { recentRevision } from "../history/history.ts";
 import type { Bytes } from "../kv/bytes.ts";
 import type { KeyValueState } from "../kv/key-value-state.ts";
 import { liesIn, spanOf } from "../kv/span.ts";
-import type { ChangesRequest, StoreQuery, StoreResult } from "../leases/coordination-types.ts";
 
 /** If one log entry changes more keys, listing them would take too long, and every watch is woken instead. */
 const listedKeysMax = 10_000;
 
 /** Watches wait at a replica until one of their keys changes. */
-export const watchPolling = (disk: Disk): LongPolling<KeyValueState, StoreQuery, StoreResult> => ({
+export const watchPolling = (disk: Disk): LongPolling<KeyValueState, AnyQuery, AnyResult> => ({
   isEmpty: (result) =>
     result.kind === "changes" && result.events.length === 0 && result.more !== true && result.skip === undefined,
   position: ({ revision }) => revision,
   resumed(query, after) {
-    const request = query as ChangesRequest;
+    const request = query as AnyChangesRequest;
     // A request that skips a part of the next revision must keep doing so until that revision is behind it.
-    if (after === request.after) return request;
+    if (request.after !== "now" && after <= request.after) return request;
     return request.skip === undefined ? { ...request, after } : { ...request, after, skip: 0 };
   },
   topicOf(query) {
-    const { key, end = "" } = (query as ChangesRequest).keys;
+    const { key, end = "" } = (query as AnyChangesRequest).keys;
     return end === "" ? key : null;
   },
-  rangeOf: (query) => spanOf((query as ChangesRequest).keys),
+  rangeOf: (query) => spanOf((query as AnyChangesRequest).keys),
   changesSince({ history }, position) {
     const horizon = recentRevision(history!);
     const changed: Bytes[] = [];
@@ -45,9 +46,9 @@ export const watchPolling = (disk: Disk): LongPolling<KeyValueState, StoreQuery,
       topics: changed,
       horizon,
       concern(query) {
-        const { keys, after } = query as ChangesRequest;
+        const { keys, after } = query as AnyChangesRequest;
         // A long poll of quiet keys learns the revision in time, or it could not resume at another replica.
-        if (after + 1 < horizon) return true;
+        if (after !== "now" && after + 1 < horizon) return true;
         sorted ??= changed.toSorted();
         const first = sorted[countBelow(sorted, keys.key)];
         return first !== undefined && liesIn(first, spanOf(keys));
@@ -56,10 +57,13 @@ export const watchPolling = (disk: Disk): LongPolling<KeyValueState, StoreQuery,
   },
   following: {
     // Clients omit `skip`, since they don't know yet whether this replica accepts it.
-    first: (query) => ((query as ChangesRequest | null)?.kind === "changes" ? { skip: 0, ...query } : query),
+    first: (query) => ((query as AnyChangesRequest | null)?.kind === "changes" ? { skip: 0, ...query } : query),
     next(query, result, revision) {
       if (result.kind !== "changes") return null;
-      const next = { ...(query as ChangesRequest), after: result.until, skip: result.skip ?? 0 };
+      const request = query as AnyChangesRequest;
+      // A watch that starts in the future keeps waiting for that revision.
+      const after = request.after === "now" ? result.until : Math.max(request.after, result.until);
+      const next = { ...request, after, skip: result.skip ?? 0 };
       return { query: next, isCurrent: result.until === revision };
     },
   },

@@ -81,7 +81,7 @@ const smallLayout: Layout = { fileBytesMin: 8, fileBytesMax: 128, tailBytesMax: 
 const machineOf = (rules: Partial<CoordinationRules>, limits: Clients["limits"]) => {
   const { graceMs, raisesRevisions } = { ...usageRules, ...rules };
   const bounds = { ttlMsMin: 1, graceMs: graceMs(countMs), changesMax: 6, eventsMax: 1, ...limits };
-  return withFiles((volume): ReturnType<typeof storeOnVolume> => {
+  const machine = withFiles((volume): ReturnType<typeof storeOnVolume> => {
     const correct = storeOnVolume(volume, bounds, smallLayout);
     const store = { ...correct, ...rules.machine?.(correct) };
     return {
@@ -96,6 +96,7 @@ const machineOf = (rules: Partial<CoordinationRules>, limits: Clients["limits"])
       },
     };
   });
+  return machine as ReturnType<typeof storeMachine>;
 };
 
 /** The options that each run draws. */

@@ -1,0 +1,26 @@
+// The store's code handles native requests and etcd's variants together. These are the types of both.
+import type { KeyValueState } from "../kv/key-value-state.ts";
+import type { StoreCommand, StoreQuery, StoreResult } from "../leases/coordination-types.ts";
+import type { EtcdCommand, EtcdQuery, EtcdResult } from "./etcd-types.ts";
+
+export type AnyCommand = StoreCommand | EtcdCommand;
+
+export type AnyQuery = StoreQuery | EtcdQuery;
+
+type WithoutRevision<Result> = Result extends unknown ? Omit<Result, "revision"> : never;
+
+/** Native results on leases and on the history have no `revision`. */
+export type AnyResult =
+  | StoreResult
+  | EtcdResult
+  | WithoutRevision<EtcdResult & { readonly kind: "changes" | "lease" | "leases" }>;
+
+/** Whether a request asks for etcd's behaviour. It may be anything that a client has sent. */
+export const isEtcd = (request: unknown): request is { readonly dialect: "etcd" } =>
+  (request as { readonly dialect?: unknown } | null | undefined)?.dialect === "etcd";
+
+/** Whether the log has an epoch. From then on, every replica knows the dialect. */
+export const isUpgraded = ({ history }: KeyValueState): boolean => history !== null && history.policy !== null;
+
+/** etcd's bounds of a time to live. */
+export const etcdTtlMs = { min: 2_000, max: 9_000_000_000_000 } as const;
