@@ -34,7 +34,10 @@ const hostIn = (header = ""): string | null => {
  * through its own host name (DNS rebinding), so unknown host names are refused. IP addresses are safe, since the page's
  * origin would then be this address itself. Without `names`, every name is known. Null for an allowed request.
  */
-export const browserRefusalOf = ({ headers }: IncomingMessage, names: ReadonlySet<string> | null): string | null => {
+export const browserRefusalOf = (
+  { headers }: Pick<IncomingMessage, "headers">,
+  names: ReadonlySet<string> | null,
+): string | null => {
   const site = headers["sec-fetch-site"];
   if (headers.origin !== undefined || (site !== undefined && site !== "none"))
     return "cross-origin requests are refused\n";

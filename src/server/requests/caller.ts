@@ -6,5 +6,5 @@ export type Identity = CertificateName | { readonly kind: "anonymous" };
 /** The origin of a request: who sent it, and through which front end. */
 export interface Caller {
   readonly identity: Identity;
-  readonly frontEnd: "native" | "http";
+  readonly frontEnd: "native" | "http" | "etcd";
 }

@@ -3,7 +3,6 @@ import type { Socket } from "node:net";
 import { type Connector, withConnector } from "../../../client/connection/replica-link.ts";
 import { KeyValueClient } from "../../../client/kv/key-value-client.ts";
 import { KeyValueError } from "../../../client/kv/store-errors.ts";
-import { descriptorLimit } from "../../../host/descriptors.ts";
 import { errorText } from "../../../host/error-text.ts";
 import { uriOf } from "../../../host/tls/member-name.ts";
 import { keyValueLimits, keyValueMachine } from "../../../store/index.ts";
@@ -13,7 +12,7 @@ import type { ReplicaConfiguration } from "../../config/replica-configuration.ts
 import type { Caller, Identity } from "../../requests/caller.ts";
 import type { FrontEndHandler } from "../../requests/request-handler.ts";
 import type { ClientLimits } from "../client-limits.ts";
-import { ClientPool } from "../in-process/client-pool.ts";
+import { ClientPool, poolLimitsFor } from "../in-process/client-pool.ts";
 import { handlerConnectors } from "../in-process/handler-connector.ts";
 import { headerRefusalOf } from "./header-refusal.ts";
 import { keyRequestOf, toOriginForm } from "./http-request.ts";
@@ -27,17 +26,6 @@ const { keyBytesMax, valueBytesMax } = keyValueLimits;
 const requestsMax = 256;
 /** A connection that completes no request for this long is closed, whether it is idle or slow. */
 const idleMsMax = 30_000;
-/** With the 10 s of a call, a response stays within the idle time of a connection. */
-const clientWaitMsMax = 10_000;
-const clientIdleMsMax = 5 * 60 * 1_000;
-/** The part of the process's descriptors that the gateway's clients may hold. Each connects to every other member. */
-const descriptorShare = 1 / 8;
-
-/** A request uses one client, so with enough descriptors the pool has room for all pending requests. */
-const clientsMaxFor = (members: number): number => {
-  const affordable = Math.floor((descriptorLimit() * descriptorShare) / Math.max(1, members - 1));
-  return Math.min(requestsMax, Math.max(2, affordable));
-};
 
 /** The size of a write's message without its value and its key. A conditional write has the key twice. */
 const framingBytesMax = 1_024;
@@ -126,12 +114,7 @@ export class HttpGateway {
     const { configuration, machineName, handler, members } = options;
     this.#options = options;
     this.#isStore = machineName === keyValueMachine().name;
-    this.#clients = new ClientPool({
-      clientsMax: () => clientsMaxFor(members().length),
-      waitersMax: requestsMax,
-      waitMsMax: clientWaitMsMax,
-      idleMsMax: clientIdleMsMax,
-    });
+    this.#clients = new ClientPool(poolLimitsFor(() => members().length));
     this.#connectorFor = handlerConnectors(handler, configuration);
     const names = ["localhost", ...members().map(({ client }) => client.host), ...(configuration.adminNames ?? [])];
     this.#hostNames = configuration.security.kind === "tls" ? null : new Set(names.map((name) => name.toLowerCase()));

@@ -1,4 +1,5 @@
 import { ClientClosedError } from "../../../client/service-errors.ts";
+import { descriptorLimit } from "../../../host/descriptors.ts";
 
 export interface PoolLimits {
   /** Asked whenever a client is added, since it may change. */
@@ -8,6 +9,21 @@ export interface PoolLimits {
   /** A client that was not used for this long is closed. */
   readonly idleMsMax: number;
 }
+
+/** The part of the process's descriptors that a pool's clients may hold. Each connects to every other member. */
+const descriptorShare = 1 / 8;
+const clientsMax = 256;
+
+/** The limits for the clients of one front end. With the time of a call, a wait stays within 30 seconds. */
+export const poolLimitsFor = (members: () => number): PoolLimits => ({
+  clientsMax() {
+    const affordable = Math.floor((descriptorLimit() * descriptorShare) / Math.max(1, members() - 1));
+    return Math.min(clientsMax, Math.max(2, affordable));
+  },
+  waitersMax: clientsMax,
+  waitMsMax: 10_000,
+  idleMsMax: 5 * 60 * 1_000,
+});
 
 interface Closable {
   close(): Promise<void>;

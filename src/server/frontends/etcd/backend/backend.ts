@@ -1,0 +1,177 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { type CheckedCalls, checkedCalls } from "../../../../client/connection/checked-calls.ts";
+import { type Connector, withConnector } from "../../../../client/connection/replica-link.ts";
+import { ServiceConnection } from "../../../../client/connection/service-connection.ts";
+import type { Consistency, ReplicaStatus } from "../../../../replication/index.ts";
+import type { EtcdAnswer, EtcdCommand, EtcdQuery, EtcdResult } from "../../../../store/etcd/etcd-types.ts";
+import type { ClusterMember } from "../../../../wire/cluster-file.ts";
+import type { ReplicaConfiguration } from "../../../config/replica-configuration.ts";
+import type { Caller } from "../../../requests/caller.ts";
+import type { FrontEndHandler } from "../../../requests/request-handler.ts";
+import { ClientPool, poolLimitsFor } from "../../in-process/client-pool.ts";
+import { handlerConnectors } from "../../in-process/handler-connector.ts";
+import type { Call } from "../call.ts";
+import { callerKeyOf } from "../callers.ts";
+import type { Output } from "../service.ts";
+import { canceled, notUpgraded, stopped, timedOut, tooManyRequests } from "../statuses.ts";
+import { LocalReads, requestMsMax } from "./local-reads.ts";
+import { LocalReplica } from "./local-replica.ts";
+
+export interface BackendOptions {
+  readonly configuration: ReplicaConfiguration;
+  readonly handler: FrontEndHandler;
+  /** The current members with their client addresses, this replica included. */
+  readonly members: () => readonly ClusterMember[];
+  /** False while a member is known to run an older release. */
+  readonly isUpgraded: () => boolean;
+  readonly status: () => ReplicaStatus;
+}
+
+export type StoreConnection = ServiceConnection<EtcdCommand, EtcdAnswer, EtcdQuery, EtcdResult>;
+
+type StoreCalls = CheckedCalls<EtcdCommand, EtcdAnswer, EtcdQuery, EtcdResult>;
+
+/** The cheapest query. No lease has this id. */
+const probe: EtcdQuery = { dialect: "etcd", kind: "lease", lease: 0, withKeys: false };
+const probePauseMs = 25;
+
+/** The way from the methods to the store. Refusals of the store are returned; every other failure is thrown. */
+export class Backend {
+  readonly replica: LocalReplica;
+  readonly options: BackendOptions;
+  readonly #connectorFor: (caller: Caller) => Connector;
+  readonly #clients: ClientPool<StoreConnection>;
+  readonly #reads = new Map<string, LocalReads<EtcdResult>>();
+  /** The highest revision of a write that was answered here. */
+  #written = 0;
+  #isReady = false;
+  #probing: Promise<void> | null = null;
+  #isClosed = false;
+
+  constructor(options: BackendOptions) {
+    const { configuration, handler, members, status } = options;
+    this.options = options;
+    this.replica = new LocalReplica(configuration.cluster, configuration.member, status);
+    this.#connectorFor = handlerConnectors(handler, configuration);
+    this.#clients = new ClientPool(poolLimitsFor(() => members().length));
+  }
+
+  /**
+   * Waits until the store knows etcd's dialect, and this replica has caught up once. While it replays its log, it would
+   * serve an older state than before its restart.
+   */
+  async ready(caller: Caller): Promise<void> {
+    if (this.#isReady) return;
+    this.#probing ??= this.#probe(caller).finally(() => {
+      this.#probing = null;
+    });
+    await this.#probing;
+  }
+
+  /** Executes a command at most once, whichever replica leads. */
+  async execute(command: EtcdCommand, { caller }: Pick<Call, "caller">): Promise<EtcdAnswer> {
+    if (!this.#isReady) await this.ready(caller);
+    const answer = await this.withClient(caller, (client) =>
+      (checkedCalls.get(client) as StoreCalls).execute(command, undefined),
+    );
+    if (answer.revision > this.#written) this.#written = answer.revision;
+    return answer;
+  }
+
+  /** Runs a query whose result has one part. */
+  async query(query: EtcdQuery, consistency: Consistency, { caller }: Pick<Call, "caller">): Promise<EtcdResult> {
+    if (!this.#isReady) await this.ready(caller);
+    const written = this.#written;
+    const result = await this.#read(query, consistency, caller);
+    // etcd answers a write once its own member has applied it, so clients expect to read it there.
+    return result.revision >= written ? result : this.#read(query, "linearizable", caller);
+  }
+
+  /** Runs a query whose result may have many parts. They wait while `output` is full, and stop when the call is over. */
+  async queryParts(
+    query: EtcdQuery,
+    consistency: Consistency,
+    call: Call,
+    onPart: (part: EtcdResult, isLast: boolean) => void,
+    output?: Omit<Output<never>, "send">,
+  ): Promise<void> {
+    if (!this.#isReady) await this.ready(call.caller);
+    // Only the end of its connection stops a long result, so each has its own.
+    const reads = new LocalReads<EtcdResult>(this.options.handler, call.caller, () => undefined);
+    const written = this.#written;
+    let withdraw: (() => void) | undefined;
+    await new Promise<void>((resolve, reject) => {
+      const receive = (part: EtcdResult, isLast: boolean): void => {
+        try {
+          onPart(part, isLast);
+        } catch (error) {
+          reject(error);
+          return reads.close(canceled);
+        }
+        if (isLast) return resolve();
+        if (output?.isFull !== true) return;
+        reads.setKeepsUp(false);
+        void output.drained().then(() => reads.setKeepsUp(true));
+      };
+      const start = (consistency: Consistency): void =>
+        reads.add({ query, consistency, onPart: receive, onFailure: reject });
+      if (consistency === "linearizable" || written === 0) start(consistency);
+      else this.query(probe, consistency, call).then(() => start(consistency), reject);
+      withdraw = call.onEnd(() => reject(canceled));
+    }).finally(() => {
+      withdraw?.();
+      reads.close(canceled);
+    });
+  }
+
+  /** Runs `work` with the caller's client of the cluster, which follows the leader. */
+  async withClient<T>(caller: Caller, work: (client: StoreConnection) => Promise<T>): Promise<T> {
+    const result = await this.#clients.use(callerKeyOf(caller), () => this.#openClient(caller), work);
+    if (result === null) throw tooManyRequests;
+    return result;
+  }
+
+  /** Fails the pending commands and short reads. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    for (const reads of this.#reads.values()) reads.close(stopped);
+    await this.#clients.close();
+  }
+
+  async #probe(caller: Caller): Promise<void> {
+    const untilMs = performance.now() + requestMsMax;
+    for (;;) {
+      // Once the log has an epoch, no older release can be a member.
+      if (this.replica.status.origin !== undefined) break;
+      if (!this.options.isUpgraded()) throw notUpgraded;
+      if (this.#isClosed) throw stopped;
+      if (performance.now() > untilMs) throw timedOut;
+      await sleep(probePauseMs);
+    }
+    await this.#read(probe, "linearizable", caller);
+    this.#isReady = true;
+  }
+
+  #read(query: EtcdQuery, consistency: Consistency, caller: Caller): Promise<EtcdResult> {
+    if (this.#isClosed) throw stopped;
+    const key = callerKeyOf(caller);
+    const reads = this.#reads.get(key) ?? this.#openReads(key, caller);
+    return new Promise((onPart, onFailure) => reads.add({ query, consistency, onPart, onFailure }));
+  }
+
+  #openReads(key: string, caller: Caller): LocalReads<EtcdResult> {
+    const reads: LocalReads<EtcdResult> = new LocalReads(this.options.handler, caller, () => {
+      this.#reads.delete(key);
+      reads.close(stopped);
+    });
+    this.#reads.set(key, reads);
+    return reads;
+  }
+
+  #openClient(caller: Caller): Promise<StoreConnection> {
+    const { configuration, members } = this.options;
+    const { file, cluster, security } = configuration;
+    const options = { cluster: { file, cluster, security, members: members() }, timeoutMs: requestMsMax };
+    return ServiceConnection.open(withConnector(options, this.#connectorFor(caller)));
+  }
+}

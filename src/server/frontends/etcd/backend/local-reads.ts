@@ -1,0 +1,147 @@
+import type { Consistency, QueryFailure } from "../../../../replication/index.ts";
+import type { Caller } from "../../../requests/caller.ts";
+import type { FrontEndHandler, LocalConnection, ReplicaResponse } from "../../../requests/request-handler.ts";
+import { ownStatus, type Status, statusOfRefusal, timedOut, tooManyRequests } from "../statuses.ts";
+
+/** How long a request may wait for a leader or for its turn. etcd's default is the same. */
+export const requestMsMax = 7_000;
+const tickMs = 25;
+/** The request for a read index may be lost with the connection to the leader. */
+const resendMs = 1_000;
+
+export interface Read<Result> {
+  readonly query: unknown;
+  readonly consistency: Consistency;
+  /** Receives each part of the result. */
+  readonly onPart: (result: Result, isLast: boolean) => void;
+  readonly onFailure: (status: Status) => void;
+}
+
+interface Pending<Result> {
+  readonly read: Read<Result>;
+  readonly untilMs: number;
+  /** Each attempt has an id of its own. The first one that is answered ends the others. */
+  ids: number[];
+  resendAtMs: number;
+}
+
+const statusOfFailure = (why: QueryFailure): Status => {
+  if (why === "too large") return statusOfRefusal({ why });
+  return why === "overloaded" ? tooManyRequests : ownStatus("internal", `the read failed: ${why}`);
+};
+
+/**
+ * Queries of one caller to this replica. Every replica answers them itself, linearizable ones too, so they need neither
+ * a session nor the way through a client.
+ */
+export class LocalReads<Result> {
+  readonly #handler: FrontEndHandler;
+  readonly #connection: LocalConnection;
+  readonly #onIdle: () => void;
+  readonly #attempts = new Map<number, Pending<Result>>();
+  /** The reads that have no part yet. */
+  readonly #waiting = new Set<Pending<Result>>();
+  readonly #timer = setInterval(() => this.#tick(), tickMs).unref();
+  #unsent: Pending<Result>[] = [];
+  #lastId = 0;
+  #isClosed = false;
+
+  /** `onIdle` is called from time to time while no read is pending. */
+  constructor(handler: FrontEndHandler, caller: Caller, onIdle: () => void) {
+    this.#handler = handler;
+    this.#onIdle = onIdle;
+    this.#connection = handler.open(caller, (response) => this.#onResponse(response));
+  }
+
+  add(read: Read<Result>): void {
+    const nowMs = performance.now();
+    const pending = { read, untilMs: nowMs + requestMsMax, ids: [], resendAtMs: nowMs + resendMs };
+    this.#waiting.add(pending);
+    this.#sendSoon(pending);
+  }
+
+  /** Holds back further parts, or lets them continue. */
+  setKeepsUp(keepsUp: boolean): void {
+    if (!this.#isClosed) this.#handler.setKeepsUp(this.#connection, keepsUp);
+  }
+
+  /** Fails the pending reads. */
+  close(status: Status): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    clearInterval(this.#timer);
+    this.#handler.close(this.#connection);
+    for (const pending of new Set([...this.#waiting, ...this.#attempts.values()])) this.#fail(pending, status);
+  }
+
+  /** All reads of one turn go to the replica in one step. */
+  #sendSoon(pending: Pending<Result>): void {
+    if (this.#unsent.push(pending) === 1) setImmediate(() => this.#send());
+  }
+
+  #send(): void {
+    const unsent = this.#unsent;
+    this.#unsent = [];
+    for (const consistency of ["linearizable", "serializable"] as const) {
+      const ids: number[] = [];
+      const queries: unknown[] = [];
+      for (const pending of unsent) {
+        if (pending.read.consistency !== consistency || !this.#waiting.has(pending)) continue;
+        ids.push(++this.#lastId);
+        queries.push(pending.read.query);
+        pending.ids.push(this.#lastId);
+        this.#attempts.set(this.#lastId, pending);
+      }
+      if (ids.length > 0) this.#handler.handle(this.#connection, { kind: "query", consistency, ids, queries });
+    }
+  }
+
+  #onResponse(response: ReplicaResponse): void {
+    if (response.kind === "results")
+      for (const [at, id] of response.ids.entries()) this.#onPart(id, response.results[at] as Result, true);
+    else if (response.kind === "part") this.#onPart(response.id, response.result as Result, response.isLast);
+    else if (response.kind === "redirect") for (const pending of this.#waiting) this.#resend(pending);
+    else if (response.kind === "queries refused") for (const id of response.ids) this.#onRefused(id, response.why);
+  }
+
+  #onPart(id: number, result: Result, isLast: boolean): void {
+    const pending = this.#attempts.get(id);
+    if (pending === undefined) return;
+    this.#forget(pending);
+    if (!isLast) {
+      pending.ids = [id];
+      this.#attempts.set(id, pending);
+    }
+    pending.read.onPart(result, isLast);
+  }
+
+  #onRefused(id: number, why: QueryFailure | "not leader"): void {
+    const pending = this.#attempts.get(id);
+    if (pending === undefined) return;
+    if (why === "not leader") pending.resendAtMs = 0;
+    else this.#fail(pending, statusOfFailure(why));
+  }
+
+  #resend(pending: Pending<Result>): void {
+    pending.resendAtMs = performance.now() + resendMs;
+    this.#sendSoon(pending);
+  }
+
+  #tick(): void {
+    if (this.#waiting.size === 0 && this.#attempts.size === 0) return this.#onIdle();
+    const nowMs = performance.now();
+    for (const pending of this.#waiting)
+      if (nowMs > pending.untilMs) this.#fail(pending, timedOut);
+      else if (nowMs > pending.resendAtMs) this.#resend(pending);
+  }
+
+  #forget(pending: Pending<Result>): void {
+    this.#waiting.delete(pending);
+    for (const id of pending.ids) this.#attempts.delete(id);
+  }
+
+  #fail(pending: Pending<Result>, status: Status): void {
+    this.#forget(pending);
+    pending.read.onFailure(status);
+  }
+}

@@ -1,0 +1,86 @@
+import { createHash } from "node:crypto";
+import Long from "long";
+import type { NodeId } from "../../../../model/index.ts";
+import type { ReplicaStatus } from "../../../../replication/index.ts";
+import type { Encodable } from "../schema/message-types.ts";
+
+/** A status is asked for at most this often. */
+const statusAgeMsMax = 50;
+const leaderCheckMs = 250;
+/** Longer than an election, so that streams survive an ordinary change of the leader. */
+const leaderlessMsMax = 2_000;
+
+const digestOf = (text: string): Long => Long.fromBytes([...createHash("sha256").update(text).digest()], true);
+
+/** What responses say about this replica, and whether it knows a leader. */
+export class LocalReplica {
+  /** The highest revision in any response so far. */
+  revision = 0;
+  readonly #cluster: string;
+  readonly #ask: () => ReplicaStatus;
+  readonly #memberIdHigh: number;
+  readonly #memberId: Long;
+  readonly #leaderless = new Set<() => void>();
+  #clusterId: Long;
+  #status: ReplicaStatus | null = null;
+  #askedAtMs = Number.NEGATIVE_INFINITY;
+  #leaderCheck: NodeJS.Timeout | undefined;
+  #checksWithoutLeader = 0;
+
+  constructor(cluster: string, member: NodeId, status: () => ReplicaStatus) {
+    this.#cluster = cluster;
+    this.#ask = status;
+    this.#clusterId = digestOf(cluster);
+    // Never 0, which stands for no member.
+    this.#memberIdHigh = this.#clusterId.high | 0x1000_0000;
+    this.#memberId = this.memberIdOf(member);
+  }
+
+  /** A recent status. */
+  get status(): ReplicaStatus {
+    if (performance.now() - this.#askedAtMs > statusAgeMsMax) this.#refresh();
+    return this.#status!;
+  }
+
+  get hasLeader(): boolean {
+    if (this.status.leader === null) this.#refresh();
+    return this.#status!.leader !== null;
+  }
+
+  /** The id of a member in the API. Its lower half is the replica's own id. */
+  memberIdOf(member: NodeId): Long {
+    return new Long(member, this.#memberIdHigh, true);
+  }
+
+  header(revision: number): Encodable<"ResponseHeader"> {
+    const { term } = this.status;
+    if (revision > this.revision) this.revision = revision;
+    return { cluster_id: this.#clusterId, member_id: this.#memberId, revision, raft_term: term };
+  }
+
+  /** Runs an action once this replica has been without a leader for a while. Returns a function that withdraws it. */
+  onLeaderless(action: () => void): () => void {
+    this.#leaderless.add(action);
+    this.#leaderCheck ??= setInterval(() => this.#checkLeader(), leaderCheckMs).unref();
+    return () => {
+      this.#leaderless.delete(action);
+      if (this.#leaderless.size > 0) return;
+      clearInterval(this.#leaderCheck);
+      this.#leaderCheck = undefined;
+      this.#checksWithoutLeader = 0;
+    };
+  }
+
+  #refresh(): void {
+    const status = this.#ask();
+    // A new cluster of the same name begins with low terms again. Clients accept those only with another id.
+    if (status.origin !== this.#status?.origin) this.#clusterId = digestOf(`${this.#cluster} ${status.origin}`);
+    this.#status = status;
+    this.#askedAtMs = performance.now();
+  }
+
+  #checkLeader(): void {
+    this.#checksWithoutLeader = this.hasLeader ? 0 : this.#checksWithoutLeader + 1;
+    if (this.#checksWithoutLeader * leaderCheckMs >= leaderlessMsMax) for (const action of this.#leaderless) action();
+  }
+}

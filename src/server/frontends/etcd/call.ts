@@ -1,0 +1,54 @@
+import type { Caller } from "../../requests/caller.ts";
+import type { CallMemory } from "./call-memory.ts";
+import { canceled, type Status } from "./statuses.ts";
+
+/** One call of a method, over gRPC or JSON. */
+export class Call {
+  /** Set before the method runs. */
+  caller!: Caller;
+  /** The size of the last request on the wire. */
+  requestBytes = 0;
+  /** The call has ended, or its client has left. */
+  isOver = false;
+  /** Ends the call from outside its method, and frees what its transport holds. */
+  readonly abort: (status: Status) => void;
+  readonly #memory: CallMemory;
+  #endActions: Set<() => void> | undefined;
+  #controller: AbortController | undefined;
+
+  constructor(memory: CallMemory, abort: (status: Status) => void) {
+    this.#memory = memory;
+    this.abort = abort;
+  }
+
+  /** Aborted when the call is over. Its reason is a `Status`. */
+  get signal(): AbortSignal {
+    if (this.#controller === undefined) {
+      const controller = new AbortController();
+      this.#controller = controller;
+      this.onEnd(() => controller.abort(canceled));
+    }
+    return this.#controller.signal;
+  }
+
+  /** Runs an action when the call is over. Returns a function that withdraws it. */
+  onEnd(action: () => void): () => void {
+    this.#endActions ??= new Set();
+    if (this.isOver) action();
+    else this.#endActions.add(action);
+    return () => this.#endActions!.delete(action);
+  }
+
+  /** Counts bytes that the call keeps in memory, or with a negative number, no longer keeps. This may abort it. */
+  hold(bytes: number): void {
+    if (!this.isOver) this.#memory.add(this, bytes);
+  }
+
+  /** Called by the transport. */
+  end(): void {
+    if (this.isOver) return;
+    this.isOver = true;
+    this.#memory.release(this);
+    if (this.#endActions !== undefined) for (const action of this.#endActions) action();
+  }
+}

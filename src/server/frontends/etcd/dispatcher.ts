@@ -1,0 +1,76 @@
+import type { LocalReplica } from "./backend/local-replica.ts";
+import { Call } from "./call.ts";
+import { CallMemory } from "./call-memory.ts";
+import type { Callers, Credentials } from "./callers.ts";
+import type { MethodName } from "./schema/methods.ts";
+import type { Output, Service, StreamingMethod, UnaryMethod } from "./service.ts";
+import { canceled, noLeader, ownStatus, type Status, tooManyRequests } from "./statuses.ts";
+
+/** The largest request that is read. As in etcd, writes have a lower limit. */
+export const messageBytesMax: number = 2 * 1024 * 1024;
+
+const callsMax = 50_000;
+const heldBytesMax = 512 * 1024 * 1024;
+
+/** What a transport has read from the headers of a call. */
+export interface CallHead extends Credentials {
+  readonly method: MethodName;
+  /** The metadata `hasleader`: the call fails while this replica knows no leader. */
+  readonly requiresLeader: boolean;
+}
+
+/** Runs the calls of both transports. */
+export class Dispatcher {
+  readonly #service: Service;
+  readonly #callers: Callers;
+  readonly #replica: LocalReplica;
+  readonly #memory = new CallMemory(heldBytesMax);
+  #calls = 0;
+
+  constructor(service: Service, callers: Callers, replica: LocalReplica) {
+    this.#service = service;
+    this.#callers = callers;
+    this.#replica = replica;
+  }
+
+  /** The transport must pass the call to `end`. `abort` must lead there too. @throws Status. */
+  begin(abort: (status: Status) => void): Call {
+    if (this.#calls >= callsMax) throw tooManyRequests;
+    this.#calls++;
+    return new Call(this.#memory, abort);
+  }
+
+  end(call: Call): void {
+    if (call.isOver) return;
+    this.#calls--;
+    call.end();
+  }
+
+  /** Rejects with something for `statusOf`. */
+  async unary(head: CallHead, request: object, call: Call, addPiece: (piece: object) => void): Promise<object> {
+    const admitted = this.#admit(head, call);
+    if (admitted !== undefined) await admitted;
+    return await (this.#service[head.method] as UnaryMethod<object, object>)(request, call, addPiece);
+  }
+
+  /** `input` is the request of a `stream`, or the requests of a `duplex`. */
+  async streaming(head: CallHead, input: object, output: Output<object>, call: Call): Promise<void> {
+    await this.#admit(head, call);
+    if (head.requiresLeader) call.onEnd(this.#replica.onLeaderless(() => call.abort(noLeader)));
+    await (this.#service[head.method] as StreamingMethod<object, object>)(input, output, call);
+  }
+
+  /** Returns no promise if the caller is known already, as for most calls. */
+  #admit(head: CallHead, call: Call): Promise<void> | undefined {
+    if (this.#service[head.method] === undefined) throw ownStatus("unimplemented", `${head.method} is not offered`);
+    if (head.requiresLeader && !this.#replica.hasLeader) throw noLeader;
+    const caller = this.#callers.identify(head);
+    if (caller instanceof Promise)
+      return caller.then((known) => {
+        if (call.isOver) throw canceled;
+        call.caller = known;
+      });
+    call.caller = caller;
+    return undefined;
+  }
+}

@@ -1,0 +1,61 @@
+import protobuf from "protobufjs/light.js";
+import { codes, Status } from "../statuses.ts";
+
+/** A message begins with a flag for compression and its length. */
+const prefixBytes = 5;
+
+export const prefixOf = (length: number): Buffer => {
+  const prefix = Buffer.allocUnsafe(prefixBytes);
+  prefix[0] = 0;
+  prefix.writeUInt32BE(length, 1);
+  return prefix;
+};
+
+/** Encodes a message with its prefix. */
+export const frameOf = (codec: protobuf.Type, message: object): Buffer => {
+  const frame = codec.encode(message, protobuf.Writer.create().uint32(0).fixed32(0)).finish() as Buffer;
+  frame.writeUInt32BE(frame.length - prefixBytes, 1);
+  return frame;
+};
+
+/** Splits the bytes of a stream into messages. */
+export class FrameReader {
+  readonly #bytesMax: number;
+  #chunks: Buffer[] = [];
+  /** The bytes that no complete message has taken yet. */
+  bytes = 0;
+  /** So that a long message is joined once, and not for each chunk. */
+  #neededBytes = prefixBytes;
+
+  constructor(bytesMax: number) {
+    this.#bytesMax = bytesMax;
+  }
+
+  add(chunk: Buffer): void {
+    this.#chunks.push(chunk);
+    this.bytes += chunk.length;
+  }
+
+  /** The next message, or null if it is incomplete. @throws Status as soon as its prefix is refused. */
+  next(): Buffer | null {
+    if (this.bytes < this.#neededBytes) return null;
+    const all = this.#chunks.length === 1 ? this.#chunks[0]! : Buffer.concat(this.#chunks, this.bytes);
+    const length = all.readUInt32BE(1);
+    if (all[0] !== 0) throw new Status(codes.unimplemented, "grpc: compressed messages are not supported");
+    if (length > this.#bytesMax)
+      throw new Status(
+        codes.resourceExhausted,
+        `grpc: received message larger than max (${length} vs. ${this.#bytesMax})`,
+      );
+    const end = prefixBytes + length;
+    if (all.length < end) {
+      this.#chunks = [all];
+      this.#neededBytes = end;
+      return null;
+    }
+    this.#chunks = all.length === end ? [] : [all.subarray(end)];
+    this.bytes -= end;
+    this.#neededBytes = prefixBytes;
+    return all.subarray(prefixBytes, end);
+  }
+}

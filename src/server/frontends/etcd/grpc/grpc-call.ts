@@ -1,0 +1,230 @@
+import { constants, type OutgoingHttpHeaders, type ServerHttp2Stream } from "node:http2";
+import { slowBytes } from "../../client-limits.ts";
+import type { Call } from "../call.ts";
+import { type CallHead, type Dispatcher, messageBytesMax } from "../dispatcher.ts";
+import type { Output } from "../service.ts";
+import { codes, Status, statusOf } from "../statuses.ts";
+import { FrameReader, frameOf, prefixOf } from "./framing.ts";
+import type { Route } from "./routes.ts";
+
+const responseHeaders = { ":status": 200, "content-type": "application/grpc" };
+const withTrailers = { waitForTrailers: true, sendDate: false };
+const succeeded = { "grpc-status": "0" };
+
+/** Smaller responses of unary methods are not counted against the memory of calls. The limit of calls bounds them. */
+const countedBytesMin = 4_096;
+
+const notOneMessage = new Status(codes.internal, "grpc: this method takes exactly one message");
+const incomplete = new Status(codes.internal, "grpc: the last message is incomplete");
+
+const trailersOf = ({ code, message }: Status): OutgoingHttpHeaders => ({
+  "grpc-status": String(code),
+  "grpc-message": Buffer.from(message)
+    .toString("latin1")
+    .replace(/[^ -$&-~]/g, (byte) => `%${byte.charCodeAt(0).toString(16).padStart(2, "0").toUpperCase()}`),
+});
+
+/** Ends a stream on which nothing has been sent. */
+export const refuseStream = (stream: ServerHttp2Stream, status: Status): void => {
+  if (stream.destroyed || stream.closed) return;
+  stream.respond({ ...responseHeaders, ...trailersOf(status) }, { endStream: true });
+  // Tells a client that is still sending to stop.
+  stream.resume().close();
+};
+
+/** One call on an HTTP/2 stream. */
+export class GrpcCall implements Output<object> {
+  readonly #stream: ServerHttp2Stream;
+  readonly #route: Route;
+  readonly #head: CallHead;
+  readonly #dispatcher: Dispatcher;
+  readonly #call: Call;
+  readonly #reader = new FrameReader(messageBytesMax);
+  #request: object | null = null;
+  /** The bytes of `#reader` that the call holds. */
+  #heldBytes = 0;
+  #unsentBytes = 0;
+  #pieces: Uint8Array[] | null = null;
+  #drained: { readonly promise: Promise<void>; readonly resolve: () => void } | null = null;
+  #trailers: OutgoingHttpHeaders = succeeded;
+  #isFinished = false;
+
+  /** @throws Status if there are too many calls. */
+  constructor(stream: ServerHttp2Stream, route: Route, head: CallHead, dispatcher: Dispatcher) {
+    this.#stream = stream;
+    this.#route = route;
+    this.#head = head;
+    this.#dispatcher = dispatcher;
+    this.#call = dispatcher.begin((status) => this.#abort(status));
+  }
+
+  start(): void {
+    const stream = this.#stream;
+    stream.on("close", () => this.#end());
+    if (this.#route.kind === "duplex") return this.#runStreaming(this.#requests());
+    stream.on("data", (chunk: Buffer) => this.#onData(chunk));
+    stream.on("end", () => this.#onRequest());
+  }
+
+  get isFull(): boolean {
+    return this.#unsentBytes >= slowBytes;
+  }
+
+  drained(): Promise<void> {
+    if (!this.isFull || this.#call.isOver) return Promise.resolve();
+    if (this.#drained === null) {
+      let resolve!: () => void;
+      const promise = new Promise<void>((done) => {
+        resolve = done;
+      });
+      this.#drained = { promise, resolve };
+    }
+    return this.#drained.promise;
+  }
+
+  send(response: object): void {
+    if (!this.#isOpen) return;
+    const frame = frameOf(this.#route.response, response);
+    this.#respond();
+    this.#unsentBytes += frame.length;
+    this.#stream.write(frame, () => {
+      this.#unsentBytes -= frame.length;
+      this.#call.hold(-frame.length);
+      if (!this.isFull) this.#wake();
+    });
+    this.#call.hold(frame.length);
+  }
+
+  get #isOpen(): boolean {
+    return !this.#isFinished && !this.#stream.destroyed && !this.#stream.closed;
+  }
+
+  #wake(): void {
+    this.#drained?.resolve();
+    this.#drained = null;
+  }
+
+  /** The next complete request, or null. @throws Status. */
+  #next(): object | null {
+    const bytes = this.#reader.next();
+    const heldBytes = this.#reader.bytes + (this.#route.kind === "duplex" ? 0 : (bytes?.length ?? 0));
+    const counted = heldBytes < countedBytesMin ? 0 : heldBytes;
+    if (counted !== this.#heldBytes) this.#call.hold(counted - this.#heldBytes);
+    this.#heldBytes = counted;
+    if (bytes === null) return null;
+    this.#call.requestBytes = bytes.length;
+    try {
+      return this.#route.request.decode(bytes);
+    } catch (error) {
+      throw new Status(codes.internal, `grpc: error unmarshalling request: ${(error as Error).message}`);
+    }
+  }
+
+  async *#requests(): AsyncGenerator<object, void> {
+    for await (const chunk of this.#stream.iterator({ destroyOnReturn: false })) {
+      this.#reader.add(chunk as Buffer);
+      for (let request = this.#next(); request !== null && this.#isOpen; request = this.#next()) yield request;
+      if (!this.#isOpen) return;
+    }
+    if (this.#reader.bytes > 0) throw incomplete;
+  }
+
+  #onData(chunk: Buffer): void {
+    if (this.#isFinished || chunk.length === 0) return;
+    if (this.#request !== null) return this.#finish(notOneMessage);
+    this.#reader.add(chunk);
+    try {
+      this.#request = this.#next();
+    } catch (error) {
+      this.#finish(statusOf(error));
+    }
+  }
+
+  #onRequest(): void {
+    const request = this.#request;
+    if (!this.#isOpen) return;
+    if (request === null) return this.#finish(this.#reader.bytes > 0 ? incomplete : notOneMessage);
+    if (this.#reader.bytes > 0) return this.#finish(notOneMessage);
+    if (this.#route.kind === "stream") return this.#runStreaming(request);
+    this.#dispatcher
+      .unary(this.#head, request, this.#call, (piece) => this.#addPiece(piece))
+      .then((response) => this.#answer(response))
+      .catch((error: unknown) => this.#finish(statusOf(error)));
+  }
+
+  #runStreaming(input: object): void {
+    this.#dispatcher.streaming(this.#head, input, this, this.#call).then(
+      () => this.#finish(null),
+      (error: unknown) => this.#finish(statusOf(error)),
+    );
+  }
+
+  /** Encoded messages that follow each other are decoded as one, so no step has to encode all of a long response. */
+  #addPiece(piece: object): void {
+    if (!this.#isOpen) return;
+    const bytes = this.#route.response.encode(piece).finish();
+    this.#pieces ??= [];
+    this.#pieces.push(bytes);
+    this.#call.hold(bytes.length);
+  }
+
+  #answer(response: object): void {
+    if (this.#pieces !== null) this.#addPiece(response);
+    if (!this.#isOpen) return;
+    const stream = this.#stream;
+    const pieces = this.#pieces;
+    const first =
+      pieces === null
+        ? frameOf(this.#route.response, response)
+        : prefixOf(pieces.reduce((sum, { length }) => sum + length, 0));
+    this.#isFinished = true;
+    this.#pieces = null;
+    this.#respond();
+    if (pieces === null) stream.end(first);
+    else {
+      for (const bytes of [first, ...pieces]) stream.write(bytes);
+      stream.end();
+    }
+    if (first.length >= countedBytesMin) this.#call.hold(first.length);
+  }
+
+  #respond(): void {
+    const stream = this.#stream;
+    if (stream.headersSent) return;
+    stream.respond(responseHeaders, withTrailers);
+    stream.on("wantTrailers", () => {
+      stream.sendTrailers(this.#trailers);
+      // Node submits trailers in the next turn. After them, a client that is still sending is told to stop.
+      if (!stream.readableEnded) setImmediate(() => stream.resume().close());
+    });
+  }
+
+  #finish(status: Status | null): void {
+    if (!this.#isOpen) return;
+    this.#isFinished = true;
+    this.#pieces = null;
+    if (status !== null && !this.#stream.headersSent) return refuseStream(this.#stream, status);
+    if (status !== null) this.#trailers = trailersOf(status);
+    this.#respond();
+    this.#stream.end();
+  }
+
+  #abort(status: Status): void {
+    // Trailers would wait behind the data that the client does not read.
+    if (this.#stream.writableLength > 0) this.#reset();
+    else this.#finish(status);
+    this.#end();
+  }
+
+  /** Node sends CANCEL only after pending writes, unless the stream is destroyed. */
+  #reset(): void {
+    this.#stream.close(constants.NGHTTP2_CANCEL);
+    this.#stream.destroy();
+  }
+
+  #end(): void {
+    this.#isFinished = true;
+    this.#dispatcher.end(this.#call);
+    this.#wake();
+  }
+}

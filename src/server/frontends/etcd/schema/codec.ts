@@ -1,0 +1,29 @@
+import protobuf from "protobufjs/light.js";
+import type { MessageName } from "./message-types.ts";
+import { enums, messages } from "./messages.ts";
+
+type Field = readonly [id: number, type: string, group?: string];
+
+const descriptorOf = (fields: Readonly<Record<string, Field>>): protobuf.IType => {
+  const oneofs: Record<string, protobuf.IOneOf> = {};
+  const described = Object.entries(fields).map(([name, [id, type, group]]): [string, protobuf.IField] => {
+    if (group === "repeated") return [name, { id, type, rule: "repeated" }];
+    if (group !== undefined) oneofs[group] = { oneof: [...(oneofs[group]?.oneof ?? []), name] };
+    // By default, absent bytes would be a plain array.
+    return [name, type === "bytes" ? { id, type, options: { default: "" } } : { id, type }];
+  });
+  return { fields: Object.fromEntries(described), oneofs };
+};
+
+const root = protobuf.Root.fromJSON({
+  nested: Object.fromEntries([
+    ...Object.entries(enums).map(([name, values]) => [
+      name,
+      { values: Object.fromEntries(values.map((value, at) => [value, at])) },
+    ]),
+    ...Object.entries(messages).map(([name, fields]) => [name, descriptorOf(fields)]),
+  ]),
+}).resolveAll() as protobuf.Root;
+
+/** The encoder and decoder of a message. The decoder throws for malformed bytes, and beyond 100 levels of nesting. */
+export const codecOf = (name: MessageName): protobuf.Type => root.lookupType(name);

@@ -1,0 +1,12 @@
+import type { Backend } from "../backend/backend.ts";
+import type { Service } from "../service.ts";
+import { kvService } from "./kv.ts";
+import { leaseService } from "./lease.ts";
+import { watchService } from "./watch/watch.ts";
+
+/** All methods of the API. */
+export const allServices = (backend: Backend, progressMs: number): Service => ({
+  ...kvService(backend),
+  ...leaseService(backend),
+  ...watchService(backend, progressMs),
+});

@@ -1,0 +1,27 @@
+import { arrayOf } from "../../../../../client/kv/latin1-bytes.ts";
+import type { EtcdEvent } from "../../../../../store/etcd/etcd-types.ts";
+import { keyValueLimits } from "../../../../../store/index.ts";
+import { bytesOfEvent } from "../../backend/local-feed.ts";
+import type { Encodable } from "../../schema/message-types.ts";
+import { keyValueOf } from "../kv-responses.ts";
+
+export const eventOf = ({ revision, key, entry, previous }: EtcdEvent): Encodable<"Event"> => ({
+  type: entry === null ? 1 : 0,
+  kv: entry === null ? { key: arrayOf(key), mod_revision: revision } : keyValueOf(entry),
+  prev_kv: previous && keyValueOf(previous),
+});
+
+/** Splits events into fragments no larger than a request may be. A larger event is alone in its fragment. */
+export const fragmentsOf = (events: readonly EtcdEvent[]): EtcdEvent[][] => {
+  const fragments: EtcdEvent[][] = [];
+  let bytes = Number.POSITIVE_INFINITY;
+  for (const event of events) {
+    bytes += bytesOfEvent(event);
+    if (bytes > keyValueLimits.valueBytesMax) {
+      fragments.push([]);
+      bytes = bytesOfEvent(event);
+    }
+    fragments.at(-1)!.push(event);
+  }
+  return fragments;
+};

@@ -1,0 +1,201 @@
+import type Long from "long";
+import type { EtcdEvent, EtcdRefused, LeaseId } from "../../../../../store/etcd/etcd-types.ts";
+import type { Backend } from "../../backend/backend.ts";
+import { type ChangesQuery, LocalFeed } from "../../backend/local-feed.ts";
+import type { Call } from "../../call.ts";
+import { countOf, idOf, int64Of } from "../../schema/integers.ts";
+import type { Decoded, Encodable } from "../../schema/message-types.ts";
+import type { Output } from "../../service.ts";
+import { codes, statusOfRefusal } from "../../statuses.ts";
+import { keysOf } from "../kv-requests.ts";
+import { eventOf, fragmentsOf } from "./events.ts";
+
+type Response = Encodable<"WatchResponse">;
+type CreateRequest = Decoded<"WatchCreateRequest">;
+
+interface Watch {
+  readonly id: LeaseId;
+  readonly wireId: Long | number;
+  readonly subscription: number;
+  readonly startRevision: number;
+  readonly allowsFragments: boolean;
+  /** Both filters are set. */
+  readonly isMuted: boolean;
+  readonly wantsProgress: boolean;
+  /** `quiet` after an interval without events; `due` after one more, until it is notified. */
+  progress: "busy" | "quiet" | "due";
+}
+
+/** In a response, this id stands for no watch, or for all of them. */
+const noWatch = -1;
+const [noPut, noDelete] = [0, 1];
+
+const queryOf = (request: CreateRequest): ChangesQuery => {
+  const { filters, start_revision: start } = request;
+  const keys = keysOf(request);
+  return {
+    dialect: "etcd",
+    kind: "changes",
+    keys: { ...keys, key: keys.key || "\0" },
+    after: start.isZero() ? "now" : countOf(start) - 1,
+    previous: request.prev_kv,
+    ...(filters.includes(noPut) ? { only: "delete" } : filters.includes(noDelete) && { only: "put" }),
+  };
+};
+
+/** Clients compare these reasons with the text of a gRPC error in Go. */
+const reasonOf = (refusal: EtcdRefused): string => {
+  const { code, message } = statusOfRefusal(refusal);
+  const [name] = Object.entries(codes).find(([, number]) => number === code)!;
+  return `rpc error: code = ${name[0]!.toUpperCase()}${name.slice(1)} desc = ${message}`;
+};
+
+/** The watches of one call of `Watch`. */
+export class WatchStream {
+  readonly #backend: Backend;
+  readonly #output: Output<Response>;
+  readonly #call: Call;
+  readonly #feed: LocalFeed;
+  readonly #watches = new Map<LeaseId, Watch>();
+  #nextId = 0;
+  /** The revision that the answer to a progress request must reach; null without a request. */
+  #requestedRevision: number | null = null;
+  #isProgressDue = false;
+
+  constructor(backend: Backend, output: Output<Response>, call: Call, progressMs: number) {
+    this.#backend = backend;
+    this.#output = output;
+    this.#call = call;
+    this.#feed = new LocalFeed(backend.options.handler, call, (revision, isCurrent) =>
+      this.#onProgress(revision, isCurrent),
+    );
+    const timer = setInterval(() => this.#onInterval(), progressMs).unref();
+    call.onEnd(() => clearInterval(timer));
+  }
+
+  /** Resolves once the request is answered. Clients match the answers with their requests by their order. */
+  async create(request: CreateRequest): Promise<void> {
+    const query = queryOf(request);
+    const { key, end = "\0" } = query.keys;
+    if (request.start_revision.isNegative()) return this.#refuse(statusOfRefusal({ why: "compacted" }).message);
+    if (end !== "\0" && end <= key) return this.#refuse("mvcc: watcher range is empty");
+    if (!request.watch_id.isZero() && (this.#watches.has(idOf(request.watch_id)) || request.watch_id.equals(noWatch)))
+      return this.#refuse("mvcc: duplicate watch ID provided on the WatchStream");
+    let withdraw!: () => void;
+    await new Promise<void>((resolve) => {
+      withdraw = this.#call.onEnd(resolve);
+      this.#subscribe(request, query, resolve);
+    });
+    withdraw();
+  }
+
+  cancel(id: Long): void {
+    const watch = this.#watches.get(idOf(id));
+    if (watch === undefined) return;
+    this.#watches.delete(watch.id);
+    this.#feed.unsubscribe(watch.subscription);
+    this.#send(this.#backend.replica.revision, { watch_id: id, canceled: true });
+  }
+
+  requestProgress(): void {
+    if (this.#watches.size === 0) return;
+    // A periodic report that is already on its way may be older than what the client has seen.
+    this.#requestedRevision = this.#backend.replica.revision;
+    this.#feed.askProgress();
+  }
+
+  #subscribe(request: CreateRequest, query: ChangesQuery, onAnswered: () => void): void {
+    let watch: Watch | undefined;
+    const start = (revision: number): Watch => {
+      watch = this.#add(request, subscription);
+      this.#send(revision, { watch_id: watch.wireId, created: true });
+      onAnswered();
+      return watch;
+    };
+    const subscription: number = this.#feed.subscribe(query, {
+      onStart: start,
+      onEvents: (events, until) => this.#onEvents(watch!, events, until),
+      onRefused: (refusal) => {
+        if (watch !== undefined || refusal.why === "compacted")
+          return this.#end(watch ?? start(refusal.revision), refusal);
+        this.#refuse(reasonOf(refusal));
+        onAnswered();
+      },
+    });
+  }
+
+  #add(request: CreateRequest, subscription: number): Watch {
+    const { watch_id: chosen, filters } = request;
+    if (chosen.isZero()) while (this.#watches.has(this.#nextId)) this.#nextId++;
+    const id = chosen.isZero() ? this.#nextId++ : idOf(chosen);
+    const watch: Watch = {
+      id,
+      wireId: int64Of(id),
+      subscription,
+      startRevision: countOf(request.start_revision),
+      allowsFragments: request.fragment,
+      isMuted: filters.includes(noPut) && filters.includes(noDelete),
+      wantsProgress: request.progress_notify,
+      progress: "quiet",
+    };
+    this.#watches.set(id, watch);
+    return watch;
+  }
+
+  #refuse(reason: string): void {
+    this.#send(this.#backend.replica.revision, {
+      watch_id: noWatch,
+      created: true,
+      canceled: true,
+      cancel_reason: reason,
+    });
+  }
+
+  #end({ id, wireId }: Watch, refusal: EtcdRefused): void {
+    this.#watches.delete(id);
+    if (refusal.why === "compacted")
+      this.#send(0, { watch_id: wireId, canceled: true, compact_revision: refusal.oldest });
+    else this.#send(refusal.revision, { watch_id: wireId, canceled: true, cancel_reason: reasonOf(refusal) });
+  }
+
+  /** The header has the revision up to which the watch is complete, since some clients resume from there. */
+  #onEvents(watch: Watch, events: readonly EtcdEvent[], until: number): void {
+    if (watch.isMuted) return;
+    watch.progress = "busy";
+    const fragments = watch.allowsFragments ? fragmentsOf(events) : [events];
+    for (const [at, fragment] of fragments.entries())
+      this.#send(until, { watch_id: watch.wireId, fragment: at < fragments.length - 1, events: fragment.map(eventOf) });
+  }
+
+  #onInterval(): void {
+    for (const watch of this.#watches.values()) {
+      if (!watch.wantsProgress) continue;
+      watch.progress = watch.progress === "busy" ? "quiet" : "due";
+      this.#isProgressDue ||= watch.progress === "due";
+    }
+    if (this.#isProgressDue) this.#feed.askProgress();
+  }
+
+  #onProgress(revision: number, isCurrent: (subscription: number) => boolean): void {
+    const hasReached = (watch: Watch): boolean => isCurrent(watch.subscription) && revision >= watch.startRevision;
+    const requested = this.#requestedRevision;
+    if (requested !== null && revision >= requested) {
+      const watches = [...this.#watches.values()];
+      // As in etcd, a request before the start of a watch gets no answer. One that finds a watch behind gets it later.
+      if (watches.every((watch) => isCurrent(watch.subscription))) this.#requestedRevision = null;
+      if (watches.every(hasReached)) this.#send(revision, { watch_id: noWatch });
+    }
+    if (!this.#isProgressDue) return;
+    this.#isProgressDue = false;
+    for (const watch of this.#watches.values()) {
+      if (watch.progress !== "due" || !hasReached(watch)) continue;
+      watch.progress = "quiet";
+      this.#send(revision, { watch_id: watch.wireId });
+    }
+  }
+
+  #send(revision: number, response: Response): void {
+    this.#output.send({ header: this.#backend.replica.header(revision), ...response });
+    this.#feed.throttle(this.#output);
+  }
+}
