@@ -107,7 +107,7 @@ it("a file that is removed before anything was written needs no directory", asyn
   const failures: Error[] = [];
   const store = await NodeFileStore.open({
     directory: join(folder, "files"),
-    files: nodeFiles,
+    files: { ...nodeFiles, readNow: nodeFiles.readNow! },
     onFailure: (error) => failures.push(error),
     onSpace: () => undefined,
   });
