@@ -19,6 +19,7 @@ export type { ReplicaReport } from "../wire/index.ts";
 // The configuration of a replica, and clusters on one computer.
 
 export {
+  type EtcdConfiguration,
   type LocalCluster,
   type LocalClusterOptions,
   type MemberAddresses,

@@ -1,3 +1,4 @@
+export type { EtcdConfiguration } from "./config/etcd-configuration.ts";
 export * from "./config/replica-configuration.ts";
 export * from "./config/replica-node-options.ts";
 export * from "./local-cluster/cluster-lock.ts";

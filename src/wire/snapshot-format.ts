@@ -32,6 +32,12 @@ export const wordBytes = 4;
 export const digestBytes = 32;
 export const recordBytesMax: number = 2 ** 30;
 
+const sectorBytes = 512;
+
+/** `etcdctl snapshot save` accepts only whole sectors followed by their SHA-256. So zeros fill the last one. */
+export const etcdPaddingAfter = (fileBytes: number): Uint8Array =>
+  new Uint8Array((sectorBytes - (fileBytes % sectorBytes)) % sectorBytes);
+
 const wordOf = (value: number): Uint8Array => {
   const word = new Uint8Array(wordBytes);
   new DataView(word.buffer).setUint32(0, value, true);

@@ -5,6 +5,7 @@ import { grouped } from "../../model/text/numbers.ts";
 import type { SnapshotChunk } from "../../replication/index.ts";
 import {
   digestBytes,
+  etcdPaddingAfter,
   recordBytesMax,
   type SnapshotHeader,
   snapshotFormat,
@@ -93,8 +94,18 @@ export class SnapshotReader {
     while (this.#hasRecords) await this.#record();
     const digest = this.#hash.copy().digest();
     if (!digest.equals(await this.#exactly(digestBytes))) throw this.#damaged("its SHA-256 is wrong");
-    if ((await this.#upTo(1)).length > 0) throw this.#damaged("bytes follow its end");
-    return { header, fileBytes: this.#offset, sha256: digest.toString("hex") };
+    const last = (await this.#etcdTrailer()) ?? digest;
+    return { header, fileBytes: this.#offset, sha256: last.toString("hex") };
+  }
+
+  /** Reads what follows in a file of `etcdctl snapshot save`, and returns its digest; null if nothing follows. */
+  async #etcdTrailer(): Promise<Buffer | null> {
+    const padding = etcdPaddingAfter(this.#offset);
+    const digest = this.#hash.copy().update(padding).digest();
+    const rest = await this.#upTo(padding.length + digestBytes + 1);
+    if (rest.length === 0) return null;
+    if (!Buffer.concat([padding, digest]).equals(rest)) throw this.#damaged("bytes follow its end");
+    return digest;
   }
 
   #parsed(record: Uint8Array, parse: (bytes: Uint8Array) => unknown): unknown {

@@ -62,15 +62,10 @@ const checkValidity = (path: string, { validFrom, validTo }: X509Certificate, re
     });
 };
 
-/**
- * Reads the files and checks that they belong together, are valid now, and name the expected owner. `bearer` describes
- * that owner in errors.
- */
-const readFiles = async (
-  { authorityFile, certificateFile, keyFile }: Extract<Security, { readonly kind: "tls" }>,
-  isBearer: (name: CertificateName) => boolean,
-  bearer: string,
-): Promise<Credentials> => {
+type TlsFiles = Extract<Security, { readonly kind: "tls" }>;
+
+/** Reads the files, and checks that the key belongs to the certificate. */
+const readPair = async ({ authorityFile, certificateFile, keyFile }: TlsFiles) => {
   const [ca, cert, key] = await Promise.all([
     read("CA certificate", authorityFile),
     read("certificate", certificateFile),
@@ -80,6 +75,20 @@ const readFiles = async (
   const certificate = parse("certificate", certificateFile, () => new X509Certificate(cert));
   if (!certificate.checkPrivateKey(parseKey(keyFile, key)))
     throw new CertificateError(`the key ${keyFile} does not belong to the certificate ${certificateFile}`);
+  return { ca, cert, key, authorities, certificate };
+};
+
+/**
+ * Reads the files and checks that they belong together, are valid now, and name the expected owner. `bearer` describes
+ * that owner in errors.
+ */
+const readFiles = async (
+  files: TlsFiles,
+  isBearer: (name: CertificateName) => boolean,
+  bearer: string,
+): Promise<Credentials> => {
+  const { authorityFile, certificateFile } = files;
+  const { ca, cert, key, authorities, certificate } = await readPair(files);
   const authority = issuerOf(certificate, authorities);
   if (authority === undefined)
     throw new CertificateError(`the certificate ${certificateFile} was not issued by ${authorityFile}`);
@@ -126,3 +135,18 @@ export const readClientCredentials = (
   cluster: string,
 ): Promise<Credentials> =>
   readFiles(security, (name) => name.cluster === cluster, `a client of ${JSON.stringify(cluster)}`);
+
+/**
+ * Reads the files of a server with certificates from another authority. The CA file verifies clients, so it need not have
+ * issued the server's certificate.
+ *
+ * @throws CertificateError that names the file, without any content of the key.
+ */
+export const readServerCredentials = async (files: TlsFiles): Promise<Credentials> => {
+  const { ca, cert, key, authorities, certificate } = await readPair(files);
+  const endOf = ({ validTo }: X509Certificate): number => Date.parse(validTo);
+  const newest = authorities.reduce((one, other) => (endOf(other) > endOf(one) ? other : one));
+  checkValidity(files.authorityFile, newest, "replace it");
+  checkValidity(files.certificateFile, certificate, "renew it");
+  return { ca, cert, key, expiresAtMs: Math.min(endOf(newest), endOf(certificate)) };
+};

@@ -55,3 +55,14 @@ export const channelsAnnouncing = (channels: readonly string[], names: readonly 
 /** The features in a greeting's list of channels. */
 export const featuresAmong = (channels: readonly string[]): readonly string[] =>
   channels.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length));
+
+const etcdUrlPrefix = "etcd at ";
+
+/**
+ * The feature with which a replica announces where it serves etcd's API. The URL belongs to the running process, so it is
+ * not in the log: it changes with a restart, and a restored cluster must not inherit it.
+ */
+export const etcdUrlFeature = (url: string): string => `${etcdUrlPrefix}${url}`;
+
+export const etcdUrlAmong = (names: readonly string[]): string | undefined =>
+  names.find((name) => name.startsWith(etcdUrlPrefix))?.slice(etcdUrlPrefix.length);

@@ -47,6 +47,14 @@ const configuration: KnownOptions<ReplicaConfiguration> = {
   retention: true,
   snapshotEvery: true,
   admin: { host: true, port: true },
+  etcd: {
+    address: { host: true, port: true },
+    url: true,
+    progressMs: true,
+    security: securityOptions,
+    clientCertificates: true,
+    allowRemotePlaintext: true,
+  },
   security: securityOptions,
 };
 

@@ -8,6 +8,7 @@ import { ConfigurationError } from "../../wire/configuration-error.ts";
 import { addressAt, addressText, isPbft, memberMax, securityAt } from "../../wire/configuration-fields.ts";
 import { JsonFields } from "../../wire/json-fields.ts";
 import { pbftReplicasMin, pbftStoreBytesMax, tooFewForPbft } from "../../wire/pbft/limits.ts";
+import { type EtcdConfiguration, etcdAt, etcdFault } from "./etcd-configuration.ts";
 import { parseRetention, retentionSyntax } from "./retention-text.ts";
 
 /** The addresses of a member, for other members and for clients. */
@@ -40,6 +41,8 @@ export interface ReplicaConfiguration {
   readonly admin?: Address;
   /** Host names that operators and their tools may use for `admin`, besides `localhost` and IP addresses. */
   readonly adminNames?: readonly string[];
+  /** The listener for etcd's v3 API; disabled if absent. */
+  readonly etcd?: EtcdConfiguration;
   /**
    * The minimum election timeout; the maximum is twice that. Increase it for slow disks and networks. Replicas with
    * different values are safe together. 1,000 by default.
@@ -122,13 +125,13 @@ const memberAt = (fields: JsonFields): MemberAddresses => {
 };
 
 /** Otherwise the replica would report that another process uses its port, and a supervisor would restart it forever. */
-const checkOwnAddresses = ({ file, member, members, admin }: ReplicaConfiguration): void => {
+const checkOwnAddresses = ({ file, member, members, admin, etcd }: ReplicaConfiguration): void => {
   const { peer, client } = members.find(({ id }) => id === member)!;
-  const own = [peer, client, ...(admin === undefined ? [] : [admin])].filter(({ port }) => port !== 0).map(addressText);
+  const own = [peer, client, admin, etcd?.address].flatMap((address) => (address?.port ? [addressText(address)] : []));
   const twice = own.find((address, at) => own.indexOf(address) !== at);
   if (twice !== undefined)
     throw new ConfigurationError(
-      `${file}: member ${member} uses the address ${twice} twice. Give peer, client and admin different ports.`,
+      `${file}: member ${member} uses the address ${twice} twice. Give ${etcd === undefined ? "peer, client and admin" : "peer, client, admin and etcd"} different ports.`,
     );
 };
 
@@ -145,6 +148,12 @@ const checkAddressesOfMembers = ({ file, members }: ReplicaConfiguration): void 
         );
       owners.set(text, owner);
     }
+};
+
+/** @throws ConfigurationError if the replica cannot serve etcd's API as configured. */
+export const checkEtcd = (configuration: ReplicaConfiguration, isStore: boolean): void => {
+  const fault = etcdFault(configuration, isStore);
+  if (fault !== null) throw new ConfigurationError(`${configuration.file}: ${fault}.`);
 };
 
 /**
@@ -175,6 +184,7 @@ export const readReplicaConfiguration = (path: string): ReplicaConfiguration => 
     ...(fields.has("adminNames")
       ? { adminNames: fields.texts("adminNames", isHostName, "a list of host names without ports") }
       : {}),
+    ...(fields.has("etcd") ? { etcd: etcdAt(fields.object("etcd"), folder) } : {}),
     ...(fields.has("electionTimeoutMs")
       ? { electionTimeoutMs: fields.number("electionTimeoutMs", electionTimeoutMsMin, electionTimeoutMsMax) }
       : {}),
@@ -191,6 +201,7 @@ export const readReplicaConfiguration = (path: string): ReplicaConfiguration => 
   };
   fields.noOthers();
   checkOwnAddresses(configuration);
+  checkEtcd(configuration, configuration.machine === undefined);
   checkAddressesOfMembers(configuration);
   return configuration;
 };

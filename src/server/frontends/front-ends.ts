@@ -6,22 +6,26 @@ import type { ClusterMember } from "../../wire/cluster-file.ts";
 import { addressOf } from "../../wire/configuration-fields.ts";
 import { pbftMessageBytesMax } from "../../wire/pbft/limits.ts";
 import type { Identity } from "../requests/caller.ts";
+import type { EtcdEndpoint, EtcdEndpointOptions } from "./etcd/listener/etcd-endpoint.ts";
 import type { HttpGateway, HttpGatewayOptions } from "./http/http-gateway.ts";
 import { ClientListener } from "./native/client-listener.ts";
 import type { ClientSocketServer } from "./socket-server.ts";
 
-export interface FrontEndsOptions extends Omit<HttpGatewayOptions, "members"> {
+export interface FrontEndsOptions extends Omit<HttpGatewayOptions & EtcdEndpointOptions, "members"> {
   /** The client addresses of the current members. */
   readonly endpoints: () => ReplicaReport["endpoints"];
-  readonly onRefused: (error: Error, count?: number) => void;
 }
 
-/** The front ends of a replica, which share its client address. The HTTP gateway is loaded with its first connection. */
+/**
+ * The front ends of a replica. The native one and HTTP share the client address, and etcd's API has its own. The HTTP gateway
+ * is loaded with its first connection, and the etcd front end only if it is configured.
+ */
 export class FrontEnds {
   readonly #options: FrontEndsOptions;
   readonly #listener: ClientListener;
   #address!: Address;
   #gateway: Promise<HttpGateway> | null = null;
+  #etcd: EtcdEndpoint | null = null;
   #isClosed = false;
 
   constructor(socketServer: ClientSocketServer, options: FrontEndsOptions) {
@@ -40,15 +44,32 @@ export class FrontEnds {
     });
   }
 
-  /** Returns the address with the actual port. @throws ListenError. */
+  /** Null unless the configuration has an `etcd` section. */
+  get etcd(): EtcdEndpoint | null {
+    return this.#etcd;
+  }
+
+  /** Loads the etcd front end. This blocks the event loop, so it comes before Raft starts. @throws CertificateError. */
+  async load(): Promise<void> {
+    if (this.#options.configuration.etcd === undefined) return;
+    const { EtcdEndpoint } = await import("./etcd/listener/etcd-endpoint.ts");
+    this.#etcd = await EtcdEndpoint.open({ ...this.#options, members: () => this.#members() });
+  }
+
+  /** Returns the client address with the actual port. @throws ListenError. */
   async listen(address: Address): Promise<Address> {
     this.#address = await this.#listener.listen(address);
+    await this.#etcd?.listen();
     return this.#address;
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    await Promise.allSettled([this.#gateway?.then((gateway) => gateway.close()), this.#listener.close()]);
+    await Promise.allSettled([
+      this.#gateway?.then((gateway) => gateway.close()),
+      this.#listener.close(),
+      this.#etcd?.close(),
+    ]);
   }
 
   #serveHttp(socket: Socket, identity: Identity): void {

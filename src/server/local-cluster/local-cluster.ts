@@ -82,9 +82,13 @@ export const readLocalCluster = (path: string): LocalCluster & { readonly file: 
   return { directory, clusterFile, replicaFiles, file };
 };
 
+/** Sets fields in the configuration file of a replica, and removes those that are undefined. */
+export const configureReplica = (file: string, fields: object): Promise<void> =>
+  writeJson(file, { ...(readJsonFile(file) as object), ...fields });
+
 /** Sets fields in the configuration file of each replica. */
 export const configureReplicas = async ({ replicaFiles }: LocalCluster, fields: object): Promise<void> => {
-  for (const file of replicaFiles.values()) await writeJson(file, { ...(readJsonFile(file) as object), ...fields });
+  for (const file of replicaFiles.values()) await configureReplica(file, fields);
 };
 
 /**

@@ -1,10 +1,11 @@
 import { raft } from "../../consensus/raft/raft.ts";
 import { hostSessions, type NodeHostOptions, nodeFiles } from "../../host/index.ts";
-import { featureNames } from "../../host/transport/features.ts";
+import { etcdUrlFeature, featureNames } from "../../host/transport/features.ts";
 import { type Bound, stack } from "../../model/index.ts";
 import { keepsFilesFeature } from "../../replication/entry.ts";
 import { featureOfStored, replicatedService, type ServiceOptions } from "../../replication/index.ts";
 import { plainBytes } from "../../replication/plain-bytes.ts";
+import { etcdUrlOf } from "../config/etcd-configuration.ts";
 import { memoryForState, memoryLimits } from "./quota-memory.ts";
 import type { AnyService, ReplicaServerOptions, ServedService } from "./replica-options.ts";
 import type { DirectoryMarks } from "./restore-marker.ts";
@@ -61,6 +62,7 @@ export const raftHostOptions = (
     sessions: hostSessions<never>("raft") as never,
   });
   const keepsFiles = service.machine.onVolume !== undefined && (storage?.files ?? nodeFiles).readNow !== undefined;
+  const etcdUrl = etcdUrlOf(configuration);
   const replica = {
     epochs: needsEpochs ? "always" : "announced",
     checkpoints: "announced",
@@ -74,6 +76,10 @@ export const raftHostOptions = (
     ...(voters.length === 0 ? {} : { founding: { voters, founds: founds === true } }),
     storage: { residentBytesMax, ...storage },
     featureOf: featureOfStored,
-    features: keepsFiles ? [...featureNames, keepsFilesFeature] : featureNames,
+    features: [
+      ...featureNames,
+      ...(keepsFiles ? [keepsFilesFeature] : []),
+      ...(etcdUrl ? [etcdUrlFeature(etcdUrl)] : []),
+    ],
   };
 };

@@ -4,10 +4,11 @@ import { systemTimers } from "../../host/timers/timer-source.ts";
 import { renewalText } from "../../host/tls/renewal-text.ts";
 import type { NodeId } from "../../model/index.ts";
 import type { ReplicaStatus } from "../../replication/index.ts";
+import { keyValueMachine } from "../../store/index.ts";
 import type { AdminListener } from "../admin/admin-listener.ts";
 import { replicaPages } from "../admin/replica-pages.ts";
 import { checkReplicaServer } from "../config/check-options.ts";
-import type { ReplicaConfiguration } from "../config/replica-configuration.ts";
+import { checkEtcd, type ReplicaConfiguration } from "../config/replica-configuration.ts";
 import { CertificateMonitor } from "../frontends/certificate-monitor.ts";
 import { ClientRefusals } from "../frontends/client-refusals.ts";
 import { FrontEnds } from "../frontends/front-ends.ts";
@@ -62,7 +63,9 @@ export class ReplicaServer implements AsyncDisposable {
       limits: clientLimits,
       endpoints: () => this.#node.endpoints,
       isUpgraded: () => this.#node.isUpgraded,
+      status: () => this.#node.status(),
       onRefused: this.#refusals.add,
+      onEvent: (event) => this.#emit(event),
     });
     this.#certificates = new CertificateMonitor(
       socketServer,
@@ -78,8 +81,9 @@ export class ReplicaServer implements AsyncDisposable {
    */
   static async start(options: ReplicaServerOptions): Promise<ReplicaServer> {
     checkReplicaServer(options);
-    const { configuration, storage, signal } = options;
+    const { configuration, service, storage, signal } = options;
     const { cluster, member, directory, security } = configuration;
+    checkEtcd(configuration, service.machine.name === keyValueMachine().name);
     signal?.throwIfAborted();
     const marks = await readMarks(directory, storage?.files);
     const members = await MemberRegistry.open(member, directory, configuration.members);
@@ -122,6 +126,7 @@ export class ReplicaServer implements AsyncDisposable {
   async reloadCertificates(): Promise<void> {
     await this.#node.host.reloadCertificates();
     await this.#socketServer.reload();
+    await this.#frontEnds.etcd?.listener.certificates.reload();
   }
 
   /** Closes connections, waits for pending writes, and unlocks the directory. */
@@ -147,11 +152,14 @@ export class ReplicaServer implements AsyncDisposable {
         ? raftHostOptions(this.#options, marks)
         : pbftHostOptions(configuration, service.machine, this.#trust, pbftStack);
     if (configuration.pbft === undefined) this.#compareQuota();
+    await this.#frontEnds.load();
     await this.#node.start(consensus, timers, {
       ...this.#handler.replicaListener,
       onEvent: (event) => {
         this.#emit(event);
-        if (event.kind === "certificates reloaded") this.#certificates.reload();
+        if (event.kind !== "certificates reloaded") return;
+        this.#certificates.reload();
+        this.#frontEnds.etcd?.onCertificatesChanged();
       },
       onFailure: (error) => {
         void this.#stopServing();

@@ -11,6 +11,7 @@ import {
   type ReplicaServerOptions,
   readReplicaConfiguration,
 } from "../../../src/server/index.ts";
+import { configureEtcd, type EtcdMode } from "../../../src/server/local-cluster/local-etcd.ts";
 import { keyValueMachine } from "../../../src/store/index.ts";
 
 const keyValueService = (storeBytesMax: number): AnyService =>
@@ -34,13 +35,15 @@ export class LocalReplicas implements AsyncDisposable {
     options: {
       readonly replicas?: number;
       readonly open?: boolean;
+      readonly etcd?: EtcdMode;
       /** The replicas to start. Default: all. */
       readonly only?: readonly NodeId[];
     } & Partial<ReplicaServerOptions> = {},
   ): Promise<LocalReplicas> {
-    const { replicas = 3, open = true, only, ...more } = options;
+    const { replicas = 3, open = true, only, etcd, ...more } = options;
     const folder = mkdtempSync(join(tmpdir(), "quorate-test-"));
     const cluster = await makeLocalCluster({ directory: join(folder, "data"), cluster: "test", replicas, open });
+    if (etcd !== undefined) await configureEtcd(cluster, etcd);
     const local = new LocalReplicas(cluster, folder, more);
     for (const id of only ?? cluster.replicaFiles.keys()) await local.startOne(id);
     return local;

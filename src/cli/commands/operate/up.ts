@@ -20,6 +20,7 @@ import {
   replicasThatRun,
 } from "../../../server/index.ts";
 import { configureReplicas } from "../../../server/local-cluster/local-cluster.ts";
+import { configureEtcd, type EtcdMode } from "../../../server/local-cluster/local-etcd.ts";
 import { addressText, type ClusterFile, type ReplicaReport, readClusterFile } from "../../../wire/index.ts";
 import { tooFewForPbft } from "../../../wire/pbft/limits.ts";
 import { exitCodes } from "../../options/cluster-options.ts";
@@ -35,6 +36,7 @@ import { startStudio } from "../learn/studio/studio-server.ts";
 import { loadService } from "./load-machine.ts";
 import { ReplicaProcesses } from "./replica-processes.ts";
 import { startCommandOf } from "./start-command.ts";
+import { checkServesEtcd, etcdctlLines, etcdEndpointsOf, etcdModeOf, etcdOption } from "./up-etcd.ts";
 
 /** Options of `quorate up`. */
 export interface UpFlags {
@@ -43,6 +45,7 @@ export interface UpFlags {
   readonly restart?: boolean;
   readonly machine?: string;
   readonly retention?: string;
+  readonly etcd?: EtcdMode;
   readonly consensus?: Consensus;
   readonly studio?: boolean;
   readonly json?: boolean;
@@ -116,6 +119,12 @@ const checkConsensus = (directory: string, wanted: Consensus | undefined): void 
     );
 };
 
+/** @throws CliError if an option needs the store on Raft, and the cluster is of another kind. */
+const checkStoreOptions = ({ retention, etcd }: UpFlags, isCustom: boolean, isPbft: boolean): void => {
+  if (retention !== undefined) checkHasHistory(isCustom, isPbft);
+  checkServesEtcd(etcd, isCustom, isPbft);
+};
+
 const make = async (directory: string, flags: UpFlags): Promise<LocalCluster> => {
   const { machine, consensus = "raft", replicas = replicasDefault[consensus] } = flags;
   if (hasLocalCluster(directory)) {
@@ -126,14 +135,13 @@ const make = async (directory: string, flags: UpFlags): Promise<LocalCluster> =>
       throw usage(
         `the cluster in ${directory} runs ${machineOf(cluster) ?? "the key-value store"}, not ${machine}: name another directory with --data`,
       );
-    if (flags.retention !== undefined)
-      checkHasHistory(machineOf(cluster) !== undefined, cluster.file.consensus === "pbft");
+    checkStoreOptions(flags, machineOf(cluster) !== undefined, cluster.file.consensus === "pbft");
     return cluster;
   }
   checkCount(replicas, consensus);
   if (consensus === "pbft" && machine !== undefined)
     throw usage("a cluster on PBFT runs the key-value store: leave out --machine, or use Raft");
-  if (flags.retention !== undefined) checkHasHistory(machine !== undefined, consensus === "pbft");
+  checkStoreOptions(flags, machine !== undefined, consensus === "pbft");
   // Load it first: if that fails, no files have been created yet.
   if (machine !== undefined) await loadService({ machine: resolve(machine), quotaBytes: 0 });
   const name = `quorate-${Math.floor(Math.random() * 2 ** 32).toString(36)}`;
@@ -157,7 +165,11 @@ const tryText = (cluster: LocalCluster, paint: Paint): string => {
   const lines: readonly string[] = machineOf(cluster)
     ? [`npx quorate status${data}`]
     : [`npx quorate kv put${data} greeting hello`, `npx quorate kv get${data} greeting`, `npx quorate status${data}`];
-  return `${paint("Try it, in another terminal", "bold")}\n${lines.map((line) => `  ${paint(line, "cyan")}\n`).join("")}`;
+  const block = (title: string, commands: readonly string[]): string =>
+    `${paint(title, "bold")}\n${commands.map((line) => `  ${paint(line, "cyan")}\n`).join("")}`;
+  const etcdctl = etcdctlLines(cluster, relativePath);
+  const etcd = etcdctl.length === 0 ? "" : `\n${block("Or with etcd's clients", etcdctl)}`;
+  return `${block("Try it, in another terminal", lines)}${etcd}`;
 };
 
 const clusterText = (
@@ -205,6 +217,8 @@ const showRunning = async (directory: string, flags: UpFlags): Promise<number> =
   warnOfCount(directory, cluster.file, flags.replicas);
   if (flags.retention !== undefined)
     complain("quorate: --retention has no effect on a running cluster: stop it first.");
+  if (flags.etcd !== undefined && flags.etcd !== etcdModeOf(cluster))
+    complain("quorate: --etcd has no effect on a running cluster: stop it first.");
   await using connection: Connection = await ServiceConnection.open({ cluster: cluster.clusterFile });
   const up = await awaitReports(connection);
   if (up.length === 0) {
@@ -225,11 +239,12 @@ const showRunning = async (directory: string, flags: UpFlags): Promise<number> =
 };
 
 const upJson = (
-  { directory, clusterFile, replicaFiles }: LocalCluster,
+  local: LocalCluster,
   leader: number | null,
   pids: ReadonlyMap<number, number>,
   running: boolean,
 ): object => {
+  const { directory, clusterFile, replicaFiles } = local;
   const { cluster, members } = readClusterFile(clusterFile);
   const replicas = members.map(({ id, client }) => ({
     id,
@@ -237,7 +252,7 @@ const upJson = (
     pid: pids.get(id) ?? null,
     start: startCommandOf(replicaFiles.get(id) ?? ""),
   }));
-  return { cluster, directory, alreadyRunning: running, leader, replicas };
+  return { cluster, directory, alreadyRunning: running, leader, replicas, etcdEndpoints: etcdEndpointsOf(local) };
 };
 
 /** The replicas of a cluster as child processes. Their messages go to stderr. */
@@ -342,6 +357,7 @@ export const up = async (flags: UpFlags): Promise<number> => {
     const cluster = await make(directory, flags);
     if (cluster.replicaFiles.size === 0) throw usage(`${directory} has no configuration file of a replica to start`);
     if (flags.retention !== undefined) await configureReplicas(cluster, { retention: flags.retention });
+    if (flags.etcd !== undefined) await configureEtcd(cluster, flags.etcd);
     return await run(cluster, flags);
   } finally {
     await lock.release();
@@ -371,6 +387,7 @@ export const declareUp = (command: Command, finish: Finish): void => {
     .addOption(new Option("--data <DIR>", "the data directory of the cluster").default(dataDefault))
     .option("--machine <FILE>", "your own state machine, exported by FILE, instead of the key-value store")
     .addOption(retentionOption("saved for later starts"))
+    .addOption(etcdOption())
     .option("--restart", "restart a replica that exits")
     .option("--studio", "also serve the studio, as `quorate studio` does")
     .option("--json", "print JSON once the cluster has a leader")

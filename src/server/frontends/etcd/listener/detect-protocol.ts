@@ -1,0 +1,20 @@
+import type { Socket } from "node:net";
+
+export type HttpProtocol = "h2" | "http/1.1";
+
+/** The start of the connection preface of HTTP/2 (RFC 9113, section 3.4). No method of HTTP/1.1 is named `PRI`. */
+const preface = "PRI ";
+const tlsHandshakeRecord = 0x16;
+
+/** Tells the protocol by the first bytes of a connection, and leaves the socket paused with nothing consumed. */
+export const detectProtocol = (socket: Socket, onDetected: (protocol: HttpProtocol | "tls") => void): void => {
+  let head = Buffer.alloc(0);
+  const onData = (bytes: Buffer): void => {
+    head = Buffer.concat([head, bytes]);
+    const start = head.toString("latin1", 0, preface.length);
+    if (start !== preface && preface.startsWith(start)) return;
+    socket.off("data", onData).pause().unshift(head);
+    onDetected(start === preface ? "h2" : head[0] === tlsHandshakeRecord ? "tls" : "http/1.1");
+  };
+  socket.on("data", onData);
+};

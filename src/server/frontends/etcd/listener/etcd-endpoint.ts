@@ -1,0 +1,63 @@
+import type { Address, HostEvent } from "../../../../host/index.ts";
+import type { EtcdConfiguration } from "../../../config/etcd-configuration.ts";
+import type { ReplicaEvent } from "../../../replica/replica-event.ts";
+import { CertificateMonitor } from "../../certificate-monitor.ts";
+import type { BackendOptions } from "../backend/backend.ts";
+import { EtcdFrontEnd } from "../etcd-front-end.ts";
+import { EtcdListener, type EtcdListenerOptions } from "./etcd-listener.ts";
+
+const progressMsDefault = 5_000;
+
+export interface EtcdEndpointOptions extends BackendOptions, Omit<EtcdListenerOptions, "onConnection"> {
+  readonly onEvent: (event: HostEvent | ReplicaEvent) => void;
+}
+
+/** The etcd address of a replica: its listener, its certificates and its front end. */
+export class EtcdEndpoint {
+  readonly listener: EtcdListener;
+  readonly #frontEnd: EtcdFrontEnd;
+  readonly #certificates: CertificateMonitor;
+  readonly #etcd: EtcdConfiguration;
+
+  private constructor(listener: EtcdListener, frontEnd: EtcdFrontEnd, options: EtcdEndpointOptions) {
+    this.listener = listener;
+    this.#frontEnd = frontEnd;
+    this.#etcd = options.configuration.etcd!;
+    const { security } = this.#etcd;
+    const files = security?.kind === "tls" ? `${security.certificateFile} or ${security.authorityFile}` : "";
+    const remedy = (): string => `renew ${files}, which the etcd listener uses`;
+    this.#certificates = new CertificateMonitor(listener.certificates, remedy, options.onEvent);
+  }
+
+  /** The configuration must have an `etcd` section. @throws CertificateError. */
+  static async open(options: EtcdEndpointOptions): Promise<EtcdEndpoint> {
+    const { progressMs = progressMsDefault } = options.configuration.etcd!;
+    const listener = await EtcdListener.open({
+      ...options,
+      onConnection: (socket, protocol, certificate) => frontEnd.accept(socket, protocol, certificate),
+    });
+    const frontEnd: EtcdFrontEnd = new EtcdFrontEnd({ ...options, progressMs });
+    return new EtcdEndpoint(listener, frontEnd, options);
+  }
+
+  /** Returns the address with the actual port. @throws ListenError. */
+  async listen(): Promise<Address> {
+    const address = await this.listener.listen(this.#etcd.address);
+    // The replica watches the cluster's certificates itself.
+    if (this.#etcd.security?.kind === "tls") {
+      this.#certificates.start();
+      this.#certificates.poll();
+    }
+    return address;
+  }
+
+  /** The replica has noticed new files of the cluster's certificates. */
+  onCertificatesChanged(): void {
+    if (this.#etcd.security === undefined) this.#certificates.reload();
+  }
+
+  async close(): Promise<void> {
+    this.#certificates.stop();
+    await Promise.all([this.listener.close(), this.#frontEnd.close()]);
+  }
+}

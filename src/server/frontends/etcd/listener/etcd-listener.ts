@@ -1,0 +1,98 @@
+import type { X509Certificate } from "node:crypto";
+import type { Socket } from "node:net";
+import type { TLSSocket } from "node:tls";
+import type { Address } from "../../../../host/index.ts";
+import { timerMs } from "../../../../host/timers/timer-limit.ts";
+import type { ReplicaConfiguration } from "../../../config/replica-configuration.ts";
+import { type ClientLimits, defaultClientLimits } from "../../client-limits.ts";
+import { ConnectionGate } from "../../connection-gate.ts";
+import { detectProtocol, type HttpProtocol } from "./detect-protocol.ts";
+import { type EtcdSocketServer, openEtcdServer } from "./etcd-socket-server.ts";
+
+/** Time for the last responses to leave when the replica stops. */
+const closeMsMax = 500;
+/** Idle time after which TCP probes whether the client's machine still exists. */
+const keepAliveMs = 30_000;
+
+export interface EtcdListenerOptions {
+  readonly configuration: ReplicaConfiguration;
+  readonly limits: Partial<ClientLimits> | undefined;
+  /** Takes over an authenticated connection. */
+  readonly onConnection: (socket: Socket, protocol: HttpProtocol, certificate: X509Certificate | null) => void;
+  readonly onRefused: (error: Error, count?: number) => void;
+}
+
+/** Listens on the etcd address. Authenticates each connection, and finds out which version of HTTP it speaks. */
+export class EtcdListener {
+  readonly certificates: Pick<EtcdSocketServer, "reload" | "expiresAtMs">;
+  readonly #verify: EtcdSocketServer["verify"];
+  readonly #options: EtcdListenerOptions;
+  readonly #helloMsMax: number;
+  readonly #gate: ConnectionGate;
+  /** The TCP connections, including those in their handshake. */
+  readonly #sockets = new Set<Socket>();
+
+  private constructor(socketServer: EtcdSocketServer, options: EtcdListenerOptions, limits: ClientLimits) {
+    this.certificates = socketServer;
+    this.#verify = socketServer.verify;
+    this.#options = options;
+    this.#helloMsMax = timerMs(limits.helloMsMax);
+    this.#gate = new ConnectionGate(socketServer.server, {
+      connectionsMax: limits.connectionsMax,
+      onConnection: (socket) => this.#accept(socket),
+      onRefused: (error, count) => this.#refuse(error.message, count),
+    });
+    socketServer.server.on("connection", (socket: Socket) => {
+      this.#sockets.add(socket.setKeepAlive(true, keepAliveMs).once("close", () => this.#sockets.delete(socket)));
+    });
+  }
+
+  /** Reads the certificates. @throws CertificateError. */
+  static async open(options: EtcdListenerOptions): Promise<EtcdListener> {
+    const limits = { ...defaultClientLimits, ...options.limits };
+    return new EtcdListener(await openEtcdServer(options.configuration, timerMs(limits.helloMsMax)), options, limits);
+  }
+
+  get connections(): number {
+    return this.#sockets.size;
+  }
+
+  /** Returns the address with the actual port. @throws ListenError. */
+  listen(address: Address): Promise<Address> {
+    return this.#gate.listen(address);
+  }
+
+  /** Stops listening, and cuts the connections that do not end by themselves. */
+  async close(): Promise<void> {
+    const late = setTimeout(() => {
+      for (const socket of this.#sockets) socket.destroy();
+    }, closeMsMax);
+    await this.#gate.close();
+    clearTimeout(late);
+  }
+
+  #accept(socket: Socket): void {
+    socket.on("error", () => undefined);
+    const verification = this.#verify(socket);
+    if (verification.kind === "refused") {
+      socket.destroy();
+      return this.#refuse(verification.why);
+    }
+    const { certificate } = verification;
+    if ((socket as Partial<TLSSocket>).alpnProtocol === "h2")
+      return this.#options.onConnection(socket, "h2", certificate);
+    // Proxies that check the port send nothing, so a silent connection is closed without a report.
+    const late = setTimeout(() => socket.destroy(), this.#helloMsMax);
+    socket.once("close", () => clearTimeout(late));
+    detectProtocol(socket, (protocol) => {
+      clearTimeout(late);
+      if (protocol !== "tls") return this.#options.onConnection(socket, protocol, certificate);
+      socket.destroy();
+      this.#refuse("it uses TLS, but the listener serves plain text: connect to http://, without certificates");
+    });
+  }
+
+  #refuse(why: string, count?: number): void {
+    this.#options.onRefused(new Error(`on the etcd address: ${why}`), count);
+  }
+}

@@ -1,0 +1,79 @@
+import type { X509Certificate } from "node:crypto";
+import { createServer, type Server, type Socket } from "node:net";
+import { createServer as createTlsServer, type TLSSocket } from "node:tls";
+import { nameIn, readCredentials } from "../../../../host/index.ts";
+import { type Credentials, readServerCredentials } from "../../../../host/tls/credentials.ts";
+import { handshakeFailureText } from "../../../../host/transport/handshake-failure.ts";
+import { etcdSecurityOf } from "../../../config/etcd-configuration.ts";
+import type { ReplicaConfiguration } from "../../../config/replica-configuration.ts";
+
+type Verification =
+  | { readonly kind: "accepted"; readonly certificate: X509Certificate | null }
+  | { readonly kind: "refused"; readonly why: string };
+
+/** A server for etcd's clients, with its authentication. */
+export interface EtcdSocketServer {
+  readonly server: Server;
+  readonly verify: (socket: Socket) => Verification;
+  /** Reloads the certificate files. Existing connections are not affected. @throws CertificateError. */
+  readonly reload: () => Promise<void>;
+  /** In milliseconds since 1970; null without TLS. */
+  readonly expiresAtMs: () => number | null;
+}
+
+/** The native protocol demands TLS 1.3, but many clients of etcd lack it. */
+const contextOf = ({ ca, cert, key }: Credentials) => ({ ca, cert, key, minVersion: "TLSv1.2" }) as const;
+
+const isSame = (one: Credentials, other: Credentials): boolean =>
+  one.ca.equals(other.ca) && one.cert.equals(other.cert) && one.key.equals(other.key);
+
+const verify = (socket: TLSSocket, { cluster, etcd }: ReplicaConfiguration): Verification => {
+  const certificate = socket.getPeerX509Certificate();
+  if (certificate === undefined)
+    return etcd?.clientCertificates === "optional"
+      ? { kind: "accepted", certificate: null }
+      : { kind: "refused", why: "it has no certificate" };
+  if (!socket.authorized) return { kind: "refused", why: handshakeFailureText(new Error("not authorized"), socket) };
+  // One authority may issue the certificates of several clusters.
+  if (etcd?.security === undefined && nameIn(certificate.subjectAltName)?.cluster !== cluster)
+    return { kind: "refused", why: `its certificate does not name a client of cluster ${cluster}` };
+  return { kind: "accepted", certificate };
+};
+
+/** Creates a server that does not listen yet. @throws CertificateError if the files are invalid. */
+export const openEtcdServer = async (
+  configuration: ReplicaConfiguration,
+  handshakeMsMax: number,
+): Promise<EtcdSocketServer> => {
+  const { cluster, member, etcd } = configuration;
+  const security = etcdSecurityOf(configuration);
+  if (security.kind === "open")
+    return {
+      server: createServer({ noDelay: true }),
+      verify: () => ({ kind: "accepted", certificate: null }),
+      reload: async () => {},
+      expiresAtMs: () => null,
+    };
+  const read = (): Promise<Credentials> =>
+    etcd?.security === undefined ? readCredentials(security, cluster, member) : readServerCredentials(security);
+  let credentials = await read();
+  const server = createTlsServer({
+    ...contextOf(credentials),
+    ALPNProtocols: ["h2", "http/1.1"],
+    requestCert: true,
+    rejectUnauthorized: etcd?.clientCertificates !== "optional",
+    handshakeTimeout: handshakeMsMax,
+    noDelay: true,
+  });
+  return {
+    server,
+    verify: (socket) => verify(socket as TLSSocket, configuration),
+    reload: async () => {
+      const fresh = await read();
+      // A new context has new keys for session tickets, so clients could not resume their sessions.
+      if (!isSame(fresh, credentials)) server.setSecureContext(contextOf(fresh));
+      credentials = fresh;
+    },
+    expiresAtMs: () => credentials.expiresAtMs,
+  };
+};
