@@ -54,7 +54,10 @@ export const rangeOf = (request: Decoded<"RangeRequest">): Draft<RangeRequest> =
 };
 
 export const putOf = (request: Decoded<"PutRequest">): EtcdPut => {
-  const put: Draft<EtcdPut> = { kind: "put", key: bytesOf(request.key), value: request.value };
+  const { buffer, byteOffset, length } = request.value;
+  // A Buffer is not plain data.
+  const value = new Uint8Array(buffer, byteOffset, length);
+  const put: Draft<EtcdPut> = { kind: "put", key: bytesOf(request.key), value };
   if (!request.lease.isZero()) put.lease = idOf(request.lease);
   if (request.prev_kv) put.previous = true;
   if (request.ignore_value) put.ignoreValue = true;
