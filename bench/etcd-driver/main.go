@@ -1,4 +1,4 @@
-// Drives etcd through its own client, for bench/service/etcd.ts. The only argument is a task as JSON.
+// Drives etcd's API through etcd's own client. The only argument is a task as JSON.
 // It prints one line when its clients are connected, and then the result as a line of JSON.
 package main
 
@@ -90,6 +90,15 @@ func call(t *task, client *clientv3.Client, operation string, number int64, valu
 	switch operation {
 	case "put":
 		_, err := client.Put(ctx, keyOf(number), value)
+		return err
+	case "transaction":
+		// The shape of an update by Kubernetes.
+		key := keyOf(number)
+		exists := clientv3.Compare(clientv3.ModRevision(key), ">", 0)
+		response, err := client.Txn(ctx).If(exists).Then(clientv3.OpPut(key, value)).Else(clientv3.OpGet(key)).Commit()
+		if err == nil && !response.Succeeded {
+			return fmt.Errorf("%s does not exist", key)
+		}
 		return err
 	case "linearizable get":
 		return read(1)
@@ -184,8 +193,29 @@ func awaitEvents(watch clientv3.WatchChan) int {
 		}
 	case <-time.After(watchTimeout):
 	}
-	log.Fatal("an idle watch ended without its event")
+	log.Fatal("a watch ended without its event")
 	return 0
+}
+
+// Puts all keys while every watch follows them. Returns the events per second, once each watch has had all of them.
+func fanOut(t task, clients []*clientv3.Client, value string) float64 {
+	ctx, cancel := context.WithTimeout(context.Background(), watchTimeout)
+	defer cancel()
+	var watchers sync.WaitGroup
+	for number := range t.Watches {
+		watch := clients[number%len(clients)].Watch(ctx, "key/", clientv3.WithPrefix(), clientv3.WithCreatedNotify())
+		created := <-watch
+		check(created.Err())
+		watchers.Go(func() {
+			for events := 0; int64(events) < t.Keys; {
+				events += awaitEvents(watch)
+			}
+		})
+	}
+	start := time.Now()
+	fill(t, clients[0], value)
+	watchers.Wait()
+	return float64(t.Keys) * float64(t.Watches) / time.Since(start).Seconds()
 }
 
 // Returns the index of the leader among the endpoints.
@@ -225,7 +255,10 @@ func main() {
 		putUntilDone(client)
 		clients = append(clients, client)
 	}
-	lastWatch := startWatches(t, clients[0])
+	var lastWatch clientv3.WatchChan
+	if t.Kind == "watch" {
+		lastWatch = startWatches(t, clients[0])
+	}
 	fmt.Println("connected")
 	value, out := strings.Repeat("x", t.ValueBytes), json.NewEncoder(os.Stdout)
 	switch t.Kind {
@@ -235,6 +268,8 @@ func main() {
 		check(out.Encode(fill(t, clients[0], value)))
 	case "watch":
 		check(out.Encode(awaitEvents(lastWatch)))
+	case "fan-out":
+		check(out.Encode(fanOut(t, clients, value)))
 	case "leader":
 		check(out.Encode(leader(t, clients[0])))
 	case "failover":

@@ -1,13 +1,28 @@
 import { spawn, spawnSync } from "node:child_process";
 import { resolve } from "node:path";
 import { createInterface } from "node:readline";
-import { keysEnd, pageKeys, rangeKeys, valueBytes, type Workload } from "./workload.ts";
+import { cpuSeconds } from "./processes.ts";
+import type { Served } from "./system.ts";
+import { keysEnd, pageKeys, rangeKeys, type Shape, valueBytes, type Workload } from "./workload.ts";
 
 const program = resolve(".cache", "etcd-driver");
 
+export type DrivenWorkload = Omit<Workload, "operation"> & {
+  readonly operation: Workload["operation"] | "transaction";
+};
+
+/** Three processes that serve etcd's API. */
+export interface DrivenCluster {
+  readonly endpoints: readonly string[];
+  readonly pids: () => readonly number[];
+  /** Starts the process with this index again. */
+  readonly startAgain: (index: number) => void;
+}
+
 /** A task for the Go program in bench/etcd-driver. */
 export type Task =
-  | ({ readonly kind: "load" } & Workload)
+  | ({ readonly kind: "load" } & DrivenWorkload)
+  | ({ readonly kind: "fan-out"; readonly watches: number; readonly keys: number } & Shape)
   | { readonly kind: "fill"; readonly keys: number; readonly outstanding: number; readonly valueBytes: number }
   | { readonly kind: "watch"; readonly watches: number }
   | { readonly kind: "leader" }
@@ -36,5 +51,29 @@ export const drive = async <Result>(
     if (line !== "connected") return JSON.parse(line) as Result;
     onConnected?.(pid!);
   }
-  throw new Error(`the task "${task.kind}" failed on etcd: see the error above`);
+  throw new Error(`the task "${task.kind}" failed: see the error above`);
+};
+
+export const leaderOf = ({ endpoints }: DrivenCluster): Promise<number> => drive(endpoints, { kind: "leader" });
+
+/** Runs a workload at the leader, or at all members. */
+export const driveLoad = async (
+  cluster: DrivenCluster,
+  workload: DrivenWorkload,
+  at: "leader" | "all",
+): Promise<Served> => {
+  const endpoints = at === "all" ? cluster.endpoints : [cluster.endpoints[await leaderOf(cluster)]!];
+  let before = 0;
+  const result = await drive<Omit<Served, "cpuUs">>(endpoints, { kind: "load", ...workload }, () => {
+    before = cpuSeconds(cluster.pids());
+  });
+  return { ...result, cpuUs: ((cpuSeconds(cluster.pids()) - before) * 1e6) / result.calls };
+};
+
+/** Kills the leader and returns the milliseconds until a put succeeds. Then restarts it. */
+export const driveFailover = async (cluster: DrivenCluster): Promise<number> => {
+  const leader = await leaderOf(cluster);
+  const tookMs = await drive<number>(cluster.endpoints, { kind: "failover", leaderPid: cluster.pids()[leader]! });
+  cluster.startAgain(leader);
+  return tookMs;
 };

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { peerProgram } from "../support/options.ts";
 import { awaitApplied } from "./catch-up.ts";
-import { buildDriver, drive } from "./etcd-driver.ts";
-import { cpuSeconds, freePort, start, stopWith, terminate } from "./processes.ts";
-import type { Served, System, SystemOptions, Watches } from "./system.ts";
+import { buildDriver, type DrivenCluster, drive, driveFailover, driveLoad, leaderOf } from "./etcd-driver.ts";
+import { freePort, start, stopWith, terminate } from "./processes.ts";
+import type { System, SystemOptions, Watches } from "./system.ts";
 import { fillOutstanding, valueBytes } from "./workload.ts";
 
 interface Member {
@@ -79,7 +79,7 @@ const watchAt = (leader: Member, watches: number): Promise<Watches> =>
   });
 
 /** Starts three etcd members. Load is sent directly to the leader, so etcd pays nothing for forwarding. */
-export const startEtcd = async (options: SystemOptions): Promise<System> => {
+export const startEtcd = async (options: SystemOptions): Promise<System & DrivenCluster> => {
   buildDriver();
   mkdirSync(options.directory, { recursive: true });
   const members: Member[] = [];
@@ -89,18 +89,16 @@ export const startEtcd = async (options: SystemOptions): Promise<System> => {
   const children = members.map(startOne);
   const pids = (): readonly number[] => children.map((child) => child.pid!);
   const endpoints = members.map(endpointOf);
-  const findLeader = (): Promise<number> => drive(endpoints, { kind: "leader" });
+  const startAgain = (at: number): void => {
+    children[at] = startOne(members[at]!);
+  };
+  const driven = { endpoints, pids, startAgain };
+  const findLeader = (): Promise<number> => leaderOf(driven);
   const atLeader = async (): Promise<readonly string[]> => [endpoints[await findLeader()]!];
   return {
     name: "etcd",
-    pids,
-    async serve(workload) {
-      let before = 0;
-      const result = await drive<Omit<Served, "cpuUs">>(await atLeader(), { kind: "load", ...workload }, () => {
-        before = cpuSeconds(pids());
-      });
-      return { ...result, cpuUs: ((cpuSeconds(pids()) - before) * 1e6) / result.calls };
-    },
+    ...driven,
+    serve: (workload) => driveLoad(driven, workload, "leader"),
     async fill(filling) {
       if (filling.kind !== "keys") throw new Error("etcd is filled by --keys only");
       const sizes = { keys: filling.count, valueBytes: filling.valueBytes ?? valueBytes };
@@ -123,12 +121,7 @@ export const startEtcd = async (options: SystemOptions): Promise<System> => {
       children.push(startOne(added));
       return awaitApplied(children.at(-1)!, () => appliedAt(added), index);
     },
-    async killLeader() {
-      const leader = await findLeader();
-      const tookMs = await drive<number>(endpoints, { kind: "failover", leaderPid: children[leader]!.pid! });
-      children[leader] = startOne(members[leader]!);
-      return tookMs;
-    },
+    killLeader: () => driveFailover(driven),
     async stop() {
       await Promise.all(children.map(terminate));
     },

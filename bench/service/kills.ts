@@ -10,7 +10,7 @@ export interface Outages {
 }
 
 /** Repeatedly kills and restarts the leader, and measures each outage. */
-export const killLeaders = async (system: System, kills: number): Promise<Outages> => {
+export const killLeaders = async (system: Pick<System, "name" | "killLeader">, kills: number): Promise<Outages> => {
   const tookMs: number[] = [];
   for (let count = 0; count < kills; count++) {
     // Give the previously killed replica time to catch up.

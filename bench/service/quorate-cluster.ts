@@ -18,6 +18,7 @@ interface Addresses {
 /** The fields of a replica's configuration file that the benchmark reads. */
 interface Configuration {
   readonly admin: string;
+  readonly etcd?: { readonly address: string };
   readonly members: readonly Addresses[];
 }
 
@@ -42,7 +43,8 @@ export class QuorateCluster {
     const files = await makeLocalCluster({ directory, cluster: "bench", replicas: 3, open: tls !== true });
     const cluster = new QuorateCluster(options, command, files.clusterFile);
     for (const id of files.replicaFiles.keys()) {
-      writeFileSync(cluster.#fileOf(id), JSON.stringify({ ...cluster.#configurationOf(id), quotaBytes }));
+      const etcd = options.servesEtcd === true ? { address: await freeAddress() } : undefined;
+      writeFileSync(cluster.#fileOf(id), JSON.stringify({ ...cluster.#configurationOf(id), quotaBytes, etcd }));
       cluster.startOne(id);
     }
     return cluster;
@@ -50,6 +52,10 @@ export class QuorateCluster {
 
   get pids(): readonly number[] {
     return [...this.children.values()].map((child) => child.pid!);
+  }
+
+  get etcdEndpoints(): readonly string[] {
+    return [...this.children.keys()].map((id) => this.#configurationOf(id).etcd!.address);
   }
 
   get loopStalls(): readonly LoopStalls[] {

@@ -79,6 +79,8 @@ export interface SystemOptions {
   /** Measure event loop stalls, at a small cost in throughput. */
   readonly watchesLoops?: boolean;
   readonly tls?: boolean;
+  /** Serves etcd's API too. */
+  readonly servesEtcd?: boolean;
   /** Raises the quota of the store. */
   readonly quotaBytes?: number;
   /** An empty directory for this system's data. */
