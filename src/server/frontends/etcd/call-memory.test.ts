@@ -1,0 +1,19 @@
+import { expect, it } from "vitest";
+import { CallMemory } from "./call-memory.ts";
+
+it("at its limit it aborts the calls that keep most, and not the one that asks", () => {
+  const memory = new CallMemory(100);
+  const aborted: string[] = [];
+  const [large, medium, small] = ["large", "medium", "small"].map((name) => ({ abort: () => aborted.push(name) }));
+  memory.add(large!, 60);
+  memory.add(medium!, 40);
+  expect(aborted).toEqual([]);
+  memory.add(small!, 1);
+  expect(aborted).toEqual(["large"]);
+  memory.add(medium!, -40);
+  memory.add(small!, 99);
+  expect(aborted).toEqual(["large"]);
+  memory.release(small!);
+  memory.add(medium!, 101);
+  expect(aborted).toEqual(["large", "medium"]);
+});

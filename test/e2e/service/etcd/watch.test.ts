@@ -1,0 +1,159 @@
+import Long from "long";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { type EtcdCall, EtcdClient } from "../../../support/etcd-client.ts";
+import { LocalReplicas } from "../local-replicas.ts";
+
+const bytes = (text: string) => Buffer.from(text);
+const under = (prefix: string) => ({ key: bytes(`${prefix}/`), range_end: bytes(`${prefix}0`) });
+
+let local: LocalReplicas;
+let client: EtcdClient;
+let other: EtcdClient;
+
+beforeAll(async () => {
+  local = await LocalReplicas.start({ etcd: "plain" });
+  [client, other] = [EtcdClient.of(local.cluster, 0), EtcdClient.of(local.cluster, 1)];
+});
+
+afterAll(async () => {
+  for (const each of [client, other]) each[Symbol.dispose]();
+  await local[Symbol.asyncDispose]();
+});
+
+const put = async (key: string, value: string | Buffer = "") =>
+  (await other.call("Put", { key: bytes(key), value: Buffer.from(value) })).header!.revision.toNumber();
+
+const next = async (call: EtcdCall<"Watch">) => {
+  const response = (await call.next())!;
+  return {
+    id: response.watch_id.toString(),
+    revision: response.header!.revision.toNumber(),
+    flags: (["created", "canceled", "fragment"] as const).filter((flag) => response[flag]).join(" "),
+    reason: response.cancel_reason,
+    compacted: response.compact_revision.toNumber(),
+    events: response.events.map(({ type, kv }) => `${type === 0 ? "put" : "delete"} ${Buffer.from(kv!.key)}`),
+    raw: response,
+  };
+};
+
+const eventsOf = async (call: EtcdCall<"Watch">, count: number) => {
+  const events: string[] = [];
+  while (events.length < count) {
+    const response = await next(call);
+    expect(response.events).not.toEqual([]);
+    events.push(...response.events);
+  }
+  return events;
+};
+
+describe("Watch", () => {
+  it("begins after every write that another replica has answered, and outlasts the client's last request", async () => {
+    const before = await put("now/a", "old");
+    const call = client.open("Watch").send({ create_request: { ...under("now"), prev_kv: true } });
+    expect(await next(call.end())).toMatchObject({ id: "0", revision: before, flags: "created" });
+    const revision = await put("now/a", "new");
+    const response = await next(call);
+    expect(response).toMatchObject({ id: "0", revision, events: ["put now/a"] });
+    expect(response.raw.events[0]!.prev_kv!.value).toEqual(bytes("old"));
+    call.cancel();
+  });
+
+  it("answers its requests in their order, with etcd's reasons and 64-bit ids", async () => {
+    const [key, wide] = [bytes("order"), Long.fromString("4611686018427387905")];
+    const call = client.open("Watch");
+    call.send({ create_request: { key, watch_id: 1 } }).send({ create_request: { key, watch_id: 1 } });
+    call.send({ create_request: { key } }).send({ create_request: { key, range_end: key } });
+    call.send({ create_request: { key } }).send({ create_request: { key, start_revision: -1 } });
+    call.send({ create_request: { key, watch_id: wide } });
+    call.send({ cancel_request: { watch_id: 77 } }).send({ cancel_request: { watch_id: wide } });
+    const lines = [];
+    while (lines.length < 8)
+      lines.push(await next(call).then(({ id, flags, reason }) => `${id} ${flags} ${reason}`.trim()));
+    expect(lines).toEqual([
+      "1 created",
+      "-1 created canceled mvcc: duplicate watch ID provided on the WatchStream",
+      "0 created",
+      "-1 created canceled mvcc: watcher range is empty",
+      "2 created",
+      "-1 created canceled etcdserver: mvcc: required revision has been compacted",
+      `${wide} created`,
+      `${wide} canceled`,
+    ]);
+    call.cancel();
+  });
+
+  it("waits for a future revision, and applies the filters", async () => {
+    const start_revision = (await put("future/a")) + 2;
+    const calls = [[], [0], [1], [0, 1]].map((filters) =>
+      client.open("Watch").send({ create_request: { ...under("future"), start_revision, filters } }),
+    );
+    for (const call of calls) await next(call);
+    await put("future/b");
+    await put("future/c");
+    await other.call("DeleteRange", { key: bytes("future/a") });
+    const revision = await put("future/d");
+    expect(await eventsOf(calls[0]!, 3)).toEqual(["put future/c", "delete future/a", "put future/d"]);
+    expect(await eventsOf(calls[1]!, 1)).toEqual(["delete future/a"]);
+    expect(await eventsOf(calls[2]!, 2)).toEqual(["put future/c", "put future/d"]);
+    expect(await next(calls[3]!.send({ progress_request: {} }))).toMatchObject({ id: "-1", revision, events: [] });
+    for (const call of calls) call.cancel();
+  });
+
+  it("keeps a large revision in one response, or in fragments that no other watch interrupts", async () => {
+    for (let count = 0; count < 12; count++) await put(`large/${count}`, Buffer.alloc(400_000));
+    const create_request = { ...under("large"), prev_kv: true };
+    const whole = client.open("Watch").send({ create_request });
+    const split = client.open("Watch");
+    split.send({ create_request: { ...create_request, fragment: true } });
+    split.send({ create_request: { ...create_request, fragment: true } });
+    for (const call of [whole, split, split]) await next(call);
+    await other.call("DeleteRange", under("large"));
+    expect((await next(whole)).events).toHaveLength(12);
+    const responses = [];
+    while (responses.length < 8) responses.push(await next(split));
+    const first = responses[0]!.id;
+    expect(responses.map(({ id, flags, events }) => [id === first, flags, events.length])).toEqual(
+      [true, false].flatMap((isFirst) => ["fragment", "fragment", "fragment", ""].map((flags) => [isFirst, flags, 3])),
+    );
+    for (const call of [whole, split]) call.cancel();
+  });
+
+  it("gives a client that has not read for a while every event, and progress only after them", async () => {
+    const call = client.open("Watch").send({ create_request: under("slow") });
+    await next(call);
+    const keys = Array.from({ length: 60 }, (_, at) => `slow/${at}`);
+    for (const key of keys) await put(key, Buffer.alloc(100_000));
+    const revision = await put("elsewhere");
+    await client.call("Range", { key: bytes("elsewhere") });
+    call.send({ progress_request: {} });
+    expect(await eventsOf(call, keys.length)).toEqual(keys.map((key) => `put ${key}`));
+    expect(await next(call)).toMatchObject({ id: "-1", revision });
+    call.cancel();
+  });
+
+  it("is created and then canceled if its start is compacted", async () => {
+    const [start_revision, revision] = [await put("compacted"), await put("compacted")];
+    await other.call("Compact", { revision });
+    const call = client.open("Watch").send({ create_request: { key: bytes("compacted"), start_revision } });
+    expect(await next(call)).toMatchObject({ id: "0", flags: "created" });
+    expect(await next(call)).toMatchObject({ id: "0", flags: "canceled", compacted: revision, revision: 0 });
+    call.cancel();
+  });
+
+  it("survives the loss of another replica, and with hasleader ends once a majority is lost", async () => {
+    const create_request = { key: bytes("leader") };
+    const [strict, patient] = [client.open("Watch", { hasleader: "true" }), client.open("Watch")];
+    for (const call of [strict, patient]) await next(call.send({ create_request }));
+    await local.stopOne(2);
+    await put("leader");
+    for (const call of [strict, patient]) expect((await next(call)).events).toEqual(["put leader"]);
+    await local.stopOne(1);
+    const noLeader = { code: 14, message: "etcdserver: no leader" };
+    await expect(strict.next()).rejects.toMatchObject(noLeader);
+    await expect(client.call("Range", create_request, { hasleader: "true" })).rejects.toMatchObject(noLeader);
+    expect((await client.call("Range", { ...create_request, serializable: true })).kvs).toHaveLength(1);
+    await local.startOne(1);
+    await client.call("DeleteRange", create_request);
+    expect((await next(patient)).events).toEqual(["delete leader"]);
+  });
+});
