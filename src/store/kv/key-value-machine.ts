@@ -9,6 +9,7 @@ import { type AnyCommand, type AnyQuery, type AnyResult, etcdTtlMs, isEtcd, isUp
 import type { EtcdAnswer, EtcdOperation } from "../etcd/etcd-types.ts";
 import { emptyHistory, type Policy } from "../history/history.ts";
 import { policyOf } from "../history/retention.ts";
+import { sharedChanges } from "../history/shared-changes.ts";
 import { adoptPolicy, applyCoordination, enableCoordination, passTime, restartAbove } from "../leases/coordination.ts";
 import {
   type CoordinationLimits,
@@ -78,7 +79,7 @@ export const storeOnVolume = (
   checkRetention(limits);
   const bounds: Limits = { ...keyValueLimits, ...coordinationLimits, ...limits };
   const disk: Disk = { ...layout, volume };
-  const reader = { disk, limits: bounds };
+  const reader = { disk, limits: bounds, changesAfter: sharedChanges(disk, bounds.eventsMax) };
   return {
     name: "key-value store",
     version: 2,

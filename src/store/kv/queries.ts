@@ -5,8 +5,8 @@ import type { Part } from "../../replication/state-machine.ts";
 import type { Disk } from "../backend/stream.ts";
 import { type AnyQuery, type AnyResult, isEtcd, isUpgraded } from "../etcd/dialect.ts";
 import type { EtcdQuery, EtcdRange } from "../etcd/etcd-types.ts";
-import { changesAfter } from "../history/changes.ts";
 import { type HashCursor, hashPart } from "../history/hash-at.ts";
+import type { sharedChanges } from "../history/shared-changes.ts";
 import { compactedRevision, queryLeases } from "../leases/coordination.ts";
 import type { CoordinationLimits, CoordinationQuery } from "../leases/coordination-types.ts";
 import { keysRefusal } from "./command-refusal.ts";
@@ -21,6 +21,7 @@ import { readTransaction } from "./transaction.ts";
 export interface QueryContext {
   readonly disk: Disk;
   readonly limits: KeyValueLimits & CoordinationLimits;
+  readonly changesAfter: ReturnType<typeof sharedChanges>;
 }
 
 type HashQuery = Extract<EtcdQuery, { readonly kind: "hash" }>;
@@ -33,13 +34,13 @@ const pastRefusal = (state: KeyValueState, { revision = 0 }: { readonly revision
 const coordinationResult = (
   state: KeyValueState,
   query: CoordinationQuery | Extract<EtcdQuery, { readonly kind: CoordinationQuery["kind"] | "hash" }>,
-  { disk, limits }: QueryContext,
+  { limits, changesAfter }: QueryContext,
   meter: Meter,
 ): AnyResult | null => {
   if (query.kind === "hash") return pastRefusal(state, query);
   if (query.kind !== "changes") return queryLeases(state, query, limits);
   const why = keysRefusal(query.keys, limits);
-  return why === null ? changesAfter(state, disk, query, limits.eventsMax, meter) : refusal(state, why);
+  return why === null ? changesAfter(state, query, meter) : refusal(state, why);
 };
 
 const rangeRefusal = (state: KeyValueState, query: EtcdRange, { limits }: QueryContext): AnyResult | null => {

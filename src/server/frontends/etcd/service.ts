@@ -4,8 +4,11 @@ import type { MethodName, methods } from "./schema/methods.ts";
 
 /** The responses of a streaming method. */
 export interface Output<Response> {
-  /** Never refuses. Without effect once the call is over. */
-  send(response: Response): void;
+  /**
+   * Never refuses. Without effect once the call is over. `shared` has further fields of the response. If many responses
+   * pass the same object, a transport may encode it once.
+   */
+  send(response: Response, shared?: Response): void;
   /** The client reads more slowly than responses are sent. The method should wait for `drained`. */
   readonly isFull: boolean;
   /** Resolves when the output is not full, or the call is over. */

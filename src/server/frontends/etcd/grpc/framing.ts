@@ -11,9 +11,17 @@ export const prefixOf = (length: number): Buffer => {
   return prefix;
 };
 
-/** Encodes a message with its prefix. */
-export const frameOf = (codec: protobuf.Type, message: object): Buffer => {
-  const frame = codec.encode(message, protobuf.Writer.create().uint32(0).fixed32(0)).finish() as Buffer;
+const encodings = new WeakMap<object, Uint8Array>();
+
+const encodedOnce = (codec: protobuf.Type, message: object): Uint8Array => {
+  if (!encodings.has(message)) encodings.set(message, codec.encode(message).finish());
+  return encodings.get(message)!;
+};
+
+/** Encodes a message with its prefix. `shared` has further fields, which other messages have too. */
+export const frameOf = (codec: protobuf.Type, message: object, shared?: object): Buffer => {
+  const writer = codec.encode(message, protobuf.Writer.create().uint32(0).fixed32(0));
+  const frame = (shared === undefined ? writer : writer.raw(encodedOnce(codec, shared))).finish() as Buffer;
   frame.writeUInt32BE(frame.length - prefixBytes, 1);
   return frame;
 };

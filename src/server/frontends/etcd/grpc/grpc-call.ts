@@ -82,9 +82,9 @@ export class GrpcCall implements Output<object> {
     return this.#drained.promise;
   }
 
-  send(response: object): void {
+  send(response: object, shared?: object): void {
     if (!this.#isOpen) return;
-    const frame = frameOf(this.#route.response, response);
+    const frame = frameOf(this.#route.response, response, shared);
     this.#respond();
     this.#unsentBytes += frame.length;
     this.#stream.write(frame, () => {

@@ -5,14 +5,14 @@ import { bytesOfEvent } from "../../backend/local-feed.ts";
 import type { Encodable } from "../../schema/message-types.ts";
 import { keyValueOf } from "../kv-responses.ts";
 
-export const eventOf = ({ revision, key, entry, previous }: EtcdEvent): Encodable<"Event"> => ({
+const eventOf = ({ revision, key, entry, previous }: EtcdEvent): Encodable<"Event"> => ({
   type: entry === null ? 1 : 0,
   kv: entry === null ? { key: arrayOf(key), mod_revision: revision } : keyValueOf(entry),
   prev_kv: previous && keyValueOf(previous),
 });
 
 /** Splits events into fragments no larger than a request may be. A larger event is alone in its fragment. */
-export const fragmentsOf = (events: readonly EtcdEvent[]): EtcdEvent[][] => {
+const fragmentsOf = (events: readonly EtcdEvent[]): EtcdEvent[][] => {
   const fragments: EtcdEvent[][] = [];
   let bytes = Number.POSITIVE_INFINITY;
   for (const event of events) {
@@ -24,4 +24,22 @@ export const fragmentsOf = (events: readonly EtcdEvent[]): EtcdEvent[][] => {
     fragments.at(-1)!.push(event);
   }
   return fragments;
+};
+
+type Body = Encodable<"WatchResponse">;
+
+/** The store gives watches of the same keys the same array of events. */
+const bodies = { whole: new WeakMap<object, readonly Body[]>(), split: new WeakMap<object, readonly Body[]>() };
+
+/** The responses for some events, without header and id. */
+export const bodiesOf = (events: readonly EtcdEvent[], allowsFragments: boolean): readonly Body[] => {
+  const known = allowsFragments ? bodies.split : bodies.whole;
+  if (!known.has(events)) {
+    const fragments = allowsFragments ? fragmentsOf(events) : [events];
+    known.set(
+      events,
+      fragments.map((each, at) => ({ fragment: at < fragments.length - 1, events: each.map(eventOf) })),
+    );
+  }
+  return known.get(events)!;
 };

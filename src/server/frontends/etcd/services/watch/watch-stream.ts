@@ -8,7 +8,7 @@ import type { Decoded, Encodable } from "../../schema/message-types.ts";
 import type { Output } from "../../service.ts";
 import { codes, statusOfRefusal } from "../../statuses.ts";
 import { keysOf } from "../kv-requests.ts";
-import { eventOf, fragmentsOf } from "./events.ts";
+import { bodiesOf } from "./events.ts";
 
 type Response = Encodable<"WatchResponse">;
 type CreateRequest = Decoded<"WatchCreateRequest">;
@@ -162,9 +162,9 @@ export class WatchStream {
   #onEvents(watch: Watch, events: readonly EtcdEvent[], until: number): void {
     if (watch.isMuted) return;
     watch.progress = "busy";
-    const fragments = watch.allowsFragments ? fragmentsOf(events) : [events];
-    for (const [at, fragment] of fragments.entries())
-      this.#send(until, { watch_id: watch.wireId, fragment: at < fragments.length - 1, events: fragment.map(eventOf) });
+    const response = { header: this.#backend.replica.header(until), watch_id: watch.wireId };
+    for (const body of bodiesOf(events, watch.allowsFragments)) this.#output.send(response, body);
+    this.#feed.throttle(this.#output);
   }
 
   #onInterval(): void {

@@ -1,0 +1,59 @@
+// For the rows "watch fan-out" of `npm run bench -- etcd-api`.
+import { type Meter, newMeter } from "../../replication/apply/work.ts";
+import type { Disk } from "../backend/stream.ts";
+import { type AnyResult, isEtcd } from "../etcd/dialect.ts";
+import { type KeyValueState, oldestNeeded } from "../kv/key-value-state.ts";
+import { type AnyChangesRequest, changesAfter } from "./changes.ts";
+
+/** Each result has about a mebibyte at most. */
+const resultsMax = 8;
+
+interface Shared {
+  readonly request: AnyChangesRequest;
+  readonly result: AnyResult;
+  readonly work: number;
+}
+
+const isSame = (one: AnyChangesRequest, other: AnyChangesRequest): boolean =>
+  one.after === other.after &&
+  one.keys.key === other.keys.key &&
+  one.keys.end === other.keys.end &&
+  one.skip === other.skip &&
+  one.only === other.only &&
+  one.previous === other.previous &&
+  isEtcd(one) === isEtcd(other);
+
+/**
+ * `changesAfter` for many watches of the same keys: they get the same result, which is read once. Each is charged the
+ * same work, so nothing but the speed depends on what is remembered here.
+ */
+export const sharedChanges = (
+  disk: Disk,
+  eventsMax: number,
+): ((state: KeyValueState, request: AnyChangesRequest, meter: Meter) => AnyResult) => {
+  let source = { history: null as unknown, revision: 0, oldest: 0, needed: 0 };
+  let results: Shared[] = [];
+  return (state, request, meter) => {
+    // Without `skip`, a result may have a whole revision of any size.
+    if (request.skip === undefined) return changesAfter(state, disk, request, eventsMax, meter);
+    const { history, revision } = state;
+    const [{ oldest }, needed] = [history!, oldestNeeded(state)];
+    if (
+      history !== source.history ||
+      revision !== source.revision ||
+      oldest !== source.oldest ||
+      needed !== source.needed
+    ) {
+      source = { history, revision, oldest, needed };
+      results = [];
+    }
+    let shared = results.find((each) => isSame(each.request, request));
+    if (shared === undefined) {
+      const own = newMeter();
+      shared = { request, result: changesAfter(state, disk, request, eventsMax, own), work: own.spent };
+      if (results.unshift(shared) > resultsMax) results.pop();
+    }
+    meter.spent += shared.work;
+    return shared.result;
+  };
+};
