@@ -37,14 +37,16 @@ const isWildcard = (host: string): boolean => /^[0:.]+$/.test(host);
 /** The security of the etcd listener. */
 export const etcdSecurityOf = ({ security, etcd }: Served): Security => etcd?.security ?? security;
 
-const schemeOf = ({ kind }: Security): string => (kind === "tls" ? "https" : "http");
+/** The URL of a listener; undefined if its address does not say where it is reached. */
+export const urlOf = (address: Address, { kind }: Security): string | undefined =>
+  isWildcard(address.host) || address.port === 0
+    ? undefined
+    : `${kind === "tls" ? "https" : "http"}://${addressText(address)}`;
 
 /** The URL at which clients reach the etcd listener; undefined if there is none, or the configuration does not tell. */
 export const etcdUrlOf = (configuration: Served): string | undefined => {
   const { etcd } = configuration;
-  if (etcd === undefined || etcd.url !== undefined) return etcd?.url;
-  if (isWildcard(etcd.address.host) || etcd.address.port === 0) return undefined;
-  return `${schemeOf(etcdSecurityOf(configuration))}://${addressText(etcd.address)}`;
+  return etcd && (etcd.url ?? urlOf(etcd.address, etcdSecurityOf(configuration)));
 };
 
 const urlAt = (fields: JsonFields): string => {

@@ -18,6 +18,7 @@ import { pbftHostOptions } from "../pbft/replica-stack.ts";
 import { RequestHandler } from "../requests/request-handler.ts";
 import { deprecatedOverrides } from "./deprecated-options.ts";
 import { MemberRegistry } from "./member-registry.ts";
+import { memberUrlsOf } from "./member-urls.ts";
 import { memoryLimits, quotaWarning } from "./quota-memory.ts";
 import { raftHostOptions } from "./raft-stack.ts";
 import type { ReplicaEvent } from "./replica-event.ts";
@@ -64,6 +65,7 @@ export class ReplicaServer implements AsyncDisposable {
       endpoints: () => this.#node.endpoints,
       isUpgraded: () => this.#node.isUpgraded,
       status: () => this.#node.status(),
+      urlsOf: (id) => memberUrlsOf(id, configuration, members, this.#node.host.featuresOf(id)),
       onRefused: this.#refusals.add,
       onEvent: (event) => this.#emit(event),
     });

@@ -2,10 +2,12 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type CheckedCalls, checkedCalls } from "../../../../client/connection/checked-calls.ts";
 import { type Connector, withConnector } from "../../../../client/connection/replica-link.ts";
 import { ServiceConnection } from "../../../../client/connection/service-connection.ts";
+import type { NodeId } from "../../../../model/index.ts";
 import type { Consistency, ReplicaStatus } from "../../../../replication/index.ts";
 import type { EtcdAnswer, EtcdCommand, EtcdQuery, EtcdResult } from "../../../../store/etcd/etcd-types.ts";
 import type { ClusterMember } from "../../../../wire/cluster-file.ts";
 import type { ReplicaConfiguration } from "../../../config/replica-configuration.ts";
+import type { MemberUrls } from "../../../replica/member-urls.ts";
 import type { Caller } from "../../../requests/caller.ts";
 import type { FrontEndHandler } from "../../../requests/request-handler.ts";
 import { ClientPool, poolLimitsFor } from "../../in-process/client-pool.ts";
@@ -25,6 +27,7 @@ export interface BackendOptions {
   /** False while a member is known to run an older release. */
   readonly isUpgraded: () => boolean;
   readonly status: () => ReplicaStatus;
+  readonly urlsOf: (member: NodeId) => MemberUrls;
 }
 
 export type StoreConnection = ServiceConnection<EtcdCommand, EtcdAnswer, EtcdQuery, EtcdResult>;
@@ -32,7 +35,7 @@ export type StoreConnection = ServiceConnection<EtcdCommand, EtcdAnswer, EtcdQue
 type StoreCalls = CheckedCalls<EtcdCommand, EtcdAnswer, EtcdQuery, EtcdResult>;
 
 /** The cheapest query. No lease has this id. */
-const probe: EtcdQuery = { dialect: "etcd", kind: "lease", lease: 0, withKeys: false };
+export const probe: EtcdQuery = { dialect: "etcd", kind: "lease", lease: 0, withKeys: false };
 const probePauseMs = 25;
 
 /** The way from the methods to the store. Refusals of the store are returned; every other failure is thrown. */

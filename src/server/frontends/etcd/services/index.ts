@@ -1,7 +1,11 @@
 import type { Backend } from "../backend/backend.ts";
 import type { Service } from "../service.ts";
+import { clusterService } from "./cluster.ts";
+import { electionService } from "./election.ts";
 import { kvService } from "./kv.ts";
 import { leaseService } from "./lease.ts";
+import { lockService } from "./lock.ts";
+import { maintenanceService } from "./maintenance.ts";
 import { watchService } from "./watch/watch.ts";
 
 /** All methods of the API. */
@@ -9,4 +13,8 @@ export const allServices = (backend: Backend, progressMs: number): Service => ({
   ...kvService(backend),
   ...leaseService(backend),
   ...watchService(backend, progressMs),
+  ...lockService(backend),
+  ...electionService(backend),
+  ...clusterService(backend),
+  ...maintenanceService(backend),
 });

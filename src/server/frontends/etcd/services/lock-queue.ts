@@ -1,0 +1,180 @@
+/*
+ * The queue behind a lock or an election, in the layout of Go's `concurrency` package, whose clients may share it. Each
+ * lease has the key NAME/LEASE, with its id in hexadecimal. The key with the lowest create revision is the holder's.
+ */
+import type Long from "long";
+import { bytesOf } from "../../../../client/kv/latin1-bytes.ts";
+import type {
+  EtcdAnswer,
+  EtcdEvent,
+  EtcdKeyValue,
+  EtcdOperation,
+  EtcdResponse,
+  EtcdResult,
+  EtcdTransaction,
+  LeaseId,
+} from "../../../../store/etcd/etcd-types.ts";
+import type { Keys } from "../../../../store/kv/key-value-types.ts";
+import type { Backend } from "../backend/backend.ts";
+import { LocalFeed } from "../backend/local-feed.ts";
+import type { Call } from "../call.ts";
+import { idOf } from "../schema/integers.ts";
+import { accepted, canceled, codes, Status, statusOfRefusal } from "../statuses.ts";
+
+/** A key in a queue. A later key of the same name has another create revision. */
+export interface Place {
+  readonly key: string;
+  readonly createRevision: number;
+}
+
+/** The result of a transaction on a queue. */
+interface Outcome {
+  readonly revision: number;
+  readonly succeeded: boolean;
+  readonly responses: readonly EtcdResponse[];
+}
+
+/** The time to live that etcd gives a request without a lease. */
+const ttlMsDefault = 60_000;
+
+const sessionExpired = new Status(codes.unknown, "mutex: session is expired");
+
+/** etcd runs these services as a client of itself, so the store's errors keep their text and lose their code. */
+export const checked = <Reply extends EtcdAnswer | EtcdResult>(reply: Reply): Reply => {
+  if (reply.kind === "refused") throw new Status(codes.unknown, statusOfRefusal(reply).message);
+  return reply;
+};
+
+const outcomeOf = (reply: EtcdAnswer | EtcdResult): Outcome => {
+  const { revision, response } = accepted("done", checked(reply));
+  return { revision, ...accepted("transaction", response) };
+};
+
+const entryIn = (response: EtcdResponse | undefined): EtcdKeyValue | undefined =>
+  accepted("range", response!).entries[0];
+
+const ifCreatedAt = ({ key, createRevision }: Place, operation: EtcdOperation): EtcdTransaction => ({
+  kind: "transaction",
+  compare: [{ key, target: "create", relation: "=", value: createRevision }],
+  success: [operation],
+  failure: [],
+});
+
+/** One queue, as one call sees it. */
+export class LockQueue {
+  readonly keys: Keys;
+  readonly #backend: Backend;
+  readonly #call: Call;
+  #feed: LocalFeed | undefined;
+
+  constructor(backend: Backend, call: Call, name: Uint8Array) {
+    this.#backend = backend;
+    this.#call = call;
+    this.keys = { key: `${bytesOf(name)}/`, end: `${bytesOf(name)}0` };
+  }
+
+  get feed(): LocalFeed {
+    this.#feed ??= new LocalFeed(this.#backend.options.handler, this.#call);
+    return this.#feed;
+  }
+
+  /**
+   * Joins the queue, unless the lease is in it already, and waits until no key is ahead. A failed or canceled wait leaves the
+   * queue. Without a `value`, an existing key keeps its own.
+   */
+  async acquire(
+    given: Long,
+    value?: Uint8Array,
+  ): Promise<Place & { readonly lease: LeaseId; readonly revision: number }> {
+    const lease = given.isZero() ? await this.#grant() : idOf(given);
+    const key = `${this.keys.key}${BigInt(lease).toString(16)}`;
+    const put = { kind: "put", key, value: value === undefined ? "" : bytesOf(value), lease } as const;
+    const { revision, succeeded, responses } = await this.#execute({
+      ...ifCreatedAt({ key, createRevision: 0 }, put),
+      failure: [{ kind: "range", key }],
+    });
+    const existing = succeeded ? undefined : entryIn(responses[0]);
+    const place = { key, createRevision: existing?.createRevision ?? revision };
+    // A lease that held the lock before this call keeps it, even if the call fails.
+    let mayLeave = succeeded;
+    try {
+      if (value !== undefined && existing !== undefined && existing.value !== put.value)
+        await this.ifPresent(place, put);
+      for (;;) {
+        const { revision, ahead } = await this.#lookAhead(place);
+        mayLeave ||= ahead !== undefined;
+        if (this.#call.isOver) throw canceled;
+        if (ahead === undefined) return { ...place, lease, revision };
+        await this.follow([{ key: ahead.key }, { key }], revision, ({ entry }) => entry === null);
+      }
+    } catch (error) {
+      // If this fails too, the key ends with its lease.
+      if (mayLeave) await this.ifPresent(place, { kind: "delete", key }).catch(() => undefined);
+      throw error;
+    }
+  }
+
+  /** Runs an operation if the place is still in the queue. */
+  ifPresent(place: Place, operation: EtcdOperation): Promise<Outcome> {
+    return this.#execute(ifCreatedAt(place, operation));
+  }
+
+  async holder(): Promise<{ readonly revision: number; readonly entry: EtcdKeyValue | undefined }> {
+    const sort = { by: "create", descending: false } as const;
+    const { revision, responses } = await this.#read([{ kind: "range", ...this.keys, sort, limit: 1 }]);
+    return { revision, entry: entryIn(responses[0]) };
+  }
+
+  /** Passes on the events after a revision until `isLast` holds, or until they are compacted: then read again. */
+  async follow(ranges: readonly Keys[], after: number, isLast: (event: EtcdEvent) => boolean): Promise<void> {
+    const { feed } = this;
+    let ids: readonly number[] = [];
+    let withdraw!: () => void;
+    await new Promise<void>((resolve, reject) => {
+      withdraw = this.#call.onEnd(() => reject(canceled));
+      let isOver = false;
+      ids = ranges.map((keys) =>
+        feed.subscribe(
+          { dialect: "etcd", kind: "changes", keys, after },
+          {
+            onStart: () => undefined,
+            onEvents: (events) => {
+              isOver ||= events.some(isLast);
+              if (isOver) resolve();
+            },
+            onRefused: (refusal) => (refusal.why === "compacted" ? resolve() : reject(statusOfRefusal(refusal))),
+          },
+        ),
+      );
+    }).finally(() => {
+      withdraw();
+      for (const id of ids) feed.unsubscribe(id);
+    });
+  }
+
+  /** The key just ahead of a place. @throws Status if the place is gone, as it is when its lease has ended. */
+  async #lookAhead(place: Place): Promise<{ readonly revision: number; readonly ahead: EtcdKeyValue | undefined }> {
+    const sort = { by: "create", descending: true } as const;
+    const createRevisionMax = place.createRevision - 1;
+    const { revision, responses } = await this.#read([
+      { kind: "range", key: place.key, keysOnly: true },
+      { kind: "range", ...this.keys, keysOnly: true, sort, createRevisionMax, limit: 1 },
+    ]);
+    if (entryIn(responses[0])?.createRevision !== place.createRevision) throw sessionExpired;
+    return { revision, ahead: entryIn(responses[1]) };
+  }
+
+  async #grant(): Promise<LeaseId> {
+    const command = { dialect: "etcd", kind: "grant", ttlMs: ttlMsDefault, lease: 0 } as const;
+    return accepted("lease", checked(await this.#backend.execute(command, this.#call))).lease;
+  }
+
+  async #execute(transaction: EtcdTransaction): Promise<Outcome> {
+    return outcomeOf(await this.#backend.execute({ dialect: "etcd", ...transaction }, this.#call));
+  }
+
+  async #read(success: readonly EtcdOperation[]): Promise<Outcome> {
+    const query = { dialect: "etcd", kind: "transaction", compare: [], success, failure: [] } as const;
+    return outcomeOf(await this.#backend.query(query, "linearizable", this.#call));
+  }
+}

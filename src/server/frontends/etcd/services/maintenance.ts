@@ -1,0 +1,84 @@
+import type { EtcdResult } from "../../../../store/etcd/etcd-types.ts";
+import type { Backend } from "../backend/backend.ts";
+import type { Call } from "../call.ts";
+import { countOf } from "../schema/integers.ts";
+import type { Encodable } from "../schema/message-types.ts";
+import type { Service } from "../service.ts";
+import { accepted, etcdStatus, noLeader, notUpgraded, ownStatus } from "../statuses.ts";
+import { etcdVersion } from "../version.ts";
+import { alarm, alarmsOf } from "./alarms.ts";
+import { currentMembers, memberWithId, operate } from "./operator-calls.ts";
+import { snapshot } from "./snapshot.ts";
+
+const badTransferee = etcdStatus("failedPrecondition", "bad leader transferee");
+const noDefragment = ownStatus(
+  "unimplemented",
+  "there is nothing to defragment: each replica frees its files by itself after a compaction",
+);
+const noDowngrade = ownStatus(
+  "unimplemented",
+  "a cluster cannot be downgraded in place: use `quorate kv export`, and import the file into the earlier release",
+);
+
+const statusResponseOf = ({ replica, options }: Backend): Encodable<"StatusResponse"> => {
+  const status = options.status();
+  const { leader, stateSize, configuration } = status;
+  const { member } = options.configuration;
+  return {
+    header: replica.header(stateSize?.counts?.["revision"] ?? 0),
+    version: etcdVersion.server,
+    storageVersion: etcdVersion.storage,
+    // Tools compare the size with the quota, and defragment if it exceeds the size in use.
+    dbSize: stateSize?.bytes,
+    dbSizeInUse: stateSize?.bytes,
+    dbSizeQuota: stateSize?.bytesMax,
+    leader: leader === null ? 0 : replica.memberIdOf(leader),
+    raftIndex: status.commit,
+    raftTerm: status.term,
+    raftAppliedIndex: status.applied,
+    isLearner: configuration.learners.includes(member),
+    errors: [
+      ...(leader === null ? [noLeader.message] : []),
+      ...(options.isUpgraded() ? [] : [notUpgraded.message]),
+      ...alarmsOf(status).map((name) => `memberID:${replica.memberIdOf(member)} alarm:${name}`),
+    ],
+    downgradeInfo: {},
+  };
+};
+
+/** The hash of this replica's own keys. It is computed in several steps, and the last part has it. */
+const hashOf = async (backend: Backend, revision: number, call: Call): Promise<EtcdResult & { kind: "hash" }> => {
+  let last!: EtcdResult;
+  await backend.queryParts({ dialect: "etcd", kind: "hash", revision }, "serializable", call, (part) => {
+    last = part;
+  });
+  return accepted("hash", last);
+};
+
+export const maintenanceService = (backend: Backend): Service => ({
+  Status: async () => statusResponseOf(backend),
+  Alarm: alarm(backend),
+  async Hash(_request, call) {
+    const { revision, hash } = await hashOf(backend, 0, call);
+    return { header: backend.replica.header(revision), hash };
+  },
+  async HashKV(request, call) {
+    const { revision, hash, compacted, hashedRevision } = await hashOf(backend, countOf(request.revision), call);
+    return {
+      header: backend.replica.header(revision),
+      hash,
+      compact_revision: compacted,
+      hash_revision: hashedRevision,
+    };
+  },
+  Snapshot: snapshot(backend),
+  async MoveLeader({ targetID }, call) {
+    const configuration = await currentMembers(backend, call);
+    const to = memberWithId(backend, configuration, targetID);
+    if (to === undefined || !configuration.voters.includes(to)) throw badTransferee;
+    if (backend.options.status().leader !== to) await operate(backend, call, (client) => client.transferLeadership(to));
+    return {};
+  },
+  Defragment: () => Promise.reject(noDefragment),
+  Downgrade: () => Promise.reject(noDowngrade),
+});

@@ -1,0 +1,33 @@
+import type Long from "long";
+import { OperatorError } from "../../../../client/service-errors.ts";
+import type { Configuration } from "../../../../consensus/raft/index.ts";
+import type { NodeId } from "../../../../model/index.ts";
+import { membersIn } from "../../../replica/member-registry.ts";
+import { type Backend, probe, type StoreConnection } from "../backend/backend.ts";
+import type { Call } from "../call.ts";
+import { etcdStatus, noLeader, outcomeUnknown, ownStatus, type Status, statusOfRefusal } from "../statuses.ts";
+
+const statusOfOperation = ({ why, happened, message }: OperatorError): Status => {
+  if (happened !== "no") return outcomeUnknown;
+  if (why === "no leader") return noLeader;
+  if (why === "lags")
+    return etcdStatus("failedPrecondition", "can only promote a learner member which is in sync with leader");
+  return ownStatus("failedPrecondition", message);
+};
+
+/** Sends requests of an operator to the leader. @throws Status. */
+export const operate = <T>(backend: Backend, call: Call, work: (client: StoreConnection) => Promise<T>): Promise<T> =>
+  backend.withClient(call.caller, work).catch((error: unknown) => {
+    throw error instanceof OperatorError ? statusOfOperation(error) : error;
+  });
+
+/** The members, with every change that was committed before the call. */
+export const currentMembers = async (backend: Backend, call: Call): Promise<Configuration> => {
+  const result = await backend.query(probe, "linearizable", call);
+  if (result.kind === "refused" && result.why !== "lease ended") throw statusOfRefusal(result);
+  return backend.options.status().configuration;
+};
+
+/** The member with an id of the API; undefined if there is none. */
+export const memberWithId = (backend: Backend, configuration: Configuration, id: Long): NodeId | undefined =>
+  [...membersIn(configuration)].find((member) => backend.replica.memberIdOf(member).equals(id));
