@@ -34,7 +34,7 @@ const expectSameChanges = (state: KeyValueState, model: ModelStore, request: Cha
   const until = result.kind === "changes" ? result.until : 0;
   const events = eventsOf(model, request, until);
   const more = until < model.revision && { more: true };
-  expect(result).toEqual(changesRefusal(model, request.after) ?? { kind: "changes", events, until, ...more });
+  expect(result).toEqual(changesRefusal(model, request) ?? { kind: "changes", events, until, ...more });
   if (result.kind !== "changes") return;
   // An answer ends early only when it is full, and then with the revision that filled it.
   const filling = eventsOf(model, request, model.revision)[limits.eventsMax - 1];

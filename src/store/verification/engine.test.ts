@@ -10,8 +10,17 @@ import {
   type StoreEvent,
 } from "../leases/coordination-types.ts";
 import { HostedStore } from "../test-support/hosted-store.ts";
-import { applyToModel, askModel, changesRefusal, eventsOf, passTimeOnModel } from "./coordination-model.ts";
+import { etcdCommandOf, etcdQueryOf, etcdWatchOf } from "./all-commands/etcd-requests.ts";
+import {
+  applyToModel,
+  askModel,
+  changesRefusal,
+  eventsOf,
+  passTimeOnModel,
+  withoutKnownHash,
+} from "./coordination-model.ts";
 import { emptyModel, type ModelStore } from "./key-value-model.ts";
+import { leaseFor } from "./model-dialect.ts";
 
 const all = { key: "\0", end: "\0" };
 
@@ -34,8 +43,8 @@ const drawRange = (draw: Draw, keys: number, model: ModelStore): RangeRequest =>
   sort: { by: draw.pick("by", ["key", "key", "value", "mod"] as const), descending: draw.chance("descending", 0.5) },
 });
 
-const drawCommand = (draw: Draw, keys: number, model: ModelStore): StoreCommand => {
-  const lease = () => draw.pick("lease", [{ lease: 0 }, ...model.leases]).lease;
+const drawCommand = (draw: Draw, keys: number, model: ModelStore, isEtcd: boolean): StoreCommand => {
+  const lease = () => leaseFor(draw.pick("lease", [{ lease: 0 }, ...model.leases]).lease, isEtcd) as number;
   const put = (): KeyValueOperation & { kind: "put" } => ({
     kind: "put",
     key: drawKey(draw, keys),
@@ -55,10 +64,10 @@ const drawCommand = (draw: Draw, keys: number, model: ModelStore): StoreCommand 
   if (roll < 838) return { kind: "delete", ...drawKeys(draw, keys) };
   if (roll < 900)
     return only(put(), { kind: "range", ...drawRange(draw, keys, model) }, put(), { kind: "range", ...all, limit: 2 });
-  // The only way to write a key twice in one revision.
+  // The only native way to write a key twice in one revision.
   if (roll < 920)
     return only(only(one), only({ kind: "delete", key: one.key, end: draw.pick("end", ["", `${one.key}\x01`]) }));
-  if (roll < 975) return { kind: "grant", ttlMs: draw.pick("ttl", [500, 5_000]) };
+  if (roll < 975) return { kind: "grant", ttlMs: draw.pick("ttl", [500, 600, 5_000]) };
   return roll < 990 ? { kind: "revoke", lease: lease() } : { kind: "compact", revision: drawRevision(draw, model) };
 };
 
@@ -67,14 +76,14 @@ const expectEvents = (store: HostedStore, model: ModelStore, first: ChangesReque
   const events: StoreEvent[] = [];
   for (let request = first; ; ) {
     const result = store.query(request);
-    if (result.kind !== "changes") return ensureEqual(result, changesRefusal(model, first.after), "a refusal");
+    if (result.kind !== "changes") return ensureEqual(result, changesRefusal(model, first), "a refusal");
     events.push(...result.events);
     const complete = events.filter(({ revision }) => revision <= result.until).length;
     ensure(complete === events.length || result.skip !== undefined, "only a split revision is beyond `until`");
     if (result.more !== true) break;
     request = { ...request, after: result.until, ...(first.skip === 0 && { skip: result.skip ?? 0 }) };
   }
-  ensure(changesRefusal(model, first.after) === null, "the changes are available");
+  ensure(changesRefusal(model, first) === null, "the changes are available");
   ensureEqual(events, eventsOf(model, first, model.revision), "the events");
 };
 
@@ -94,6 +103,7 @@ it("replicas that clean and restore at different times agree with each other and
     const limits = {
       ...keyValueLimits,
       ...coordinationLimits,
+      ttlMsMin: 600,
       eventsMax: 7,
       partEntriesMax: 5,
       changesMax: 2_000,
@@ -103,6 +113,7 @@ it("replicas that clean and restore at different times agree with each other and
     const layout = { fileBytesMin: 200, fileBytesMax: 2_000, tailBytesMax: draw.pick("tail", [40, 300]), batchKeys: 3 };
     const stores = [new HostedStore(limits, layout).adopt(), new HostedStore(limits).adopt()];
     const views: (readonly [HostedStore, ModelStore])[] = [];
+    const hashes = new Map<number, number>();
     let [model, timeMs] = [emptyModel, 0];
     // The model doesn't know where segments end, so it follows the store there.
     const follow = (next: ModelStore): void => {
@@ -119,11 +130,15 @@ it("replicas that clean and restore at different times agree with each other and
       model = { ...next, oldest };
     };
     const execute = (): void => {
-      const command = drawCommand(draw, keys, model);
+      // The dialect deletes more, which leaves little for cleaning to move.
+      const isEtcd = run % 3 === 0 && draw.chance("etcd", 0.7);
+      const drawn = drawCommand(draw, keys, model, isEtcd);
+      const command = (isEtcd ? etcdCommandOf(draw, drawn) : drawn) as StoreCommand;
       const [answer, other] = stores.map((store) => store.apply(command));
       const due = applyToModel(model, command, answer!.kind === "lease" ? answer!.lease : 0, ofModel);
       ensureEqual([answer, other], [due.output, due.output], "the answers");
       follow(due.state);
+      withoutKnownHash(stores[0]!.query({ dialect: "etcd", kind: "hash", revision: 0 }), hashes);
     };
     const passTime = (): void => {
       timeMs += draw.pick("time", [10, 100]);
@@ -131,14 +146,18 @@ it("replicas that clean and restore at different times agree with each other and
       follow(passTimeOnModel(model, timeMs, ofModel));
     };
     const read = (store: HostedStore, seen: ModelStore): void => {
-      const request = drawRange(draw, keys, seen);
-      ensureEqual(store.query(request), askModel(seen, request, ofModel), "a range");
-      const watch = {
+      const range = drawRange(draw, keys, seen);
+      const etcdQuery = etcdQueryOf(draw, range);
+      ensureEqual(store.query(range), askModel(seen, range, ofModel), "a range");
+      ensureEqual(withoutKnownHash(store.query(etcdQuery), hashes), askModel(seen, etcdQuery, ofModel), "a query");
+      const watch: ChangesRequest = {
+        kind: "changes",
         keys: drawKeys(draw, keys),
         after: drawRevision(draw, seen) - 1,
         previous: draw.chance("previous", 0.5),
+        ...(draw.chance("splits", 0.5) && { skip: 0 }),
       };
-      expectEvents(store, seen, { kind: "changes", ...watch, ...(draw.chance("splits", 0.5) && { skip: 0 }) });
+      expectEvents(store, seen, draw.chance("etcd", 0.5) ? etcdWatchOf(watch) : watch);
     };
     const restore = (at: number): void => {
       stores[at] = stores[at]!.restored(draw.pick("format", ["checkpointing", "slicing"] as const));

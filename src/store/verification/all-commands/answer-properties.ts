@@ -1,17 +1,18 @@
 import type { AnyProperty } from "../../../check/index.ts";
 import { describe, equal } from "../../../model/index.ts";
+import type { LeaseId } from "../../etcd/etcd-types.ts";
 import type { ChangesRequest } from "../../leases/coordination-types.ts";
-import { askModel, changesRefusal, eventsOf, type StoreModelLimits } from "../coordination-model.ts";
+import { askModel, changesRefusal, eventsOf, type StoreModelLimits, withoutKnownHash } from "../coordination-model.ts";
 import { againstModel, type Call, latestOf, positionAt } from "./model-run.ts";
 
 const textOf = (value: unknown): string => describe(value, 400);
 
 /** STORE1: the state machine is right, at every replica and after every snapshot. */
 export const replicasFollowModel = (limits: StoreModelLimits): AnyProperty =>
-  againstModel<{ readonly granted: Set<number> }>(limits, {
+  againstModel<{ readonly granted: Set<LeaseId> }>(limits, {
     id: "STORE1",
     name: "Answers of replicas",
-    text: "Every replica answers each command of the log as the reference model does, and no lease id is used twice.",
+    text: "Every replica answers each command of the log as the reference model does, and the store chooses no lease id twice.",
     init: () => ({ granted: new Set([0]) }),
     applied({ granted }, { node, version: { index, executions }, answers, isFirst }, report) {
       if (answers.length !== executions.length)
@@ -22,7 +23,13 @@ export const replicasFollowModel = (limits: StoreModelLimits): AnyProperty =>
           report.violated(
             `process ${node} answers ${textOf(command)} with ${textOf(answers[at])}, not ${textOf(answer)}`,
           );
-        if (!isFirst || command.kind !== "grant" || answer.kind !== "lease") continue;
+        if (
+          !isFirst ||
+          command.kind !== "grant" ||
+          answer.kind !== "lease" ||
+          ("lease" in command && command.lease !== 0)
+        )
+          continue;
         if (granted.has(answer.lease)) report.violated(`process ${node} grants lease ${answer.lease} again`);
         granted.add(answer.lease);
       }
@@ -31,11 +38,11 @@ export const replicasFollowModel = (limits: StoreModelLimits): AnyProperty =>
 
 /** STORE2: what clients receive is linearizable. The log gives the order, so no search is needed. */
 export const clientsFollowModel = (limits: StoreModelLimits): AnyProperty =>
-  againstModel<{ readonly claimed: Set<string> }>(limits, {
+  againstModel<{ readonly claimed: Set<string>; readonly hashes: Map<number, number> }>(limits, {
     id: "STORE2",
     name: "Answers to clients",
     text: "A command or a linearizable query gets the model's answer at a moment during the call. Other queries may be older.",
-    init: () => ({ claimed: new Set() }),
+    init: () => ({ claimed: new Set(), hashes: new Map() }),
     followed(s, { call: { node, asked, from }, record }, report) {
       if (asked.kind === "execute" && record.kind === "outcome" && record.outcome.kind === "answer") {
         report.premise();
@@ -60,7 +67,7 @@ export const clientsFollowModel = (limits: StoreModelLimits): AnyProperty =>
           report.violated(
             `process ${node} reads at index ${index}, after a replica has applied ${s.versions[from]!.index}`,
           );
-        else if (!equal(result, due))
+        else if (!equal(withoutKnownHash(result, s.hashes), due))
           report.violated(`process ${node} reads ${textOf(asked.query)} as ${textOf(result)}, not ${textOf(due)}`);
       }
     },
@@ -101,7 +108,7 @@ export const watchesFollowModel = (limits: StoreModelLimits): AnyProperty =>
           );
       }
       if (record.kind !== "ended" || followed.some(({ kind }) => kind === "release")) return;
-      if (!s.versions.slice(from).some(({ store }) => equal(changesRefusal(store, rest.after), record.ending)))
+      if (!s.versions.slice(from).some(({ store }) => equal(changesRefusal(store, rest), record.ending)))
         report.violated(`the watch of process ${node} after revision ${rest.after} ends with ${textOf(record.ending)}`);
     },
   });

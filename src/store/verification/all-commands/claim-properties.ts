@@ -1,7 +1,7 @@
 import type { AnyProperty } from "../../../check/index.ts";
 import { describe, type NodeId } from "../../../model/index.ts";
 import type { LockRequest } from "../../coordinator/coordinator-port.ts";
-import type { KeyValue } from "../../kv/key-value-types.ts";
+import type { EtcdKeyValue, LeaseId } from "../../etcd/etcd-types.ts";
 import { eventsOf, type StoreModelLimits } from "../coordination-model.ts";
 import type { ModelStore } from "../key-value-model.ts";
 import { restOf } from "./answer-properties.ts";
@@ -11,7 +11,7 @@ const leaseOf = ({ followed }: Call): number | undefined => followed.find((recor
 const grantOf = ({ followed }: Call) => followed.find((record) => record.kind === "acquired")?.grant;
 const isReleased = ({ followed }: Call): boolean => followed.some(({ kind }) => kind === "release");
 
-const queueOf = ({ entries }: ModelStore, prefix: string): readonly KeyValue[] =>
+const queueOf = ({ entries }: ModelStore, prefix: string): readonly EtcdKeyValue[] =>
   entries.filter(({ key }) => key.startsWith(prefix));
 
 /** Whether a key with this token is in its queue, and no older one. */
@@ -56,7 +56,7 @@ export const locksFollowQueue = (limits: StoreModelLimits): AnyProperty =>
 
 /** STORE5: a client that relies on a lease is right, in real time. */
 export const leasesOutlastClaims = (limits: StoreModelLimits): AnyProperty =>
-  againstModel<{ readonly promises: Map<number, { node: NodeId; untilMs: number }>; readonly expired: Set<number> }>(
+  againstModel<{ readonly promises: Map<LeaseId, { node: NodeId; untilMs: number }>; readonly expired: Set<LeaseId> }>(
     limits,
     {
       id: "STORE5",

@@ -2,6 +2,7 @@ import type { IO, Module } from "../../../model/index.ts";
 import type { Coordinator } from "../../coordinator/coordinator-port.ts";
 import type { StoreService } from "../../coordinator/coordinator-state.ts";
 import { fenceOf } from "../../coordinator/locks.ts";
+import type { StoreCommand, StoreQuery } from "../../leases/coordination-types.ts";
 import { oldestIn, requestsAround } from "./boundaries.ts";
 import type { Asked, Followed, Journal } from "./journal.ts";
 import { resolved, type Seen, see } from "./requests.ts";
@@ -34,8 +35,9 @@ const queryCallMin = 1_000_000_000;
 const ask = (s: Spec["state"], io: IO<Spec>, asked: Asked): number => {
   const id = ++s.lastId;
   s.journal.push([id, asked]);
-  if (asked.kind === "execute") io.coordinator.execute(id, asked.command);
-  else if (asked.kind === "query") io.store.query(queryCallMin + id, asked.query, asked.consistency);
+  // The client passes the dialect on without looking at it.
+  if (asked.kind === "execute") io.coordinator.execute(id, asked.command as StoreCommand);
+  else if (asked.kind === "query") io.store.query(queryCallMin + id, asked.query as StoreQuery, asked.consistency);
   else if (asked.kind === "watch") io.coordinator.watch(id, asked.request);
   else io.coordinator.acquire(id, asked.ttlMs, asked.lock);
   return id;

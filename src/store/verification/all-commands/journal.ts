@@ -1,19 +1,14 @@
 import type { CommandOutcome, QueryOutcome } from "../../../replication/outcome.ts";
 import type { Consistency } from "../../../replication/service-messages.ts";
 import type { Ending, Grant, LockRequest } from "../../coordinator/coordinator-port.ts";
-import type {
-  ChangesRequest,
-  StoreAnswer,
-  StoreCommand,
-  StoreEvent,
-  StoreQuery,
-  StoreResult,
-} from "../../leases/coordination-types.ts";
+import type { AnyCommand } from "../../etcd/dialect.ts";
+import type { ChangesRequest, StoreAnswer, StoreEvent, StoreResult } from "../../leases/coordination-types.ts";
+import type { ModelQuery } from "../coordination-model.ts";
 
 /** A request that a client made. */
 export type Asked = Readonly<
-  | { kind: "execute"; command: StoreCommand }
-  | { kind: "query"; query: Exclude<StoreQuery, ChangesRequest>; consistency: Consistency }
+  | { kind: "execute"; command: AnyCommand }
+  | { kind: "query"; query: ModelQuery; consistency: Consistency }
   | { kind: "watch"; request: ChangesRequest }
   | { kind: "acquire"; ttlMs: number; lock: LockRequest | null }
 >;

@@ -2,15 +2,16 @@
 import { type AnyProperty, property, type Report } from "../../../check/index.ts";
 import { type NodeId, perNode } from "../../../model/index.ts";
 import { commandsOf, type End, type Entry } from "../../../replication/entry.ts";
-import type { StoreAnswer, StoreCommand } from "../../leases/coordination-types.ts";
+import type { AnyCommand } from "../../etcd/dialect.ts";
+import type { EtcdAnswer, LeaseId } from "../../etcd/etcd-types.ts";
 import { applyToModel, passTimeOnModel, type StoreModelLimits } from "../coordination-model.ts";
 import { emptyModel, type ModelStore } from "../key-value-model.ts";
 import type { Asked, Followed, Journal } from "./journal.ts";
 
 /** A command that took effect, and the model's answer. */
 export interface Execution {
-  readonly command: StoreCommand;
-  readonly answer: StoreAnswer;
+  readonly command: AnyCommand;
+  readonly answer: EtcdAnswer;
 }
 
 /** The model after an entry of the log. */
@@ -19,7 +20,7 @@ export interface Version {
   readonly store: ModelStore;
   readonly executions: readonly Execution[];
   /** The leases that expired at this entry. */
-  readonly expired: readonly number[];
+  readonly expired: readonly LeaseId[];
 }
 
 /** A request of a client, until it ends. */
@@ -39,12 +40,12 @@ export interface ModelRun {
 }
 
 /** The commands of an entry that were applied, with the replica's answers. Retries and rejected commands are left out. */
-const executionsOf = (entry: Entry, end: End<StoreAnswer>): readonly { command: StoreCommand; answer: unknown }[] =>
+const executionsOf = (entry: Entry, end: End<EtcdAnswer>): readonly { command: AnyCommand; answer: unknown }[] =>
   entry.kind !== "execute" || end.kind !== "executed"
     ? []
     : entry.runs.flatMap((run, at) => {
         const { ends, again } = end.runs[at]!;
-        return (commandsOf<StoreCommand>(run) ?? []).flatMap((command, place) => {
+        return (commandsOf<AnyCommand>(run) ?? []).flatMap((command, place) => {
           const one = ends[place]!;
           if (one.kind === "refused" || again.includes(place)) return [];
           return [{ command, answer: one.kind === "answer" ? one.answer : one.kind }];
@@ -53,13 +54,14 @@ const executionsOf = (entry: Entry, end: End<StoreAnswer>): readonly { command: 
 
 const versionAfter = (
   before: ModelStore,
-  [index, entry, end]: readonly [number, Entry, End<StoreAnswer>],
+  [index, entry, end]: readonly [number, Entry, End<EtcdAnswer>],
   limits: StoreModelLimits,
 ): Version => {
   let store = passTimeOnModel(before, entry.timeMs, limits);
   const expired = before.leases.filter((one) => !store.leases.includes(one)).map(({ lease }) => lease);
+  if (entry.kind === "epoch") store = { ...store, awaitsEpoch: false };
   const executions = executionsOf(entry, end).map(({ command, answer }) => {
-    const { state, output } = applyToModel(store, command, (answer as { lease?: number }).lease ?? 0, limits);
+    const { state, output } = applyToModel(store, command, (answer as { lease?: LeaseId }).lease ?? 0, limits);
     store = state;
     return { command, answer: output };
   });
@@ -104,13 +106,13 @@ export const againstModel = <S extends object>(
     port: "replica.machine",
     init: ({ nodes }) => ({
       ...init(),
-      versions: [{ index: 0, store: emptyModel, executions: [], expired: [] }],
+      versions: [{ index: 0, store: { ...emptyModel, awaitsEpoch: true }, executions: [], expired: [] }],
       calls: new Map(),
       read: perNode(nodes, () => 0),
     }),
     on(s, { name, node, args, at }, report) {
       if (name !== "applied") return;
-      const step = args as readonly [number, Entry, End<StoreAnswer>];
+      const step = args as readonly [number, Entry, End<EtcdAnswer>];
       const [index, entry, end] = step;
       const isFirst = index > s.versions.at(-1)!.index;
       if (isFirst) s.versions.push(versionAfter(latestOf(s), step, limits));

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { wrappedMachine } from "../../../replication/wrapped-machine.ts";
 import { prepare, runOnce, searchedSource } from "../../../simulate/index.ts";
+import { isKeyValueOperation } from "../../kv/command-shape.ts";
 import type { KeyValueState } from "../../kv/key-value-state.ts";
 import type { KeyValueOperation } from "../../kv/key-value-types.ts";
 import type { StoreResult } from "../../leases/coordination-types.ts";
@@ -39,8 +40,16 @@ const losesCompactedDeletion: NonNullable<CoordinationRules["machine"]> = (machi
     },
   });
 
+/** Lets the conditions of a nested transaction see earlier writes, as only native ones may. */
+const asNative = (command: KeyValueOperation): KeyValueOperation => {
+  const { dialect, ...native } = command as KeyValueOperation & { readonly dialect?: string };
+  const isNested = command.kind === "transaction" && command.success[1]?.kind === "transaction";
+  return isNested && isKeyValueOperation(native) ? native : command;
+};
+
 it.each<[string, Partial<CoordinationRules>, string]>([
   ["a transaction that ignores the lease of a put", { machine: mistaking(withoutInnerLeases) }, "STORE1"],
+  ["a transaction that ignores its dialect", { machine: mistaking(asNative) }, "STORE1"],
   ["a watch that skips a revision", { resumesAfter: (until) => until + 1 }, "STORE3"],
   ["a watch that misses a deletion at the compacted revision", { machine: losesCompactedDeletion }, "STORE3"],
   ["a waiter that does not reread the queue", { rereadsQueue: () => false }, "STORE4"],

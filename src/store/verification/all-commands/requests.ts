@@ -1,6 +1,8 @@
 // Random requests of every kind. A workload is drawn before the run, so it cannot know lease ids or revisions: it names
 // them relative to what its client will have seen.
+
 import type { Draw } from "../../../simulate/index.ts";
+import type { LeaseId } from "../../etcd/etcd-types.ts";
 import {
   type Keys,
   type KeyValueCompare,
@@ -17,12 +19,13 @@ import {
   type StoreCommand,
   type StoreQuery,
 } from "../../leases/coordination-types.ts";
+import { hasDialect, leaseFor } from "../model-dialect.ts";
 
 /** What a client has seen of the store. */
 export interface Seen {
   revision: number;
   /** The latest first. Some have ended. */
-  leases: readonly number[];
+  leases: readonly LeaseId[];
 }
 
 /** The queues that all clients contend for, and also read and write as plain keys. */
@@ -36,6 +39,7 @@ export const limitsFor = (ttlMs: number, graceMs: number): KeyValueLimits & Coor
   ...keyValueLimits,
   ...coordinationLimits,
   storeBytesMax: 580,
+  operationsMax: 5,
   partEntriesMax: 1,
   leasesMax: 5,
   ttlMsMin: ttlMs,
@@ -171,14 +175,15 @@ const meaningOf = (field: string, target: unknown): "lease" | "revision" | "itse
 };
 
 /** Puts real leases and revisions into a drawn request. */
-export const resolved = <Request>(request: Request, seen: Seen): Request => {
-  if (Array.isArray(request)) return request.map((each) => resolved(each, seen)) as Request;
+export const resolved = <Request>(request: Request, seen: Seen, isInDialect = false): Request => {
+  if (Array.isArray(request)) return request.map((each) => resolved(each, seen, isInDialect)) as Request;
   if (typeof request !== "object" || request === null) return request;
+  const isEtcd = isInDialect || hasDialect(request);
   // Without any lease, the client names one that never existed.
-  const leaseOf = (k: number): number => seen.leases[(k - 1) % seen.leases.length] ?? 1;
+  const leaseOf = (k: number): LeaseId => leaseFor(seen.leases[(k - 1) % seen.leases.length] ?? 1, isEtcd);
   const fields = Object.entries(request).map(([field, value]: [string, unknown]) => {
     if (typeof value === "string") return [field, value.replace(/#(\d)$/, (_, k) => `${leaseOf(Number(k))}`)];
-    if (typeof value !== "number" || value === 0) return [field, resolved(value, seen)];
+    if (typeof value !== "number" || value <= 0) return [field, resolved(value, seen, isEtcd)];
     const meaning = meaningOf(field, (request as { readonly target?: unknown }).target);
     if (meaning === "lease") return [field, leaseOf(value)];
     return [field, meaning === "revision" ? Math.max(1, seen.revision + 2 - value) : value];

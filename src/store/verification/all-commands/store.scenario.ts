@@ -9,6 +9,7 @@ import { storeLabels } from "../labels.ts";
 import { clientsFollowModel, replicasFollowModel, watchesFollowModel } from "./answer-properties.ts";
 import { clientsCatchUp, leasesOutlastClaims, locksFollowQueue } from "./claim-properties.ts";
 import { anyRequestClient } from "./client.ts";
+import { etcdCommandOf, etcdQueryOf, etcdWatchOf } from "./etcd-requests.ts";
 import type { Asked } from "./journal.ts";
 import { drawChurn, drawCommand, drawQuery, drawWatch, limitsFor, queues } from "./requests.ts";
 
@@ -25,16 +26,19 @@ const mixes: readonly (readonly Kind[])[] = [
   ["churn"],
 ];
 
-const drawAsked = (draw: Draw, kind: Kind, value: string, ttlMs: number): Asked => {
+const drawAsked = (draw: Draw, kind: Kind, value: string, ttlMs: number, isEtcd: boolean): Asked => {
   switch (kind) {
     case "execute":
-      return { kind, command: drawCommand(draw, value, ttlMs) };
-    case "churn":
-      return { kind: "execute", command: drawChurn(draw, value) };
-    case "query":
-      return { kind, query: drawQuery(draw), consistency: draw.chance("stale", 0.2) ? "serializable" : "linearizable" };
+    case "churn": {
+      const command = kind === "churn" ? drawChurn(draw, value) : drawCommand(draw, value, ttlMs);
+      return { kind: "execute", command: isEtcd ? etcdCommandOf(draw, command) : command };
+    }
+    case "query": {
+      const query = isEtcd ? etcdQueryOf(draw, drawQuery(draw)) : drawQuery(draw);
+      return { kind, query, consistency: draw.chance("stale", 0.2) ? "serializable" : "linearizable" };
+    }
     case "watch":
-      return { kind, request: drawWatch(draw) };
+      return { kind, request: isEtcd ? etcdWatchOf(drawWatch(draw)) : drawWatch(draw) };
     case "acquire": {
       const lock = {
         prefix: draw.pick("queue", [queues[0], ...queues]),
@@ -52,9 +56,10 @@ const drawAsked = (draw: Draw, kind: Kind, value: string, ttlMs: number): Asked 
 
 const drawCalls = (draw: Draw, client: number, calls: number, ttlMs: number): readonly Call[] => {
   const mix = draw.pick("mix", mixes);
+  const isEtcd = draw.chance("speaks etcd's dialect", 0.4);
   const count = calls || draw.pick("calls", [8, 4, 16, 30]);
   return Array.from({ length: count }, (_, at) => {
-    const asked = drawAsked(draw, draw.pick("request", mix), `${client}.${at + 1}`, ttlMs);
+    const asked = drawAsked(draw, draw.pick("request", mix), `${client}.${at + 1}`, ttlMs, isEtcd);
     const isKept = asked.kind === "watch" || asked.kind === "acquire";
     const keepMs = isKept ? draw.pick("kept for", [null, ttlMs / 10, ttlMs, 3 * ttlMs]) : null;
     // Requests of the same moment travel in one batch.
@@ -68,7 +73,7 @@ export const storeScenario: AnyScenario = scenario({
   rows: [51, 52],
   title: "The whole store against a reference model",
   about:
-    "Clients put, delete, read, compact, watch, and take leases and locks, all on the same few keys. They also revoke each other's leases and delete keys from the queues of locks. The store keeps its values and history in tiny files, which crashes tear. A model that shares no code with the store follows the log, and every answer and event is compared with it.",
+    "Clients put, delete, read, compact, watch, and take leases and locks, all on the same few keys. Some use etcd's variants of the requests. They also revoke each other's leases and delete keys from the queues of locks. The store keeps its values and history in tiny files, which crashes tear. A model that shares no code with the store follows the log, and every answer and event is compared with it.",
   model: weakest,
   labels: storeLabels,
   parameters: {
