@@ -43,6 +43,15 @@ it.each(wideIds)("keeps lease %s in the history, and gives native clients a numb
   }
 });
 
+it("gives no lease to the key of a lock that a transaction deletes and puts again", () => {
+  const store = new HostedStore().adopt();
+  const key = "_locks/a/1";
+  store.apply({ dialect, kind: "grant", lease: 1, ttlMs: 5_000 });
+  store.apply({ ...put(key), lease: 1 });
+  store.apply({ dialect, ...only({ kind: "delete", ...all }, put(key)) });
+  expect(store.query({ kind: "lease", lease: 1 })).toMatchObject({ keys: [] });
+});
+
 it("raises a short time to live, and grants up to 9e9 seconds", () => {
   const store = new HostedStore().adopt();
   const grant = (ttlMs: number) => store.apply({ dialect, kind: "grant", lease: 0, ttlMs });

@@ -1,3 +1,4 @@
+import { treeFind } from "../backend/tree-reads.ts";
 import type { EtcdOperation, EtcdPut } from "../etcd/etcd-types.ts";
 import { operationsIn } from "../kv/command-refusal.ts";
 import { chargesHistory, type KeyValueState, leaseOfKey } from "../kv/key-value-state.ts";
@@ -13,8 +14,11 @@ import { queueOf } from "./queue-index.ts";
  * The number of a key's lease after a put. A queue key keeps its lease if the put names none, or it would block the
  * queue forever.
  */
-export const leaseAfter = (state: KeyValueState, { key, lease = 0 }: EtcdPut): number =>
-  leaseNumberOf(lease === 0 && queueOf(key) !== null ? leaseOfKey(state, key) : lease);
+export const leaseAfter = (state: KeyValueState, { key, lease = 0 }: EtcdPut): number => {
+  // A draft still has the leases of the keys that it has deleted.
+  const keepsLease = lease === 0 && queueOf(key) !== null && treeFind(state.root, key) !== null;
+  return leaseNumberOf(keepsLease ? leaseOfKey(state, key) : lease);
+};
 
 /** Even if the store is over its quota, it accepts up to this many keys of lock holders and waiters. */
 const reservedKeysMax = 10_000;

@@ -155,7 +155,8 @@ export const askModel = (store: ModelStore, query: ModelQuery, limits: ModelLimi
 
 /** A result of the store in the model's form. `hashes` keeps the first hash of each revision, and others stay as they are. */
 export const withoutKnownHash = (result: AnyResult, hashes: Map<number, number>): AnyResult => {
-  if (result.kind !== "hash") return result;
+  // A lying replica may send anything.
+  if (result?.kind !== "hash") return result;
   if (!hashes.has(result.hashedRevision)) hashes.set(result.hashedRevision, result.hash);
   return hashes.get(result.hashedRevision) === result.hash ? { ...result, hash: 0 } : result;
 };
