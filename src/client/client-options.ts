@@ -6,11 +6,17 @@ export interface ConnectOptions {
   readonly cluster: string | ClusterFile;
   /** Milliseconds after which a command or query without a response fails; 10 s by default. */
   readonly timeoutMs?: number;
+  /** The user to log in as, if the store has access control. By default the certificate names the user. */
+  readonly user?: string;
+  /** The password of `user`. */
+  readonly password?: string;
   /** Closes the client: pending calls fail, and the error says whether they may have happened. */
   readonly signal?: AbortSignal;
   /** A module of the client took a rare path that it declares, such as switching to another replica. */
   readonly onMark?: (module: string, name: string) => void;
 }
+
+export type LoginOptions = Pick<ConnectOptions, "user" | "password">;
 
 /** Options of a client for a state machine that returns long results in parts. */
 export interface ConnectMachineOptions<Result> extends ConnectOptions {

@@ -1,6 +1,7 @@
 // Validates the options of a client, for callers in JavaScript. The content of files is validated where they are read.
 
 import { securityOptions } from "../host/known-options.ts";
+import { ArgumentError } from "../model/arguments/argument-error.ts";
 import {
   aFunction,
   aList,
@@ -22,6 +23,8 @@ import type { ConnectMachineOptions } from "./client-options.ts";
 const connectOptions: KnownOptions<ConnectMachineOptions<unknown>> = {
   cluster: { file: true, cluster: true, members: true, consensus: true, security: securityOptions },
   timeoutMs: true,
+  user: true,
+  password: true,
   signal: true,
   onMark: true,
   join: true,
@@ -31,6 +34,7 @@ const connectOptions: KnownOptions<ConnectMachineOptions<unknown>> = {
 const connectFields: ExpectedFields = {
   cluster: oneOf(aPath, { ...anObject, words: "what readClusterFile returns" }),
   timeoutMs: optional(milliseconds),
+  user: optional(aText),
   signal: optional(anAbortSignal),
   onMark: optional(aFunction),
   join: optional(aFunction),
@@ -41,7 +45,12 @@ export const checkConnectOptions = (call: string, options: unknown): void => {
   checkFields(call, options, connectFields, `${call}({ cluster: "cluster.json" })`);
   // One name for all ways to open a client, since they call each other.
   warnOfUnknownOptions("connect", options, connectOptions);
-  const { cluster } = options as { readonly cluster: unknown };
+  const { cluster, user, password } = options as { readonly [name: string]: unknown };
+  // The message must not show the value, as that of `checkFields` would.
+  if (user !== undefined && typeof password !== "string")
+    throw new ArgumentError("password", "a string if there is a user", typeof password, call);
+  if (user === undefined && password !== undefined)
+    throw new ArgumentError("user", "a string if there is a password", "undefined", call);
   if (typeof cluster === "object")
     checkFields(
       `${call}: cluster`,

@@ -1,3 +1,4 @@
+import type { AccessRefusal } from "./access-control.ts";
 import type { SnapshotChunk } from "./apply/service-snapshot.ts";
 import type { StateSize } from "./state-machine.ts";
 
@@ -12,4 +13,8 @@ export type BackupStep =
       readonly size: StateSize | null;
     }
   | { readonly kind: "chunks"; readonly chunks: readonly SnapshotChunk[]; readonly isLast: boolean }
-  | { readonly kind: "refused"; readonly why: "not ready" | "machine failed"; readonly detail?: string };
+  | {
+      readonly kind: "refused";
+      readonly why: "not ready" | "machine failed" | AccessRefusal;
+      readonly detail?: string;
+    };

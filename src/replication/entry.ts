@@ -1,4 +1,5 @@
 import { decodeWithin } from "../model/index.ts";
+import type { Principal } from "./access-control.ts";
 import type { CommandFailure } from "./outcome.ts";
 import type { Remembered } from "./sessions/client-sessions.ts";
 import { type Epoch, epochsFeature, type Timeline } from "./timeline.ts";
@@ -23,12 +24,14 @@ export interface CommandRun {
   readonly count: number;
   /** The encoded array of commands. */
   readonly commands: Uint8Array;
+  /** Added by the leader, never by a client. Older releases ignore it. */
+  readonly principal?: Principal;
 }
 
 /** An entry of the service's log. `timeMs` is the service time, which the leader counts. */
 export type Entry =
   /** Opens a session. Its id is the index of this entry plus the offset of the epoch. */
-  | { readonly kind: "open"; readonly timeMs: number }
+  | { readonly kind: "open"; readonly timeMs: number; readonly principal?: Principal }
   /** A batch of commands from any number of clients, in order of arrival. */
   | {
       readonly kind: "execute";
@@ -37,7 +40,8 @@ export type Entry =
       /** The leader's `setting`. Absent if the state machine has none, or if an older release wrote the entry. */
       readonly setting?: number;
     }
-  | { readonly kind: "close"; readonly timeMs: number; readonly session: number }
+  /** Closes a session for a client, or without a principal, evicts it. */
+  | { readonly kind: "close"; readonly timeMs: number; readonly session: number; readonly principal?: Principal }
   /** Sets the addresses of a member. Null removes them. */
   | {
       readonly kind: "address";

@@ -1,4 +1,5 @@
 import { clone, hashPlain53, PlainDataError, refusalOf } from "../model/index.ts";
+import type { AccessControl } from "./access-control.ts";
 import type { Volume } from "./files/volume.ts";
 
 /** The context of a command: its position in the log, and the time that the log records. */
@@ -177,6 +178,8 @@ export interface StateMachine<State, Command, Answer, Query = never, Result = ne
   readonly setting?: number;
   /** For options that may differ between replicas, but decide about the state, such as how much history it keeps. */
   readonly policy?: MachinePolicy<State>;
+  /** Decides who may do what. The key-value store has it. By default every client may do everything. */
+  readonly access?: AccessControl<State, Command, Answer, Query, Result>;
   /**
    * Enables a feature at a log entry, once every replica supports it. Until then, the feature's commands must get the
    * same answer as in a release without the feature.

@@ -9,7 +9,7 @@ export const wrappedMachine = <State, Command, Answer, Query, Result>(
   machine: StateMachine<State, Command, Answer, Query, Result>,
   changes: Partial<StateMachine<State, Command, Answer, Query, Result>>,
 ): StateMachine<State, Command, Answer, Query, Result> => {
-  const { name, version, parts, polling, slicing, keepsNoBytes, setting, policy, answersArePlain } = machine;
+  const { name, version, parts, polling, slicing, keepsNoBytes, setting, policy, access, answersArePlain } = machine;
   return {
     name,
     version,
@@ -31,6 +31,7 @@ export const wrappedMachine = <State, Command, Answer, Query, Result>(
     ...(keepsNoBytes === undefined ? {} : { keepsNoBytes }),
     ...(setting === undefined ? {} : { setting }),
     ...(policy === undefined ? {} : { policy }),
+    ...(access === undefined ? {} : { access }),
     ...(answersArePlain === undefined ? {} : { answersArePlain }),
     ...changes,
   };

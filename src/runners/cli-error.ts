@@ -1,4 +1,5 @@
 import { errorText } from "../host/error-text.ts";
+import { isAccessRefusal } from "../replication/access-control.ts";
 import { exitFault, exitMissing, exitStorage, exitUnavailable, exitUsage } from "./exit-code.ts";
 
 /** Ends the command with one sentence and an exit code. */
@@ -75,6 +76,8 @@ const exitCodeOfError = (error: Error): number | undefined => {
   // File descriptors become free again, whatever operation needed one.
   if ([code, codeOf(error.cause)].some((each) => each === "EMFILE" || each === "ENFILE")) return exitUnavailable;
   if (typeof code !== "string") return undefined;
+  // Trying again does not help.
+  if (code === "OPERATOR" && isAccessRefusal((error as { readonly why?: unknown }).why)) return exitUsage;
   return exitCodesByCause.get(`${code} ${codeOf(error.cause)}`) ?? exitCodes.get(code);
 };
 

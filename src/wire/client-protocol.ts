@@ -1,6 +1,7 @@
 import { fieldsOf, kindsOf, optional, type Shape, wholeNumber } from "../model/index.ts";
 import { isUint8Array } from "../model/plain/realm.ts";
 import type { CommandRun, MemberAddress, ReplicaStatus, Restore, ToReplica } from "../replication/index.ts";
+import type { LoginRequest } from "./login-protocol.ts";
 import type { SnapshotRequest } from "./snapshot-protocol.ts";
 
 /**
@@ -104,7 +105,8 @@ export const restoreShape: Shape = (value) => {
   return after < floor && floor <= floorMax;
 };
 
-const runFields: Shape = fieldsOf<CommandRun>({
+/** A run with a principal is refused: only a replica may add one. */
+const runFields: Shape = fieldsOf<Omit<CommandRun, "principal">>({
   session: wholeNumber,
   doneBelow: wholeNumber,
   first: wholeNumber,
@@ -123,7 +125,7 @@ const runShape: Shape = (value) => {
  * Validates the later messages of a client. Commands and queries are validated by the state machine. Unknown fields,
  * from newer clients, are ignored.
  */
-export const requestShape: Shape = kindsOf<ToReplica<unknown> | OperatorRequest | SnapshotRequest>(
+export const requestShape: Shape = kindsOf<ToReplica<unknown> | OperatorRequest | SnapshotRequest | LoginRequest>(
   {
     open: { token: wholeNumber },
     execute: { run: runShape },
@@ -137,6 +139,8 @@ export const requestShape: Shape = kindsOf<ToReplica<unknown> | OperatorRequest 
     "ask progress": {},
     close: { session: wholeNumber },
     forward: {},
+    "log in": { user: text, password: text },
+    "act for": { principal: text },
     status: { id: wholeNumber },
     transfer: { id: wholeNumber, to: wholeNumber },
     address: { id: wholeNumber, member: wholeNumber, address: (value) => value === null || addressShape(value) },

@@ -86,6 +86,7 @@ const clusterCommands: ReadonlySet<string> = new Set([
   "status",
   "member",
   "log",
+  "auth",
   "certs",
   "snapshot",
   "recover",
@@ -93,11 +94,12 @@ const clusterCommands: ReadonlySet<string> = new Set([
   "maelstrom",
 ]);
 /** Cluster commands that have subcommands. */
-const commandGroups: ReadonlySet<string> = new Set(["kv", "lease", "member", "log", "snapshot", "maelstrom"]);
+const commandGroups: ReadonlySet<string> = new Set(["auth", "kv", "lease", "member", "log", "snapshot", "maelstrom"]);
 const helpTexts = new Map<string, ReturnType<typeof run>>();
 
 const helpOf = (folder: string, args: readonly string[]): ReturnType<typeof run> => {
-  const command = args.slice(0, commandGroups.has(args[0] ?? "") ? 2 : 1);
+  const depth = args[0] === "auth" && ["user", "role", "cert"].includes(args[1] ?? "") ? 3 : 2;
+  const command = args.slice(0, commandGroups.has(args[0] ?? "") ? depth : 1);
   const known = helpTexts.get(command.join(" "));
   if (known !== undefined) return known;
   const help = run([join(root, "dist/cli/main.js"), ...command, "--help"], folder);

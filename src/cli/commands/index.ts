@@ -177,6 +177,11 @@ export const commandGroups: readonly CommandGroup[] = [
         load: async () => (await import("./operate/member.ts")).declareMember,
       },
       {
+        name: "auth",
+        summary: "manage users, roles and revoked certificates",
+        load: async () => (await import("./operate/auth/auth.ts")).declareAuth,
+      },
+      {
         name: "certs",
         summary: "create a local CA and certificates for replicas and clients",
         load: async () => (await import("./operate/certs.ts")).declareCerts,

@@ -8,6 +8,8 @@ import { dataDefault } from "./data-default.ts";
 export interface ClusterFlags {
   readonly data?: string;
   readonly cluster?: string;
+  readonly user?: string;
+  readonly passwordFile?: string;
   readonly json?: boolean;
 }
 

@@ -16,6 +16,8 @@ export const addClusterOptions = (command: Command): Command =>
   command
     .addOption(new Option("--data <DIR>", "the directory that `quorate up` uses").default(dataDefault))
     .option("--cluster <FILE>", "the cluster file of another cluster")
+    .option("--user <NAME>", "log in as this user; the password is asked for, or taken from QUORATE_PASSWORD")
+    .option("--password-file <FILE>", "take the password of --user from a file")
     .option("--json", "print JSON");
 
 /** `--timeout` of a client. */

@@ -2,13 +2,14 @@ import { createHash } from "node:crypto";
 import type { Consistency } from "../../replication/index.ts";
 import { prefixKeys } from "../../store/kv/prefix-keys.ts";
 import type { ClusterFile } from "../../wire/index.ts";
+import type { LoginOptions } from "../client-options.ts";
 import { KeyValueClient } from "../index.ts";
 import { bytesOf } from "../kv/latin1-bytes.ts";
 import { streamRange } from "../kv/range-stream.ts";
 import { endLine, entryLine, headerLine } from "./backup-format.ts";
 
 /** What to export, and how. */
-export interface ExportOptions {
+export interface ExportOptions extends LoginOptions {
   readonly cluster: ClusterFile;
   readonly prefix: string;
   readonly consistency: Consistency;
@@ -28,11 +29,11 @@ export interface Exported {
  * @throws what `streamRange` throws.
  */
 export const exportBackup = async (options: ExportOptions, output: Output): Promise<Exported> => {
-  const { cluster, prefix, consistency, timeoutMs } = options;
-  await using client = await KeyValueClient.open({ cluster, timeoutMs });
+  const { cluster, prefix, consistency, ...connect } = options;
+  await using client = await KeyValueClient.open({ cluster, ...connect });
   const keys = prefixKeys(bytesOf(Buffer.from(prefix)));
   // Unlike a request for the status, a read waits for the cluster as long as the user wants.
-  await client.range("\0", { consistency, countOnly: true });
+  await client.range(prefix || "\0", { consistency, countOnly: true });
   const source = { cluster: cluster.cluster, origin: await originOf(client), prefix: prefix || undefined };
   const hash = createHash("sha256");
   let revision: number | null = null;

@@ -1,10 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Address } from "../../host/index.ts";
 import type { NodeId } from "../../model/index.ts";
+import { isAccessRefusal } from "../../replication/access-control.ts";
 import type { Consistency } from "../../replication/index.ts";
 import { addressOf } from "../../wire/configuration-fields.ts";
 import type { ClusterFile, ReplicaReport } from "../../wire/index.ts";
 import type { SnapshotHeader } from "../../wire/snapshot-format.ts";
+import type { LoginOptions } from "../client-options.ts";
+import { withLogin } from "../connection/login-connector.ts";
 import { socketConnector } from "../connection/socket-connector.ts";
 import { ServiceConnection } from "../index.ts";
 import { OperatorError } from "../service-errors.ts";
@@ -13,7 +16,7 @@ import type { Output } from "./export-backup.ts";
 import { DownloadError, downloadSnapshot } from "./snapshot-download.ts";
 import { SnapshotReader, type VerifiedSnapshot } from "./snapshot-reader.ts";
 
-export interface SaveOptions {
+export interface SaveOptions extends LoginOptions {
   readonly cluster: ClusterFile;
   readonly consistency: Consistency;
   /** How long to wait for a replica that begins, and then for each further piece. */
@@ -77,6 +80,7 @@ const copy = async (
   } catch (error) {
     if (!(error instanceof DownloadError)) throw error;
     if (error.why === "machine failed") throw new BackupError(`${error.message}. Fix its \`slicing\``);
+    if (isAccessRefusal(error.why)) throw new OperatorError(error.why, `no snapshot was saved: ${error.message}.`);
     if (written === 0) return error;
     throw error;
   } finally {
@@ -94,7 +98,7 @@ const failuresText = (failures: ReadonlyMap<NodeId, DownloadError>): string =>
  */
 export const saveSnapshot = async (options: SaveOptions, output: Output): Promise<VerifiedSnapshot> => {
   const { cluster, consistency, timeoutMs, member: only } = options;
-  const connector = await socketConnector(cluster.security, cluster.cluster);
+  const connector = withLogin(await socketConnector(cluster.security, cluster.cluster), options);
   await using connection = await ServiceConnection.open({ cluster });
   const until = performance.now() + timeoutMs;
   for (;;) {

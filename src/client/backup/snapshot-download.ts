@@ -1,9 +1,11 @@
 import type { Address } from "../../host/index.ts";
 import { snapshotFilesFeature } from "../../host/transport/features.ts";
 import type { NodeId } from "../../model/index.ts";
-import type { Consistency } from "../../replication/index.ts";
+import { isAccessRefusal } from "../../replication/access-control.ts";
+import type { AccessRefusal, Consistency } from "../../replication/index.ts";
 import { livenessCheckMs } from "../../wire/frame-socket.ts";
 import type { SnapshotRequest, SnapshotResponse } from "../../wire/snapshot-protocol.ts";
+import { accessRefusalTexts } from "../connection/refusal-text.ts";
 import type { Connector, ReplicaLink } from "../connection/replica-link.ts";
 
 /** With this much received and not yet consumed, the client stops reading. */
@@ -25,7 +27,7 @@ export class DownloadError extends Error {
   }
 }
 
-const refusalTexts: Readonly<Record<Refusal["why"], string>> = {
+const refusalTexts: Readonly<Record<Exclude<Refusal["why"], AccessRefusal>, string>> = {
   "not ready": "has no leader, or is still starting",
   busy: "is sending too many snapshots already",
   "machine failed": "cannot slice the state of its state machine",
@@ -35,7 +37,9 @@ const refusalError = (member: NodeId, { why, detail }: Refusal): DownloadError =
   new DownloadError(
     member,
     why,
-    `${refusalTexts[why] ?? `refuses (${why})`}${detail === undefined ? "" : `: ${detail}`}`,
+    isAccessRefusal(why)
+      ? `refuses: ${accessRefusalTexts[why]}`
+      : `${refusalTexts[why] ?? `refuses (${why})`}${detail === undefined ? "" : `: ${detail}`}`,
   );
 
 export interface DownloadOptions {

@@ -1,6 +1,16 @@
-import type { OperationRefusal } from "../../replication/index.ts";
+import type { AccessRefusal, OperationRefusal } from "../../replication/index.ts";
 
-const refusalTexts: { readonly [K in OperationRefusal]: string } = {
+/** The same for every kind of request. */
+export const accessRefusalTexts: { readonly [K in AccessRefusal]: string } = {
+  "permission denied":
+    "permission denied: the user does not exist, or none of its roles allows this. Log in as another user, or have root grant a role",
+  "no user": "access control is enabled: use a certificate, or a user name and password",
+  "authentication failed": "the user name or the password is wrong",
+  "certificate revoked": "the certificate is revoked: get a new one",
+};
+
+const refusalTexts: { readonly [K in OperationRefusal | AccessRefusal]: string } = {
+  ...accessRefusalTexts,
   "not leader": "it is no longer the leader",
   overloaded: "it is overloaded; try again later",
   transferring: "it is transferring its leadership; try again",

@@ -36,6 +36,7 @@ import { CallTable } from "./call-table.ts";
 import { checkedCalls, type Follower } from "./checked-calls.ts";
 import { ClientHost, sessionsOfClient } from "./client-host.ts";
 import { ConnectedCluster } from "./connected-cluster.ts";
+import { withLogin } from "./login-connector.ts";
 import { type Connector, connectorIn } from "./replica-link.ts";
 import { ResultStreams } from "./result-streams.ts";
 import { socketConnector } from "./socket-connector.ts";
@@ -183,7 +184,9 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
     checkConnectOptions("ServiceConnection.open", connect);
     const { cluster, timeoutMs = 10_000, signal, ...options } = connect;
     const file = typeof cluster === "string" ? readClusterFile(cluster) : cluster;
-    const connector = connectorIn(connect) ?? (await socketConnector(file.security, file.cluster));
+    if (file.consensus === "pbft" && connect.user !== undefined)
+      throw new ConfigurationError("a cluster on PBFT has no users: leave out user and password");
+    const connector = connectorIn(connect) ?? withLogin(await socketConnector(file.security, file.cluster), connect);
     // Loaded on demand, since most clusters use Raft.
     const pbft =
       file.consensus === "pbft"

@@ -96,7 +96,7 @@ class WatchedCache implements KeyValueCache {
 
   async sync(options?: CallOptions): Promise<void> {
     await this.#untilAborted(signalOf("sync", options), async (signal) => {
-      const read = () => this.#host.store.raw.query({ key: "\0", countOnly: true }, "linearizable", signal);
+      const read = () => this.#host.store.raw.query({ key: this.#keys.key, countOnly: true }, "linearizable", signal);
       const { revision } = replyOf("done", await retryDuringOutages(read));
       if (this.#revision < revision) this.#host.askProgress();
       await this.#waitFor(() => this.#revision >= revision, signal);

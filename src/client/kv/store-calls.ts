@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { onAbort } from "../../host/abort-actions.ts";
+import { isAccessRefusal } from "../../replication/access-control.ts";
 import { type Consistency, coordinationFeature } from "../../replication/index.ts";
 import type {
   KeyValueAnswer,
@@ -13,7 +14,7 @@ import { needsCoordination } from "../../store/kv/command-shape.ts";
 import type { CheckedCalls, Follower } from "../connection/checked-calls.ts";
 import { refusalText } from "../connection/refusal-text.ts";
 import { CommandError, OperatorError, QueryError } from "../service-errors.ts";
-import { replyOf, UnsupportedError } from "./store-errors.ts";
+import { KeyValueError, replyOf, UnsupportedError } from "./store-errors.ts";
 
 /** The calls of a connection to the store. */
 export type RawCalls = CheckedCalls<StoreCommand, StoreAnswer, StoreQuery, StoreResult>;
@@ -103,6 +104,7 @@ export class StoreCalls {
       const { why } = replyOf("refused", await query({ kind: "lease", lease: 0 }, "linearizable", undefined));
       this.#isEnabled = why === "lease ended";
       if (this.#isEnabled) return;
+      if (isAccessRefusal(why)) throw new KeyValueError(why);
       try {
         await lead({ kind: "enable", feature: coordinationFeature });
       } catch (error) {

@@ -8,8 +8,10 @@ import {
 } from "../../store/index.ts";
 import { depthMax } from "../../store/kv/command-shape.ts";
 import { ConfigurationError } from "../../wire/configuration-error.ts";
+import { accessRefusalTexts } from "../connection/refusal-text.ts";
 
 const refusalTexts: { readonly [K in KeyValueRefusal]: string } = {
+  ...accessRefusalTexts,
   malformed: `the request is malformed, or nests transactions more than ${depthMax} deep`,
   "empty key": "the key is empty",
   "key too large": `the key is too large: the limit is ${keyValueLimits.keyBytesMax} bytes by default`,

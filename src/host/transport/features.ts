@@ -14,6 +14,9 @@ export const heartbeatsFeature = "signs of life";
 /** The feature with which operators save snapshot files. */
 export const snapshotFilesFeature = "snapshot files";
 
+/** The feature with which clients log in, and members relay requests for their callers. */
+export const usersFeature = "users";
+
 /**
  * All features of this release. A replica announces them in its greetings, and uses a new message, log entry or
  * snapshot format only with replicas that announce it. ARCHITECTURE.md says how to add one.
@@ -38,6 +41,7 @@ const features: readonly Feature[] = [
   },
   { name: "checkpoints", allows: "Snapshots may refer to files, which follow their chunks.", since: "0.3.0" },
   { name: snapshotFilesFeature, allows: "Clients may ask for a snapshot file.", since: "0.3.0" },
+  { name: usersFeature, allows: "Clients may log in, and members may act for their callers.", since: "0.3.0" },
 ];
 
 /** The names of all features of this release. */

@@ -1,3 +1,4 @@
+import type { Principal } from "../access-control.ts";
 import { pinOf } from "../files/file-table.ts";
 import { plainBytes } from "../plain-bytes.ts";
 import type { Part } from "../state-machine.ts";
@@ -12,7 +13,10 @@ const queryWork = 256;
 /** The cost assumed if the state machine reports none. It may have scanned its whole state. */
 const unknownWork = 65_536;
 
-/** Computes an answer or its next part. The first part pins a view of the state, which the later parts read. */
+/**
+ * Computes an answer or its next part. The first part pins a view of the state, which the later parts read. So the rights
+ * in that state decide about all parts.
+ */
 const answer = (
   s: Host,
   io: HostIO,
@@ -20,11 +24,14 @@ const answer = (
   id: number,
   { index, view, query, cursor, pin }: Answering<unknown, unknown>,
   meter: Meter,
+  principal: Principal | undefined,
 ): Answered<unknown> => {
-  const { parts } = machine;
-  const end = callMachine<Part<unknown>>(machine, io, () =>
-    parts === undefined ? { result: machine.query(view, query), next: null } : parts.part(view, query, cursor),
-  );
+  const { parts, access } = machine;
+  const end = callMachine<Part<unknown>>(machine, io, () => {
+    const guarded = cursor === null ? (access?.query(view, query, principal) ?? null) : null;
+    if (guarded !== null) return { result: guarded, next: null, work: plainBytes(guarded) };
+    return parts === undefined ? { result: machine.query(view, query), next: null } : parts.part(view, query, cursor);
+  });
   if (cursor !== null) s.answering.delete(id);
   if (end.kind !== "answer") {
     meter.spent += unknownWork;
@@ -49,9 +56,10 @@ const answerFollowed = (
   id: number,
   query: unknown,
   meter: Meter,
+  principal: Principal | undefined,
 ): Answered<unknown> => {
   const polling = settings.machine.polling!;
-  const one = answer(s, io, settings, id, { index: s.index, view: s.data, query, cursor: null }, meter);
+  const one = answer(s, io, settings, id, { index: s.index, view: s.data, query, cursor: null }, meter, principal);
   if (one.kind !== "answer" || !one.isLast) return one;
   const next = polling.following!.next(query, one.result, polling.position(s.data));
   if (next === null) return one;
@@ -70,6 +78,7 @@ export const answerQueries = (
   queries: readonly unknown[],
   workMax?: number,
   follows = false,
+  principal?: Principal,
 ): void => {
   const { index, data: view } = s;
   const { polling } = settings.machine;
@@ -80,8 +89,8 @@ export const answerQueries = (
     const id = first + answers.length;
     const one =
       follows && polling?.following !== undefined
-        ? answerFollowed(s, io, settings, id, polling.following.first(query), meter)
-        : answer(s, io, settings, id, { index, view, query, cursor: null }, meter);
+        ? answerFollowed(s, io, settings, id, polling.following.first(query), meter, principal)
+        : answer(s, io, settings, id, { index, view, query, cursor: null }, meter, principal);
     const isHeld = one.kind === "answer" && one.isLast && polling?.isEmpty(one.result) === true;
     if (isHeld) hold(s.held, polling, id, query);
     answers.push(isHeld ? { kind: "held" } : one);
@@ -98,10 +107,15 @@ export const heldPosition = (s: Host, { machine }: Settings): number | null =>
  * write may affect too many to answer at once.
  */
 export const wakeQueries = (s: Host, io: HostIO, { machine }: Settings, position: number | null): void => {
+  const version = machine.access?.version(s.data) ?? 0;
+  const rightsHaveChanged = version !== (s.accessVersion ?? 0);
+  if (rightsHaveChanged) s.accessVersion = version;
   if (position === null) return;
   const { held, followed } = s;
   const polling = machine.polling!;
-  const changes = polling.changesSince(s.data, position);
+  const since = polling.changesSince(s.data, position);
+  // Every query runs again, so that a watch ends with its right even if its keys never change.
+  const changes = rightsHaveChanged ? { horizon: since.horizon ?? 0, concern: () => true } : since;
   const { horizon = 0 } = changes;
   const polls = wakeConcerned(held, polling, changes, position, horizon !== held.horizon);
   held.horizon = horizon;
@@ -114,13 +128,13 @@ export const wakeQueries = (s: Host, io: HostIO, { machine }: Settings, position
 };
 
 /** Computes the next part of an answer, or answers a held query. */
-export const answerFurther = (s: Host, io: HostIO, settings: Settings, id: number): void => {
+export const answerFurther = (s: Host, io: HostIO, settings: Settings, id: number, principal?: Principal): void => {
   const { held, followed, index, data: view } = s;
   const meter = newMeter();
   if (followed?.woken.has(id) === true) {
     const query = followed.woken.get(id);
     followed.woken.delete(id);
-    const next = answerFollowed(s, io, settings, id, query, meter);
+    const next = answerFollowed(s, io, settings, id, query, meter, principal);
     return io.up.further(id, index, next, meter.spent);
   }
   if (held.waiting.has(id)) wake(held, settings.machine.polling!, id, heldPosition(s, settings)!);
@@ -129,6 +143,6 @@ export const answerFurther = (s: Host, io: HostIO, settings: Settings, id: numbe
     : s.answering.get(id);
   if (answering === undefined) return;
   dropHeld(held, id);
-  const part = answer(s, io, settingsOn(io, settings, pinnedTable(s, answering.pin)), id, answering, meter);
+  const part = answer(s, io, settingsOn(io, settings, pinnedTable(s, answering.pin)), id, answering, meter, principal);
   io.up.further(id, answering.index, part, meter.spent);
 };

@@ -1,4 +1,5 @@
 import { assert } from "../../model/index.ts";
+import type { Principal } from "../access-control.ts";
 import {
   type CommandEnd,
   type CommandRun,
@@ -26,6 +27,7 @@ import { type Epoch, idOffsetMin, isPending, withEpoch } from "../timeline.ts";
 import { heldPosition, wakeQueries } from "./answers.ts";
 import { callMachine, machineFailed } from "./call-machine.ts";
 import type { Applying, Host, HostIO, Settings } from "./host-options.ts";
+import { isForeign, recordOwner } from "./session-owners.ts";
 import { commandWorkMax, isAnswerTooLarge, type Meter, newMeter } from "./work.ts";
 
 type Execute = Entry & { readonly kind: "execute" };
@@ -47,11 +49,18 @@ const applyCommand = (
   sequence: number,
   command: unknown,
   at: Turn,
+  principal: Principal | undefined,
 ): CommandEnd<unknown> => {
   const isMetered = session !== null && at.meter !== undefined;
   if (isMetered && defer(session, sequence, isKeepAlive(machine, io, command), limits))
     return { kind: "refused", why: "overloaded" };
-  const applied = callMachine(machine, io, () => machine.apply(s.data, command, at));
+  // Before the first epoch a replica may run an older release, which knows no access control.
+  const access = s.timeline === null ? undefined : machine.access;
+  const applied = callMachine(
+    machine,
+    io,
+    () => access?.command(s.data, command, principal) ?? machine.apply(s.data, command, at),
+  );
   const work = at.meter?.spent || plainBytes(applied);
   if (isMetered) charge(session, work);
   // An oversized answer could be sent neither to the client nor, as part of a snapshot, to another replica.
@@ -88,6 +97,8 @@ const applyRun = (
 ): RunEnd<unknown> | null => {
   const { machine, limits, rules } = settings;
   const { index, entry, nowMs, place } = applying;
+  if (applying.run === null && isForeign(s, settings, run.session, run.principal))
+    return allRefused(run, "session expired");
   const session = applying.run === null ? enterSession(s.sessions, run, nowMs) : (s.sessions.get(run.session) ?? null);
   if (session === null && !rules.appliesUnknown()) return allRefused(run, "session expired");
   const commands = commandsOf<unknown>(run, machine.keepsNoBytes === true);
@@ -104,7 +115,7 @@ const applyRun = (
     else {
       const command = rules.resolve(commands[at], () => io.clock("monotonic"));
       const turn = turnAt(s, index, place + at, (entry as Execute).setting);
-      ends.push(applyCommand(s, io, settings, session, sequence, command, turn));
+      ends.push(applyCommand(s, io, settings, session, sequence, command, turn, run.principal));
       if (pauses(s, settings, step)) return null;
     }
   }
@@ -129,12 +140,19 @@ const setAddress = (addresses: Map<number, MemberAddress>, member: number, addre
   else addresses.set(member, address);
 };
 
-const applyOpen = ({ sessions, timeline }: Host, { limits }: Settings, index: number, nowMs: number): End<unknown> => {
+const applyOpen = (s: Host, settings: Settings, { index, nowMs }: Applying, principal?: Principal): End<unknown> => {
+  const { sessions, timeline } = s;
+  const { limits } = settings;
   let session = (timeline?.idOffset ?? 0) + index;
   while (sessions.has(session)) session++;
-  return openSession(sessions, session, nowMs, limits)
-    ? { kind: "opened", session }
-    : { kind: "refused", why: "too many sessions", silent: silentSessions(sessions, nowMs, limits) };
+  if (!openSession(sessions, session, nowMs, limits))
+    return { kind: "refused", why: "too many sessions", silent: silentSessions(sessions, nowMs, limits) };
+  recordOwner(s, settings, session, principal);
+  return { kind: "opened", session };
+};
+
+const applyClose = (s: Host, settings: Settings, { session, principal }: Entry & { readonly kind: "close" }): void => {
+  if (principal === undefined || !isForeign(s, settings, session, principal)) s.sessions.delete(session);
 };
 
 const applyEpoch = (s: Host, { machine }: Settings, epoch: Epoch): void => {
@@ -148,11 +166,12 @@ const applyEpoch = (s: Host, { machine }: Settings, epoch: Epoch): void => {
   s.timeline = withEpoch(s.timeline, epoch);
 };
 
-const endOf = (s: Host, settings: Settings, { index, entry, nowMs }: Applying): End<unknown> => {
-  if (entry.kind === "open") return applyOpen(s, settings, index, nowMs);
+const endOf = (s: Host, settings: Settings, applying: Applying): End<unknown> => {
+  const { index, entry } = applying;
+  if (entry.kind === "open") return applyOpen(s, settings, applying, entry.principal);
   assert(isKnownEntry(entry), `entry ${index} is of a newer release: start this replica with the newest release`);
   if (entry.kind === "epoch") applyEpoch(s, settings, entry);
-  if (entry.kind === "close") s.sessions.delete(entry.session);
+  if (entry.kind === "close") applyClose(s, settings, entry);
   if (entry.kind === "enable") settings.machine.enable?.(s.data, entry.feature);
   if (entry.kind === "address") setAddress(s.addresses, entry.member, entry.address);
   return { kind: "done" };

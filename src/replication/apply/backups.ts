@@ -3,6 +3,7 @@
  * and its chunks contain the content of the files.
  */
 import { isError } from "../../model/plain/realm.ts";
+import type { Principal } from "../access-control.ts";
 import { pinOf } from "../files/file-table.ts";
 import { plainBytes } from "../plain-bytes.ts";
 import { sizeOrNull } from "../state-machine.ts";
@@ -28,8 +29,16 @@ const guarded = (s: Host, io: HostIO, id: number, run: () => void): void => {
   }
 };
 
-export const beginBackup = (s: Host, io: HostIO, { machine, slicing }: Settings, id: number): void =>
+export const beginBackup = (
+  s: Host,
+  io: HostIO,
+  { machine, slicing }: Settings,
+  id: number,
+  principal?: Principal,
+): void =>
   guarded(s, io, id, () => {
+    const why = machine.access?.backupRefusal(s.data, principal) ?? null;
+    if (why !== null) return io.up.backedUp!(id, { kind: "refused", why });
     s.backups ??= new Map();
     s.backups.set(id, { ...takeSnapshot(s, s.index, slicing), ...(s.table && { pin: pinOf(s.table) }) });
     const { name, version } = machine;

@@ -1,6 +1,7 @@
 import type { LocalFiles } from "../../model/files/checked-file.ts";
 import type { FileStore } from "../../model/files/file-store.ts";
 import type { IO, Port } from "../../model/index.ts";
+import type { Principal } from "../access-control.ts";
 import type { BackupStep } from "../backup-step.ts";
 import type { CommandEnd, End, Entry, MemberAddress, RunEnd } from "../entry.ts";
 import type { FileTable, Pin } from "../files/file-table.ts";
@@ -36,10 +37,17 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
      * starting at `first`. Once the work exceeds `workMax`, the remaining queries are skipped.
      */
     readonly query: (first: number, queries: readonly Query[], workMax?: number, follows?: boolean) => void;
+    /** In place of `query`, for queries whose sender is known. */
+    readonly queryFor?: (
+      first: number,
+      queries: readonly Query[],
+      workMax: number,
+      sender: { readonly principal: Principal; readonly follows: boolean },
+    ) => void;
     /** Requests a `position` indication, which repeats `clients`. Only after a query was followed. */
     readonly askPosition?: (clients: readonly number[]) => void;
     /** Requests the next part of a long answer, or the answer to a held query. */
-    readonly more: (id: number) => void;
+    readonly more: (id: number, principal?: Principal) => void;
     /** Discards a held query, or the rest of a long answer. */
     readonly drop: (id: number) => void;
     /** Requests a `hashNow` indication. */
@@ -53,7 +61,7 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
     /** In place of `restore`, for the first chunk of a checkpoint. */
     readonly restoreWithFiles?: (index: number, header: SnapshotChunk, files: LocalFiles) => void;
     /** Pins a view of the current state for a backup. */
-    readonly beginBackup?: (id: number) => void;
+    readonly beginBackup?: (id: number, principal?: Principal) => void;
     /** Requests the next chunks of a backup. */
     readonly continueBackup?: (id: number) => void;
     /** Discards the view of a backup. */
@@ -174,6 +182,8 @@ export interface HostState<State, Answer, Query> extends ServiceData<State, Answ
   readonly held: HeldQueries<Query>;
   /** Absent until a query is followed. */
   followed?: HeldQueries<Query>;
+  /** The last `version` of the access control. Absent while that is 0. */
+  accessVersion?: number;
   /** The files of `data`. This and the following fields are absent if the state is kept in memory. */
   table?: FileTable;
   /** The tables of replaced states, while views read their files. */

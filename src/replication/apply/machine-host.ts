@@ -46,8 +46,10 @@ const handlersOf = (settings: Settings): Module<HostSpec<unknown, unknown, unkno
       openFiles: (s, io) => moveToFiles(s, io, settings),
       query: (s, io, first, queries, workMax, follows) =>
         answerQueries(s, io, of(s, io), first, queries, workMax, follows),
+      queryFor: (s, io, first, queries, workMax, { follows, principal }) =>
+        answerQueries(s, io, of(s, io), first, queries, workMax, follows, principal),
       askPosition: (s, io, clients) => io.up.position!(of(s, io).machine.polling!.position(s.data), clients),
-      more: (s, io, id) => answerFurther(s, io, of(s, io), id),
+      more: (s, io, id, principal) => answerFurther(s, io, of(s, io), id, principal),
       drop(s, _io, id) {
         s.answering.delete(id);
         dropHeld(s.held, id);
@@ -62,7 +64,7 @@ const handlersOf = (settings: Settings): Module<HostSpec<unknown, unknown, unkno
       },
       snapshot: (s, io, mayBeCheckpoint = false) => beginSnapshot(s, of(s, io), mayBeCheckpoint),
       slice: (s, io) => sliceSnapshot(s, io, of(s, io)),
-      beginBackup: (s, io, id) => beginBackup(s, io, of(s, io), id),
+      beginBackup: (s, io, id, principal) => beginBackup(s, io, of(s, io), id, principal),
       continueBackup: (s, io, id) => continueBackup(s, io, settings, id),
       endBackup: (s, _io, id) => endBackup(s, id),
       restore: (s, io, index, _number, chunk, isLast) => restoreChunk(s, io, of(s, io), index, chunk, isLast),

@@ -26,8 +26,10 @@ const serve = (s: Replica, io: ReplicaIO): void => {
   const task = nextTask(schedule);
   schedule.running = task;
   if (task === null) return;
-  if (typeof task === "number") return io.machine.more(task);
-  if (task.follows === true) io.machine.query(s.lastId + 1, task.queries, sliceWork, true);
+  if (typeof task === "number") return io.machine.more(task, schedule.open.get(task)!.principal);
+  const { principal, follows = false } = task;
+  if (principal !== undefined) io.machine.queryFor!(s.lastId + 1, task.queries, sliceWork, { principal, follows });
+  else if (follows) io.machine.query(s.lastId + 1, task.queries, sliceWork, true);
   else io.machine.query(s.lastId + 1, task.queries, sliceWork);
   s.lastId += task.ids.length;
 };
@@ -115,7 +117,7 @@ export const onAnswered = (
   const { schedule } = s;
   const asked = schedule.running;
   assert(asked !== null && typeof asked !== "number", "the state machine answers what it was asked");
-  const { client, ids, queries } = asked;
+  const { client, ids, queries, principal } = asked;
   for (const message of repliesTo(asked, index, answers)) io.up.reply(client, message);
   const holdMs = holdMsOf(s, settings, client);
   const held: number[] = [];
@@ -127,13 +129,14 @@ export const onAnswered = (
     // different answers.
     const earlier = schedule.readers.get(client)?.numbers.get(id);
     if (earlier !== undefined) drop(s, io, earlier);
+    const query = { client, id, ...(principal !== undefined && { principal }) };
     if (answer.kind === "followed") {
       pushed.ids.push(id);
       pushed.results.push(answer.result);
-      return follow(s, io, settings, number, { client, id }, answer.isCurrent);
+      return follow(s, io, settings, number, query, answer.isCurrent);
     }
     const isHeld = answer.kind === "held";
-    addOpen(schedule, number, { client, id, parts: isHeld ? 0 : 1 });
+    addOpen(schedule, number, { ...query, parts: isHeld ? 0 : 1 });
     io.timers.part.set(isHeld ? holdMs : 0, number);
     if (isHeld) held.push(id);
   };

@@ -1,32 +1,34 @@
+import type { Principal } from "../access-control.ts";
 import type { Consistency } from "../service-messages.ts";
 import { isPending } from "../timeline.ts";
 import type { Replica, ReplicaIO } from "./replica-options.ts";
 
-const begin = (s: Replica, io: ReplicaIO, id: number): void => {
+const begin = (s: Replica, io: ReplicaIO, id: number, principal: Principal | undefined): void => {
   // The empty state of a replica that has just started would pass for a backup. So would that before a declared restore.
   if (s.applied === 0 || isPending(s.restore, s.timeline)) io.up.backedUp!(id, { kind: "refused", why: "not ready" });
-  else io.machine.beginBackup!(id);
+  else io.machine.beginBackup!(id, principal);
 };
 
 /** A linearizable backup first waits for a read index, as a query does. */
-const beginBackup = (s: Replica, io: ReplicaIO, id: number, consistency: Consistency): void => {
-  if (consistency === "serializable") return begin(s, io, id);
+const beginBackup = (s: Replica, io: ReplicaIO, id: number, consistency: Consistency, principal?: Principal): void => {
+  if (consistency === "serializable") return begin(s, io, id, principal);
   s.backupReads ??= new Map();
-  s.backupReads.set(++s.lastId, id);
+  s.backupReads.set(++s.lastId, { id, ...(principal !== undefined && { principal }) });
   io.log.read(s.lastId);
 };
 
 /** The log has answered a read. Does nothing unless a backup waits for it. */
 export const onBackupRead = (s: Replica, io: ReplicaIO, read: number, isConfirmed: boolean): void => {
-  const id = s.backupReads?.get(read);
-  if (id === undefined) return;
+  const backup = s.backupReads?.get(read);
+  if (backup === undefined) return;
+  const { id, principal } = backup;
   s.backupReads!.delete(read);
-  if (isConfirmed) begin(s, io, id);
+  if (isConfirmed) begin(s, io, id, principal);
   else io.up.backedUp!(id, { kind: "refused", why: "not ready" });
 };
 
 const endBackup = (s: Replica, io: ReplicaIO, id: number): void => {
-  for (const [read, waiting] of s.backupReads ?? []) if (waiting === id) s.backupReads!.delete(read);
+  for (const [read, waiting] of s.backupReads ?? []) if (waiting.id === id) s.backupReads!.delete(read);
   io.machine.endBackup!(id);
 };
 

@@ -1,4 +1,5 @@
 import { assert, type NodeId } from "../../model/index.ts";
+import type { Principal } from "../access-control.ts";
 import { type CommandRun, commandsOf, type End, type Entry, type RunEnd } from "../entry.ts";
 import type { CommandFailure } from "../outcome.ts";
 import type { Refused } from "../service-messages.ts";
@@ -64,22 +65,47 @@ export const proposeCommands = (s: Replica, io: ReplicaIO, settings: Settings): 
   }
 };
 
-export const openSession = (s: Replica, io: ReplicaIO, settings: Settings, client: number, token: number): void => {
+export const openSession = (
+  s: Replica,
+  io: ReplicaIO,
+  settings: Settings,
+  client: number,
+  token: number,
+  principal?: Principal,
+): void => {
   if (s.proposed.size + s.waiting.size >= settings.waitingMax)
     return refuseSession(s, io, client, token, "overloaded", null);
-  propose(s, io, settings, { kind: "open", client, token, term: 0 }, { kind: "open", timeMs: s.timeMs });
+  const stamp = principal !== undefined && { principal };
+  propose(
+    s,
+    io,
+    settings,
+    { kind: "open", client, token, term: 0, ...stamp },
+    { kind: "open", timeMs: s.timeMs, ...stamp },
+  );
 };
 
 /** Proposes closing a session. No client gets a reply. */
-const endSession = (s: Replica, io: ReplicaIO, session: number): void =>
-  io.log.propose(++s.lastId, { kind: "close", timeMs: s.timeMs, session });
+const endSession = (s: Replica, io: ReplicaIO, session: number, principal?: Principal): void =>
+  io.log.propose(++s.lastId, {
+    kind: "close",
+    timeMs: s.timeMs,
+    session,
+    ...(principal !== undefined && { principal }),
+  });
 
 /** Closes a session at its client's request. */
-export const closeSession = (s: Replica, io: ReplicaIO, settings: Settings, session: number): void => {
+export const closeSession = (
+  s: Replica,
+  io: ReplicaIO,
+  settings: Settings,
+  session: number,
+  principal?: Principal,
+): void => {
   if (s.role !== "leader") return;
   // Queued commands must be logged before their session closes.
   proposeCommands(s, io, settings);
-  endSession(s, io, session);
+  endSession(s, io, session, principal);
 };
 
 /**
@@ -98,7 +124,7 @@ const evictAndReopen = (
   if (session === undefined) return false;
   s.closing.add(session);
   endSession(s, io, session);
-  openSession(s, io, settings, waiting.client, waiting.token);
+  openSession(s, io, settings, waiting.client, waiting.token, waiting.principal);
   return true;
 };
 

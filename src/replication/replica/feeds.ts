@@ -1,5 +1,5 @@
 import { isPending } from "../timeline.ts";
-import { addDue, addOpen, type QueryBatch } from "./query-schedule.ts";
+import { addDue, addOpen, type OpenQuery, type QueryBatch } from "./query-schedule.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 
 /*
@@ -38,15 +38,16 @@ export const follow = (
   io: ReplicaIO,
   { holdMs }: Settings,
   number: number,
-  { client, id }: { readonly client: number; readonly id: number },
+  query: Omit<OpenQuery, "parts">,
   isCurrent: boolean,
 ): void => {
+  const { client, id } = query;
   s.feeds ??= new Map();
   if (s.feeds.size === 0) io.timers.progress.set(holdMs);
   const feed = s.feeds.get(client) ?? { size: 0, behind: new Set<number>(), asking: "no", reported: 0, repeatsLeft: 0 };
   s.feeds.set(client, feed);
   feed.size++;
-  addOpen(s.schedule, number, { client, id, parts: 0, isFollowed: true });
+  addOpen(s.schedule, number, { ...query, parts: 0, isFollowed: true });
   if (isCurrent) return;
   feed.behind.add(id);
   addDue(s.schedule, number);

@@ -1,4 +1,5 @@
 import { type Bound, type Module, type NodeId, type Sessions, stack } from "../../model/index.ts";
+import type { Principal } from "../access-control.ts";
 import type { ToClient, ToReplica } from "../service-messages.ts";
 import type { Restore } from "../timeline.ts";
 
@@ -17,7 +18,13 @@ export type ForwardMessage<Answer, Result> =
   /** The sender accepts forwarded requests. Sent when a session opens. Releases without forwarding never send it. */
   | { readonly kind: "ready" }
   /** A client's request. The reply repeats `life`, the follower's incarnation, and `id`. */
-  | { readonly kind: "request"; readonly life: number; readonly id: number; readonly message: Forwardable }
+  | {
+      readonly kind: "request";
+      readonly life: number;
+      readonly id: number;
+      readonly message: Forwardable;
+      readonly principal?: Principal;
+    }
   /** A restore that was declared at the follower. */
   | { readonly kind: "restore"; readonly restore: Restore }
   /** The reply to a forwarded request. */
@@ -86,6 +93,7 @@ export const addForwarded = (
   leader: NodeId,
   life: number,
   message: Forwardable,
+  principal?: Principal,
 ): ForwardMessage<never, never> | null => {
   const bytes = bytesOf(message);
   if (f.pending.size >= requestsMax || f.bytes + bytes > bytesMax) return null;
@@ -95,7 +103,7 @@ export const addForwarded = (
     f.pending.set(id, { client, leader, bytes });
     f.bytes += bytes;
   }
-  return { kind: "request", life, id, message };
+  return { kind: "request", life, id, message, ...(principal !== undefined && { principal }) };
 };
 
 const drop = (f: Forwarding, id: number): Forwarded | undefined => {

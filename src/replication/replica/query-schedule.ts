@@ -1,3 +1,5 @@
+import type { Principal } from "../access-control.ts";
+
 /*
  * Fair scheduling of queries. Each client has its own queues, and clients take turns in round-robin order. One turn is
  * one task of bounded work: a batch of new queries, or the next part of an open one. So a client with many or large
@@ -10,6 +12,7 @@ export interface QueryBatch<Query> {
   readonly ids: readonly number[];
   readonly queries: readonly Query[];
   readonly follows?: true;
+  readonly principal?: Principal;
   /** It has no queries, and stands for a progress report that waits for a read index. */
   readonly isProgress?: true;
 }
@@ -21,6 +24,7 @@ export interface OpenQuery {
   /** Parts of the answer that were sent; 0 while the query is held. */
   readonly parts: number;
   readonly isFollowed?: true;
+  readonly principal?: Principal;
 }
 
 /** A FIFO queue made of two stacks, because `shift` takes linear time on a long array. */

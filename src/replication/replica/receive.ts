@@ -1,4 +1,5 @@
 import type { NodeId } from "../../model/index.ts";
+import type { Principal } from "../access-control.ts";
 import type { ToReplica } from "../service-messages.ts";
 import { unfollow } from "./answering.ts";
 import { closeSession, openSession, queueCommands } from "./commands.ts";
@@ -23,12 +24,19 @@ const seeksLeader = (message: ToReplica<unknown>): boolean =>
 /**
  * Forwards a request to the leader, or rejects it as "overloaded". Returns false if forwarding is off or impossible.
  */
-const forward = (s: Replica, io: ReplicaIO, settings: Settings, client: number, message: Forwardable): boolean => {
+const forward = (
+  s: Replica,
+  io: ReplicaIO,
+  settings: Settings,
+  client: number,
+  message: Forwardable,
+  principal: Principal | undefined,
+): boolean => {
   const { rules, forwarding: limits } = settings;
   const { forwarding, leader } = s;
   if (!forwarding.clients.has(client) || !canForward(forwarding, leader)) return false;
   const whole = message.kind === "execute" ? { ...message, run: rules.forwardedAs(message.run) } : message;
-  const request = addForwarded(forwarding, limits, client, leader, io.incarnation, whole);
+  const request = addForwarded(forwarding, limits, client, leader, io.incarnation, whole, principal);
   if (request !== null) {
     io.mark("a forwarded request");
     io.forwards.send(leader, request);
@@ -38,14 +46,23 @@ const forward = (s: Replica, io: ReplicaIO, settings: Settings, client: number, 
 };
 
 /** Dispatches a request, direct or forwarded. */
-const dispatch = (s: Replica, io: ReplicaIO, settings: Settings, client: number, message: ToReplica<unknown>): void => {
-  if (message.kind === "execute") queueCommands(s, io, settings, client, message.run);
+const dispatch = (
+  s: Replica,
+  io: ReplicaIO,
+  settings: Settings,
+  client: number,
+  message: ToReplica<unknown>,
+  principal: Principal | undefined,
+): void => {
+  const stamp = principal === undefined ? undefined : { principal };
+  if (message.kind === "execute")
+    queueCommands(s, io, settings, client, stamp ? { ...message.run, ...stamp } : message.run);
   else if (message.kind === "query") {
     const { ids, queries, consistency } = message;
-    const asked = { client, ids, queries, ...(message.follows === true && { follows: true as const }) };
+    const asked = { client, ids, queries, ...(message.follows === true && { follows: true as const }), ...stamp };
     queueQueries(s, io, settings, asked, consistency === "linearizable");
-  } else if (message.kind === "open") openSession(s, io, settings, client, message.token);
-  else if (message.kind === "close") closeSession(s, io, settings, message.session);
+  } else if (message.kind === "open") openSession(s, io, settings, client, message.token, principal);
+  else if (message.kind === "close") closeSession(s, io, settings, message.session, principal);
 };
 
 /** Handles a message from a directly connected client. */
@@ -55,15 +72,16 @@ export const receive = (
   settings: Settings,
   client: number,
   message: ToReplica<unknown>,
+  principal?: Principal,
 ): void => {
   if (message.kind === "forward") return void s.forwarding.clients.add(client);
   if (message.kind === "unfollow") return unfollow(s, io, client, message.ids);
   if (message.kind === "ask progress") return askProgress(s, client);
   if (s.role !== "leader") {
     if (seeksLeader(message)) s.seeking.add(client);
-    if (message.kind !== "query" && forward(s, io, settings, client, message)) return;
+    if (message.kind !== "query" && forward(s, io, settings, client, message, principal)) return;
   }
-  dispatch(s, io, settings, client, message);
+  dispatch(s, io, settings, client, message, principal);
 };
 
 /** Forgets a client that has disconnected. */
@@ -97,6 +115,7 @@ export const onForwardMessage = (
     if (!s.forwarding.ready.includes(peer)) s.forwarding.ready.push(peer);
     forwardRestore(s, io);
   } else if (message.kind === "restore") takeRestore(s, io, settings, message.restore);
-  else if (message.kind === "request") dispatch(s, io, settings, guestOf(s.forwarding, peer, message), message.message);
+  else if (message.kind === "request")
+    dispatch(s, io, settings, guestOf(s.forwarding, peer, message), message.message, message.principal);
   else relayReply(s, io, message);
 };

@@ -1,5 +1,6 @@
 import type { Configuration, MembershipChange, Refusal, Role, Term } from "../../consensus/raft/index.ts";
 import type { NodeId, Port } from "../../model/index.ts";
+import type { Principal } from "../access-control.ts";
 import type { BackupStep } from "../backup-step.ts";
 import type { MemberAddress } from "../entry.ts";
 import type { Consistency, ToClient, ToReplica } from "../service-messages.ts";
@@ -61,8 +62,8 @@ export type OperatorAction =
 /** The interface of a replica for the layer that connects its clients. That layer gives each client a unique number. */
 export interface ServiceReplica<Command, Answer, Query, Result> extends Port {
   readonly requests: {
-    /** Handles a message from a client. */
-    readonly receive: (client: number, message: ToReplica<Query>) => void;
+    /** Handles a message from a client. The principal is for a state machine with access control. */
+    readonly receive: (client: number, message: ToReplica<Query>, principal?: Principal) => void;
     /** The client has disconnected. Its pending queries are dropped. */
     readonly left: (client: number) => void;
     /** Back-pressure: whether a client reads as fast as it is answered. While it doesn't, its queries wait. */
@@ -78,7 +79,7 @@ export interface ServiceReplica<Command, Answer, Query, Result> extends Port {
     /** Takes a checkpoint if that shortens the next start. The replica keeps working. Absent with PBFT. */
     readonly prepareStop?: () => void;
     /** Starts a backup: a portable snapshot that the caller pulls. Absent with PBFT, like the next two. */
-    readonly beginBackup?: (id: number, consistency: Consistency) => void;
+    readonly beginBackup?: (id: number, consistency: Consistency, principal?: Principal) => void;
     /** Requests the next chunks of a backup that has begun. */
     readonly continueBackup?: (id: number) => void;
     /** Abandons a backup. */

@@ -1,6 +1,7 @@
 import { membersOf } from "../../consensus/raft/configuration.ts";
 import type { Configuration, ReplicatedLog, Role, Term } from "../../consensus/raft/index.ts";
 import type { NodeId } from "../../model/index.ts";
+import type { Principal } from "../access-control.ts";
 import type { Answered } from "../apply/host-options.ts";
 import type { CommandRun, Entry } from "../entry.ts";
 import type { ToClient } from "../service-messages.ts";
@@ -18,7 +19,13 @@ export interface Sent {
 
 /** The requests that wait for one entry to be applied. */
 export type Waiting =
-  | { readonly kind: "open"; readonly client: number; readonly token: number; term: Term }
+  | {
+      readonly kind: "open";
+      readonly client: number;
+      readonly token: number;
+      readonly principal?: Principal;
+      term: Term;
+    }
   | { readonly kind: "execute"; readonly sent: readonly Sent[]; readonly commands: number; term: Term };
 
 /**
@@ -102,8 +109,8 @@ export interface ReplicaState<Query> {
   batch: QueryBatch<Query>[];
   /** Batches that wait for their read index, by request id. */
   reading: Map<number, readonly QueryBatch<Query>[]>;
-  /** The ids of backups that wait for their read index, by request id. */
-  backupReads?: Map<number, number>;
+  /** The backups that wait for their read index, by request id. */
+  backupReads?: Map<number, { readonly id: number; readonly principal?: Principal }>;
   /** The number of queries in `batch` and `reading`. */
   queries: number;
   /** Queries that no longer wait for the log. */

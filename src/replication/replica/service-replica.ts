@@ -120,7 +120,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
     },
     upon: {
       request: {
-        receive: (s, io, client, message) => receive(s, io, settings, client, message),
+        receive: (s, io, client, message, principal) => receive(s, io, settings, client, message, principal),
         left: onLeft,
         keepsUp: onBackPressure,
         askStatus: (_s, io) => io.machine.askHash(),

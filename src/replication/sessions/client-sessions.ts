@@ -20,6 +20,8 @@ export interface ClientSession<Answer> {
   doneBelow: number;
   /** Cached outcomes by sequence number. None is below `doneBelow`. */
   ends: Map<number, Remembered<Answer>>;
+  /** The user who opened it, if the state machine has access control. */
+  owner?: string;
   /** The rate limit of a session that has sent expensive commands or keep-alives. */
   throttle?: {
     readonly emptyAtMs: number;

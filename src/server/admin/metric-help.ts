@@ -56,5 +56,6 @@ export const storeCountHelp: ReadonlyMap<string, string> = new Map([
   ["leases", "Leases that have not ended."],
   ["tombstones", "Deleted keys that the history still refers to."],
   ["indexBytes", "Estimated memory of the keys and leases."],
+  ["accessControl", "1 while access control is enabled."],
   ["valueFileBytes", "Size of the files with values, including old versions and garbage."],
 ]);

@@ -4,6 +4,7 @@ import { createServer as createTlsServer, type TLSSocket, type Server as TlsServ
 import { nameIn, readCredentials, type Security } from "../../host/index.ts";
 import { authoritiesIn } from "../../host/tls/authorities.ts";
 import type { NodeId } from "../../model/index.ts";
+import { serialOf } from "../../store/auth/principal.ts";
 import { tlsVersion } from "../../wire/tls-version.ts";
 import type { Identity } from "../requests/caller.ts";
 
@@ -30,9 +31,10 @@ export interface ClientSocketServer {
 }
 
 const identify = (socket: TLSSocket, cluster: string): Identity | Refused => {
-  const name = nameIn(socket.getPeerCertificate().subjectaltname);
+  const { subjectaltname, serialNumber } = socket.getPeerCertificate();
+  const name = nameIn(subjectaltname);
   if (name === null) return { kind: "refused", why: "its certificate does not name a client of any cluster" };
-  if (name.cluster === cluster) return name;
+  if (name.cluster === cluster) return { ...name, serial: serialOf(serialNumber) };
   return { kind: "refused", why: `its certificate is for cluster ${name.cluster}, not ${cluster}` };
 };
 

@@ -111,6 +111,10 @@ export class MemberRegistry {
     if (this.#connectedSinceRemoval.has(leader)) this.#setRemovedBy(null);
   }
 
+  has(id: NodeId): boolean {
+    return (this.#file.has(id) || this.#known.has(id)) && !this.#removed.has(id);
+  }
+
   /** The client address of a member; undefined if it is unknown. */
   clientOf(id: NodeId): string | undefined {
     const inFile = this.#file.get(id);

@@ -84,6 +84,20 @@ export class ReplicaNode {
     return this.#options.configuration.pbft === undefined;
   }
 
+  /** Whether the state machine has access control, enabled or not. */
+  get hasAccessControl(): boolean {
+    return this.acceptsOperations && this.#options.service.machine.access !== undefined;
+  }
+
+  get hasTls(): boolean {
+    return this.#options.configuration.security.kind === "tls";
+  }
+
+  /** Whether a replica has joined, and was not removed since. */
+  isMember(id: NodeId): boolean {
+    return this.#members.has(id);
+  }
+
   get isSpaceLow(): boolean {
     return this.#isSpaceLow;
   }

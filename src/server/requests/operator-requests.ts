@@ -1,8 +1,9 @@
 import type { NodeId } from "../../model/index.ts";
-import type { OperationRefusal, OperatorAction } from "../../replication/index.ts";
+import type { OperationRefusal, OperatorAction, Principal } from "../../replication/index.ts";
 import type { OperatorAnswer, OperatorRequest, ReplicaReport } from "../../wire/client-protocol.ts";
 import { notOfferedByPbft } from "../../wire/pbft/limits.ts";
 import type { ReplicaPort } from "../replica/waiting-replica.ts";
+import type { AccessQuestions } from "./access-questions.ts";
 
 /** An operator gets the last known status if a new one is not available within this time because of the disk. */
 const statusMsMax = 500;
@@ -44,23 +45,33 @@ interface Pending {
   readonly connection: number;
   /** The id that the operator gave the request. */
   readonly id: number;
+  /** Undefined if the state machine has no access control. */
+  readonly principal: Principal | undefined;
 }
+
+const mayOperate = { kind: "may", act: "operate" } as const;
 
 /** Passes the requests of operators to the replica, and matches its indications with the pending requests. */
 export class OperatorRequests {
   readonly #replica: OperatedReplica;
+  readonly #questions: AccessQuestions;
   readonly #respond: (connection: number, answer: OperatorAnswer) => void;
   readonly #statusRequests: Pending[] = [];
   readonly #operations = new Map<number, Pending>();
   #lastOperation = 0;
 
-  constructor(replica: OperatedReplica, respond: (connection: number, answer: OperatorAnswer) => void) {
+  constructor(
+    replica: OperatedReplica,
+    questions: AccessQuestions,
+    respond: (connection: number, answer: OperatorAnswer) => void,
+  ) {
     this.#replica = replica;
+    this.#questions = questions;
     this.#respond = respond;
   }
 
-  handle(connection: number, request: OperatorRequest): void {
-    const pending = { connection, id: request.id };
+  handle(connection: number, request: OperatorRequest, principal: Principal | undefined): void {
+    const pending = { connection, id: request.id, principal };
     if (request.kind === "status") {
       this.#statusRequests.push(pending);
       setTimeout(() => this.#statusRequests.includes(pending) && this.#replica.repeatStatus(), statusMsMax).unref();
@@ -68,17 +79,25 @@ export class OperatorRequests {
     }
     if (!this.#replica.acceptsOperations)
       return this.#respond(connection, { kind: "failed", id: request.id, why: notOfferedByPbft, leader: null });
-    const operation = ++this.#lastOperation;
-    this.#operations.set(operation, pending);
-    this.#replica.requests.operate(operation, actionOf(request));
+    if (principal === undefined) return this.#operate(pending, actionOf(request));
+    void this.#questions.ask(mayOperate, principal, "linearizable").then((result) => {
+      if (result?.kind === "access") return this.#operate(pending, actionOf(request));
+      // Without a read index this replica is not the leader, or not for long.
+      this.#respond(connection, { kind: "failed", id: request.id, why: result?.why ?? "not leader", leader: null });
+    });
   }
 
   /** Answers all pending status requests. */
   onStatus(): void {
     if (this.#statusRequests.length === 0) return;
     const report = this.#replica.report();
-    for (const { connection, id } of this.#statusRequests.splice(0))
-      this.#respond(connection, { kind: "report", id, report });
+    const isGuarded = report.stateSize?.counts?.["accessControl"] === 1;
+    for (const { connection, id, principal } of this.#statusRequests.splice(0))
+      if (!isGuarded || principal === undefined) this.#respond(connection, { kind: "report", id, report });
+      else
+        void this.#shown(report, principal).then((shown) =>
+          this.#respond(connection, { kind: "report", id, report: shown }),
+        );
   }
 
   onOperated(operation: number, refusal: OperationRefusal | null, leader: NodeId | null): void {
@@ -87,5 +106,16 @@ export class OperatorRequests {
     this.#operations.delete(operation);
     const { connection, id } = pending;
     this.#respond(connection, refusal === null ? { kind: "done", id } : { kind: "failed", id, why: refusal, leader });
+  }
+
+  #operate(pending: Pending, action: OperatorAction): void {
+    this.#operations.set(++this.#lastOperation, pending);
+    this.#replica.requests.operate(this.#lastOperation, action);
+  }
+
+  /** Every client needs the status to find the members. But with the hash of the state it could test guesses of values. */
+  async #shown(report: ReplicaReport, principal: Principal): Promise<ReplicaReport> {
+    const result = await this.#questions.ask(mayOperate, principal, "serializable", statusMsMax / 2);
+    return result?.kind === "access" ? report : { ...report, stateHash: null, start: "" };
   }
 }

@@ -1,17 +1,21 @@
-import type { ToClient, ToReplica } from "../../replication/index.ts";
+import type { NodeId } from "../../model/index.ts";
+import type { Principal, ToClient, ToReplica } from "../../replication/index.ts";
 import type { OperatorAnswer, OperatorRequest } from "../../wire/client-protocol.ts";
+import type { LoginRequest, LoginResponse } from "../../wire/login-protocol.ts";
 import type { SnapshotRequest, SnapshotResponse } from "../../wire/snapshot-protocol.ts";
 import type { ClientTrust } from "../pbft/client-trust.ts";
 import type { ReplicaListener } from "../replica/replica-node.ts";
 import type { ReplicaPort } from "../replica/waiting-replica.ts";
-import type { Caller } from "./caller.ts";
+import { AccessQuestions } from "./access-questions.ts";
+import { type Caller, principalOf } from "./caller.ts";
+import { Logins } from "./logins.ts";
 import { isOperatorRequest, type OperatedReplica, OperatorRequests } from "./operator-requests.ts";
 import { type SavedReplica, SnapshotStreams } from "./snapshot-streams.ts";
 
 /** A message of a client, or a request of an operator. The front end has validated its shape. */
-export type ReplicaRequest = ToReplica<unknown> | OperatorRequest | SnapshotRequest;
+export type ReplicaRequest = ToReplica<unknown> | OperatorRequest | SnapshotRequest | LoginRequest;
 
-export type ReplicaResponse = ToClient<unknown, unknown> | OperatorAnswer | SnapshotResponse;
+export type ReplicaResponse = ToClient<unknown, unknown> | OperatorAnswer | SnapshotResponse | LoginResponse;
 
 /** A caller's connection to this replica. */
 export interface LocalConnection {
@@ -22,8 +26,8 @@ export interface LocalConnection {
 }
 
 /**
- * A caller's connection through this replica to another one, for front ends whose callers cannot follow a redirect. As
- * with any forwarded request, only this replica knows the caller: the other one sees a member of the cluster.
+ * A caller's connection through this replica to another one, for front ends whose callers cannot follow a redirect. The other
+ * replica sees a member that acts for the caller.
  */
 export interface RelayedConnection {
   readonly kind: "relayed";
@@ -33,26 +37,42 @@ export interface RelayedConnection {
 
 export interface HandledReplica extends OperatedReplica, SavedReplica {
   readonly requests: ReplicaPort["requests"];
+  readonly hasAccessControl: boolean;
+  readonly hasTls: boolean;
+  isMember(id: NodeId): boolean;
+}
+
+/** What the handler keeps for a local connection. */
+interface Client {
+  readonly respond: (response: ReplicaResponse) => void;
+  principal: Principal;
+  /** The caller for which a member relays. */
+  actsFor?: Principal;
+  isLoggingIn?: boolean;
 }
 
 /**
  * The only way from a front end to the replica. A front end authenticates a caller, opens a connection for it, and passes
  * each request to `handle`. Requests of one connection reach the replica in order. Responses are not paired with
- * requests here: a request may have none, or several.
+ * requests here: a request may have none, or several. Each request is stamped with its caller's principal, by which the
+ * state machine decides.
  */
 export class RequestHandler {
   /** Receives the indications of the replica, and routes them to the connections. */
   readonly replicaListener: ReplicaListener = {
-    onReply: (connection, message) => this.#respond(connection, message),
+    onReply: (connection, message) =>
+      connection === AccessQuestions.client ? this.questions.onReply(message) : this.#respond(connection, message),
     onStatus: () => this.#operators.onStatus(),
     onOperated: (operation, refusal, leader) => this.#operators.onOperated(operation, refusal, leader),
     onBackup: (connection, step) => this.#snapshots.onStep(connection, step),
   };
+  readonly questions: AccessQuestions;
+  readonly logins: Logins;
   readonly #replica: HandledReplica;
   readonly #operators: OperatorRequests;
   readonly #snapshots: SnapshotStreams;
   readonly #trust: ClientTrust | undefined;
-  readonly #responders = new Map<number, (response: ReplicaResponse) => void>();
+  readonly #clients = new Map<number, Client>();
   #lastId = 0;
   #clientMessages = 0;
 
@@ -60,14 +80,18 @@ export class RequestHandler {
   constructor(replica: HandledReplica, trust: ClientTrust | undefined) {
     this.#replica = replica;
     this.#trust = trust;
-    this.#operators = new OperatorRequests(replica, (connection, answer) => this.#respond(connection, answer));
+    this.questions = new AccessQuestions(replica);
+    this.logins = new Logins(this.questions);
+    this.#operators = new OperatorRequests(replica, this.questions, (connection, answer) =>
+      this.#respond(connection, answer),
+    );
     this.#snapshots = new SnapshotStreams(replica, (connection, response) => this.#respond(connection, response));
   }
 
   /** The number of open connections to this replica, of the client messages that it has received, and of saves. */
   get counts(): { readonly clients: number; readonly clientMessages: number; readonly snapshotSaves: number } {
     return {
-      clients: this.#responders.size,
+      clients: this.#clients.size,
       clientMessages: this.#clientMessages,
       snapshotSaves: this.#snapshots.count,
     };
@@ -76,7 +100,7 @@ export class RequestHandler {
   /** `respond` may be called from within `handle`. It must copy what it keeps, since a response may share replica state. */
   open(caller: Caller, respond: (response: ReplicaResponse) => void): LocalConnection {
     const id = ++this.#lastId;
-    this.#responders.set(id, respond);
+    this.#clients.set(id, { respond, principal: this.#principalOf(caller) });
     this.#trust?.opened(id, caller.identity);
     return { kind: "local", caller, id };
   }
@@ -84,11 +108,16 @@ export class RequestHandler {
   /** The replica may keep the request, so the front end must not modify it afterwards. */
   handle(connection: LocalConnection | RelayedConnection, request: ReplicaRequest): void {
     if (connection.kind === "relayed") return connection.relay(request);
-    if (request.kind === "save snapshot") return this.#snapshots.begin(connection.id, request);
-    if (isOperatorRequest(request)) return this.#operators.handle(connection.id, request);
+    const client = this.#clients.get(connection.id);
+    if (client === undefined) return;
+    if (request.kind === "log in") return void this.#logIn(connection, client, request);
+    if (request.kind === "act for") return void Object.assign(client, { actsFor: request.principal });
+    const principal = this.#replica.hasAccessControl ? this.#senderOf(connection, client) : undefined;
+    if (request.kind === "save snapshot") return this.#snapshots.begin(connection.id, request, principal);
+    if (isOperatorRequest(request)) return this.#operators.handle(connection.id, request, principal);
     this.#clientMessages++;
     this.#trust?.received(connection.id, request);
-    this.#replica.requests.receive(connection.id, request);
+    this.#replica.requests.receive(connection.id, request, principal);
   }
 
   /** Back-pressure: while a caller does not keep up with its responses, further parts of long results are held back. */
@@ -99,16 +128,44 @@ export class RequestHandler {
 
   /** Ends a connection. Its pending responses are dropped. */
   close({ id }: LocalConnection): void {
-    this.#responders.delete(id);
+    this.#clients.delete(id);
     this.#snapshots.close(id);
     this.#trust?.closed(id);
     this.#replica.requests.left(id);
   }
 
   #respond(connection: number, response: ReplicaResponse): void {
-    this.#responders.get(connection)?.(response);
+    this.#clients.get(connection)?.respond(response);
+  }
+
+  #principalOf(caller: Caller): Principal {
+    return principalOf(caller, this.#replica.hasTls ? "tls" : "open");
+  }
+
+  /** Membership is checked for each request: the certificate of a removed replica stays valid. */
+  #senderOf({ caller: { identity } }: LocalConnection, { principal, actsFor }: Client): Principal {
+    return actsFor !== undefined && identity.kind === "member" && this.#replica.isMember(identity.member)
+      ? actsFor
+      : principal;
+  }
+
+  /** A connection has one login pending at a time, so it can't fill the queue of passwords. */
+  async #logIn(
+    { id, caller }: LocalConnection,
+    client: Client,
+    { user, password }: LoginRequest & { kind: "log in" },
+  ): Promise<void> {
+    if (client.isLoggingIn === true) return this.#respond(id, { kind: "login", outcome: "unavailable" });
+    client.isLoggingIn = true;
+    const outcome = await this.logins.check(user, password);
+    client.isLoggingIn = false;
+    if (outcome.kind !== "unavailable") client.principal = this.#principalOf({ ...caller, login: outcome.login });
+    this.#respond(id, { kind: "login", outcome: outcome.kind });
   }
 }
 
 /** The part of the handler that front ends use. */
 export type FrontEndHandler = Pick<RequestHandler, "open" | "handle" | "setKeepsUp" | "close">;
+
+/** For front ends that check passwords or tokens themselves. */
+export type LoginHandler = FrontEndHandler & Pick<RequestHandler, "questions" | "logins">;

@@ -1,4 +1,4 @@
-import type { BackupStep } from "../../replication/index.ts";
+import type { BackupStep, Principal } from "../../replication/index.ts";
 import { packageVersion } from "../../wire/package-version.ts";
 import { type SnapshotHeader, SnapshotWriter } from "../../wire/snapshot-format.ts";
 import type { SnapshotRequest, SnapshotResponse } from "../../wire/snapshot-protocol.ts";
@@ -54,7 +54,7 @@ export class SnapshotStreams {
     return this.#streams.size;
   }
 
-  begin(connection: number, { consistency }: SnapshotRequest): void {
+  begin(connection: number, { consistency }: SnapshotRequest, principal: Principal | undefined): void {
     const { requests } = this.#replica;
     if (this.#streams.size >= streamsMax || this.#used.has(connection))
       return this.#respond(connection, { kind: "snapshot refused", why: "busy" });
@@ -68,7 +68,7 @@ export class SnapshotStreams {
       keepsUp: true,
       isScheduled: false,
     });
-    requests.beginBackup(connection, consistency);
+    requests.beginBackup(connection, consistency, principal);
   }
 
   onStep(connection: number, step: BackupStep): void {

@@ -86,6 +86,7 @@ const waitForDeletion = (s: CoordinatorState, io: CoordinatorIO, id: number, aft
 
 /** Handles a read of the client's own key and its predecessor. Without a predecessor, the client holds the lock. */
 export const onQueue = (s: CoordinatorState, io: CoordinatorIO, id: number, result: StoreResult): void => {
+  if (result.kind === "refused") return endClaim(s, io, id, result);
   assert(result.kind === "done", "the queue that a client has joined can be read");
   const claim = s.claims.get(id)!;
   endJoining(s, io, id);

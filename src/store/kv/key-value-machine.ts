@@ -3,6 +3,7 @@ import { coordinationFeature } from "../../replication/entry.ts";
 import type { Volume } from "../../replication/files/volume.ts";
 import { withFiles } from "../../replication/files/with-files.ts";
 import type { MachineOnVolume, StateMachine, StateSize } from "../../replication/state-machine.ts";
+import { storeAccess } from "../auth/store-access.ts";
 import { type Disk, defaultLayout, type Layout } from "../backend/stream.ts";
 import { checkRetention } from "../check-retention.ts";
 import { type AnyCommand, type AnyQuery, type AnyResult, etcdTtlMs, isEtcd, isUpgraded } from "../etcd/dialect.ts";
@@ -57,6 +58,7 @@ const sizeOf = (state: KeyValueState, bytesMax: number): StateSize => {
       tombstones: history?.tombstones.size ?? 0,
       valueFileBytes: values.bytes,
       indexBytes: indexBytes(state),
+      ...(storeAccess.isEnabled(state) && { accessControl: 1 }),
     },
   };
 };
@@ -97,6 +99,8 @@ export const storeOnVolume = (
       }),
       adopt: (state, policy, timeMs) => adoptPolicy(state, policy as Policy, timeMs),
     },
+    // Requests about users and roles have types of their own, which the other code of the store never sees.
+    access: storeAccess as NonNullable<StoreOnVolume["access"]>,
     isKeepAlive: (command) => command?.kind === "renew" || command?.kind === "grant",
     afterRestore: restartAbove,
     passTime,

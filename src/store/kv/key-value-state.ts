@@ -1,4 +1,5 @@
 import { hashPlain53, hashWord } from "../../model/index.ts";
+import { type Access, accessHash } from "../auth/access-state.ts";
 import { highWord } from "../backend/sums.ts";
 import { emptyTree, type TreeNode } from "../backend/tree-node.ts";
 import { copyValueFiles, noValueFiles, type ValueFiles } from "../backend/value-files.ts";
@@ -21,6 +22,8 @@ export interface Coordination {
   isCompactedAtZero?: true;
   /** The revision of the store when the feature was enabled. */
   readonly enabledAt: number;
+  /** Users and roles. Absent until their first change. */
+  access?: Access;
 }
 
 /** A write that a command has decided on. */
@@ -170,12 +173,13 @@ export const storeHash = (state: KeyValueState): number => {
   const ofKeys =
     (hashWord(root.hashHigh, revision) >>> 0) * 0x20_0000 + (hashWord(root.hashLow, highWord(revision)) >>> 11);
   if (coordination === null) return ofKeys;
-  const { leases, lastLease, compacted, isCompactedAtZero } = coordination;
+  const { leases, lastLease, compacted, isCompactedAtZero, access } = coordination;
   return hashPlain53([
     ofKeys,
     lastLease,
     isCompactedAtZero === true ? -1 - compacted : compacted,
     oldestAgreed(state),
     leaseTables.map((name) => leases[name].hashLow),
+    ...(access === undefined ? [] : [accessHash(access)]),
   ]);
 };

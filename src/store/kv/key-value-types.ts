@@ -1,3 +1,4 @@
+import type { AccessRefusal } from "../../replication/access-control.ts";
 import type { Bytes } from "./bytes.ts";
 
 /** A key with its value and its revisions. */
@@ -109,7 +110,8 @@ export type KeyValueRefusal =
   | "compacted"
   | "future revision"
   /** The store is full. Deletions still work, and so do writes that do not grow it. */
-  | "no space";
+  | "no space"
+  | AccessRefusal;
 
 /** A command or query was refused. */
 export interface KeyValueRefused {

@@ -116,3 +116,10 @@ export const detachKeys = (leases: Leases, keys: readonly Bytes[], edition: numb
   leases.keys = treeDeleteAll(leases.keys, rows.sort(), edition);
   return before;
 };
+
+/** The first key of a lease from `from` on. */
+export const firstKeyOf = (leases: Leases, lease: number, from: Bytes): Bytes | undefined =>
+  keysIn(leases.keys, sortable(lease) + from, sortable(lease + 1), 1)[0]?.slice(digits);
+
+/** The first key with any lease from `from` on. */
+export const firstLeasedKey = ({ ofKey }: Leases, from: Bytes): Bytes | undefined => keysIn(ofKey, from, null, 1)[0];

@@ -25,7 +25,7 @@ const callersOf = (connections: readonly { readonly caller: Caller }[]): Caller[
 ];
 
 const clientNamed = (client: string, frontEnd: Caller["frontEnd"]): Caller => ({
-  identity: { kind: "client", cluster: "test", client },
+  identity: { kind: "client", cluster: "test", client, serial: expect.stringMatching(/^[0-9A-F]+$/) },
   frontEnd,
 });
 

@@ -6,12 +6,16 @@ import { type ClusterFlags, clusterFileOf } from "../../options/cluster-flags.ts
 import { addClusterOptions, exitCodes, idOption } from "../../options/cluster-options.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { addressOption } from "../../options/option-values.ts";
+import { loginOf } from "../../options/passwords.ts";
 import { complain, print, printJson } from "../../terminal/terminal.ts";
 
 type Connection = ServiceConnection<unknown, unknown, unknown, unknown>;
 
 const withConnection = async (flags: ClusterFlags, use: (connection: Connection) => Promise<void>): Promise<number> => {
-  await using connection: Connection = await ServiceConnection.open({ cluster: clusterFileOf(flags) });
+  await using connection: Connection = await ServiceConnection.open({
+    cluster: clusterFileOf(flags),
+    ...(await loginOf(flags)),
+  });
   await use(connection);
   return 0;
 };

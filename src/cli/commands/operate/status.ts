@@ -8,6 +8,7 @@ import { type ClusterFlags, clusterFileOf } from "../../options/cluster-flags.ts
 import { addClusterOptions, exitCodes } from "../../options/cluster-options.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { dataDefault } from "../../options/data-default.ts";
+import { loginOf } from "../../options/passwords.ts";
 import { complain, print, printJson, terminalOf } from "../../terminal/terminal.ts";
 import { startCommandOf } from "./start-command.ts";
 
@@ -43,7 +44,10 @@ export interface StatusFlags extends ClusterFlags {
 
 export const status = async (flags: StatusFlags): Promise<number> => {
   const file = readClusterFile(clusterFileOf(flags));
-  await using connection = await ServiceConnection.open<unknown, unknown, unknown, unknown>({ cluster: file });
+  await using connection = await ServiceConnection.open<unknown, unknown, unknown, unknown>({
+    cluster: file,
+    ...(await loginOf(flags)),
+  });
   const reports = await look(connection);
   const leader = leaderIn([...reports.values()])?.member ?? null;
   const { endpoints } = connection;

@@ -1,5 +1,6 @@
 import { KeyValueClient } from "../../../client/index.ts";
 import { type ClusterFlags, clusterFileOf } from "../../options/cluster-flags.ts";
+import { loginOf } from "../../options/passwords.ts";
 
 /** Options of `quorate kv …`. */
 export interface KeyValueFlags extends ClusterFlags {
@@ -17,7 +18,11 @@ export const withClient = async (
   flags: KeyValueFlags,
   use: (client: KeyValueClient) => Promise<number>,
 ): Promise<number> => {
-  await using client = await KeyValueClient.open({ cluster: clusterFileOf(flags), timeoutMs: timeoutOf(flags) });
+  await using client = await KeyValueClient.open({
+    cluster: clusterFileOf(flags),
+    timeoutMs: timeoutOf(flags),
+    ...(await loginOf(flags)),
+  });
   return await use(client);
 };
 

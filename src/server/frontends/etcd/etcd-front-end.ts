@@ -14,6 +14,7 @@ import { refuseStream } from "./grpc/grpc-call.ts";
 import { isGrpc, serveGrpc } from "./grpc/grpc-server.ts";
 import { allServices } from "./services/index.ts";
 import { ownStatus } from "./statuses.ts";
+import { Tokens } from "./tokens.ts";
 
 export interface EtcdFrontEndOptions extends BackendOptions {
   /** The interval between progress notifications of quiet watches. */
@@ -39,7 +40,9 @@ export class EtcdFrontEnd {
   constructor(options: EtcdFrontEndOptions) {
     const backend = new Backend(options);
     this.#backend = backend;
-    this.#dispatcher = new Dispatcher(allServices(backend, options.progressMs), new Callers(), backend.replica);
+    const tokens = new Tokens(backend);
+    const callers = new Callers(options.configuration.cluster, tokens);
+    this.#dispatcher = new Dispatcher(allServices(backend, options.progressMs, tokens), callers, backend.replica);
   }
 
   accept(socket: Socket, protocol: "h2" | "http/1.1", certificate: X509Certificate | null): void {

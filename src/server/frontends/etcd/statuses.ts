@@ -1,4 +1,5 @@
 import { ClientClosedError, CommandError } from "../../../client/service-errors.ts";
+import type { ManagementRefusal } from "../../../store/auth/access-types.ts";
 import type { EtcdRefusal, EtcdRefused } from "../../../store/etcd/etcd-types.ts";
 import { keyValueLimits } from "../../../store/index.ts";
 import { depthMax } from "../../../store/kv/command-shape.ts";
@@ -56,8 +57,11 @@ export const notUpgraded: Status = ownStatus(
 export const outcomeUnknown: Status = etcdStatus("unknown", "request timed out");
 
 const noSpace = etcdStatus("resourceExhausted", "mvcc: database space exceeded");
+const permissionDenied = etcdStatus("permissionDenied", "permission denied");
+const emptyUser = etcdStatus("invalidArgument", "user name is empty");
+const invalidManagement = etcdStatus("invalidArgument", "invalid auth management");
 
-const statusByRefusal: Readonly<Record<EtcdRefusal, Status>> = {
+const statusByRefusal: Readonly<Record<EtcdRefusal | ManagementRefusal, Status>> = {
   malformed: ownStatus("invalidArgument", "the request has a value that is not valid"),
   "empty key": etcdStatus("invalidArgument", "key is not provided"),
   "key too large": ownStatus("invalidArgument", `a key has at most ${keyValueLimits.keyBytesMax} bytes`),
@@ -77,9 +81,30 @@ const statusByRefusal: Readonly<Record<EtcdRefusal, Status>> = {
   "ttl too large": etcdStatus("outOfRange", "too large lease TTL"),
   "too deep": tooDeep,
   "not upgraded": notUpgraded,
+  "permission denied": permissionDenied,
+  "certificate revoked": permissionDenied,
+  "no user": emptyUser,
+  "authentication failed": etcdStatus("unauthenticated", "invalid auth token"),
+  "empty user name": emptyUser,
+  "empty role name": etcdStatus("invalidArgument", "role name is empty"),
+  "user exists": etcdStatus("failedPrecondition", "user name already exists"),
+  "role exists": etcdStatus("failedPrecondition", "role name already exists"),
+  "no such user": etcdStatus("failedPrecondition", "user name not found"),
+  "no such role": etcdStatus("failedPrecondition", "role name not found"),
+  "role not granted": etcdStatus("failedPrecondition", "role is not granted to the user"),
+  "permission not granted": etcdStatus("failedPrecondition", "permission is not granted to the role"),
+  "certificate not revoked": invalidManagement,
+  "invalid range": invalidManagement,
+  "root is needed": invalidManagement,
+  "no root user": etcdStatus("failedPrecondition", "root user does not exist"),
+  "no root role": etcdStatus("failedPrecondition", "root user does not have root role"),
+  "not enabled": etcdStatus("failedPrecondition", "authentication is not enabled"),
+  "needs tls": ownStatus("failedPrecondition", "authentication needs TLS between the replicas: give them certificates"),
+  "too many rules": ownStatus("resourceExhausted", "users and roles may take at most 4 MiB: delete some"),
 };
 
-export const statusOfRefusal = ({ why }: Pick<EtcdRefused, "why">): Status => statusByRefusal[why];
+export const statusOfRefusal = ({ why }: { readonly why: keyof typeof statusByRefusal }): Status =>
+  statusByRefusal[why];
 
 /** Returns an answer of the store, which must be of this kind. @throws Status if it is a refusal. */
 export const accepted = <Reply extends { readonly kind: string }, Kind extends Reply["kind"]>(

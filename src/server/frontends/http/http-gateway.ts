@@ -4,16 +4,16 @@ import { type Connector, withConnector } from "../../../client/connection/replic
 import { KeyValueClient } from "../../../client/kv/key-value-client.ts";
 import { KeyValueError } from "../../../client/kv/store-errors.ts";
 import { errorText } from "../../../host/error-text.ts";
-import { uriOf } from "../../../host/tls/member-name.ts";
 import { keyValueLimits, keyValueMachine } from "../../../store/index.ts";
 import type { ClusterMember } from "../../../wire/cluster-file.ts";
 import { browserRefusalOf } from "../../admin/admin-listener.ts";
 import type { ReplicaConfiguration } from "../../config/replica-configuration.ts";
-import type { Caller, Identity } from "../../requests/caller.ts";
-import type { FrontEndHandler } from "../../requests/request-handler.ts";
+import { type Caller, type Identity, principalOf } from "../../requests/caller.ts";
+import type { LoginHandler } from "../../requests/request-handler.ts";
 import type { ClientLimits } from "../client-limits.ts";
 import { ClientPool, poolLimitsFor } from "../in-process/client-pool.ts";
 import { handlerConnectors } from "../in-process/handler-connector.ts";
+import { callerWithPassword, unauthorized } from "./basic-login.ts";
 import { headerRefusalOf } from "./header-refusal.ts";
 import { keyRequestOf, toOriginForm } from "./http-request.ts";
 import { getKey, listKeys, writeKey } from "./key-routes.ts";
@@ -41,9 +41,13 @@ const statusByRefusal: { readonly [why: string]: number } = {
   "key too large": 414,
   "value too large": 413,
   "no space": 507,
+  "permission denied": 403,
+  "certificate revoked": 403,
 };
 
 const failureOf = (error: Error, isWrite: boolean): Reply => {
+  if (error instanceof KeyValueError && (error.why === "no user" || error.why === "authentication failed"))
+    return unauthorized(error.why, error.message);
   if (error instanceof KeyValueError) return refusal(statusByRefusal[error.why] ?? 400, error.why, error.message);
   const { why = "unavailable", happened = isWrite ? "maybe" : "no" } = error as { why?: string; happened?: string };
   const body = { why, message: errorText(error), happened };
@@ -86,7 +90,7 @@ type Purpose = "keys" | "lists";
 export interface HttpGatewayOptions {
   readonly configuration: ReplicaConfiguration;
   readonly machineName: string;
-  readonly handler: FrontEndHandler;
+  readonly handler: LoginHandler;
   readonly limits: Partial<ClientLimits> | undefined;
   /** The current members with their client addresses, this replica included. */
   readonly members: () => readonly ClusterMember[];
@@ -205,9 +209,13 @@ export class HttpGateway {
     return null;
   }
 
-  async #answer(caller: Caller, request: IncomingMessage, response: ServerResponse): Promise<Reply> {
+  async #answer(connected: Caller, request: IncomingMessage, response: ServerResponse): Promise<Reply> {
     const asked = keyRequestOf(request);
     if ("status" in asked) return asked;
+    const { authorization } = request.headers;
+    const { logins } = this.#options.handler;
+    const caller = authorization === undefined ? connected : await callerWithPassword(logins, connected, authorization);
+    if ("status" in caller) return caller;
     if (asked.method === "GET") {
       const read = asked.flags.has("prefix")
         ? this.#withClient(caller, "lists", (client) => listKeys(client, asked, this.#options.isUpgraded))
@@ -233,8 +241,7 @@ export class HttpGateway {
     purpose: Purpose,
     work: (client: KeyValueClient) => Promise<Reply>,
   ): Promise<Reply> {
-    const { identity } = caller;
-    const key = `${purpose} ${identity.kind === "anonymous" ? "" : uriOf(identity)}`;
+    const key = `${purpose} ${principalOf(caller)}`;
     return (await this.#clients.use(key, () => this.#openClient(caller), work)) ?? noClient;
   }
 

@@ -1,8 +1,10 @@
-import type { Connector, ReplicaLink } from "../../../client/connection/replica-link.ts";
+import type { Connector, LinkEvents, ReplicaLink } from "../../../client/connection/replica-link.ts";
 import { socketConnector } from "../../../client/connection/socket-connector.ts";
 import { descriptorShortage } from "../../../host/descriptors.ts";
+import { usersFeature } from "../../../host/transport/features.ts";
+import type { LoginRequest } from "../../../wire/login-protocol.ts";
 import type { ReplicaConfiguration } from "../../config/replica-configuration.ts";
-import type { Caller } from "../../requests/caller.ts";
+import { type Caller, principalOf } from "../../requests/caller.ts";
 import type { FrontEndHandler, RelayedConnection, ReplicaRequest } from "../../requests/request-handler.ts";
 import { LocalLink } from "./local-link.ts";
 
@@ -41,6 +43,13 @@ export const handlerConnectors = (
       },
     );
     const connect = await network;
-    return relayedLink(handler, caller, await connect(target, events));
+    const onOpen: LinkEvents["onOpen"] = (features) => {
+      // Without TLS the other replica can't tell that this is a member. It then takes the caller for anonymous.
+      if (security.kind === "tls" && features.includes(usersFeature))
+        link.send({ kind: "act for", principal: principalOf(caller) } satisfies LoginRequest);
+      events.onOpen(features);
+    };
+    const link: ReplicaLink = await connect(target, { ...events, onOpen });
+    return relayedLink(handler, caller, link);
   };
 };

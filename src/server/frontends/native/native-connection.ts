@@ -106,6 +106,8 @@ export class NativeConnection {
     if (!requestShape(value)) throw new Error("invalid message");
     if (request.kind === "query" && request.ids.length !== request.queries.length)
       throw new Error("the number of queries and ids differs");
+    if (request.kind === "act for" && this.#caller.identity.kind !== "member")
+      throw new Error("only a member may act for another caller");
     if (messages === undefined || isOperatorRequest(request)) return request;
     throw new Error("this cluster uses PBFT: read its cluster file with the same release of quorate");
   }

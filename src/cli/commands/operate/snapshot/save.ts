@@ -7,6 +7,7 @@ import { exitUnavailable } from "../../../../runners/exit-code.ts";
 import { readClusterFile } from "../../../../wire/index.ts";
 import { type ClusterFlags, clusterFileOf } from "../../../options/cluster-flags.ts";
 import { standardOutput, writeNewFile } from "../../../options/new-file.ts";
+import { loginOf } from "../../../options/passwords.ts";
 import { ProgressLine } from "../../../terminal/progress.ts";
 import { complain, print, printJson } from "../../../terminal/terminal.ts";
 import { snapshotJson, snapshotText, transferText } from "./snapshot-file.ts";
@@ -59,6 +60,7 @@ export const save = async (path: string, flags: SaveFlags): Promise<number> => {
     consistency: flags.serializable === true ? "serializable" : "linearizable",
     timeoutMs: flags.timeout * 1_000,
     member: flags.member,
+    ...(await loginOf(flags)),
   };
   if (path === "-") {
     if (process.stdout.isTTY || flags.json === true)

@@ -10,6 +10,7 @@ import { type ClusterFlags, clusterFileOf } from "../../../options/cluster-flags
 import { addClusterOptions, timeoutOption } from "../../../options/cluster-options.ts";
 import type { Finish } from "../../../options/common-options.ts";
 import { standardOutput, writeNewFile } from "../../../options/new-file.ts";
+import { loginOf } from "../../../options/passwords.ts";
 import { revisionOption } from "../../../options/restore-floor.ts";
 import { complain, print, printJson } from "../../../terminal/terminal.ts";
 import { importBackup } from "./import-backup.ts";
@@ -50,6 +51,7 @@ const exportKeys = async (flags: ExportFlags): Promise<number> => {
     prefix,
     consistency: serializable ? "serializable" : "linearizable",
     timeoutMs: timeout * 1_000,
+    ...(await loginOf(flags)),
   };
   if (out === undefined) {
     await exportBackup(options, standardOutput);
@@ -88,6 +90,7 @@ const importKeys = async (path: string, flags: ImportFlags): Promise<number> => 
     await using client = await KeyValueClient.open({
       cluster: clusterFileOf(flags),
       timeoutMs: flags.timeout * 1_000,
+      ...(await loginOf(flags)),
     });
     const target = await inspectTarget(client, readClusterFile(clusterFileOf(flags)).cluster);
     const restores = isRestore(target, backup.header, flags);

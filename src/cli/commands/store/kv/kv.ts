@@ -109,7 +109,7 @@ const newline = Buffer.from("\n");
 const listKeys = async (client: KeyValueClient, prefix: string, flags: GetFlags): Promise<number> => {
   const { revision } = flags;
   // This enables old revisions, or says why the cluster has none.
-  if (revision !== undefined) await client.range("\0", { revision, countOnly: true });
+  if (revision !== undefined) await client.range(prefix || "\0", { revision, countOnly: true });
   const request = {
     ...prefixKeys(bytesOf(Buffer.from(prefix))),
     limit: flags.limit ?? 0,

@@ -8,12 +8,11 @@ import type { EtcdAnswer, EtcdCommand, EtcdQuery, EtcdResult } from "../../../..
 import type { ClusterMember } from "../../../../wire/cluster-file.ts";
 import type { ReplicaConfiguration } from "../../../config/replica-configuration.ts";
 import type { MemberUrls } from "../../../replica/member-urls.ts";
-import type { Caller } from "../../../requests/caller.ts";
-import type { FrontEndHandler } from "../../../requests/request-handler.ts";
+import { type Caller, principalOf } from "../../../requests/caller.ts";
+import type { LoginHandler } from "../../../requests/request-handler.ts";
 import { ClientPool, poolLimitsFor } from "../../in-process/client-pool.ts";
 import { handlerConnectors } from "../../in-process/handler-connector.ts";
 import type { Call } from "../call.ts";
-import { callerKeyOf } from "../callers.ts";
 import type { Output } from "../service.ts";
 import { canceled, notUpgraded, stopped, timedOut, tooManyRequests } from "../statuses.ts";
 import { LocalReads, requestMsMax } from "./local-reads.ts";
@@ -21,7 +20,7 @@ import { LocalReplica } from "./local-replica.ts";
 
 export interface BackendOptions {
   readonly configuration: ReplicaConfiguration;
-  readonly handler: FrontEndHandler;
+  readonly handler: LoginHandler;
   /** The current members with their client addresses, this replica included. */
   readonly members: () => readonly ClusterMember[];
   /** False while a member is known to run an older release. */
@@ -129,7 +128,7 @@ export class Backend {
 
   /** Runs `work` with the caller's client of the cluster, which follows the leader. */
   async withClient<T>(caller: Caller, work: (client: StoreConnection) => Promise<T>): Promise<T> {
-    const result = await this.#clients.use(callerKeyOf(caller), () => this.#openClient(caller), work);
+    const result = await this.#clients.use(principalOf(caller), () => this.#openClient(caller), work);
     if (result === null) throw tooManyRequests;
     return result;
   }
@@ -157,7 +156,7 @@ export class Backend {
 
   #read(query: EtcdQuery, consistency: Consistency, caller: Caller): Promise<EtcdResult> {
     if (this.#isClosed) throw stopped;
-    const key = callerKeyOf(caller);
+    const key = principalOf(caller);
     const reads = this.#reads.get(key) ?? this.#openReads(key, caller);
     return new Promise((onPart, onFailure) => reads.add({ query, consistency, onPart, onFailure }));
   }

@@ -1,5 +1,8 @@
 import type { Backend } from "../backend/backend.ts";
 import type { Service } from "../service.ts";
+import type { Tokens } from "../tokens.ts";
+import { authService } from "./auth.ts";
+import { guarded } from "./auth-guard.ts";
 import { clusterService } from "./cluster.ts";
 import { electionService } from "./election.ts";
 import { kvService } from "./kv.ts";
@@ -9,12 +12,14 @@ import { maintenanceService } from "./maintenance.ts";
 import { watchService } from "./watch/watch.ts";
 
 /** All methods of the API. */
-export const allServices = (backend: Backend, progressMs: number): Service => ({
-  ...kvService(backend),
-  ...leaseService(backend),
-  ...watchService(backend, progressMs),
-  ...lockService(backend),
-  ...electionService(backend),
-  ...clusterService(backend),
-  ...maintenanceService(backend),
-});
+export const allServices = (backend: Backend, progressMs: number, tokens: Tokens): Service =>
+  guarded(backend, {
+    ...authService(backend, tokens),
+    ...kvService(backend),
+    ...leaseService(backend),
+    ...watchService(backend, progressMs),
+    ...lockService(backend),
+    ...electionService(backend),
+    ...clusterService(backend),
+    ...maintenanceService(backend),
+  });

@@ -2,6 +2,7 @@ import type Long from "long";
 import { OperatorError } from "../../../../client/service-errors.ts";
 import type { Configuration } from "../../../../consensus/raft/index.ts";
 import type { NodeId } from "../../../../model/index.ts";
+import { isAccessRefusal } from "../../../../replication/access-control.ts";
 import { membersIn } from "../../../replica/member-registry.ts";
 import { type Backend, probe, type StoreConnection } from "../backend/backend.ts";
 import type { Call } from "../call.ts";
@@ -9,6 +10,7 @@ import { etcdStatus, noLeader, outcomeUnknown, ownStatus, type Status, statusOfR
 
 const statusOfOperation = ({ why, happened, message }: OperatorError): Status => {
   if (happened !== "no") return outcomeUnknown;
+  if (isAccessRefusal(why)) return statusOfRefusal({ why });
   if (why === "no leader") return noLeader;
   if (why === "lags")
     return etcdStatus("failedPrecondition", "can only promote a learner member which is in sync with leader");

@@ -1,9 +1,10 @@
 import { createHash } from "node:crypto";
+import { isAccessRefusal } from "../../../../replication/access-control.ts";
 import { etcdPaddingAfter } from "../../../../wire/snapshot-format.ts";
 import type { SnapshotResponse } from "../../../../wire/snapshot-protocol.ts";
 import type { Backend } from "../backend/backend.ts";
 import type { Method } from "../service.ts";
-import { canceled, ownStatus, type Status } from "../statuses.ts";
+import { canceled, ownStatus, type Status, statusOfRefusal } from "../statuses.ts";
 import { etcdVersion } from "../version.ts";
 
 /** A replica sends only a few snapshots at a time, and each keeps an old state. */
@@ -12,6 +13,7 @@ const stallMsMax = 60_000;
 const stalled = ownStatus("unavailable", `the snapshot has made no progress for ${stallMsMax / 1_000} s`);
 
 const statusOfSnapshot = ({ why, detail }: SnapshotResponse & { readonly kind: "snapshot refused" }): Status => {
+  if (isAccessRefusal(why)) return statusOfRefusal({ why });
   if (why === "busy") return ownStatus("resourceExhausted", "this replica sends too many snapshots: ask another one");
   if (why === "not ready") return ownStatus("unavailable", "this replica is still catching up: ask another one");
   return ownStatus("internal", `the snapshot failed: ${detail ?? why}`);

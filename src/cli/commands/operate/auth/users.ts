@@ -1,0 +1,58 @@
+import type { Command } from "commander";
+import { type AccessChange, operatorRole } from "../../../../store/auth/access-types.ts";
+import { hashPassword } from "../../../../wire/passwords.ts";
+import { clientCommand } from "../../../options/cluster-options.ts";
+import type { Finish } from "../../../options/common-options.ts";
+import { readNewPassword } from "../../../options/passwords.ts";
+import { change, show } from "./access-requests.ts";
+
+const newPasswordHelp = "It asks for the password, or reads one line from the standard input. Only a hash is sent.";
+
+const withNewPassword = (kind: "add user" | "set password", user: string) => async (): Promise<AccessChange> => ({
+  kind,
+  user,
+  password: await hashPassword(await readNewPassword(user)),
+});
+
+export const declareUsers = (users: Command, finish: Finish): void => {
+  const command = (name: string, summary: string): Command =>
+    clientCommand(users, name, summary).argument("<USER>", "the name of the user");
+  command("add", "add a user")
+    .description(`Adds a user without roles. ${newPasswordHelp}`)
+    .option("--no-password", "the user has only certificates with its name")
+    .action(async (user, flags) => {
+      const what = flags.password
+        ? withNewPassword("add user", user)
+        : ({ kind: "add user", user, password: null } as const);
+      finish(await change(flags, what, `user ${user} was added`));
+    });
+  command("delete", "delete a user, and end its watches").action(async (user, flags) =>
+    finish(await change(flags, { kind: "delete user", user }, `user ${user} was deleted`)),
+  );
+  command("password", "set a password, and end the logins with the old one")
+    .description(`Sets the password of a user. ${newPasswordHelp}`)
+    .action(async (user, flags) =>
+      finish(await change(flags, withNewPassword("set password", user), `user ${user} has a new password`)),
+    );
+  command("grant", "give a user a role")
+    .argument(
+      "<ROLE>",
+      `a role that was added; or root, which may do everything; or ${operatorRole}, which may change members, save snapshots and compact`,
+    )
+    .action(async (user, role, flags) =>
+      finish(await change(flags, { kind: "grant role", user, role }, `user ${user} has the role ${role}`)),
+    );
+  command("revoke", "take a role from a user")
+    .argument("<ROLE>", "the name of the role")
+    .action(async (user, role, flags) =>
+      finish(await change(flags, { kind: "revoke role", user, role }, `user ${user} no longer has the role ${role}`)),
+    );
+  command("get", "list the roles of a user").action(async (user, flags) =>
+    finish(
+      await show(flags, { kind: "user", user }, ({ roles, hasPassword }) => [{ user, roles, hasPassword }, roles]),
+    ),
+  );
+  clientCommand(users, "list", "list the users").action(async (flags) =>
+    finish(await show(flags, { kind: "users" }, (facts) => [{ users: facts.users }, facts.users])),
+  );
+};

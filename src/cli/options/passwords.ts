@@ -1,0 +1,57 @@
+// Passwords are never arguments: other users of the machine can read those.
+import { readFileSync } from "node:fs";
+import { createInterface } from "node:readline";
+import { Writable } from "node:stream";
+import type { LoginOptions } from "../../client/client-options.ts";
+import { usage } from "../../runners/cli-error.ts";
+import type { ClusterFlags } from "./cluster-flags.ts";
+
+/** Reads a line from the standard input. A terminal shows the prompt, but not what is typed. */
+const readLine = (prompt: string): Promise<string> =>
+  new Promise((resolve) => {
+    const terminal = process.stdin.isTTY === true;
+    const output = new Writable({ write: (_bytes, _encoding, done) => done() });
+    const lines = createInterface({ input: process.stdin, output, terminal });
+    if (terminal) process.stderr.write(prompt);
+    lines.once("line", (line) => {
+      resolve(line);
+      lines.close();
+    });
+    lines.once("SIGINT", () => {
+      lines.close();
+      process.kill(process.pid, "SIGINT");
+    });
+    lines.once("close", () => {
+      if (terminal) process.stderr.write("\n");
+      resolve("");
+    });
+  });
+
+const firstLineOf = (path: string): string => {
+  try {
+    return readFileSync(path, "utf8").split(/\r?\n/)[0]!;
+  } catch (error) {
+    throw usage(`--password-file ${path} cannot be read: ${(error as Error).message}`);
+  }
+};
+
+/** The client's options for `--user`. @throws CliError if there is no password. */
+export const loginOf = async ({ user, passwordFile }: ClusterFlags): Promise<LoginOptions> => {
+  if (user === undefined && passwordFile !== undefined) throw usage("--password-file needs --user");
+  if (user === undefined) return {};
+  const password = passwordFile === undefined ? process.env["QUORATE_PASSWORD"] : firstLineOf(passwordFile);
+  if (password !== undefined) return { user, password };
+  // The standard input may carry a value or a transaction.
+  if (process.stdin.isTTY !== true)
+    throw usage("--user needs a password: set QUORATE_PASSWORD, or give --password-file");
+  return { user, password: await readLine(`Password of ${user}: `) };
+};
+
+/** Asks twice at a terminal, and otherwise takes the first line of the standard input. @throws CliError. */
+export const readNewPassword = async (user: string): Promise<string> => {
+  const password = await readLine(`New password of ${user}: `);
+  if (password === "") throw usage("the new password is empty: type it, or write it to the standard input");
+  if (process.stdin.isTTY === true && (await readLine("Repeat it: ")) !== password)
+    throw usage("the passwords differ; nothing was changed");
+  return password;
+};

@@ -1,0 +1,15 @@
+/*
+ * A session caches answers, and its sequence numbers decide which commands are applied. So under access control it belongs
+ * to the user who opened it. To other users it looks expired.
+ */
+import type { Principal } from "../access-control.ts";
+import type { Host, Settings } from "./host-options.ts";
+
+/** Older releases record no owner, so owners start with the first epoch. Otherwise replicas would disagree about them. */
+export const recordOwner = (s: Host, { machine }: Settings, session: number, principal?: Principal): void => {
+  if (machine.access !== undefined && s.timeline !== null)
+    s.sessions.get(session)!.owner = machine.access.ownerOf(s.data, principal);
+};
+
+export const isForeign = (s: Host, { machine: { access } }: Settings, session: number, by?: Principal): boolean =>
+  access?.isEnabled(s.data) === true && s.sessions.get(session)?.owner !== access.ownerOf(s.data, by);

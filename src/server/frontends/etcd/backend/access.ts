@@ -1,0 +1,52 @@
+// Requests about users and roles take the same way as other commands and queries, but have types of their own.
+import type {
+  AccessAnswer,
+  AccessChange,
+  AccessCommand,
+  AccessQuery,
+  AccessQuestion,
+  AccessResult,
+} from "../../../../store/auth/access-types.ts";
+import { type Caller, principalOf } from "../../../requests/caller.ts";
+import { accepted, noLeader, statusOfRefusal } from "../statuses.ts";
+import type { Backend } from "./backend.ts";
+
+/** A replica with a stalled disk must still report its status. */
+const localMsMax = 250;
+
+/** Returns the revision of the store. @throws Status. */
+export const changeAccess = async (backend: Backend, change: AccessChange, caller: Caller): Promise<number> => {
+  const command: AccessCommand = { kind: "access", change };
+  return accepted("access", (await backend.execute(command as never, { caller })) as AccessAnswer).revision;
+};
+
+/** @throws Status. */
+export const askAccess = async <Question extends AccessQuestion>(
+  backend: Backend,
+  question: Question,
+  caller: Caller,
+): Promise<AccessResult<Question> & { readonly kind: "access" }> => {
+  const query: AccessQuery = { kind: "access", question };
+  const result = (await backend.query(query as never, "linearizable", { caller })) as AccessResult<Question>;
+  if (result.kind === "refused") throw statusOfRefusal(result);
+  return result;
+};
+
+/**
+ * Asks the store for a right before a method runs. The local state suffices to pass, since whatever reads keys or changes
+ * the cluster is checked again. Members and status need no leader, and native clients see them in any case.
+ *
+ * @throws Status.
+ */
+export const requireRight = async (
+  backend: Backend,
+  act: (AccessQuestion & { readonly kind: "may" })["act"],
+  caller: Caller,
+): Promise<void> => {
+  const { questions } = backend.options.handler;
+  const local = await questions.ask({ kind: "may", act }, principalOf(caller), "serializable", localMsMax);
+  if (local === null ? act === "connect" : local.kind === "access") return;
+  const result = (await questions.ask({ kind: "may", act }, principalOf(caller), "linearizable")) ?? local;
+  if (result === null) throw noLeader;
+  accepted("access", result);
+};

@@ -1,0 +1,83 @@
+import { createHmac, randomBytes } from "node:crypto";
+import type { Login, PasswordHash } from "../../store/auth/access-types.ts";
+import { passwordIdOf, replicaPrincipal, wrongLogin } from "../../store/auth/principal.ts";
+import { hashPassword, matchesHash } from "../../wire/passwords.ts";
+import type { AccessQuestions } from "./access-questions.ts";
+
+/** About three seconds of work. */
+const waitingMax = 64;
+const rememberedMax = 10_000;
+
+export type LoginOutcome =
+  | { readonly kind: "accepted"; readonly login: Login }
+  /** The store refuses this login, if access control is enabled. */
+  | { readonly kind: "wrong password"; readonly login: Login; readonly isEnabled: boolean }
+  /** The replica has no leader, or too many passwords to hash. */
+  | { readonly kind: "unavailable"; readonly why: "no leader" | "overloaded" };
+
+/** Checked in place of a missing password, so that the response time does not tell which users exist. */
+const absentHash = `scrypt$${"0".repeat(22)}$${"0".repeat(43)}`;
+
+/** Hashes and checks passwords. They never leave this process, and only keyed digests of them stay in its memory. */
+export class Logins {
+  readonly #questions: Pick<AccessQuestions, "ask">;
+  readonly #key = randomBytes(32);
+  /** Pending and successful checks, oldest first. HTTP callers send their password with every request. */
+  readonly #checks = new Map<string, Promise<boolean | null>>();
+  #lastJob: Promise<unknown> = Promise.resolve();
+  #waiting = 0;
+
+  constructor(questions: Pick<AccessQuestions, "ask">) {
+    this.#questions = questions;
+  }
+
+  /** Null if too many passwords are waiting. */
+  hash(password: string): Promise<PasswordHash | null> {
+    return this.#inTurn(() => hashPassword(password));
+  }
+
+  /**
+   * The local state suffices to accept a password, since the store checks with each request that it is still the user's.
+   * Only the current state can show that it is wrong.
+   */
+  async check(user: string, password: string): Promise<LoginOutcome> {
+    const question = { kind: "password", user } as const;
+    let refuted: PasswordHash | null = null;
+    let isEnabled = false;
+    for (const consistency of ["serializable", "linearizable"] as const) {
+      const stored = await this.#questions.ask(question, replicaPrincipal, consistency);
+      if (stored === null) return { kind: "unavailable", why: "no leader" };
+      if (stored.kind === "refused") break;
+      isEnabled = stored.isEnabled;
+      const hash: PasswordHash | null = stored.password ?? (isEnabled ? absentHash : null);
+      if (hash === null || hash === refuted) continue;
+      const matches = await this.#matches(password, hash);
+      if (matches === null) return { kind: "unavailable", why: "overloaded" };
+      if (matches) return { kind: "accepted", login: { user, passwordId: passwordIdOf(hash) } };
+      refuted = hash;
+    }
+    return { kind: "wrong password", login: wrongLogin, isEnabled };
+  }
+
+  async #matches(password: string, hash: PasswordHash): Promise<boolean | null> {
+    const digest = createHmac("sha256", this.#key).update(hash).update(password).digest("base64");
+    const known = this.#checks.get(digest);
+    if (known !== undefined) return known;
+    const check = this.#inTurn(() => matchesHash(password, hash));
+    this.#checks.set(digest, check);
+    const matches = await check;
+    if (matches !== true) this.#checks.delete(digest);
+    else if (this.#checks.size > rememberedMax) this.#checks.delete(this.#checks.keys().next().value!);
+    return matches;
+  }
+
+  /** One job runs at a time, because the writes of the log need the same pool of threads. */
+  async #inTurn<T>(job: () => Promise<T>): Promise<T | null> {
+    if (this.#waiting >= waitingMax) return null;
+    this.#waiting++;
+    // Without memory for scrypt the replica counts as overloaded.
+    const result = this.#lastJob.then(job).catch(() => null);
+    this.#lastJob = result;
+    return await result.finally(() => this.#waiting--);
+  }
+}

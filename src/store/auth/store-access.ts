@@ -1,0 +1,60 @@
+import type { AccessControl, Principal } from "../../replication/access-control.ts";
+import type { KeyValueState } from "../kv/key-value-state.ts";
+import { isAccessCommand, isAccessQuery } from "./access-shapes.ts";
+import { type Access, noAccess } from "./access-state.ts";
+import type { AccessAnswer, AccessRefused, AccessResult } from "./access-types.ts";
+import { changedAccess, factsOf, questionRefusal } from "./management.ts";
+import { permits } from "./permits.ts";
+import { rightsOf } from "./rights.ts";
+
+const accessOf = ({ coordination }: KeyValueState): Access => coordination?.access ?? noAccess;
+
+const refused = ({ revision }: KeyValueState, why: AccessRefused["why"]): AccessRefused => ({
+  kind: "refused",
+  why,
+  revision,
+});
+
+const isAboutAccess = (request: unknown): boolean => (request as { readonly kind?: unknown } | null)?.kind === "access";
+
+/** Refuses a request on keys, leases or the history. Returns null if it is permitted. */
+const guard = (state: KeyValueState, request: unknown, principal: Principal | undefined): AccessRefused | null => {
+  const { rules } = accessOf(state);
+  if (!rules.isEnabled) return null;
+  const rights = rightsOf(rules, principal);
+  if (rights.refusal !== null) return refused(state, rights.refusal);
+  const isPermitted = rights.isRoot || permits(request, rights, state.coordination!.leases);
+  return isPermitted ? null : refused(state, "permission denied");
+};
+
+/** Users and roles for the store. A malformed request about them reaches the store, which refuses it like any other. */
+export const storeAccess: AccessControl<KeyValueState, unknown, AccessAnswer, unknown, AccessResult> = {
+  command(state, command, principal) {
+    const { coordination, revision } = state;
+    if (!isAboutAccess(command) || !isAccessCommand(command) || !coordination) return guard(state, command, principal);
+    const before = accessOf(state);
+    const access = changedAccess(before, command.change, rightsOf(before.rules, principal), coordination.timeMs);
+    if (typeof access === "string") return refused(state, access);
+    if (access !== before) coordination.access = access;
+    return { kind: "access", revision };
+  },
+  query(state, query, principal) {
+    if (!isAboutAccess(query) || !isAccessQuery(query)) return guard(state, query, principal);
+    const access = accessOf(state);
+    const why = questionRefusal(access, query.question, rightsOf(access.rules, principal));
+    if (why !== null) return refused(state, why);
+    const facts = factsOf(access, query.question, state.coordination?.timeMs ?? 0);
+    return typeof facts === "string" ? refused(state, facts) : { kind: "access", revision: state.revision, ...facts };
+  },
+  backupRefusal(state, principal) {
+    const { rules } = accessOf(state);
+    const { refusal, isOperator } = rightsOf(rules, principal);
+    return !rules.isEnabled || isOperator ? null : (refusal ?? "permission denied");
+  },
+  ownerOf: (state, principal) => rightsOf(accessOf(state).rules, principal).owner,
+  isEnabled: (state) => accessOf(state).rules.isEnabled,
+  version(state) {
+    const { isEnabled, version } = accessOf(state).rules;
+    return isEnabled ? version : 0;
+  },
+};

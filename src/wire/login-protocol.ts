@@ -1,0 +1,17 @@
+import type { Principal } from "../replication/index.ts";
+
+/** Changes who the later requests of a connection are from. Only for replicas that announce `usersFeature`. */
+export type LoginRequest =
+  /** Gets a `LoginResponse`. */
+  | { readonly kind: "log in"; readonly user: string; readonly password: string }
+  /** From a member that relays the requests of one of its own callers. It gets no response. */
+  | { readonly kind: "act for"; readonly principal: Principal };
+
+/**
+ * After a wrong password the connection stays open, and the store refuses its requests if access control is enabled.
+ * `unavailable`: the replica could not check the password, and the connection is as before.
+ */
+export interface LoginResponse {
+  readonly kind: "login";
+  readonly outcome: "accepted" | "wrong password" | "unavailable";
+}

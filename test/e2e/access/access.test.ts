@@ -1,0 +1,168 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { KeyValueClient } from "../../../src/client/index.ts";
+import { readReplicaConfiguration } from "../../../src/server/index.ts";
+import type { AccessChange } from "../../../src/store/auth/access-types.ts";
+import { hashPassword } from "../../../src/wire/passwords.ts";
+import { EtcdClient } from "../../support/etcd-client.ts";
+import { LocalReplicas } from "../service/local-replicas.ts";
+import { RawClient } from "./raw-client.ts";
+import { password, SecuredCluster } from "./secured-cluster.ts";
+
+const key = Buffer.from("app/a");
+const put = { kind: "put", key: "app/a", value: "1", previous: true };
+
+describe("a cluster with access control", () => {
+  let cluster: SecuredCluster;
+  beforeAll(async () => {
+    cluster = await SecuredCluster.start();
+  }, 60_000);
+  afterAll(() => cluster[Symbol.asyncDispose]());
+
+  const etcdAt = (member: number, name: "stranger" | "reader" = "stranger") =>
+    EtcdClient.of(cluster.local.cluster, member, cluster.filesOf(name));
+
+  it("serves a client with a password, locks included, and tells one with a wrong password why not", async () => {
+    await using writer = await cluster.client("stranger", { user: "writer", password });
+    await cluster.change({
+      kind: "grant permission",
+      role: "both",
+      key: "_locks/own/",
+      end: "_locks/own0",
+      allows: "readwrite",
+    });
+    const lock = await writer.lock("own");
+    await writer.put("app/a", "1");
+    await expect(writer.put("other", "1")).rejects.toMatchObject({ code: "KEY_VALUE", why: "permission denied" });
+    await expect(writer.lock("other")).rejects.toMatchObject({ why: "permission denied" });
+    await expect(writer.connection.transferLeadership(1)).rejects.toMatchObject({ why: "permission denied" });
+    await cluster.change({ kind: "revoke permission", role: "both", key: "_locks/own/", end: "_locks/own0" });
+    await vi.waitUntil(() => lock.signal.aborted, 10_000);
+    await using wrong = await cluster.client("root", { user: "writer", password: "wrong" });
+    await expect(wrong.get("app/a")).rejects.toThrow("the user name or the password is wrong");
+    await expect(wrong.lease()).rejects.toMatchObject({ why: "authentication failed" });
+  });
+
+  it("ends quiet watches when their right, role, user or certificate goes, and no others", async () => {
+    const [user, role, serial] = ["reader", "reads", cluster.serialOf("reader")];
+    const range = { role, key: "app/", end: "app0" };
+    const grant = { kind: "grant role", user, role } as const;
+    const cases: readonly (readonly [string, AccessChange, ...AccessChange[]])[] = [
+      [
+        "permission denied",
+        { kind: "revoke permission", ...range },
+        { kind: "grant permission", ...range, allows: "read" },
+      ],
+      ["permission denied", { kind: "revoke role", user, role }, grant],
+      ["permission denied", { kind: "delete user", user }, { kind: "add user", user, password: null }, grant],
+      ["certificate revoked", { kind: "revoke certificate", serial }, { kind: "reinstate certificate", serial }],
+    ];
+    await using root = await cluster.client("root");
+    await using reader = await cluster.client("reader");
+    using etcd = etcdAt(await cluster.withRole("follower"), "reader");
+    const fromRevision = (await root.put("app/a", "first")) + 1;
+    const bystander = root.watch("app/a", { fromRevision })[Symbol.asyncIterator]();
+    for (const [why, removal, ...repair] of cases) {
+      const native = reader.watch("app/b", { fromRevision: await root.put("app/b", why) })[Symbol.asyncIterator]();
+      await native.next();
+      const stream = etcd.open("Watch").send({ create_request: { key } });
+      expect(await stream.next()).toMatchObject({ created: true, canceled: false });
+      const ended = expect(native.next()).rejects.toMatchObject({ why });
+      await cluster.change(removal);
+      await ended;
+      expect(await stream.next()).toMatchObject({ canceled: true, cancel_reason: expect.stringMatching(/denied$/) });
+      await cluster.change(...repair);
+    }
+    await root.put("app/a", "last");
+    expect((await bystander.next()).done).toBe(false);
+  });
+
+  it("keeps other users from reading, using or closing a session, also through a follower", async () => {
+    using owner = await cluster.raw("root", await cluster.withRole("leader"));
+    const answer = await owner.execute(put);
+    for (const name of ["blind", "thief"] as const) {
+      using other = await cluster.raw(name, await cluster.withRole("follower"));
+      for (const sequence of [0, 1])
+        expect(await other.run(put, owner.session!, sequence)).toEqual({ kind: "refused", why: "session expired" });
+      other.send({ kind: "close", session: owner.session });
+      await other.execute(put);
+    }
+    expect(await owner.run(put, owner.session!, 0)).toEqual({ kind: "answer", answer });
+  });
+
+  it("lets no client name its own principal", async () => {
+    const [leader, principal] = [await cluster.withRole("leader"), "tls///root"];
+    using first = await cluster.raw("idle", leader);
+    const query = { kind: "query", ids: [1], queries: [{ key: "a" }], consistency: "linearizable", principal };
+    expect((await first.ask(query)).results).toMatchObject([{ why: "permission denied" }]);
+    expect(await first.run(put, 1, 0, { principal })).toEqual({ kind: "ended" });
+    using second = await cluster.raw("idle", leader);
+    expect(await second.ask({ kind: "act for", principal })).toEqual({ kind: "ended" });
+  });
+
+  it("shows the hash of the state only to operators", async () => {
+    await using idle = await cluster.client("idle");
+    await using operator = await cluster.client("operator");
+    expect((await idle.connection.status()).get(0)).toMatchObject({ stateHash: null, endpoints: { length: 3 } });
+    expect((await operator.connection.status()).get(0)).toMatchObject({ stateHash: expect.any(Number) });
+  });
+
+  it("refuses forged tokens without writing to the log", async () => {
+    const leader = await cluster.withRole("leader");
+    using etcd = etcdAt(leader);
+    const commit = () => cluster.local.servers.get(leader)!.status().commit;
+    const before = commit();
+    for (let at = 0; at < 50; at++)
+      await expect(etcd.call("Put", { key }, { token: `forged${at}` })).rejects.toMatchObject({ code: 16 });
+    // The service time, and the end of earlier tests' sessions, may add a few entries.
+    expect(commit() - before).toBeLessThan(10);
+  });
+
+  it("accepts a token at every replica and after restarts, until the password changes, and stores neither", async () => {
+    using first = etcdAt(await cluster.withRole("leader"));
+    const { token } = await first.call("Authenticate", { name: "writer", password });
+    using asRoot = EtcdClient.of(cluster.local.cluster, 0, cluster.filesOf("root"));
+    await asRoot.call("UserAdd", { name: "third", password: "never on disk" });
+    for (const id of [0, 1, 2]) await cluster.local.stopOne(id);
+    for (const id of [0, 1, 2]) await cluster.local.startOne(id);
+    cluster.root = await cluster.raw("root", await cluster.withRole("leader"));
+    for (const id of [0, 1, 2]) {
+      using etcd = etcdAt(id);
+      await etcd.call("Put", { key }, { authorization: `Bearer ${token}` });
+      await expect(etcd.call("Put", { key })).rejects.toMatchObject({ code: 7 });
+    }
+    await cluster.change({ kind: "set password", user: "writer", password: await hashPassword(password) });
+    using etcd = etcdAt(1);
+    await expect(etcd.call("Range", { key }, { token })).rejects.toThrow("etcdserver: invalid auth token");
+    const { directory } = readReplicaConfiguration(cluster.local.cluster.replicaFiles.get(0)!);
+    const disk = readdirSync(directory, { recursive: true, withFileTypes: true })
+      .flatMap((entry) => (entry.isFile() ? readFileSync(join(entry.parentPath, entry.name), "latin1") : []))
+      .join();
+    expect([password, token, "never on disk", "third"].filter((text) => disk.includes(text))).toEqual(["third"]);
+  }, 60_000);
+});
+
+it("asks for a password on a listener without TLS", async () => {
+  await using cluster = await SecuredCluster.start(1, "plain");
+  using etcd = EtcdClient.of(cluster.local.cluster);
+  await expect(etcd.call("Range", { key })).rejects.toThrow("etcdserver: user name is empty");
+  await expect(etcd.call("Authenticate", { name: "root", password: "" })).rejects.toThrow(
+    "invalid user ID or password",
+  );
+  const { token } = await etcd.call("Authenticate", { name: "writer", password }, { token: "old" });
+  await etcd.call("Put", { key }, { token });
+  await cluster.change({ kind: "disable" });
+  await etcd.call("Put", { key: Buffer.from("other") }, { token: "old" });
+  await expect(etcd.call("Authenticate", { name: "writer", password })).rejects.toThrow(
+    "authentication is not enabled",
+  );
+});
+
+it("can't be enabled in a cluster without TLS, where a password does no harm", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1 });
+  await using client = await KeyValueClient.open({ cluster: local.cluster.clusterFile, user: "ann", password });
+  await client.put("a", "1");
+  using raw = await RawClient.open({ kind: "open" }, 0, local.servers.get(0)!.clientAddress);
+  expect(await raw.execute({ kind: "access", change: { kind: "enable" } })).toMatchObject({ why: "needs tls" });
+});

@@ -1,0 +1,18 @@
+import { expect, it } from "vitest";
+import { methodNames } from "../../../src/server/frontends/etcd/schema/methods.ts";
+import { guardedKinds } from "../../../src/store/auth/permits.ts";
+import { rows } from "./rows.ts";
+import { runTable } from "./table.ts";
+
+// The types in `rows.ts` demand a row for each operator request, and for each change of and question about users.
+it("has a row for each method of etcd, and for each kind of request to the store", () => {
+  expect(new Set(rows.flatMap(({ etcd }) => etcd?.[0] ?? []))).toEqual(new Set(methodNames));
+  const natives = JSON.stringify(rows.map(({ native }) => native));
+  expect(guardedKinds.filter((kind) => !natives.includes(`"kind":"${kind}"`))).toEqual([]);
+});
+
+it("permits and refuses a sample of the table of operations, protocols and users", async () => {
+  const { faults, permitted, refused } = await runTable((cell) => cell % 17 === 0);
+  expect(faults).toEqual([]);
+  expect(Math.min(permitted, refused)).toBeGreaterThan(40);
+}, 120_000);
