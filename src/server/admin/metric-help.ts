@@ -13,6 +13,8 @@ export const counterHelp = {
   syncs: "Batches written and synced to the log.",
   clientMessages: "Messages received from clients.",
   clientsRefused: "Client connections that were refused or closed with an error.",
+  etcdCalls: "Calls of the etcd API that have begun.",
+  etcdCallsAborted: "Calls of the etcd API that were aborted because pending messages reached their limit.",
 } as const;
 
 /** The HELP lines of the gauges. */
@@ -30,8 +32,11 @@ export const gaugeHelp = {
   eventLoopDelayMsMax: "Longest delay of the event loop since the maxima were reset.",
   eventLoopDelayMsP99: "99th percentile of the delay of the event loop since the maxima were reset.",
   clients: "Connected clients.",
+  etcdConnections: "Connections to the etcd address.",
+  etcdCallsPending: "Calls of the etcd API that have not ended, including streams.",
+  etcdPendingBytes: "Incomplete requests and unread responses of the etcd API.",
   snapshotSaves: "Snapshot files that are being sent to operators.",
-  certificateExpiresSeconds: "Unix time at which the certificate or its authority expires.",
+  certificateExpiresSeconds: "Unix time at which the first certificate or authority expires.",
   spaceLow: "1 if the disk is nearly full, else 0.",
   role: "0 follower, 1 pre-candidate, 2 candidate, 3 leader.",
   isLeader: "1 if this replica is the leader, else 0.",

@@ -5,8 +5,17 @@ import type { ReplicaStatus } from "../../replication/index.ts";
 import { packageVersion } from "../../wire/package-version.ts";
 import { counterHelp, gaugeHelp, storeCountHelp } from "./metric-help.ts";
 
+/** Metrics of the etcd listener. */
+export interface EtcdMetrics {
+  readonly etcdConnections: number;
+  readonly etcdCalls: number;
+  readonly etcdCallsPending: number;
+  readonly etcdCallsAborted: number;
+  readonly etcdPendingBytes: number;
+}
+
 /** Metrics of a replica, in addition to those of its host. */
-export interface ServiceMetrics {
+export interface ServiceMetrics extends Partial<EtcdMetrics> {
   readonly clients: number;
   readonly clientMessages: number;
   readonly clientsRefused: number;

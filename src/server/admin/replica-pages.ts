@@ -9,8 +9,7 @@ const diskMsMax = 3_000;
 
 type ObservedReplica = Pick<ReplicaNode, "host" | "status" | "isSpaceLow" | "removedBy">;
 
-export interface FrontEndMetrics
-  extends Pick<ServiceMetrics, "clients" | "clientMessages" | "clientsRefused" | "snapshotSaves"> {
+export interface FrontEndMetrics extends Omit<ServiceMetrics, "certificateExpiresSeconds" | "spaceLow"> {
   /** Null without TLS. */
   readonly certificateExpiresAtMs: number | null;
 }

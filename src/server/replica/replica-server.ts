@@ -5,8 +5,8 @@ import { renewalText } from "../../host/tls/renewal-text.ts";
 import type { NodeId } from "../../model/index.ts";
 import type { ReplicaStatus } from "../../replication/index.ts";
 import { keyValueMachine } from "../../store/index.ts";
-import type { AdminListener } from "../admin/admin-listener.ts";
-import { replicaPages } from "../admin/replica-pages.ts";
+import type { AdminListener, AdminPages } from "../admin/admin-listener.ts";
+import { type FrontEndMetrics, replicaPages } from "../admin/replica-pages.ts";
 import { checkReplicaServer } from "../config/check-options.ts";
 import { checkEtcd, type ReplicaConfiguration } from "../config/replica-configuration.ts";
 import { CertificateMonitor } from "../frontends/certificate-monitor.ts";
@@ -40,6 +40,7 @@ export class ReplicaServer implements AsyncDisposable {
   readonly #node: ReplicaNode;
   readonly #handler: RequestHandler;
   readonly #frontEnds: FrontEnds;
+  readonly #pages: AdminPages;
   readonly #certificates: CertificateMonitor;
   readonly #refusals = new ClientRefusals((error) => this.#emit({ kind: "client refused", error }));
   /** Only with PBFT and TLS. */
@@ -57,6 +58,7 @@ export class ReplicaServer implements AsyncDisposable {
     if (configuration.pbft && authorities)
       this.#trust = new ClientTrust(configuration.cluster, authorities, this.#refusals.add);
     this.#handler = new RequestHandler(this.#node, this.#trust);
+    this.#pages = replicaPages(this.#node, () => this.#frontEndMetrics());
     this.#frontEnds = new FrontEnds(socketServer, {
       configuration,
       machineName: service.machine.name,
@@ -66,6 +68,7 @@ export class ReplicaServer implements AsyncDisposable {
       isUpgraded: () => this.#node.isUpgraded,
       status: () => this.#node.status(),
       urlsOf: (id) => memberUrlsOf(id, configuration, members, this.#node.host.featuresOf(id)),
+      metricsText: this.#pages.metrics,
       onRefused: this.#refusals.add,
       onEvent: (event) => this.#emit(event),
     });
@@ -189,15 +192,21 @@ export class ReplicaServer implements AsyncDisposable {
     if (message !== null) this.#emit({ kind: "quota exceeds memory", message });
   }
 
-  async #openAdmin(address: Address): Promise<AdminListener> {
-    const pages = replicaPages(this.#node, () => ({
+  #frontEndMetrics(): FrontEndMetrics {
+    const { etcd } = this.#frontEnds;
+    const expiries = [this.#socketServer, etcd?.listener.certificates].flatMap((one) => one?.expiresAtMs() ?? []);
+    return {
       ...this.#handler.counts,
+      ...etcd?.metrics,
       clientsRefused: this.#refusals.count,
-      certificateExpiresAtMs: this.#socketServer.expiresAtMs(),
-    }));
+      certificateExpiresAtMs: expiries.length === 0 ? null : Math.min(...expiries),
+    };
+  }
+
+  async #openAdmin(address: Address): Promise<AdminListener> {
     // Loaded on demand: Node's HTTP server accounts for a tenth of the import time of `quorate/node`.
     const { AdminListener } = await import("../admin/admin-listener.ts");
-    return AdminListener.open(address, pages, this.#options.configuration.adminNames);
+    return AdminListener.open(address, this.#pages, this.#options.configuration.adminNames);
   }
 
   async #close(): Promise<void> {

@@ -9,12 +9,18 @@ interface Holder {
  * call that keeps most is aborted, so that a client that does not read cannot take the room of the others.
  */
 export class CallMemory {
+  /** The number of calls that were aborted at the limit. */
+  aborted = 0;
   readonly #bytesMax: number;
   readonly #held = new Map<Holder, number>();
   #bytes = 0;
 
   constructor(bytesMax: number) {
     this.#bytesMax = bytesMax;
+  }
+
+  get bytes(): number {
+    return this.#bytes;
   }
 
   add(holder: Holder, bytes: number): void {
@@ -34,6 +40,7 @@ export class CallMemory {
   #abortLargest(): void {
     const [largest] = [...this.#held].reduce((most, each) => (each[1] > most[1] ? each : most));
     this.release(largest);
+    this.aborted++;
     const limit = `${this.#bytesMax / 2 ** 20} MiB`;
     largest.abort(
       ownStatus("unavailable", `pending messages exceed ${limit}: read responses faster, or list in smaller pages`),

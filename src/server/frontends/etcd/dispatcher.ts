@@ -1,3 +1,4 @@
+import type { EtcdMetrics } from "../../admin/metrics.ts";
 import type { LocalReplica } from "./backend/local-replica.ts";
 import { Call } from "./call.ts";
 import { CallMemory } from "./call-memory.ts";
@@ -10,6 +11,8 @@ import { canceled, noLeader, ownStatus, type Status, tooManyRequests } from "./s
 export const messageBytesMax: number = 2 * 1024 * 1024;
 
 const callsMax = 50_000;
+/** The rest is kept for connections with few calls. */
+const crowdedCalls = 0.8 * callsMax;
 const heldBytesMax = 512 * 1024 * 1024;
 
 /** What a transport has read from the headers of a call. */
@@ -26,6 +29,7 @@ export class Dispatcher {
   readonly #replica: LocalReplica;
   readonly #memory = new CallMemory(heldBytesMax);
   #calls = 0;
+  #started = 0;
 
   constructor(service: Service, callers: Callers, replica: LocalReplica) {
     this.#service = service;
@@ -33,10 +37,25 @@ export class Dispatcher {
     this.#replica = replica;
   }
 
+  get isCrowded(): boolean {
+    return this.#calls >= crowdedCalls;
+  }
+
+  get metrics(): Omit<EtcdMetrics, "etcdConnections"> {
+    const { bytes, aborted } = this.#memory;
+    return {
+      etcdCalls: this.#started,
+      etcdCallsPending: this.#calls,
+      etcdCallsAborted: aborted,
+      etcdPendingBytes: bytes,
+    };
+  }
+
   /** The transport must pass the call to `end`. `abort` must lead there too. @throws Status. */
   begin(abort: (status: Status) => void): Call {
     if (this.#calls >= callsMax) throw tooManyRequests;
     this.#calls++;
+    this.#started++;
     return new Call(this.#memory, abort);
   }
 

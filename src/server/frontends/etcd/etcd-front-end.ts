@@ -12,13 +12,19 @@ import { Callers } from "./callers.ts";
 import { Dispatcher } from "./dispatcher.ts";
 import { refuseStream } from "./grpc/grpc-call.ts";
 import { isGrpc, serveGrpc } from "./grpc/grpc-server.ts";
+import { http2Exchange, sendStatus } from "./json/exchange.ts";
+import { Http1Server } from "./json/http1-server.ts";
+import { JsonGateway } from "./json/json-gateway.ts";
 import { allServices } from "./services/index.ts";
-import { ownStatus } from "./statuses.ts";
+import { ownStatus, type Status, tooManyRequests } from "./statuses.ts";
 import { Tokens } from "./tokens.ts";
 
 export interface EtcdFrontEndOptions extends BackendOptions {
   /** The interval between progress notifications of quiet watches. */
   readonly progressMs: number;
+  /** Time for a connection with HTTP/2 to send its settings. */
+  readonly helloMsMax: number;
+  readonly metricsText: () => string;
 }
 
 const sessionOptions = {
@@ -27,14 +33,26 @@ const sessionOptions = {
   maxSessionMemory: 1_024,
 };
 const connectionWindowBytes = 4 * 1024 * 1024;
+const crowdingStreamsMax = 100;
 
 const ignore = (): void => undefined;
+
+/** Counts a stream that begins while the replica is short of calls. A few connections must not take the rest. */
+const crowdingRefusalOf = (stream: ServerHttp2Stream, crowding: { streams: number }): Status | null => {
+  if (crowding.streams >= crowdingStreamsMax) return tooManyRequests;
+  crowding.streams++;
+  stream.once("close", () => crowding.streams--);
+  return null;
+};
 
 /** Serves etcd's v3 API on connections that the listener has accepted. */
 export class EtcdFrontEnd {
   readonly #backend: Backend;
   readonly #dispatcher: Dispatcher;
   readonly #sessions = new Map<ServerHttp2Session, Socket>();
+  readonly #json: JsonGateway;
+  readonly #http1 = new Http1Server();
+  readonly #helloMsMax: number;
   #isClosed = false;
 
   constructor(options: EtcdFrontEndOptions) {
@@ -43,15 +61,18 @@ export class EtcdFrontEnd {
     const tokens = new Tokens(backend);
     const callers = new Callers(options.configuration.cluster, tokens);
     this.#dispatcher = new Dispatcher(allServices(backend, options.progressMs, tokens), callers, backend.replica);
+    this.#json = new JsonGateway(this.#dispatcher, backend, options.metricsText);
+    this.#helloMsMax = options.helloMsMax;
+  }
+
+  get metrics(): Dispatcher["metrics"] {
+    return this.#dispatcher.metrics;
   }
 
   accept(socket: Socket, protocol: "h2" | "http/1.1", certificate: X509Certificate | null): void {
-    if (this.#isClosed || socket.destroyed || protocol !== "h2") return void socket.destroy();
-    const session = performServerHandshake(socket.setNoDelay(true), sessionOptions);
-    this.#sessions.set(session, socket);
-    session.on("error", ignore).on("close", () => this.#sessions.delete(session));
-    session.once("connect", () => session.destroyed || session.setLocalWindowSize(connectionWindowBytes));
-    session.on("stream", (stream, headers) => this.#serve(stream, headers, certificate));
+    if (this.#isClosed || socket.destroyed) socket.destroy();
+    else if (protocol === "h2") this.#acceptHttp2(socket, certificate);
+    else this.#http1.accept(socket, (exchange) => this.#json.serve(exchange, certificate));
   }
 
   /** Fails pending calls, and closes the connections. */
@@ -61,13 +82,35 @@ export class EtcdFrontEnd {
     // The statuses of the failed calls leave first. To a client, the end of its connection means an unknown outcome.
     await new Promise((resolve) => setTimeout(resolve, 10));
     for (const socket of this.#sessions.values()) socket.destroy();
+    this.#http1.close();
   }
 
-  #serve(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, certificate: X509Certificate | null): void {
-    stream.on("error", ignore);
-    if (!isGrpc(headers)) return stream.respond({ ":status": 415 }, { endStream: true });
+  #acceptHttp2(socket: Socket, certificate: X509Certificate | null): void {
+    const session = performServerHandshake(socket.setNoDelay(true), sessionOptions);
+    const late = setTimeout(() => socket.destroy(), this.#helloMsMax).unref();
+    const crowding = { streams: 0 };
+    this.#sessions.set(session, socket);
+    session.on("error", ignore).on("close", () => this.#sessions.delete(session));
+    session.once("connect", () => session.destroyed || session.setLocalWindowSize(connectionWindowBytes));
+    session.once("remoteSettings", () => clearTimeout(late));
+    session.on("stream", (stream, headers) => {
+      stream.on("error", ignore);
+      const refusal = this.#dispatcher.isCrowded ? crowdingRefusalOf(stream, crowding) : null;
+      if (isGrpc(headers)) this.#serveGrpc(stream, headers, certificate, refusal);
+      else if (refusal !== null) sendStatus(http2Exchange(stream, headers), refusal);
+      else this.#json.serve(http2Exchange(stream, headers), certificate);
+    });
+  }
+
+  #serveGrpc(
+    stream: ServerHttp2Stream,
+    headers: IncomingHttpHeaders,
+    certificate: X509Certificate | null,
+    refusal: Status | null,
+  ): void {
     const fromBrowser = browserRefusalOf({ headers }, null);
     if (fromBrowser !== null) refuseStream(stream, ownStatus("permissionDenied", fromBrowser.trim()));
+    else if (refusal !== null) refuseStream(stream, refusal);
     else serveGrpc(this.#dispatcher, stream, headers, certificate);
   }
 }

@@ -1,9 +1,8 @@
 import { constants, type OutgoingHttpHeaders, type ServerHttp2Stream } from "node:http2";
-import { slowBytes } from "../../client-limits.ts";
 import type { Call } from "../call.ts";
 import { type CallHead, type Dispatcher, messageBytesMax } from "../dispatcher.ts";
-import type { Output } from "../service.ts";
 import { codes, Status, statusOf } from "../statuses.ts";
+import { StreamOutput } from "../stream-output.ts";
 import { FrameReader, frameOf, prefixOf } from "./framing.ts";
 import type { Route } from "./routes.ts";
 
@@ -33,7 +32,7 @@ export const refuseStream = (stream: ServerHttp2Stream, status: Status): void =>
 };
 
 /** One call on an HTTP/2 stream. */
-export class GrpcCall implements Output<object> {
+export class GrpcCall {
   readonly #stream: ServerHttp2Stream;
   readonly #route: Route;
   readonly #head: CallHead;
@@ -43,9 +42,7 @@ export class GrpcCall implements Output<object> {
   #request: object | null = null;
   /** The bytes of `#reader` that the call holds. */
   #heldBytes = 0;
-  #unsentBytes = 0;
   #pieces: Uint8Array[] | null = null;
-  #drained: { readonly promise: Promise<void>; readonly resolve: () => void } | null = null;
   #trailers: OutgoingHttpHeaders = succeeded;
   #isFinished = false;
 
@@ -66,42 +63,8 @@ export class GrpcCall implements Output<object> {
     stream.on("end", () => this.#onRequest());
   }
 
-  get isFull(): boolean {
-    return this.#unsentBytes >= slowBytes;
-  }
-
-  drained(): Promise<void> {
-    if (!this.isFull || this.#call.isOver) return Promise.resolve();
-    if (this.#drained === null) {
-      let resolve!: () => void;
-      const promise = new Promise<void>((done) => {
-        resolve = done;
-      });
-      this.#drained = { promise, resolve };
-    }
-    return this.#drained.promise;
-  }
-
-  send(response: object, shared?: object): void {
-    if (!this.#isOpen) return;
-    const frame = frameOf(this.#route.response, response, shared);
-    this.#respond();
-    this.#unsentBytes += frame.length;
-    this.#stream.write(frame, () => {
-      this.#unsentBytes -= frame.length;
-      this.#call.hold(-frame.length);
-      if (!this.isFull) this.#wake();
-    });
-    this.#call.hold(frame.length);
-  }
-
   get #isOpen(): boolean {
     return !this.#isFinished && !this.#stream.destroyed && !this.#stream.closed;
-  }
-
-  #wake(): void {
-    this.#drained?.resolve();
-    this.#drained = null;
   }
 
   /** The next complete request, or null. @throws Status. */
@@ -153,7 +116,12 @@ export class GrpcCall implements Output<object> {
   }
 
   #runStreaming(input: object): void {
-    this.#dispatcher.streaming(this.#head, input, this, this.#call).then(
+    const output = new StreamOutput(this.#stream, this.#call, (response, shared) => {
+      if (!this.#isOpen) return null;
+      this.#respond();
+      return frameOf(this.#route.response, response, shared);
+    });
+    this.#dispatcher.streaming(this.#head, input, output, this.#call).then(
       () => this.#finish(null),
       (error: unknown) => this.#finish(statusOf(error)),
     );
@@ -225,6 +193,5 @@ export class GrpcCall implements Output<object> {
   #end(): void {
     this.#isFinished = true;
     this.#dispatcher.end(this.#call);
-    this.#wake();
   }
 }

@@ -1,14 +1,16 @@
 import type { Address, HostEvent } from "../../../../host/index.ts";
+import type { EtcdMetrics } from "../../../admin/metrics.ts";
 import type { EtcdConfiguration } from "../../../config/etcd-configuration.ts";
 import type { ReplicaEvent } from "../../../replica/replica-event.ts";
 import { CertificateMonitor } from "../../certificate-monitor.ts";
-import type { BackendOptions } from "../backend/backend.ts";
-import { EtcdFrontEnd } from "../etcd-front-end.ts";
+import { EtcdFrontEnd, type EtcdFrontEndOptions } from "../etcd-front-end.ts";
 import { EtcdListener, type EtcdListenerOptions } from "./etcd-listener.ts";
 
 const progressMsDefault = 5_000;
 
-export interface EtcdEndpointOptions extends BackendOptions, Omit<EtcdListenerOptions, "onConnection"> {
+export interface EtcdEndpointOptions
+  extends Omit<EtcdFrontEndOptions, "progressMs" | "helloMsMax">,
+    Omit<EtcdListenerOptions, "onConnection"> {
   readonly onEvent: (event: HostEvent | ReplicaEvent) => void;
 }
 
@@ -36,8 +38,12 @@ export class EtcdEndpoint {
       ...options,
       onConnection: (socket, protocol, certificate) => frontEnd.accept(socket, protocol, certificate),
     });
-    const frontEnd: EtcdFrontEnd = new EtcdFrontEnd({ ...options, progressMs });
+    const frontEnd: EtcdFrontEnd = new EtcdFrontEnd({ ...options, progressMs, helloMsMax: listener.helloMsMax });
     return new EtcdEndpoint(listener, frontEnd, options);
+  }
+
+  get metrics(): EtcdMetrics {
+    return { etcdConnections: this.listener.connections, ...this.#frontEnd.metrics };
   }
 
   /** Returns the address with the actual port. @throws ListenError. */

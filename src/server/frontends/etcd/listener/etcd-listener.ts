@@ -25,9 +25,9 @@ export interface EtcdListenerOptions {
 /** Listens on the etcd address. Authenticates each connection, and finds out which version of HTTP it speaks. */
 export class EtcdListener {
   readonly certificates: Pick<EtcdSocketServer, "reload" | "expiresAtMs">;
+  readonly helloMsMax: number;
   readonly #verify: EtcdSocketServer["verify"];
   readonly #options: EtcdListenerOptions;
-  readonly #helloMsMax: number;
   readonly #gate: ConnectionGate;
   /** The TCP connections, including those in their handshake. */
   readonly #sockets = new Set<Socket>();
@@ -36,7 +36,7 @@ export class EtcdListener {
     this.certificates = socketServer;
     this.#verify = socketServer.verify;
     this.#options = options;
-    this.#helloMsMax = timerMs(limits.helloMsMax);
+    this.helloMsMax = timerMs(limits.helloMsMax);
     this.#gate = new ConnectionGate(socketServer.server, {
       connectionsMax: limits.connectionsMax,
       onConnection: (socket) => this.#accept(socket),
@@ -82,7 +82,7 @@ export class EtcdListener {
     if ((socket as Partial<TLSSocket>).alpnProtocol === "h2")
       return this.#options.onConnection(socket, "h2", certificate);
     // Proxies that check the port send nothing, so a silent connection is closed without a report.
-    const late = setTimeout(() => socket.destroy(), this.#helloMsMax);
+    const late = setTimeout(() => socket.destroy(), this.helloMsMax);
     socket.once("close", () => clearTimeout(late));
     detectProtocol(socket, (protocol) => {
       clearTimeout(late);

@@ -1,0 +1,64 @@
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import type { Socket } from "node:net";
+import { type Exchange, idleMsMax } from "./exchange.ts";
+
+/** Requests of one connection that may wait behind the one that is served. */
+const pipelinedMax = 32;
+
+interface Connection {
+  readonly serve: (exchange: Exchange) => void;
+  readonly idle: NodeJS.Timeout;
+  requests: number;
+}
+
+const exchangeOf = (request: IncomingMessage, response: ServerResponse): Exchange => ({
+  method: request.method ?? "",
+  url: request.url ?? "",
+  headers: request.headers,
+  body: request,
+  output: response,
+  respond: (status, headers) => void response.writeHead(status, headers),
+  reset: () => void response.destroy(),
+});
+
+/** Turns connections that speak HTTP/1.1 into exchanges. Those of one connection are served one after the other. */
+export class Http1Server {
+  // Node would close idle connections after 5 s, which is less than the interval of many clients.
+  readonly #server = createServer({ keepAliveTimeout: 0 }, (request, response) => this.#onRequest(request, response));
+  readonly #connections = new Map<Socket, Connection>();
+
+  /** Takes over a paused connection. */
+  accept(socket: Socket, serve: (exchange: Exchange) => void): void {
+    const idle = setTimeout(() => connection.requests > 0 || socket.destroy(), idleMsMax);
+    const connection: Connection = { serve, idle, requests: 0 };
+    this.#connections.set(socket, connection);
+    socket.once("close", () => {
+      clearTimeout(idle);
+      this.#connections.delete(socket);
+    });
+    this.#server.emit("connection", socket);
+    // Without a listener, Node's parser reads directly from the system, and could overtake bytes that are buffered.
+    socket.on("data", () => undefined).resume();
+  }
+
+  close(): void {
+    for (const socket of this.#connections.keys()) socket.destroy();
+  }
+
+  #onRequest(request: IncomingMessage, response: ServerResponse): void {
+    const connection = this.#connections.get(request.socket);
+    if (connection === undefined || connection.requests++ > pipelinedMax) return void request.socket.destroy();
+    response.on("error", () => undefined);
+    response.once("finish", () => {
+      connection.requests--;
+      connection.idle.refresh();
+      request.resume();
+    });
+    const serve = (): void => {
+      if (!request.socket.destroyed) connection.serve(exchangeOf(request, response));
+    };
+    // A response gets the socket when the previous one is sent.
+    if (response.socket !== null) serve();
+    else response.once("socket", () => setImmediate(serve));
+  }
+}

@@ -1,0 +1,152 @@
+import { timerMs } from "../../../../host/timers/timer-limit.ts";
+import type { Call } from "../call.ts";
+import { type CallHead, type Dispatcher, messageBytesMax } from "../dispatcher.ts";
+import { codecOf } from "../schema/codec.ts";
+import { methods } from "../schema/methods.ts";
+import { codes, ownStatus, requestTooLarge, Status, statusOf } from "../statuses.ts";
+import { StreamOutput } from "../stream-output.ts";
+import { type Exchange, idleMsMax, jsonType, sendParts, sendStatus, statusJson } from "./exchange.ts";
+import { fromJson } from "./from-json.ts";
+import { JsonSplitter } from "./json-splitter.ts";
+import { JsonPieces, toJson } from "./to-json.ts";
+
+/** Room for the largest message in base64. */
+const jsonBytesMax = 3 * 1024 * 1024;
+/** A transaction takes three levels for each of its own. */
+const jsonDepthMax = 64;
+/** Far more than the largest transaction has. Parsing them must not hold up Raft. */
+const jsonValuesMax = 20_000;
+
+const deadlineExceeded = new Status(codes.deadlineExceeded, "context deadline exceeded");
+const tooSlow = ownStatus("deadlineExceeded", `the request was not complete within ${idleMsMax / 1_000} s`);
+const notOneObject = ownStatus("invalidArgument", "this method takes one request: send one object");
+
+/** One call of the JSON gateway. Each response of a stream is a line with `result` or `error`. */
+export class JsonCall {
+  readonly #exchange: Exchange;
+  readonly #head: CallHead;
+  readonly #method: (typeof methods)[keyof typeof methods];
+  readonly #dispatcher: Dispatcher;
+  readonly #call: Call;
+  #hasResponded = false;
+  #isFinished = false;
+
+  /** @throws Status if there are too many calls. */
+  constructor(exchange: Exchange, head: CallHead, dispatcher: Dispatcher) {
+    this.#exchange = exchange;
+    this.#head = head;
+    this.#method = methods[head.method];
+    this.#dispatcher = dispatcher;
+    this.#call = dispatcher.begin((status) => this.#abort(status));
+  }
+
+  start(timeoutMs: number | undefined): void {
+    this.#exchange.output.once("close", () => this.#end());
+    if (timeoutMs !== undefined) this.#abortAfter(timeoutMs, deadlineExceeded);
+    (this.#method[1] === "unary" ? this.#runUnary() : this.#runStreaming()).catch((error: unknown) =>
+      this.#finish(statusOf(error)),
+    );
+  }
+
+  /** Returns a function that withdraws the timeout. */
+  #abortAfter(ms: number, status: Status): () => void {
+    const timer = setTimeout(() => this.#abort(status), timerMs(ms));
+    this.#call.onEnd(() => clearTimeout(timer));
+    return () => clearTimeout(timer);
+  }
+
+  /** The way through protobuf gives a request the same defaults and the same size as over gRPC. */
+  #decode(json: object): object {
+    const [, , type] = this.#method;
+    const codec = codecOf(type);
+    const bytes = codec.encode(fromJson(type, json)).finish();
+    if (bytes.length > messageBytesMax) throw requestTooLarge;
+    this.#call.requestBytes = bytes.length;
+    return codec.decode(bytes);
+  }
+
+  async *#requests(): AsyncGenerator<object, void> {
+    const splitter = new JsonSplitter({ bytesMax: jsonBytesMax, depthMax: jsonDepthMax, valuesMax: jsonValuesMax });
+    let heldBytes = 0;
+    for await (const chunk of this.#exchange.body.iterator({ destroyOnReturn: false })) {
+      for (const json of splitter.add(chunk as Buffer)) if (!this.#isFinished) yield this.#decode(json);
+      this.#call.hold(splitter.bytes - heldBytes);
+      heldBytes = splitter.bytes;
+      if (this.#isFinished) return;
+    }
+    splitter.end();
+  }
+
+  /** An empty body stands for an empty request. */
+  async #onlyRequest(): Promise<object> {
+    const withdraw = this.#abortAfter(idleMsMax, tooSlow);
+    let only: object | undefined;
+    for await (const request of this.#requests()) {
+      if (only !== undefined) throw notOneObject;
+      only = request;
+      this.#call.hold(this.#call.requestBytes);
+    }
+    withdraw();
+    return only ?? this.#decode({});
+  }
+
+  async #runUnary(): Promise<void> {
+    const request = await this.#onlyRequest();
+    if (this.#isFinished) return;
+    const [, , , type] = this.#method;
+    let pieces: JsonPieces | undefined;
+    const addPiece = (piece: object): void => {
+      pieces ??= new JsonPieces(type);
+      if (!this.#isFinished) this.#call.hold(pieces.add(piece));
+    };
+    const response = await this.#dispatcher.unary(this.#head, request, this.#call, addPiece);
+    const text = pieces === undefined ? toJson(type, response) : "";
+    if (pieces === undefined) this.#call.hold(text.length);
+    else addPiece(response);
+    if (this.#isFinished) return;
+    this.#isFinished = true;
+    sendParts(this.#exchange, 200, { "content-type": jsonType }, pieces?.parts() ?? [text]);
+  }
+
+  async #runStreaming(): Promise<void> {
+    const [, kind, , type] = this.#method;
+    const input = kind === "duplex" ? this.#requests() : await this.#onlyRequest();
+    if (this.#isFinished) return;
+    const output = new StreamOutput(this.#exchange.output, this.#call, (response, shared) => {
+      if (this.#isFinished) return null;
+      this.#respond();
+      return Buffer.from(`{"result":${toJson(type, { ...response, ...shared })}}\n`);
+    });
+    await this.#dispatcher.streaming(this.#head, input, output, this.#call);
+    this.#finish(null);
+  }
+
+  #respond(): void {
+    if (!this.#hasResponded) this.#exchange.respond(200, { "content-type": jsonType });
+    this.#hasResponded = true;
+  }
+
+  #finish(status: Status | null): void {
+    if (this.#isFinished) return;
+    this.#isFinished = true;
+    const line = status === null ? "" : `{"error":${statusJson(status)}}\n`;
+    if (status !== null && !this.#hasResponded)
+      return this.#method[1] === "unary"
+        ? sendStatus(this.#exchange, status)
+        : sendStatus(this.#exchange, status, line);
+    this.#respond();
+    this.#exchange.output.end(line);
+  }
+
+  #abort(status: Status): void {
+    // The error would wait behind the data that the client does not read.
+    if (this.#exchange.output.writableLength > 0) this.#exchange.reset();
+    else this.#finish(status);
+    this.#end();
+  }
+
+  #end(): void {
+    this.#isFinished = true;
+    this.#dispatcher.end(this.#call);
+  }
+}
