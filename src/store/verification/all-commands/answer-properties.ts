@@ -50,7 +50,9 @@ export const clientsFollowModel = (limits: StoreModelLimits): AnyProperty =>
         const places = s.versions
           .slice(from + 1)
           .flatMap(({ index, executions }) =>
-            executions.flatMap((one, at) => (equal(one, execution) ? `${index} ${at}` : [])),
+            executions.flatMap((one, at) =>
+              equal([one.command, one.answer], [execution.command, execution.answer]) ? `${index} ${at}` : [],
+            ),
           );
         const place = places.find((one) => !s.claimed.has(one));
         if (place !== undefined) return void s.claimed.add(place);

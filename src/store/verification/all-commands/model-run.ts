@@ -1,6 +1,7 @@
 // Runs the reference model beside the replicas, on the entries that they apply.
 import { type AnyProperty, property, type Report } from "../../../check/index.ts";
 import { type NodeId, perNode } from "../../../model/index.ts";
+import { isAccessRefusal, type Principal } from "../../../replication/access-control.ts";
 import { commandsOf, type End, type Entry } from "../../../replication/entry.ts";
 import type { AnyCommand } from "../../etcd/dialect.ts";
 import type { EtcdAnswer, LeaseId } from "../../etcd/etcd-types.ts";
@@ -12,6 +13,8 @@ import type { Asked, Followed, Journal } from "./journal.ts";
 export interface Execution {
   readonly command: AnyCommand;
   readonly answer: EtcdAnswer;
+  readonly principal: Principal | undefined;
+  readonly before: ModelStore;
 }
 
 /** The model after an entry of the log. */
@@ -40,7 +43,10 @@ export interface ModelRun {
 }
 
 /** The commands of an entry that were applied, with the replica's answers. Retries and rejected commands are left out. */
-const executionsOf = (entry: Entry, end: End<EtcdAnswer>): readonly { command: AnyCommand; answer: unknown }[] =>
+const executionsOf = (
+  entry: Entry,
+  end: End<EtcdAnswer>,
+): readonly (Pick<Execution, "command" | "principal"> & { answer: unknown })[] =>
   entry.kind !== "execute" || end.kind !== "executed"
     ? []
     : entry.runs.flatMap((run, at) => {
@@ -48,7 +54,7 @@ const executionsOf = (entry: Entry, end: End<EtcdAnswer>): readonly { command: A
         return (commandsOf<AnyCommand>(run) ?? []).flatMap((command, place) => {
           const one = ends[place]!;
           if (one.kind === "refused" || again.includes(place)) return [];
-          return [{ command, answer: one.kind === "answer" ? one.answer : one.kind }];
+          return [{ command, principal: run.principal, answer: one.kind === "answer" ? one.answer : one.kind }];
         });
       });
 
@@ -60,10 +66,14 @@ const versionAfter = (
   let store = passTimeOnModel(before, entry.timeMs, limits);
   const expired = before.leases.filter((one) => !store.leases.includes(one)).map(({ lease }) => lease);
   if (entry.kind === "epoch") store = { ...store, awaitsEpoch: false };
-  const executions = executionsOf(entry, end).map(({ command, answer }) => {
+  const executions = executionsOf(entry, end).map(({ command, principal, answer }) => {
+    const execution = { command, principal, before: store };
+    // Access control has a model of its own. Neither its commands nor those that it refuses may change this one.
+    if ((command.kind as string) === "access" || isAccessRefusal((answer as { why?: string }).why))
+      return { ...execution, answer: answer as EtcdAnswer };
     const { state, output } = applyToModel(store, command, (answer as { lease?: LeaseId }).lease ?? 0, limits);
     store = state;
-    return { command, answer: output };
+    return { ...execution, answer: output };
   });
   return { index, store, executions, expired };
 };

@@ -54,7 +54,7 @@ const drawAsked = (draw: Draw, kind: Kind, value: string, ttlMs: number, isEtcd:
   }
 };
 
-const drawCalls = (draw: Draw, client: number, calls: number, ttlMs: number): readonly Call[] => {
+export const drawCalls = (draw: Draw, client: number, calls: number, ttlMs: number): readonly Call[] => {
   const mix = draw.pick("mix", mixes);
   const isEtcd = draw.chance("speaks etcd's dialect", 0.4);
   const count = calls || draw.pick("calls", [8, 4, 16, 30]);

@@ -1,0 +1,31 @@
+import { expect, it } from "vitest";
+import { hashPassword } from "../../wire/passwords.ts";
+import type { AccessQuestions } from "./access-questions.ts";
+import { Logins } from "./logins.ts";
+
+/** A replica whose local state and whose leader have these hashes. Without a second one, there is no leader. */
+const loginsOn = (local: string | null, current?: string): Logins => {
+  const ask = async (_question: unknown, _principal: string, consistency: string) => {
+    const password = consistency === "serializable" ? local : current;
+    return password === undefined ? null : { kind: "access", revision: 1, isEnabled: true, password };
+  };
+  return new Logins({ ask } as Pick<AccessQuestions, "ask">);
+};
+
+it("accepts a password that a lagging replica does not know yet, and calls none wrong without a leader", async () => {
+  const [old, current] = [await hashPassword("old"), await hashPassword("new")];
+  expect(await loginsOn(old, current).check("ann", "new")).toMatchObject({ kind: "accepted" });
+  expect(await loginsOn(old).check("ann", "old")).toMatchObject({ kind: "accepted" });
+  expect(await loginsOn(old).check("ann", "new")).toEqual({ kind: "unavailable", why: "no leader" });
+});
+
+it("hashes one password once for many requests, and refuses at once what does not fit into its queue", async () => {
+  const hash = await hashPassword("right");
+  const logins = loginsOn(hash, hash);
+  const repeated = await Promise.all(Array.from({ length: 200 }, () => logins.check("ann", "right")));
+  expect(new Set(repeated.map(({ kind }) => kind))).toEqual(new Set(["accepted"]));
+  const guesses = Array.from({ length: 70 }, (_, at) => logins.check("ann", `guess ${at}`));
+  // These settle before the first guess is hashed.
+  const early = Promise.all([guesses.at(-1), logins.check("ann", "right")]);
+  expect(await Promise.race([early, guesses[0]])).toMatchObject([{ why: "overloaded" }, { kind: "accepted" }]);
+});
