@@ -10,6 +10,7 @@ import { machineText, option } from "./support/options.ts";
 const parts = new Map([
   ["service", ["service"]],
   ["etcd-api", ["etcd-api"]],
+  ["roles", ["roles"]],
   ["memory", ["service", "--keys", "1000000"]],
   ["restart", ["service", "--log-mb", "1000"]],
   ...["time-to-bug", "simulator", "explorer", "checkers", "maelstrom", "studio", "package"].map(

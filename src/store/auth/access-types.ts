@@ -95,7 +95,7 @@ export interface Login {
 
 /** The answers to the questions. */
 export interface AccessFacts {
-  /** `version` grows with every change but those of tokens. */
+  /** As in etcd, `version` grows with every change but `enable` and those of tokens. */
   readonly status: { readonly isEnabled: boolean; readonly version: number };
   readonly users: { readonly users: readonly string[] };
   readonly user: { readonly roles: readonly string[]; readonly hasPassword: boolean };

@@ -48,7 +48,7 @@ export const changedAccess = (access: Access, change: AccessChange, rights: Righ
   if (rules === before) return access;
   if (rulesBytes(rules) > accessLimits.rulesBytesMax) return "too many rules";
   return {
-    rules: { ...rules, version: before.version + 1 },
+    rules: { ...rules, version: before.version + Number(change.kind !== "enable") },
     tokens: rules.isEnabled ? access.tokens : noAccess.tokens,
   };
 };

@@ -11,9 +11,9 @@ import type { Message, RawClient } from "./raw-client.ts";
 import type { EtcdRequest, NativeRequest, Row } from "./rows.ts";
 import type { Certified, SecuredCluster } from "./secured-cluster.ts";
 
-export const protocols = ["native", "http", "grpc"] as const;
+export const protocols = ["native", "http", "grpc", "json"] as const;
 
-export type Protocol = (typeof protocols)[number] | "json";
+export type Protocol = (typeof protocols)[number];
 
 export interface Login {
   readonly user: string;
@@ -84,8 +84,8 @@ export class Connections implements Disposable {
     if ("command" in asked) reply = await this.#raw.execute(asked.command);
     else if ("query" in asked) reply = await this.#raw.query(asked.query, asked.consistency, asked.follows);
     else reply = await this.#raw.ask(asked.message);
-    // More messages would follow.
-    if (["changes", "held", "snapshot bytes"].includes(reply.kind)) this.#closeRaw();
+    // More messages would follow, and a connection may ask for only one snapshot.
+    if (["changes", "held", "snapshot bytes", "snapshot refused"].includes(reply.kind)) this.#closeRaw();
     return { isRefused: isAccessRefusal(reply.why), content: textOf(reply) };
   }
 
