@@ -1,4 +1,4 @@
-export type { AccessControl, AccessRefusal, Principal } from "./access-control.ts";
+export type { AccessRefusal, Principal } from "./access-control.ts";
 export type { Answered, HostedMachine, HostRules, MachineHostOptions } from "./apply/host-options.ts";
 export * from "./apply/machine-host.ts";
 export { type SnapshotChunk, SnapshotVersionError } from "./apply/service-snapshot.ts";

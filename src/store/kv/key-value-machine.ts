@@ -58,7 +58,7 @@ const sizeOf = (state: KeyValueState, bytesMax: number): StateSize => {
       tombstones: history?.tombstones.size ?? 0,
       valueFileBytes: values.bytes,
       indexBytes: indexBytes(state),
-      ...(storeAccess.isEnabled(state) && { accessControl: 1 }),
+      accessControl: Number(storeAccess.isEnabled(state)),
     },
   };
 };

@@ -27,7 +27,7 @@ export interface Row {
 /** Each of these leases has a key in its area. */
 export const leaseIn = { app: 0xa, secret: 0xb } as const;
 export const secret = "the secret value";
-export const someHash = `scrypt$${"a".repeat(22)}$${"a".repeat(43)}`;
+const someHash = `scrypt$${"a".repeat(22)}$${"a".repeat(43)}`;
 
 const bytes = (text: string): Buffer => Buffer.from(text);
 const dialect = "etcd";
