@@ -130,3 +130,9 @@ export class EtcdClient implements Disposable {
     this.session.destroy();
   }
 }
+
+/** The metrics of a plain listener, without their prefix `quorate_etcd_`. */
+export const etcdMetricsAt = async (url: string): Promise<Readonly<Record<string, number>>> => {
+  const lines = (await (await fetch(`${url}/metrics`)).text()).matchAll(/^quorate_etcd_(\w+) (\d+)$/gm);
+  return Object.fromEntries([...lines].map(([, name, value]) => [name, Number(value)]));
+};

@@ -10,6 +10,8 @@ const dropReportMs = 10_000;
 
 export interface ConnectionGateOptions {
   readonly connectionsMax: number;
+  /** A client that leaves during its handshake does not count as refused. */
+  readonly ignoresHangUps?: boolean;
   /** A connection is within the limits, and has completed its TLS handshake, if any. */
   readonly onConnection: (socket: Socket) => void;
   /** `count` is the number of connections, 1 by default. */
@@ -34,7 +36,7 @@ export class ConnectionGate {
   /** Returns the address with the actual port. @throws ListenError. */
   listen(address: Address): Promise<Address> {
     const server = this.#server;
-    const { connectionsMax, onConnection, onRefused } = this.#options;
+    const { connectionsMax, ignoresHangUps = false, onConnection, onRefused } = this.#options;
     server.maxConnections = connectionsMax;
     server.on("connection", (socket: Socket) => {
       const why = descriptorShortage(socket, "client");
@@ -45,8 +47,9 @@ export class ConnectionGate {
     server.on("setSecureContext" in server ? "secureConnection" : "connection", (socket: Socket) => {
       if (!socket.destroyed) onConnection(socket);
     });
-    server.on("tlsClientError", (cause: Error, socket: TLSSocket) => {
-      onRefused(new Error(handshakeFailureText(cause, socket), { cause }));
+    server.on("tlsClientError", (cause: NodeJS.ErrnoException, socket: TLSSocket) => {
+      const hasHungUp = cause.code === "ECONNRESET" && !socket.authorizationError;
+      if (!(hasHungUp && ignoresHangUps)) onRefused(new Error(handshakeFailureText(cause, socket), { cause }));
       // Node leaves a connection open after its handshake has timed out.
       socket.destroy();
     });

@@ -44,6 +44,7 @@ describe("cluster commands with invalid input", () => {
     [["log", "dump", join(folder, "none")], /none cannot be read/],
     [["log", "dump", full], /full is not the data directory of a replica/],
     [["up", "--data", full], /full has files but no cluster\.json/],
+    [["up", "--data", join(folder, "new"), "--consensus", "pbft", "--etcd"], /PBFT cannot serve etcd's API/],
     [["up", "--data", join(full, "letter.txt")], /letter\.txt cannot be created/],
     [["up", "--data", join(folder, "new"), "--machine", join(folder, "none.mjs")], /none\.mjs cannot be loaded/],
     [

@@ -4,7 +4,10 @@ import { CallMemory } from "./call-memory.ts";
 it("at its limit it aborts the calls that keep most, and not the one that asks", () => {
   const memory = new CallMemory(100);
   const aborted: string[] = [];
-  const [large, medium, small] = ["large", "medium", "small"].map((name) => ({ abort: () => aborted.push(name) }));
+  const [large, medium, small] = ["large", "medium", "small"].map((name) => ({
+    mayHaveWritten: false,
+    abort: () => aborted.push(name),
+  }));
   memory.add(large!, 60);
   memory.add(medium!, 40);
   expect(aborted).toEqual([]);
@@ -16,4 +19,12 @@ it("at its limit it aborts the calls that keep most, and not the one that asks",
   memory.release(small!);
   memory.add(medium!, 101);
   expect(aborted).toEqual(["large", "medium"]);
+});
+
+it("does not report a call that may have written as unavailable, which clients retry", () => {
+  const memory = new CallMemory(100);
+  const codes: number[] = [];
+  for (const mayHaveWritten of [false, true])
+    memory.add({ mayHaveWritten, abort: ({ code }) => codes.push(code) }, 101);
+  expect(codes).toEqual([14, 2]);
 });

@@ -1,12 +1,13 @@
 import { ownStatus, type Status } from "./statuses.ts";
 
 interface Holder {
+  readonly mayHaveWritten: boolean;
   readonly abort: (status: Status) => void;
 }
 
 /**
  * Bounds the bytes that calls keep: incomplete requests, and responses that are incomplete or unread. At the limit, the
- * call that keeps most is aborted, so that a client that does not read cannot take the room of the others.
+ * calls that keep most are aborted, so that a client that does not read cannot take the room of the others.
  */
 export class CallMemory {
   /** The number of calls that were aborted at the limit. */
@@ -28,7 +29,7 @@ export class CallMemory {
     this.#bytes += bytes;
     if (held === 0) this.#held.delete(holder);
     else this.#held.set(holder, held);
-    while (this.#bytes > this.#bytesMax) this.#abortLargest();
+    if (this.#bytes > this.#bytesMax) this.#abortLargest();
   }
 
   release(holder: Holder): void {
@@ -37,13 +38,14 @@ export class CallMemory {
     this.#held.delete(holder);
   }
 
+  /** Frees a tenth at once, or every further message would search all calls again. */
   #abortLargest(): void {
-    const [largest] = [...this.#held].reduce((most, each) => (each[1] > most[1] ? each : most));
-    this.release(largest);
-    this.aborted++;
-    const limit = `${this.#bytesMax / 2 ** 20} MiB`;
-    largest.abort(
-      ownStatus("unavailable", `pending messages exceed ${limit}: read responses faster, or list in smaller pages`),
-    );
+    const text = `pending messages exceed ${this.#bytesMax / 2 ** 20} MiB: read responses faster, or list in smaller pages`;
+    for (const [holder] of [...this.#held].sort(([, one], [, other]) => other - one)) {
+      if (this.#bytes <= 0.9 * this.#bytesMax) return;
+      this.release(holder);
+      this.aborted++;
+      holder.abort(ownStatus(holder.mayHaveWritten ? "unknown" : "unavailable", text));
+    }
   }
 }

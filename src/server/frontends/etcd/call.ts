@@ -8,6 +8,8 @@ export class Call {
   caller!: Caller;
   /** The size of the last request on the wire. */
   requestBytes = 0;
+  /** From then on, an abort must not invite a retry. */
+  mayHaveWritten = false;
   /** The call has ended, or its client has left. */
   isOver = false;
   /** Ends the call from outside its method, and frees what its transport holds. */

@@ -3,6 +3,7 @@ import type { LocalReplica } from "./backend/local-replica.ts";
 import { Call } from "./call.ts";
 import { CallMemory } from "./call-memory.ts";
 import type { Callers, Credentials } from "./callers.ts";
+import { RequestPacer } from "./request-pacer.ts";
 import type { MethodName } from "./schema/methods.ts";
 import type { Output, Service, StreamingMethod, UnaryMethod } from "./service.ts";
 import { canceled, noLeader, ownStatus, type Status, tooManyRequests } from "./statuses.ts";
@@ -28,6 +29,7 @@ export class Dispatcher {
   readonly #callers: Callers;
   readonly #replica: LocalReplica;
   readonly #memory = new CallMemory(heldBytesMax);
+  readonly #pacer = new RequestPacer();
   #calls = 0;
   #started = 0;
 
@@ -69,6 +71,7 @@ export class Dispatcher {
   async unary(head: CallHead, request: object, call: Call, addPiece: (piece: object) => void): Promise<object> {
     const admitted = this.#admit(head, call);
     if (admitted !== undefined) await admitted;
+    call.mayHaveWritten = head.method !== "Range";
     return await (this.#service[head.method] as UnaryMethod<object, object>)(request, call, addPiece);
   }
 
@@ -76,7 +79,8 @@ export class Dispatcher {
   async streaming(head: CallHead, input: object, output: Output<object>, call: Call): Promise<void> {
     await this.#admit(head, call);
     if (head.requiresLeader) call.onEnd(this.#replica.onLeaderless(() => call.abort(noLeader)));
-    await (this.#service[head.method] as StreamingMethod<object, object>)(input, output, call);
+    const paced = Symbol.asyncIterator in input ? this.#pacer.pace(input as AsyncIterable<object>) : input;
+    await (this.#service[head.method] as StreamingMethod<object, object>)(paced, output, call);
   }
 
   /** Returns no promise if the caller is known already, as for most calls. */

@@ -17,6 +17,7 @@ import { Http1Server } from "./json/http1-server.ts";
 import { JsonGateway } from "./json/json-gateway.ts";
 import { allServices } from "./services/index.ts";
 import { ownStatus, type Status, tooManyRequests } from "./statuses.ts";
+import { streamWindowBytes } from "./stream-input.ts";
 import { Tokens } from "./tokens.ts";
 
 export interface EtcdFrontEndOptions extends BackendOptions {
@@ -28,7 +29,7 @@ export interface EtcdFrontEndOptions extends BackendOptions {
 }
 
 const sessionOptions = {
-  settings: { maxConcurrentStreams: 10_000, initialWindowSize: 256 * 1024 },
+  settings: { maxConcurrentStreams: 10_000, initialWindowSize: streamWindowBytes },
   // In megabytes. Node refuses new streams beyond it, so it lies above the dispatcher's limit for all calls.
   maxSessionMemory: 1_024,
 };

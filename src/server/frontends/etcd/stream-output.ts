@@ -2,6 +2,7 @@ import type { Writable } from "node:stream";
 import { slowBytes } from "../client-limits.ts";
 import type { Call } from "./call.ts";
 import type { Output } from "./service.ts";
+import { chunkOverheadBytes } from "./stream-input.ts";
 
 /** Returns null once the stream takes no more responses. */
 type Encode = (response: object, shared: object | undefined) => Buffer | null;
@@ -11,10 +12,18 @@ export class StreamOutput implements Output<object> {
   readonly #stream: Writable;
   readonly #call: Call;
   readonly #encode: Encode;
+  readonly #writesMax: number;
+  #queued: Buffer[] = [];
+  #writes = 0;
   #unsentBytes = 0;
   #drained: { readonly promise: Promise<void>; readonly resolve: () => void } | null = null;
 
-  constructor(stream: Writable, call: Call, encode: Encode) {
+  /**
+   * Beyond `writesMax` pending writes, responses are joined. When a client leaves, Node creates an error for each pending
+   * write, which would take seconds.
+   */
+  constructor(stream: Writable, call: Call, writesMax: number, encode: Encode) {
+    this.#writesMax = writesMax;
     this.#stream = stream;
     this.#call = call;
     this.#encode = encode;
@@ -40,14 +49,27 @@ export class StreamOutput implements Output<object> {
   send(response: object, shared?: object): void {
     const bytes = this.#encode(response, shared);
     if (bytes === null) return;
+    this.#unsentBytes += bytes.length;
+    this.#queued.push(bytes);
+    if (this.#writes < this.#writesMax) this.flush();
+    this.#call.hold(bytes.length + chunkOverheadBytes);
+  }
+
+  /** Passes all responses to the stream. Call it before you end the stream. */
+  flush(): void {
+    const count = this.#queued.length;
+    if (count === 0 || this.#call.isOver) return;
+    const bytes = count === 1 ? this.#queued[0]! : Buffer.concat(this.#queued);
     const { length } = bytes;
-    this.#unsentBytes += length;
-    this.#stream.write(bytes, () => {
+    this.#queued = [];
+    this.#writes++;
+    this.#stream.write(bytes, (error) => {
+      this.#writes--;
       this.#unsentBytes -= length;
-      this.#call.hold(-length);
+      this.#call.hold(-length - count * chunkOverheadBytes);
+      if (!error) this.flush();
       if (!this.isFull) this.#wake();
     });
-    this.#call.hold(length);
   }
 
   #wake(): void {

@@ -3,6 +3,8 @@ import { codes, Status } from "../statuses.ts";
 
 /** A message begins with a flag for compression and its length. */
 const prefixBytes = 5;
+/** More are joined: a tiny chunk takes far more memory than its bytes. */
+const chunksMax = 256;
 
 export const prefixOf = (length: number): Buffer => {
   const prefix = Buffer.allocUnsafe(prefixBytes);
@@ -42,6 +44,7 @@ export class FrameReader {
   add(chunk: Buffer): void {
     this.#chunks.push(chunk);
     this.bytes += chunk.length;
+    if (this.#chunks.length > chunksMax) this.#chunks = [Buffer.concat(this.#chunks, this.bytes)];
   }
 
   /** The next message, or null if it is incomplete. @throws Status as soon as its prefix is refused. */

@@ -1,7 +1,9 @@
 import { constants, type OutgoingHttpHeaders, type ServerHttp2Stream } from "node:http2";
 import type { Call } from "../call.ts";
 import { type CallHead, type Dispatcher, messageBytesMax } from "../dispatcher.ts";
+import { decodeRequest } from "../schema/codec.ts";
 import { codes, Status, statusOf } from "../statuses.ts";
+import { StreamInput } from "../stream-input.ts";
 import { StreamOutput } from "../stream-output.ts";
 import { FrameReader, frameOf, prefixOf } from "./framing.ts";
 import type { Route } from "./routes.ts";
@@ -12,6 +14,7 @@ const succeeded = { "grpc-status": "0" };
 
 /** Smaller responses of unary methods are not counted against the memory of calls. The limit of calls bounds them. */
 const countedBytesMin = 4_096;
+const writesMax = 4;
 
 const notOneMessage = new Status(codes.internal, "grpc: this method takes exactly one message");
 const incomplete = new Status(codes.internal, "grpc: the last message is incomplete");
@@ -39,6 +42,7 @@ export class GrpcCall {
   readonly #dispatcher: Dispatcher;
   readonly #call: Call;
   readonly #reader = new FrameReader(messageBytesMax);
+  #output: StreamOutput | undefined;
   #request: object | null = null;
   /** The bytes of `#reader` that the call holds. */
   #heldBytes = 0;
@@ -58,7 +62,7 @@ export class GrpcCall {
   start(): void {
     const stream = this.#stream;
     stream.on("close", () => this.#end());
-    if (this.#route.kind === "duplex") return this.#runStreaming(this.#requests());
+    if (this.#route.kind === "duplex") return this.#runStreaming(this.#requests(new StreamInput(stream, this.#call)));
     stream.on("data", (chunk: Buffer) => this.#onData(chunk));
     stream.on("end", () => this.#onRequest());
   }
@@ -77,15 +81,16 @@ export class GrpcCall {
     if (bytes === null) return null;
     this.#call.requestBytes = bytes.length;
     try {
-      return this.#route.request.decode(bytes);
+      return decodeRequest(this.#route.request, bytes);
     } catch (error) {
+      if (error instanceof Status) throw error;
       throw new Status(codes.internal, `grpc: error unmarshalling request: ${(error as Error).message}`);
     }
   }
 
-  async *#requests(): AsyncGenerator<object, void> {
-    for await (const chunk of this.#stream.iterator({ destroyOnReturn: false })) {
-      this.#reader.add(chunk as Buffer);
+  async *#requests(input: StreamInput): AsyncGenerator<object, void> {
+    for await (const chunk of input) {
+      this.#reader.add(chunk);
       for (let request = this.#next(); request !== null && this.#isOpen; request = this.#next()) yield request;
       if (!this.#isOpen) return;
     }
@@ -116,12 +121,12 @@ export class GrpcCall {
   }
 
   #runStreaming(input: object): void {
-    const output = new StreamOutput(this.#stream, this.#call, (response, shared) => {
+    this.#output = new StreamOutput(this.#stream, this.#call, writesMax, (response, shared) => {
       if (!this.#isOpen) return null;
       this.#respond();
       return frameOf(this.#route.response, response, shared);
     });
-    this.#dispatcher.streaming(this.#head, input, output, this.#call).then(
+    this.#dispatcher.streaming(this.#head, input, this.#output, this.#call).then(
       () => this.#finish(null),
       (error: unknown) => this.#finish(statusOf(error)),
     );
@@ -174,6 +179,7 @@ export class GrpcCall {
     if (status !== null && !this.#stream.headersSent) return refuseStream(this.#stream, status);
     if (status !== null) this.#trailers = trailersOf(status);
     this.#respond();
+    this.#output?.flush();
     this.#stream.end();
   }
 

@@ -1,9 +1,10 @@
 import { timerMs } from "../../../../host/timers/timer-limit.ts";
 import type { Call } from "../call.ts";
 import { type CallHead, type Dispatcher, messageBytesMax } from "../dispatcher.ts";
-import { codecOf } from "../schema/codec.ts";
+import { codecOf, requestFieldsMax } from "../schema/codec.ts";
 import { methods } from "../schema/methods.ts";
 import { codes, ownStatus, requestTooLarge, Status, statusOf } from "../statuses.ts";
+import { StreamInput } from "../stream-input.ts";
 import { StreamOutput } from "../stream-output.ts";
 import { type Exchange, idleMsMax, jsonType, sendParts, sendStatus, statusJson } from "./exchange.ts";
 import { fromJson } from "./from-json.ts";
@@ -14,8 +15,8 @@ import { JsonPieces, toJson } from "./to-json.ts";
 const jsonBytesMax = 3 * 1024 * 1024;
 /** A transaction takes three levels for each of its own. */
 const jsonDepthMax = 64;
-/** Far more than the largest transaction has. Parsing them must not hold up Raft. */
-const jsonValuesMax = 20_000;
+/** Some clients parse each chunk as one response, so only a long backlog is joined. */
+const writesMax = 256;
 
 const deadlineExceeded = new Status(codes.deadlineExceeded, "context deadline exceeded");
 const tooSlow = ownStatus("deadlineExceeded", `the request was not complete within ${idleMsMax / 1_000} s`);
@@ -28,6 +29,7 @@ export class JsonCall {
   readonly #method: (typeof methods)[keyof typeof methods];
   readonly #dispatcher: Dispatcher;
   readonly #call: Call;
+  #output: StreamOutput | undefined;
   #hasResponded = false;
   #isFinished = false;
 
@@ -65,11 +67,11 @@ export class JsonCall {
     return codec.decode(bytes);
   }
 
-  async *#requests(): AsyncGenerator<object, void> {
-    const splitter = new JsonSplitter({ bytesMax: jsonBytesMax, depthMax: jsonDepthMax, valuesMax: jsonValuesMax });
+  async *#requests(input: StreamInput): AsyncGenerator<object, void> {
+    const splitter = new JsonSplitter({ bytesMax: jsonBytesMax, depthMax: jsonDepthMax, valuesMax: requestFieldsMax });
     let heldBytes = 0;
-    for await (const chunk of this.#exchange.body.iterator({ destroyOnReturn: false })) {
-      for (const json of splitter.add(chunk as Buffer)) if (!this.#isFinished) yield this.#decode(json);
+    for await (const chunk of input) {
+      for (const json of splitter.add(chunk)) if (!this.#isFinished) yield this.#decode(json);
       this.#call.hold(splitter.bytes - heldBytes);
       heldBytes = splitter.bytes;
       if (this.#isFinished) return;
@@ -81,7 +83,7 @@ export class JsonCall {
   async #onlyRequest(): Promise<object> {
     const withdraw = this.#abortAfter(idleMsMax, tooSlow);
     let only: object | undefined;
-    for await (const request of this.#requests()) {
+    for await (const request of this.#requests(new StreamInput(this.#exchange.body, this.#call))) {
       if (only !== undefined) throw notOneObject;
       only = request;
       this.#call.hold(this.#call.requestBytes);
@@ -110,14 +112,15 @@ export class JsonCall {
 
   async #runStreaming(): Promise<void> {
     const [, kind, , type] = this.#method;
-    const input = kind === "duplex" ? this.#requests() : await this.#onlyRequest();
+    const input =
+      kind === "duplex" ? this.#requests(new StreamInput(this.#exchange.body, this.#call)) : await this.#onlyRequest();
     if (this.#isFinished) return;
-    const output = new StreamOutput(this.#exchange.output, this.#call, (response, shared) => {
+    this.#output = new StreamOutput(this.#exchange.output, this.#call, writesMax, (response, shared) => {
       if (this.#isFinished) return null;
       this.#respond();
       return Buffer.from(`{"result":${toJson(type, { ...response, ...shared })}}\n`);
     });
-    await this.#dispatcher.streaming(this.#head, input, output, this.#call);
+    await this.#dispatcher.streaming(this.#head, input, this.#output, this.#call);
     this.#finish(null);
   }
 
@@ -135,6 +138,7 @@ export class JsonCall {
         ? sendStatus(this.#exchange, status)
         : sendStatus(this.#exchange, status, line);
     this.#respond();
+    this.#output?.flush();
     this.#exchange.output.end(line);
   }
 

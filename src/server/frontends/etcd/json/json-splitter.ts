@@ -12,6 +12,8 @@ const whitespace = new Set(Buffer.from(" \t\r\n"));
 const numberCharacters = new Set(Buffer.from("0123456789+-.eE"));
 /** A shorter number is exact in floating point, unless it has an exponent. */
 const longNumberLength = 16;
+/** More are joined: a tiny chunk takes far more memory than its bytes. */
+const chunksMax = 256;
 
 const invalid = (why: string): Status => ownStatus("invalidArgument", `the request is not valid JSON: ${why}`);
 
@@ -47,6 +49,7 @@ export class JsonSplitter {
       const to = this.#scan(chunk, from);
       this.#chunks.push(chunk.subarray(from, to));
       this.bytes += to - from;
+      if (this.#chunks.length > chunksMax) this.#chunks = [Buffer.concat(this.#chunks, this.bytes)];
       if (this.bytes > this.#limits.bytesMax)
         throw ownStatus("resourceExhausted", `a request in JSON has at most ${this.#limits.bytesMax} bytes`);
       if (this.#depth === 0) yield this.#parse();

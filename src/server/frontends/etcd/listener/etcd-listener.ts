@@ -39,6 +39,8 @@ export class EtcdListener {
     this.helloMsMax = timerMs(limits.helloMsMax);
     this.#gate = new ConnectionGate(socketServer.server, {
       connectionsMax: limits.connectionsMax,
+      // etcdctl connects to every endpoint, and exits once the first has answered.
+      ignoresHangUps: true,
       onConnection: (socket) => this.#accept(socket),
       onRefused: (error, count) => this.#refuse(error.message, count),
     });

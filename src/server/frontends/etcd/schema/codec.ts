@@ -1,4 +1,5 @@
 import protobuf from "protobufjs/light.js";
+import { ownStatus, statusOfRefusal } from "../statuses.ts";
 import type { MessageName } from "./message-types.ts";
 import { enums, messages } from "./messages.ts";
 
@@ -27,3 +28,21 @@ const root = protobuf.Root.fromJSON({
 
 /** The encoder and decoder of a message. The decoder throws for malformed bytes, and beyond 100 levels of nesting. */
 export const codecOf = (name: MessageName): protobuf.Type => root.lookupType(name);
+
+/** Far more than the largest transaction has. Two megabytes could hold a million, and decoding them would stall Raft. */
+export const requestFieldsMax = 20_000;
+
+const tooManyFields = ownStatus("invalidArgument", `a request has at most ${requestFieldsMax} fields`);
+
+/** @throws Status if the request has too many fields; Error if it is malformed. */
+export const decodeRequest = (codec: protobuf.Type, bytes: Buffer): object => {
+  // A field takes at least two bytes.
+  if (bytes.length <= 2 * requestFieldsMax) return codec.decode(bytes);
+  const reader = protobuf.Reader.create(bytes);
+  let fields = 0;
+  reader.tag = () => {
+    if (++fields <= requestFieldsMax) return protobuf.Reader.prototype.tag.call(reader);
+    throw codec.name === "TxnRequest" ? statusOfRefusal({ why: "too many operations" }) : tooManyFields;
+  };
+  return codec.decode(reader);
+};

@@ -17,7 +17,7 @@ const noDefragment = ownStatus(
 );
 const noDowngrade = ownStatus(
   "unimplemented",
-  "a cluster cannot be downgraded in place: use `quorate kv export`, and import the file into the earlier release",
+  "etcd's versions do not apply: during an upgrade, restart a replica with its earlier release of quorate",
 );
 
 const statusResponseOf = ({ replica, options }: Backend): Encodable<"StatusResponse"> => {

@@ -1,0 +1,31 @@
+import { expect, it } from "vitest";
+import { RequestPacer } from "./request-pacer.ts";
+
+async function* numbers(count: number): AsyncGenerator<number> {
+  for (let at = 0; at < count; at++) yield at;
+}
+
+it("passes on at most 500 requests in a turn, and lets a short stream through beside floods", async () => {
+  const pacer = new RequestPacer();
+  const perTurn = [0];
+  const nextTurn = (): void => {
+    perTurn.push(0);
+    immediate = setImmediate(nextTurn);
+  };
+  let immediate = setImmediate(nextTurn);
+  const read = async (count: number): Promise<number> => {
+    let expected = 0;
+    for await (const at of pacer.pace(numbers(count))) {
+      expect(at).toBe(expected++);
+      perTurn[perTurn.length - 1]!++;
+    }
+    return perTurn.length;
+  };
+  const floods = Promise.all([read(3_000), read(3_000)]);
+  await new Promise(setImmediate);
+  expect(await read(1)).toBeLessThan(5);
+  await floods;
+  clearImmediate(immediate);
+  expect(Math.max(...perTurn)).toBeLessThanOrEqual(500);
+  expect(perTurn.reduce((sum, count) => sum + count)).toBe(6_001);
+});

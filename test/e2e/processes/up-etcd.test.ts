@@ -1,0 +1,46 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { afterAll, expect, it } from "vitest";
+import { EtcdClient } from "../../support/etcd-client.ts";
+import { scratchFolder } from "../cli/command.ts";
+
+const command = fileURLToPath(new URL("../../../dist/cli/main.js", import.meta.url));
+const folder = scratchFolder();
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+/** Runs `quorate up` until it is disposed. Resolves once its output ends with `last`. */
+const up = async (last: string, ...args: readonly string[]) => {
+  const child = spawn(process.execPath, [command, "up", "--replicas", "1", ...args], { cwd: folder });
+  const closed = once(child, "close");
+  let output = "";
+  for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += text));
+  await expect.poll(() => output).toContain(last);
+  return { output, [Symbol.asyncDispose]: async () => void (child.kill() && (await closed)) };
+};
+
+it("`quorate up --etcd` prints what a client needs, and can change the listener of an existing cluster", async () => {
+  const key = Buffer.from("a");
+  let address: string;
+  {
+    await using running = await up("Ctrl-C", "--etcd");
+    const line = /etcdctl [\s\S]* put greeting hello/.exec(running.output)![0];
+    expect(Math.max(...running.output.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
+    const option = (name: string): string => new RegExp(`--${name} (\\S+) \\\\\n`).exec(line)![1]!;
+    const [ca, cert, own] = ["cacert", "cert", "key"].map((name) => readFileSync(join(folder, option(name))));
+    address = option("endpoints");
+    using client = new EtcdClient(`https://${address}`, { ca, cert, key: own });
+    await client.call("Put", { key });
+  }
+  {
+    await using running = await up("\n}", "--etcd", "plain", "--json");
+    expect(JSON.parse(running.output).etcdEndpoints).toEqual([`http://${address}`]);
+    using client = new EtcdClient(`http://${address}`);
+    expect((await client.call("Range", { key })).kvs).toHaveLength(1);
+  }
+  await using running = await up("\n}", "--etcd", "off", "--json");
+  expect(JSON.parse(running.output).etcdEndpoints).toEqual([]);
+  expect(readFileSync(join(folder, "quorate-data", "replica-0.json"), "utf8")).not.toContain('"etcd"');
+});

@@ -1,0 +1,62 @@
+import { once } from "node:events";
+import { connect } from "node:net";
+import { text } from "node:stream/consumers";
+import { expect, it } from "vitest";
+import { prefixOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
+import { EtcdClient, etcdMetricsAt, etcdUrlIn } from "../../../support/etcd-client.ts";
+import { LocalReplicas } from "../local-replicas.ts";
+
+const key = Buffer.from("a");
+
+it("refuses the streams of connections that have too many, and serves another client", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  const greedy = Array.from({ length: 5 }, () => EtcdClient.of(local.cluster));
+  for (const client of greedy.slice(0, 4))
+    for (let batch = 0; batch < 20; batch++) {
+      await client.call("Range", { key });
+      for (let at = 0; at < 499; at++) client.open("Watch");
+    }
+  await expect.poll(() => etcdMetricsAt(etcdUrlIn(local.cluster))).toMatchObject({ calls_pending: 39_921 });
+  const last = Array.from({ length: 200 }, () => greedy[4]!.open("Watch")).at(-1)!;
+  await expect(last.next()).rejects.toMatchObject({ code: 8, message: "etcdserver: too many requests" });
+  using other = EtcdClient.of(local.cluster);
+  await other.call("Put", { key });
+  for (const client of greedy) client[Symbol.dispose]();
+  await expect.poll(() => etcdMetricsAt(etcdUrlIn(local.cluster))).toMatchObject({ calls_pending: 1 });
+});
+
+it("aborts calls when incomplete requests reach the limit of memory, and serves another client", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  using greedy = EtcdClient.of(local.cluster);
+  const incomplete = Buffer.concat([prefixOf(2_000_001), Buffer.alloc(2_000_000)]);
+  const calls = Array.from({ length: 300 }, (_, at) => greedy.open(at % 2 === 0 ? "Put" : "Watch"));
+  for (const { stream } of calls) await new Promise((resolve) => stream.write(incomplete, resolve));
+  await expect(Promise.race(calls.map((call) => call.next()))).rejects.toThrow("pending messages exceed 512 MiB");
+  const metrics = await etcdMetricsAt(etcdUrlIn(local.cluster));
+  expect(metrics["pending_bytes"]).toBeLessThanOrEqual(512 * 1024 * 1024);
+  expect(metrics["calls_aborted_total"]).toBeLessThan(100);
+  using other = EtcdClient.of(local.cluster);
+  await other.call("Put", { key, value: Buffer.alloc(1_000_000) });
+});
+
+it("ends idle connections and slow requests of HTTP/1.1, but not a quiet watch", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  const send = (request: string) => {
+    const socket = connect(Number(new URL(etcdUrlIn(local.cluster)).port), "127.0.0.1");
+    socket.write(request);
+    return socket;
+  };
+  const post = (path: string, body: string, length = body.length): string =>
+    `POST /v3/${path} HTTP/1.1\r\nHost: localhost\r\nContent-Length: ${length}\r\n\r\n${body}`;
+  const watch = send(post("watch", '{"create_request":{"key":"YQ=="}}'));
+  await once(watch, "data");
+  const requests = ["POST /v3/kv/put HTTP/1.1\r\nHo", post("kv/put", "{", 9), post("lease/leases", "")];
+  const responses = await Promise.all(requests.map((request) => text(send(request))));
+  expect(responses).toEqual([
+    "",
+    expect.stringContaining("not complete within 30 s"),
+    expect.stringContaining("200 OK"),
+  ]);
+  expect(watch.destroyed).toBe(false);
+  watch.destroy();
+});
