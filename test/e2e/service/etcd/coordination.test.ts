@@ -102,3 +102,19 @@ describe("etcd's Election service", () => {
     await expect(first.call("Resign", {})).rejects.toThrow('"leader" field must be provided');
   });
 });
+
+it("when the leader stops, its waiters fail and those at other replicas keep their place", async () => {
+  const name = Buffer.from("failover");
+  const { key } = await clients[0]!.call("Lock", { name, lease: await grant(50) });
+  const leader = local.servers.get(0)!.status().leader!;
+  const [stopping, staying] = [clients[leader]!, clients[(leader + 1) % 3]!];
+  const kept = staying.call("Lock", { name, lease: await grant(51) });
+  await expect.poll(() => queueOf(name)).toHaveLength(2);
+  const lost = expect(stopping.call("Lock", { name, lease: await grant(52) })).rejects.toThrow();
+  await expect.poll(() => queueOf(name)).toHaveLength(3);
+  await local.stopOne(leader);
+  await lost;
+  await staying.call("Unlock", { key });
+  expect(text((await kept).key)).toBe("failover/33");
+  expect(local.failures).toEqual([]);
+});
