@@ -7,7 +7,7 @@ import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
 it("metrics count revisions, history, leases, files and watches, and each gauge of the manual exists", async () => {
-  await using replicas = await LocalReplicas.start({ replicas: 1 });
+  await using replicas = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
   await using kv = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile, timeoutMs: 120_000 });
   const { admin } = readReplicaConfiguration(replicas.cluster.replicaFiles.get(0)!);
   const metrics = async (): Promise<Record<string, number>> => {
