@@ -7,22 +7,15 @@ import { permanentExitCodes } from "../../../src/runners/exit-code.ts";
 import { replicaNodeOptions } from "../../../src/server/config/replica-node-options.ts";
 import { scratchFolder } from "./command.ts";
 
-// Tests the systemd unit and the container file exactly as docs/guides/operations.md shows them.
+// Tests the systemd unit and the container file of deploy/. test/deploy has the checks that need other programs.
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const page = readFileSync(join(root, "docs", "guides", "operations.md"), "utf8");
 const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** Returns the page's code block that starts with `firstLine`. */
-const blockAt = (firstLine: string): string => {
-  const start = page.indexOf(`\`\`\`text\n${firstLine}\n`);
-  expect(start).toBeGreaterThan(0);
-  return page.slice(start + "```text\n".length, page.indexOf("\n```", start));
-};
-
-const unit = blockAt("[Unit]");
-const container = blockAt("FROM node:20-slim");
+const unit = readFileSync(join(root, "deploy", "quorate.service"), "utf8");
+const container = readFileSync(join(root, "deploy", "Containerfile"), "utf8");
 
 /** The value of a setting of the unit, or of an instruction of the container. */
 const settingOf = (text: string, name: string, separator: string): string => {
@@ -30,7 +23,7 @@ const settingOf = (text: string, name: string, separator: string): string => {
   return line?.slice(name.length + separator.length) ?? "";
 };
 
-/** Runs a documented command against this clone, sends SIGTERM once it serves clients, and returns its exit code. */
+/** Runs a command of these files against this clone, sends SIGTERM once it serves clients, and returns its exit code. */
 const runAndStop = async ([program = "", ...rest]: readonly string[]): Promise<number | null> => {
   expect(program).toMatch(/^(\/usr\/bin\/)?node$/);
   expect(rest.slice(0, replicaNodeOptions.length)).toEqual(replicaNodeOptions);
@@ -44,7 +37,7 @@ const runAndStop = async ([program = "", ...rest]: readonly string[]): Promise<n
     file,
     JSON.stringify({ format: 1, cluster: "orders", member: 0, directory: "data", members, security }),
   );
-  const words = args.map((word) => word.replace("/etc/orders/replica-0.json", file));
+  const words = args.map((word) => word.replace("/etc/quorate/replica.json", file));
   expect(words).toContain(file);
   const child = spawn(process.execPath, [...replicaNodeOptions, join(root, inPackage), ...words], {
     stdio: ["ignore", "pipe", "inherit"],
@@ -56,7 +49,7 @@ const runAndStop = async ([program = "", ...rest]: readonly string[]): Promise<n
   return ended;
 };
 
-describe("the documented systemd unit", () => {
+describe("the systemd unit", () => {
   it("the systemd unit starts a replica that stops cleanly at SIGTERM", async () => {
     expect(await runAndStop(settingOf(unit, "ExecStart", "=").split(" "))).toBe(0);
   });
@@ -71,7 +64,7 @@ describe("the documented systemd unit", () => {
     expect(settingOf(unit, "After", "=")).toBe("network-online.target");
     expect(settingOf(unit, "Wants", "=")).toBe("network-online.target");
     expect(settingOf(unit, "WantedBy", "=")).toBe("multi-user.target");
-    expect(settingOf(unit, "WorkingDirectory", "=")).toBe("/var/lib/orders");
+    expect(settingOf(unit, "WorkingDirectory", "=")).toBe("/var/lib/quorate");
   });
 
   it("the systemd unit matches the documented table of exit codes", () => {
@@ -82,9 +75,14 @@ describe("the documented systemd unit", () => {
   });
 });
 
-describe("the documented container", () => {
+describe("the container file", () => {
   it("the container starts a replica without a shell, so that SIGTERM reaches it", async () => {
     const words = ["ENTRYPOINT", "CMD"].flatMap((name) => JSON.parse(settingOf(container, name, " ")) as string[]);
     expect(await runAndStop(words)).toBe(0);
+  });
+
+  it("the container installs the package of this version", () => {
+    const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+    expect(container.match(/quorate-\S+\.tgz/g)).toEqual([`quorate-${version}.tgz`, `quorate-${version}.tgz`]);
   });
 });
