@@ -20,7 +20,7 @@ const commands = [
 
 /** Files share their modules, and Node itself loads the build: loading both for each file would take minutes. */
 const withProcesses = {
-  exclude: ["test/repository/gates/**", "test/web/**", ...otherTiers],
+  exclude: ["test/repository/gates/**", "test/web/**", "test/judges/**", ...otherTiers],
   pool: "forks" as const,
   isolate: false,
   server: { deps: { external: [/[\\/]dist[\\/]/] } },

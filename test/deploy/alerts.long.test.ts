@@ -1,0 +1,114 @@
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { afterAll, expect, it } from "vitest";
+import { readReplicaConfiguration } from "../../src/server/index.ts";
+import { scratchFolder } from "../e2e/cli/command.ts";
+import { ReplicaProcesses } from "../e2e/processes/replica-processes.ts";
+import { promtool } from "../judges/programs.ts";
+import { run } from "../judges/run.ts";
+
+const file = resolve("deploy/alerts.yml");
+const rules = readFileSync(file, "utf8");
+const folder = scratchFolder();
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** The samples of each metric, one a minute: a constant, promtool's notation, or null if there are none. */
+type Samples = Readonly<Record<string, number | string | null>>;
+type Cluster = readonly [Samples, Samples, Samples];
+
+const healthy: Samples = {
+  up: 1,
+  quorate_is_leader: 0,
+  quorate_diverged: 0,
+  quorate_space_low: 0,
+  quorate_sessions_open: 2,
+  // One election, and one stall that lies long back.
+  quorate_term: "1x20 2x1500",
+  quorate_event_loop_delay_max_seconds: "0.1 0.5x1500",
+  quorate_commit_index: 100_100,
+  quorate_applied_index: 100_000,
+  quorate_commands_waiting: 100,
+  quorate_sync_pending_seconds: 0.01,
+  quorate_disk_free_bytes: 500,
+  quorate_log_bytes: 100,
+  quorate_files_bytes: 100,
+  quorate_store_bytes: 70,
+  quorate_store_quota_bytes: 100,
+  quorate_certificate_expires_seconds: 40 * 86_400,
+  quorate_clients_refused_total: 3,
+  quorate_connections_refused_total: 3,
+  'quorate_build_info{version="1"}': 1,
+};
+const leader = { quorate_is_leader: 1 };
+const down: Samples = { ...Object.fromEntries(Object.keys(healthy).map((name) => [name, null])), up: 0 };
+const alone = { quorate_sessions_open: 1 };
+const follower = (samples: Samples): Cluster => [leader, samples, {}];
+
+/** The alerts that fire for a cluster, after 30 minutes by default. */
+const cases: readonly (readonly [alerts: readonly string[], cluster: Cluster, minutes?: number])[] = [
+  [[], [leader, {}, {}], 1_500],
+  [["NoLeader"], [{}, {}, {}]],
+  [
+    ["NoLeader", "ReplicaDown"],
+    [down, down, down],
+  ],
+  [["ReplicaDown"], [{ ...leader, ...alone }, alone, down]],
+  [["PeerUnreachable"], [leader, alone, alone]],
+  [["Diverged"], follower({ quorate_diverged: 1 })],
+  [["DiskFull"], follower({ quorate_space_low: 1 })],
+  [["FrequentElections"], follower({ quorate_term: "1+1x30" })],
+  [["ApplyBacklog"], follower({ quorate_applied_index: 90_000 })],
+  [["FollowerLags"], follower({ quorate_commit_index: 100, quorate_applied_index: 100 })],
+  [["Overloaded"], follower({ quorate_commands_waiting: 2_000 })],
+  [["SlowDisk"], follower({ quorate_sync_pending_seconds: 2 })],
+  [["EventLoopStalled"], follower({ quorate_event_loop_delay_max_seconds: "0.1x25 0.5x5" })],
+  [["DiskFillingUp"], follower({ quorate_disk_free_bytes: 300 })],
+  [["QuotaNearlyUsed"], follower({ quorate_store_bytes: 81 })],
+  [["CertificateExpiring"], follower({ quorate_certificate_expires_seconds: 29 * 86_400 })],
+  [["ConnectionsRefused"], follower({ quorate_clients_refused_total: "0+1x30" })],
+  [["ConnectionsRefused"], follower({ quorate_connections_refused_total: "0+1x30" })],
+  [[], follower({ 'quorate_build_info{version="2"}': 1 })],
+  [["MixedVersions"], follower({ 'quorate_build_info{version="2"}': 1 }), 1_500],
+];
+
+const seriesOf = (job: string, cluster: Cluster) =>
+  cluster.flatMap((own, instance) =>
+    Object.entries({ ...healthy, ...own }).flatMap(([metric, samples]) => {
+      const [name, ...labels] = metric.split(/[{}]/).filter(Boolean);
+      const series = `${name}{${[...labels, `job="${job}"`, `instance="${instance}"`]}}`;
+      return samples === null ? [] : { series, values: typeof samples === "number" ? `${samples}+0x1500` : samples };
+    }),
+  );
+
+it("promtool accepts the rules", async () => {
+  expect(await run(await promtool(), ["check", "rules", "--lint-fatal", file])).toMatchObject({ code: 0 });
+});
+
+it.for(cases)("the alerts %j fire, and only for their cluster (%#)", async ([alerts, cluster, minutes = 30]) => {
+  const firing = {
+    expr: 'group by (alertname, job) (ALERTS{alertstate="firing"})',
+    eval_time: `${minutes}m`,
+    exp_samples: alerts.map((name) => ({ labels: `{alertname="Quorate${name}",job="quorate"}`, value: 1 })),
+  };
+  const input_series = [...seriesOf("quorate", cluster), ...seriesOf("quorate-healthy", [leader, {}, {}])];
+  const tests = [{ interval: "1m", input_series, promql_expr_test: [firing] }];
+  writeFileSync(join(folder, "test.yml"), JSON.stringify({ rule_files: [file], tests }));
+  const { code, output } = await run(await promtool(), ["test", "rules", join(folder, "test.yml")]);
+  expect(code, output).toBe(0);
+});
+
+it("every alert has a case", () => {
+  expect(new Set(cases.flatMap(([alerts]) => alerts))).toEqual(new Set(rules.match(/(?<=alert: Quorate)\w+/g)));
+});
+
+it("a replica reports every metric that the rules use", async () => {
+  await using processes = await ReplicaProcesses.start({}, 1);
+  await using client = await processes.client();
+  await client.put("key", "value");
+  const { host, port } = readReplicaConfiguration(processes.fileOf(0)).admin!;
+  const missing = async () => {
+    const reported = (await (await fetch(`http://${host}:${port}/metrics`)).text()).match(/^\w+/gm)!;
+    return rules.match(/\bquorate_\w+/g)!.filter((name) => !reported.includes(name));
+  };
+  await expect.poll(missing).toEqual([]);
+});

@@ -1,0 +1,4 @@
+import { judgeEtcdctl } from "./etcdctl/judge-etcdctl.ts";
+import { newestEtcdctl } from "./programs.ts";
+
+await judgeEtcdctl(await newestEtcdctl());
