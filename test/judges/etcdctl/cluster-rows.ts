@@ -36,7 +36,7 @@ const addLearner = async ({ processes }: EtcdCluster): Promise<void> => {
   succeeds("member", "add", "3", `--peer=${peer}`, `--client=${client}`, `--cluster=${clusterFile}`);
 };
 
-const noDowngrade = "a cluster cannot be downgraded in place";
+const noDowngrade = "restart a replica with its earlier release";
 
 /** The rows of `member add`, `promote`, `update` and `remove` follow one replica, in this order. */
 export const clusterRows: Rows = {
