@@ -12,13 +12,14 @@ import { terminate } from "./service/processes.ts";
 import { QuorateCluster } from "./service/quorate-cluster.ts";
 import { fill, serve } from "./service/quorate-load.ts";
 import type { Served } from "./service/system.ts";
-import { sharedClient, type Workload } from "./service/workload.ts";
+import { type Shape, sharedClient, type Workload } from "./service/workload.ts";
 import { figure, type Measurement, measurementsText } from "./support/measurement.ts";
 import { machineText, option } from "./support/options.ts";
 
 const seconds = Number(option("seconds") ?? 1);
-const rounds = Number(option("rounds") ?? 15);
+const rounds = Number(option("rounds") ?? 21);
 const keys = 10_000;
+const separate: Shape = { name: "16 separate clients", clients: 16, outstanding: 16 };
 
 const prefixes = ["key/", "warm/", ...Array.from({ length: 97 }, (_, at) => `other${at}/`)];
 const ranges = [{ key: "warm", end: "" }, ...prefixes.map((key) => ({ key, end: `${key.slice(0, -1)}0` }))];
@@ -66,13 +67,21 @@ const measure = async (cluster: QuorateCluster, asRoot: string): Promise<readonl
     return result;
   };
   const measurements: Measurement[] = [];
-  for (const operation of ["put", "linearizable get"] as const) {
-    const workload: Workload = { ...sharedClient, operation, keys, seconds };
+  for (const [operation, shape] of [
+    ["put", sharedClient],
+    ["put", separate],
+    ["linearizable get", sharedClient],
+  ] as const) {
+    const workload: Workload = { ...shape, operation, keys, seconds };
     const pairs = [];
     // The first pair warms up the JIT compiler.
-    while (pairs.length <= rounds)
-      pairs.push({ off: await served("disable", workload), on: await served("enable", workload) });
-    measurements.push(measurementOf(`${operation}s`, pairs.slice(1)));
+    while (pairs.length <= rounds) {
+      // Each side goes first in turn.
+      const early = pairs.length % 2 === 0 ? await served("enable", workload) : null;
+      const off = await served("disable", workload);
+      pairs.push({ off, on: early ?? (await served("enable", workload)) });
+    }
+    measurements.push(measurementOf(`${operation}s of ${shape.name}`, pairs.slice(1)));
   }
   return measurements;
 };
