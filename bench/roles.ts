@@ -77,7 +77,7 @@ const measure = async (cluster: QuorateCluster, asRoot: string): Promise<readonl
     // The first pair warms up the JIT compiler.
     while (pairs.length <= rounds) {
       // Each side goes first in turn.
-      const early = pairs.length % 2 === 0 ? await served("enable", workload) : null;
+      const early: Served | null = pairs.length % 2 === 0 ? await served("enable", workload) : null;
       const off = await served("disable", workload);
       pairs.push({ off, on: early ?? (await served("enable", workload)) });
     }

@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { KeyValueClient } from "../../../src/client/index.ts";
+import { issueCertificates } from "../../../src/host/index.ts";
 import { readReplicaConfiguration } from "../../../src/server/index.ts";
 import type { AccessChange } from "../../../src/store/auth/access-types.ts";
 import { hashPassword } from "../../../src/wire/passwords.ts";
@@ -99,6 +100,21 @@ describe("a cluster with access control", () => {
     expect(await first.run(put, 1, 0, { principal })).toEqual({ kind: "ended" });
     using second = await cluster.raw("idle", leader);
     expect(await second.ask({ kind: "act for", principal })).toEqual({ kind: "ended" });
+  });
+
+  it("lets only the certificate of a current member act for a user", async () => {
+    const leader = await cluster.withRole("leader");
+    const directory = dirname(cluster.filesOf("root").authorityFile);
+    const { members } = await issueCertificates({ cluster: "test", directory, members: [7] });
+    const { security } = readReplicaConfiguration(cluster.local.cluster.replicaFiles.get(0)!);
+    const results = [];
+    for (const own of [security, { kind: "tls", ...members.get(7)! } as const]) {
+      using member = await RawClient.open(own, leader, cluster.local.servers.get(leader)!.clientAddress);
+      results.push(await member.query({ key: "a" }));
+      member.send({ kind: "act for", principal: "tls///root" });
+      results.push(await member.query({ key: "a" }));
+    }
+    expect(results.map(({ kind }) => kind)).toEqual(["refused", "done", "refused", "refused"]);
   });
 
   it("shows the hash of the state only to operators", async () => {
