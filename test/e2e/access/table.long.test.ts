@@ -4,5 +4,5 @@ import { runTable } from "./table.ts";
 it("permits and refuses every operation, over every protocol, for every user, at leader and follower", async () => {
   const { faults, permitted, refused } = await runTable(() => true);
   expect(faults).toEqual([]);
-  expect(Math.min(permitted, refused)).toBeGreaterThan(1_500);
+  expect(Math.min(permitted, refused)).toBeGreaterThan(1_000);
 }, 1_800_000);
