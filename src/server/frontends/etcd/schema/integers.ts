@@ -4,9 +4,9 @@ import type { LeaseId } from "../../../../store/etcd/etcd-types.ts";
 /** Integers with a higher upper half are not safe. */
 const highMax = 0x1f_ffff;
 
-/** A revision, version or count. No store reaches 2^53, so larger ones are lowered. Negative ones become -1. */
+/** A revision, version or count. No store reaches 2^53, so larger ones are lowered. Those below -1 become -2. */
 export const countOf = (value: Long): number => {
-  if (value.high < 0) return -1;
+  if (value.high < 0) return value.equals(-1) ? -1 : -2;
   return value.high > highMax ? Number.MAX_SAFE_INTEGER : value.toNumber();
 };
 

@@ -1,8 +1,14 @@
 // From etcd's requests to those of the store.
 import { bytesOf } from "../../../../client/kv/latin1-bytes.ts";
-import type { EtcdCompare, EtcdOperation, EtcdPut, EtcdTransaction } from "../../../../store/etcd/etcd-types.ts";
+import type {
+  EtcdCompare,
+  EtcdOperation,
+  EtcdPut,
+  EtcdRange,
+  EtcdTransaction,
+} from "../../../../store/etcd/etcd-types.ts";
 import { depthMax } from "../../../../store/kv/command-shape.ts";
-import type { Keys, RangeRequest } from "../../../../store/kv/key-value-types.ts";
+import type { Keys } from "../../../../store/kv/key-value-types.ts";
 import { countOf, idOf } from "../schema/integers.ts";
 import type { Decoded } from "../schema/message-types.ts";
 import { etcdStatus, ownStatus, statusOfRefusal, tooDeep } from "../statuses.ts";
@@ -12,7 +18,7 @@ type Draft<T> = { -readonly [Field in keyof T]: T[Field] };
 
 const sortTargets = ["key", "version", "create", "mod", "value"] as const;
 const relations = ["=", ">", "<", "!="] as const;
-const descending = 2;
+const [unordered, descending] = [0, 2];
 
 const invalidSort = etcdStatus("invalidArgument", "invalid sort option");
 const invalidCompare = ownStatus("invalidArgument", "a condition has an unknown target or result");
@@ -25,30 +31,29 @@ export const keysOf = ({
   readonly range_end: Uint8Array;
 }): Draft<Keys> => (range_end.length === 0 ? { key: bytesOf(key) } : { key: bytesOf(key), end: bytesOf(range_end) });
 
-const addFilters = (range: Draft<RangeRequest>, request: Decoded<"RangeRequest">): void => {
+const addFilters = (range: Draft<EtcdRange>, request: Decoded<"RangeRequest">): void => {
   const [modMin, modMax] = [countOf(request.min_mod_revision), countOf(request.max_mod_revision)];
   const [createMin, createMax] = [countOf(request.min_create_revision), countOf(request.max_create_revision)];
-  // A negative minimum excludes nothing, yet it counts as a filter.
-  if (modMin !== 0) range.modRevisionMin = Math.max(1, modMin);
-  if (createMin !== 0) range.createRevisionMin = Math.max(1, createMin);
-  if (modMax > 0) range.modRevisionMax = modMax;
-  if (createMax > 0) range.createRevisionMax = createMax;
-  if (modMax < 0 || createMax < 0) range.modRevisionMin = Number.MAX_SAFE_INTEGER;
+  if (modMin !== 0) range.modRevisionMin = modMin;
+  if (createMin !== 0) range.createRevisionMin = createMin;
+  if (modMax !== 0) range.modRevisionMax = modMax;
+  if (createMax !== 0) range.createRevisionMax = createMax;
 };
 
-export const rangeOf = (request: Decoded<"RangeRequest">): Draft<RangeRequest> => {
+export const rangeOf = (request: Decoded<"RangeRequest">): Draft<EtcdRange> => {
   const { sort_order: order, sort_target: target } = request;
   const by = sortTargets[target];
   if (by === undefined || order < 0 || order > descending)
     throw request.key.length === 0 ? statusOfRefusal({ why: "empty key" }) : invalidSort;
-  const range: Draft<RangeRequest> = keysOf(request);
+  const range: Draft<EtcdRange> = keysOf(request);
   const [revision, limit] = [countOf(request.revision), countOf(request.limit)];
   range.asArrays = true;
-  if (revision > 0) range.revision = revision;
+  if (revision !== 0) range.revision = revision;
   if (limit > 0) range.limit = limit;
   if (request.count_only) range.countOnly = true;
   if (request.keys_only) range.keysOnly = true;
   if (by !== "key" || order === descending) range.sort = { by, descending: order === descending };
+  if (by !== "key" && order === unordered) range.isOrderImplied = true;
   addFilters(range, request);
   return range;
 };

@@ -98,7 +98,6 @@ export const kvService = (backend: Backend): Service => ({
   },
   async Compact(request, call) {
     const revision = countOf(request.revision);
-    if (revision < 0) throw statusOfRefusal({ why: "compacted" });
     const answer = accepted("compacted", await backend.execute({ dialect: "etcd", kind: "compact", revision }, call));
     return { header: backend.replica.header(answer.revision) };
   },
