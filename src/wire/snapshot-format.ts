@@ -10,6 +10,8 @@ import type { SnapshotChunk } from "../replication/index.ts";
 /** The first record, in JSON. Readers ignore other fields. */
 export interface SnapshotHeader {
   readonly format: number;
+  /** "etcd" in a copy of etcd. `cluster` is then the id of that cluster, and `member` is 0. */
+  readonly source?: string;
   readonly cluster: string;
   /** The replica that wrote it, and its release. */
   readonly member: number;

@@ -27,6 +27,7 @@ const number: Shape = (value) => typeof value === "number";
 const headerShape: Shape = fieldsOf<SnapshotHeader>(
   {
     format: wholeNumber,
+    source: optional(text),
     cluster: text,
     member: wholeNumber,
     release: text,

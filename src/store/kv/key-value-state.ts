@@ -20,6 +20,8 @@ export interface Coordination {
   compacted: number;
   /** etcd accepts one compaction at revision 0, which discards nothing. */
   isCompactedAtZero?: true;
+  /** The state was copied from etcd, and its restore has yet to take effect. That restore keeps the leases. */
+  isImported?: true;
   /** The revision of the store when the feature was enabled. */
   readonly enabledAt: number;
   /** Users and roles. Absent until their first change. */
@@ -34,7 +36,7 @@ export type Write =
   | { readonly kind: "delete keys"; readonly span: Span; readonly isRecorded: boolean }
   | { readonly kind: "delete leased"; readonly lease: number }
   | { readonly kind: "end revision" }
-  /** Deletes all leased keys, and continues at this revision without history. */
+  /** Ends all leases unless they are imported, and continues at this revision without history. */
   | { readonly kind: "restart"; readonly revision: number };
 
 /** The progress of cleaning, which differs between replicas. */

@@ -52,7 +52,8 @@ const deleteSome = (
 
 const restart = (state: KeyValueState, revision: number): void => {
   state.revision = revision;
-  state.coordination = { ...state.coordination!, leases: noLeases(), enabledAt: revision };
+  const { isImported, leases, ...rest } = state.coordination!;
+  state.coordination = { ...rest, leases: isImported === true ? leases : noLeases(), enabledAt: revision };
   clearHistory(state.history!, revision + 1);
 };
 
@@ -79,10 +80,13 @@ const advance = (state: KeyValueState, disk: Disk, write: Write, meter: Meter): 
     case "end revision":
       endRevision(state);
       return null;
-    case "restart":
-      if (deleteSome(state, disk, leasedKeys(state.coordination!.leases, disk.batchKeys), false, meter)) return write;
+    case "restart": {
+      const { leases, isImported } = state.coordination!;
+      if (isImported !== true && deleteSome(state, disk, leasedKeys(leases, disk.batchKeys), false, meter))
+        return write;
       restart(state, write.revision);
       return null;
+    }
   }
 };
 

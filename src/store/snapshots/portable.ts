@@ -1,4 +1,5 @@
 // A portable snapshot has the keys, then the leases, then the history, all with their values.
+
 import type { Slicing } from "../../replication/state-machine.ts";
 import type { Disk } from "../backend/stream.ts";
 import { withRow } from "../backend/table.ts";
@@ -6,6 +7,7 @@ import { type Policy, segmentAt } from "../history/history.ts";
 import { type Coordination, type KeyValueState, viewOf } from "../kv/key-value-state.ts";
 import { type LeaseTable, leaseTables, noLeases } from "../leases/leases.ts";
 import { addSegment, type SavedSegment, savedSegment } from "./history-chunks.ts";
+import { addImported, type ImportedChunk } from "./imported.ts";
 import {
   addEntry,
   entriesOf,
@@ -82,7 +84,8 @@ export const portableSlicing = (disk: Disk): Slicing<KeyValueState> => ({
   },
   restore(state, chunk, version) {
     const { coordination } = chunk as { readonly coordination?: Part };
-    if (coordination === undefined) addKeys(state, disk, chunk as StoreChunk, version);
+    if ("imported" in (chunk as object)) addImported(state, disk, chunk as ImportedChunk);
+    else if (coordination === undefined) addKeys(state, disk, chunk as StoreChunk, version);
     else addPart(state, disk, coordination);
     return state;
   },

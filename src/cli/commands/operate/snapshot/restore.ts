@@ -87,8 +87,9 @@ export const restore = async (path: string, flags: RestoreFlags): Promise<number
   const others = replicas[0]!.voters.filter((voter) => !replicas.some(({ member }) => member === voter));
   const named = `${others.length === 1 ? "replica" : "replicas"} ${listed(others.map(String))}`;
   const next = others.length === 0 ? "" : `Restore ${named} too, from the same file and with --id ${id}.\n`;
+  const ends = verified.header.source === "etcd" ? "watches. The leases of etcd continue" : "leases and watches";
   print(
-    `${path}\n${snapshotText(verified)}${lines.join("")}${next}When the cluster starts, it raises its revisions and ends leases and watches.\n`,
+    `${path}\n${snapshotText(verified)}${lines.join("")}${next}When the cluster starts, it raises its revisions and ends ${ends}.\n`,
   );
   return 0;
 };

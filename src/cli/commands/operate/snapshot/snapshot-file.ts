@@ -53,12 +53,12 @@ export const snapshotJson = (file: string, { header, fileBytes, sha256 }: Verifi
 });
 
 export const snapshotText = ({ header, fileBytes, sha256 }: VerifiedSnapshot): string => {
-  const { cluster, member, savedAt, machine, version, index, revision, entries } = header;
+  const { source, cluster, member, savedAt, machine, version, index, revision, entries } = header;
   const rows: readonly (readonly [string, string | undefined])[] = [
-    ["cluster", `${cluster}, replica ${member}`],
+    ["cluster", source === undefined ? `${cluster}, replica ${member}` : `${cluster} of ${source}`],
     ["saved at", savedAt],
     ["machine", `${machine}, version ${version}`],
-    ["log index", `${index}`],
+    ["log index", source === undefined ? `${index}` : undefined],
     ["revision", revision?.toString()],
     ["entries", entries === undefined ? undefined : grouped(entries)],
     ["size", byteSize(fileBytes)],

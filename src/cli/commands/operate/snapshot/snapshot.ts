@@ -1,4 +1,4 @@
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import { addClusterOptions, exitCodes, idOption, timeoutOption } from "../../../options/cluster-options.ts";
 import type { Finish } from "../../../options/common-options.ts";
 import { revisionOption } from "../../../options/restore-floor.ts";
@@ -15,6 +15,20 @@ const verify = async (path: string, { json }: { readonly json?: boolean }): Prom
   else print(`${path} is intact\n${snapshotText(verified)}`);
   return 0;
 };
+
+const etcdOption = (name: string, value: string, description: string): Option =>
+  new Option(`--${name} <${value}>`, description).env(`ETCDCTL_${name.toUpperCase()}`);
+
+const addEtcdOptions = (command: Command): Command =>
+  command
+    .addOption(etcdOption("endpoints", "URLS", "the addresses of etcd, separated by commas").makeOptionMandatory())
+    .addOption(etcdOption("cacert", "FILE", "the authority of etcd's certificates"))
+    .addOption(etcdOption("cert", "FILE", "a client certificate"))
+    .addOption(etcdOption("key", "FILE", "the key of that certificate"))
+    .addOption(etcdOption("user", "NAME[:PASSWORD]", "a user with the role root"))
+    .addOption(etcdOption("password", "PASSWORD", "the password of that user"))
+    .addOption(timeoutOption())
+    .option("--json", "print JSON");
 
 export const declareSnapshot = (command: Command, finish: Finish): void => {
   command.description("Backs up and restores the whole state of a cluster: the store, or a custom state machine.");
@@ -36,6 +50,17 @@ export const declareSnapshot = (command: Command, finish: Finish): void => {
     .option("--member <ID>", "ask only this replica", idOption)
     .addOption(timeoutOption())
     .action(async (file, flags) => finish(await save(file, flags)));
+  addEtcdOptions(
+    subcommand(
+      "from-etcd",
+      "copy the keys and leases of a running etcd into a snapshot file",
+      "Copies all keys of etcd at one revision, with their revisions, versions and leases. `quorate snapshot restore` makes a cluster from the file, which keeps the leases and continues above that revision. Users, roles and earlier revisions are not copied.",
+    ),
+  ).action(async (file, flags) => {
+    // Only this command needs HTTP/2 and protobuf.
+    const { fromEtcd } = await import("./from-etcd/from-etcd.ts");
+    finish(await fromEtcd(file, flags));
+  });
   subcommand(
     "verify",
     "check that a snapshot file is intact, and describe it",

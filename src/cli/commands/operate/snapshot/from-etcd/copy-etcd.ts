@@ -1,0 +1,112 @@
+// Reads the keys of etcd at one revision, and its leases, as chunks of a snapshot.
+import { bytesOf, copyOf } from "../../../../../client/kv/latin1-bytes.ts";
+import { grouped } from "../../../../../model/text/numbers.ts";
+import { usage } from "../../../../../runners/cli-error.ts";
+import { countOf, idOf, int64Of } from "../../../../../server/frontends/etcd/schema/integers.ts";
+import type { Decoded } from "../../../../../server/frontends/etcd/schema/message-types.ts";
+import { etcdTtlMs } from "../../../../../store/etcd/dialect.ts";
+import type { EtcdKeyValue, LeaseId } from "../../../../../store/etcd/etcd-types.ts";
+import { coordinationLimits, keyValueLimits } from "../../../../../store/index.ts";
+import { leaseNumberOf } from "../../../../../store/leases/lease-id.ts";
+import type { ImportedChunk, ImportedLease } from "../../../../../store/snapshots/imported.ts";
+import { type EtcdSource, isTooLong } from "./etcd-source.ts";
+
+const zero = Uint8Array.of(0);
+
+/** etcd counts all remaining keys for each page, so pages should be large. */
+const pageBytes = 8_388_608;
+const pageKeysMax = 20_000;
+const firstPageKeys = 16;
+/** A restore adds a chunk in one step. */
+const chunkKeysMax = 1_000;
+const pendingLeasesMax = 64;
+
+/** The state of etcd that is copied. */
+export interface EtcdState {
+  readonly clusterId: string;
+  readonly revision: number;
+  readonly keys: number;
+}
+
+export const currentState = async (source: EtcdSource): Promise<EtcdState> => {
+  const { header, count } = await source.call("Range", { key: zero, range_end: zero, count_only: true });
+  return { clusterId: header!.cluster_id.toString(16), revision: countOf(header!.revision), keys: countOf(count) };
+};
+
+/** etcd has no history of leases. One that has ended since the revision expires at the start, and deletes its keys. */
+const endedLease = (lease: LeaseId): ImportedLease => ({ lease, ttlMs: etcdTtlMs.min, remainingMs: 0 });
+
+const leaseOf = async (source: EtcdSource, lease: LeaseId): Promise<ImportedLease> => {
+  const { TTL, grantedTTL } = await source.call("LeaseTimeToLive", { ID: int64Of(lease) });
+  const ttlMs = countOf(grantedTTL) * 1_000;
+  // etcd rounds down, and a lease must not end earlier than its holder expects.
+  return ttlMs <= 0 ? endedLease(lease) : { lease, ttlMs, remainingMs: Math.min(ttlMs, (countOf(TTL) + 1) * 1_000) };
+};
+
+const entryOf = (found: Decoded<"KeyValue">): EtcdKeyValue => {
+  const key = bytesOf(found.key);
+  if (key.length > keyValueLimits.keyBytesMax)
+    throw usage(
+      `the key that begins with ${JSON.stringify(key.slice(0, 40))} has ${grouped(key.length)} bytes, and the limit is ${grouped(keyValueLimits.keyBytesMax)}: delete it in etcd`,
+    );
+  return {
+    key,
+    value: copyOf(found.value),
+    createRevision: countOf(found.create_revision),
+    modRevision: countOf(found.mod_revision),
+    version: countOf(found.version),
+    lease: idOf(found.lease),
+  };
+};
+
+/** The number of keys in a page follows the size of the values. */
+async function* pagesOf(source: EtcdSource, revision: number): AsyncGenerator<readonly Decoded<"KeyValue">[]> {
+  for (let [key, limit] = [zero, firstPageKeys]; ; ) {
+    const page = await source.call("Range", { key, range_end: zero, revision, limit }).catch((error: unknown) => {
+      if (limit > 1 && isTooLong(error)) return null;
+      throw error;
+    });
+    if (page === null) {
+      limit = Math.ceil(limit / 8);
+      continue;
+    }
+    const { kvs, more } = page;
+    yield kvs;
+    if (!more || kvs.length === 0) return;
+    key = Uint8Array.from([...kvs.at(-1)!.key, 0]);
+    const bytes = kvs.reduce((sum, each) => sum + each.key.length + each.value.length, 0);
+    limit = Math.min(pageKeysMax, 4 * limit, Math.ceil((kvs.length * pageBytes) / bytes));
+  }
+}
+
+/** Records a lease by its number. Returns whether it is new. */
+const isNewIn = (known: Map<number, LeaseId>, lease: LeaseId): boolean => {
+  const number = leaseNumberOf(lease);
+  const other = known.get(number);
+  if (other === lease) return false;
+  if (other !== undefined || number === 0)
+    throw usage(`lease ${lease} would get the same number as another one: revoke it in etcd`);
+  if (known.set(number, lease).size > coordinationLimits.leasesMax)
+    throw usage(`etcd has more than ${grouped(coordinationLimits.leasesMax)} leases, the limit: revoke some in etcd`);
+  return true;
+};
+
+/** Yields at least one chunk. @throws CliError. */
+export async function* chunksOfEtcd(source: EtcdSource, revision: number): AsyncGenerator<ImportedChunk> {
+  const known = new Map<number, LeaseId>();
+  const isNew = (lease: LeaseId): boolean => lease !== 0 && isNewIn(known, lease);
+  const ids = (await source.call("LeaseLeases", {})).leases.map(({ ID }) => idOf(ID)).filter(isNew);
+  yield { imported: { revision, leases: [], entries: [] } };
+  for (let at = 0; at < ids.length; at += pendingLeasesMax) {
+    const leases = await Promise.all(ids.slice(at, at + pendingLeasesMax).map((lease) => leaseOf(source, lease)));
+    yield { imported: { revision, leases, entries: [] } };
+  }
+  for await (const page of pagesOf(source, revision))
+    for (let at = 0; at < page.length; at += chunkKeysMax) {
+      const entries = page.slice(at, at + chunkKeysMax).map(entryOf);
+      // A member that lags may have left a lease out of its list, so these are looked up too.
+      const leases: ImportedLease[] = [];
+      for (const { lease = 0 } of entries) if (isNew(lease)) leases.push(await leaseOf(source, lease));
+      yield { imported: { revision, leases, entries } };
+    }
+}
