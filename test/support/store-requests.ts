@@ -10,7 +10,6 @@ import {
 } from "../../src/store/index.ts";
 import { Random } from "../chaos/harness/random.ts";
 
-/** There are at most 12 keys, because etcd's sort isn't stable for longer lists. */
 const keys = ["\x01", "a", "a\0", "a/1", "a/2", "ab", "b", "b\xff", "c", "\x80", "\xff", "\xff\xff"];
 const values = ["", "1", "10", "2", "\0", "\xfe\xff", "long ".repeat(30)];
 
@@ -127,7 +126,6 @@ export class RandomStore {
     return { ...this.keys(), relation: random.pick(["=", "!=", "<", ">"] as const), ...wanted };
   }
 
-  /** Avoids the two known differences from etcd by putting nested transactions first and bounding deletions. */
   #transaction(depth: number, readsPast: boolean): KeyValueOperation {
     const some = <T>(countMax: number, make: () => T): T[] =>
       Array.from({ length: this.random.below(countMax + 1) }, make);

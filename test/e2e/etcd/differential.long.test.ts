@@ -1,101 +1,74 @@
 import { expect, it } from "vitest";
-import {
-  bytesOf,
-  type ChangesRequest,
-  type KeyValueOperation,
-  type StoreCommand,
-  type StoreEvent,
-} from "../../../src/store/index.ts";
-import { RandomStore } from "../../support/store-requests.ts";
-import { EtcdGateway } from "./etcd-gateway.ts";
-import { answerOfEtcd, eventsOfEtcd, leaseOfEtcd } from "./translation.ts";
+import { EtcdClient } from "../../support/etcd-client.ts";
+import { LocalReplicas } from "../service/local-replicas.ts";
+import { compareManagement, enableAccess } from "./compared-access.ts";
+import { compareCalls, compareCompaction } from "./compared-calls.ts";
+import { compareWatches } from "./compared-watches.ts";
+import { EtcdProcess } from "./etcd-process.ts";
+import { RandomRequests } from "./random-requests.ts";
+import { ServerPair } from "./server-pair.ts";
 
-const rounds = 400;
-const operationsPerRound = 250;
+const requestsPerRun = 10_000;
 
-/** Sends a command to both stores and compares the responses. Returns its kind and outcome. */
-const compareAnswers = async (etcd: EtcdGateway, store: RandomStore, command: StoreCommand): Promise<string> => {
-  const theirs = await answerOfEtcd(etcd, command, store.state.coordination!.lastLease + 1);
-  const { kind, ...fields } = command;
-  const ours = kind === "range" ? store.read(fields as typeof command) : store.apply(command);
-  expect(ours.kind === "refused" ? { kind: ours.kind, why: ours.why } : ours, JSON.stringify(command)).toEqual(theirs);
-  return `${kind}: ${ours.kind === "refused" ? ours.why : "done"}`;
+/** The methods that must have had each outcome, or the run has compared too little. */
+const outcomes = {
+  done: ["Put", "Range", "DeleteRange", "Txn", "Compact", "Watch", "LeaseGrant", "LeaseRevoke", "LeaseKeepAlive"],
+  "mvcc: required revision has been compacted": ["Range", "Txn", "Compact"],
+  "mvcc: required revision is a future revision": ["Range", "Txn"],
+  "requested lease not found": ["Put", "Txn", "LeaseRevoke"],
+  "key is not provided": ["Put", "Range", "DeleteRange", "Txn"],
+  "key not found": ["Put", "Txn"],
+  "duplicate key given in txn request": ["Txn"],
+  "too many operations in txn request": ["Txn"],
+  "lease already exists": ["LeaseGrant"],
+  "too large lease TTL": ["LeaseGrant"],
+  compacted: ["Watch"],
 };
 
-const eventsOfStore = ({ machine, state }: RandomStore, request: ChangesRequest): unknown => {
-  const events: StoreEvent[] = [];
-  for (let { after } = request; after < state.revision; ) {
-    const result = machine.query(state, { ...request, after });
-    if (result.kind !== "changes") return result.kind === "refused" && result.oldest;
-    events.push(...result.events);
-    after = result.until;
-  }
-  return JSON.parse(JSON.stringify(events, (_name, value) => (value instanceof Uint8Array ? bytesOf(value) : value)));
+const outcomesWithAccess = {
+  done: ["Put", "Txn", "Watch", "RoleGrantPermission", "UserGrantRole", "UserRevokeRole", "RoleDelete", "RoleGet"],
+  "permission denied": ["Put", "Range", "DeleteRange", "Txn", "Compact", "Watch", "RoleAdd"],
+  "user name is empty": ["Put", "Range", "LeaseGrant"],
+  "invalid auth token": ["Put", "Range"],
 };
 
-const compareWatches = async (etcd: EtcdGateway, store: RandomStore): Promise<string> => {
-  const keys = store.oneIn(2) ? { key: "\x01", end: "\0" } : store.boundedKeys();
-  const only = store.random.pick([undefined, undefined, "put", "delete"] as const);
-  const from = store.revision();
-  // etcd 3.4 drops the deletions and previous values at exactly the compacted revision.
-  const after = from === store.state.coordination!.compacted ? from : from - 1;
-  const request: ChangesRequest = { kind: "changes", keys, after, previous: store.oneIn(2), ...(only && { only }) };
-  // etcd's stream doesn't end, so one of these two events marks where to stop reading.
-  await compareAnswers(etcd, store, { kind: "put", key: keys.key, value: "" });
-  await compareAnswers(etcd, store, { kind: "delete", key: keys.key });
-  const theirs = await eventsOfEtcd(etcd, request, store.state.revision - (only === "put" ? 1 : 0));
-  expect(eventsOfStore(store, request), JSON.stringify(request)).toEqual(theirs);
-  return `watch: ${typeof theirs === "number" ? "compacted" : "done"}`;
+const withServers = async (expected: Record<string, readonly string[]>, use: (pair: ServerPair) => Promise<void>) => {
+  await using etcd = await EtcdProcess.start();
+  await using local = await LocalReplicas.start({ replicas: 1, open: false, etcd: "plain" });
+  using theirs = etcd.connect();
+  using ours = EtcdClient.of(local.cluster);
+  const pair = new ServerPair(theirs, ours);
+  await use(pair);
+  const all = Object.entries(expected).flatMap(([text, methods]) => methods.map((method) => `${method}: ${text}`));
+  expect(all.filter((outcome) => !pair.outcomes.has(outcome))).toEqual([]);
 };
 
-it("100,000 random operations have the same responses as in etcd, field by field", async () => {
-  await using etcd = await EtcdGateway.start();
-  const store = new RandomStore(1, { partEntriesMax: 2, eventsMax: 5, changesMax: 5_000 });
-  const outcomes = new Set<string>();
-  for (let round = 0; round < rounds; round++) {
-    for (let at = 0; at < operationsPerRound; at++)
-      outcomes.add(
-        await compareAnswers(etcd, store, store.oneIn(4) ? { kind: "range", ...store.range() } : store.command()),
-      );
-    store.state = store.restored();
-    outcomes.add(await compareWatches(etcd, store));
-    const lease = store.lease();
-    const ours = store.machine.query(store.state, { kind: "lease", lease });
-    expect(ours.kind === "lease" ? { ttlMs: ours.ttlMs, keys: ours.keys } : null).toEqual(
-      await leaseOfEtcd(etcd, lease),
-    );
-  }
-  const expected = {
-    done: ["put", "delete", "range", "transaction", "grant", "renew", "revoke", "compact", "watch"],
-    compacted: ["range", "transaction", "compact", "watch"],
-    "future revision": ["range", "transaction", "compact"],
-    "lease ended": ["put", "transaction", "renew", "revoke"],
-    "duplicate key": ["transaction"],
-    "empty key": ["put"],
-  };
-  expect(outcomes).toEqual(
-    new Set(Object.entries(expected).flatMap(([outcome, kinds]) => kinds.map((kind) => `${kind}: ${outcome}`))),
-  );
-});
+const compareRound = async (pair: ServerPair, requests: RandomRequests, calls: number): Promise<void> => {
+  await compareCalls(pair, requests, calls);
+  await compareCompaction(pair, requests);
+  await compareWatches(pair, requests, () => compareCalls(pair, requests, calls));
+};
 
-it("transactions differ from those of etcd as the manual says", async () => {
-  await using etcd = await EtcdGateway.start();
-  const store = new RandomStore(1);
-  const afterPut = (next: KeyValueOperation): KeyValueOperation => ({
-    kind: "transaction",
-    compare: [],
-    success: [{ kind: "put", key: "a", value: "" }, next],
-    failure: [],
-  });
-  const nested = afterPut({
-    kind: "transaction",
-    compare: [{ key: "a", target: "version", relation: "=", value: 1 }],
-    success: [],
-    failure: [],
-  });
-  expect(store.apply(nested)).toMatchObject({ response: { responses: [{}, { succeeded: true }] } });
-  expect(await answerOfEtcd(etcd, nested)).toMatchObject({ response: { responses: [{}, { succeeded: false }] } });
-  const endless = afterPut({ kind: "delete", key: "a", end: "\0" });
-  expect(store.apply(endless)).toMatchObject({ why: "duplicate key" });
-  expect(await answerOfEtcd(etcd, endless)).toMatchObject({ kind: "done" });
-});
+it.each([1, 2, 3, 4, 5, 6])("seed %i: 10,000 random requests get etcd's responses", (seed) =>
+  withServers(outcomes, async (pair) => {
+    const requests = new RandomRequests(seed);
+    while (pair.requests < requestsPerRun) await compareRound(pair, requests, 40);
+  }),
+);
+
+it.each([7, 8, 9, 10])("seed %i: 10,000 random requests of users with changing roles get etcd's responses", (seed) =>
+  withServers(outcomesWithAccess, async (pair) => {
+    const requests = new RandomRequests(seed);
+    const sendAs = await enableAccess(pair);
+    while (pair.requests < requestsPerRun) {
+      sendAs("root");
+      requests.isRestricted = false;
+      for (let made = 0; made < 8; made++) await compareManagement(pair, requests);
+      const sender = requests.random.pick(["root", "ann", "ann", "ann", "bob", "bob", "anonymous", "forger"] as const);
+      sendAs(sender);
+      requests.isRestricted = sender !== "root";
+      for (let made = 0; made < 3; made++) await compareManagement(pair, requests);
+      await compareRound(pair, requests, 20);
+    }
+  }),
+);

@@ -1,0 +1,81 @@
+// `quorate snapshot from-etcd`, with the listener of another cluster in place of etcd.
+import { readdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { freePort } from "../../../bench/service/processes.ts";
+import { chunksOfEtcd, currentState } from "../../../src/cli/commands/operate/snapshot/from-etcd/copy-etcd.ts";
+import { etcdOptionsOf } from "../../../src/cli/commands/operate/snapshot/from-etcd/etcd-options.ts";
+import { EtcdSource } from "../../../src/cli/commands/operate/snapshot/from-etcd/etcd-source.ts";
+import type { CertificateFiles } from "../../../src/host/index.ts";
+import { readReplicaConfiguration } from "../../../src/server/index.ts";
+import { HostedStore } from "../../../src/store/test-support/hosted-store.ts";
+import { readClusterFile } from "../../../src/wire/index.ts";
+import { EtcdClient, etcdUrlIn } from "../../support/etcd-client.ts";
+import { quorateHere, scratchFolder } from "../cli/command.ts";
+import { eventually } from "../processes/replica-processes.ts";
+import { LocalReplicas } from "../service/local-replicas.ts";
+import { bytes, contentOf, expectMoved, fill, moveIn } from "./moving-in.ts";
+
+it("copies keys and leases over TLS, past a dead endpoint; only the first restore keeps the leases", async () => {
+  await using source = await LocalReplicas.start({ replicas: 1, open: false, etcd: "tls" });
+  await using target = await LocalReplicas.start({ replicas: 1, etcd: "plain", only: [] });
+  using client = EtcdClient.of(source.cluster);
+  await fill(client, 300);
+  const { authorityFile, certificateFile, keyFile } = readClusterFile(source.cluster.clusterFile)
+    .security as CertificateFiles;
+  const endpoints = `127.0.0.1:${await freePort()},${etcdUrlIn(source.cluster)}`;
+  const flags = ["--endpoints", endpoints, "--cacert", authorityFile, "--cert", certificateFile];
+  expect(await moveIn(target, flags, { ETCDCTL_KEY: keyFile })).toMatch(/with 4 leases.*Users, roles.*not copied/s);
+  await expectMoved(target, await contentOf(client));
+
+  const { directory, replicaFiles } = target.cluster;
+  const run = (action: string) => quorateHere(["snapshot", action, join(directory, "saved"), "--data", directory]);
+  expect(await run("save")).toMatchObject({ status: 0 });
+  await target.stopOne(0);
+  rmSync(readReplicaConfiguration(replicaFiles.get(0)!).directory, { recursive: true });
+  expect(await run("restore")).toMatchObject({ status: 0 });
+  await target.startOne(0);
+  using restored = EtcdClient.of(target.cluster);
+  await eventually("the cluster serves", () => contentOf(restored).then(Boolean, () => false));
+  expect((await restored.call("LeaseLeases", {})).leases).toEqual([]);
+});
+
+it("copies one revision while the source changes, and fails if that is compacted", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  using client = EtcdClient.of(local.cluster);
+  await client.call("LeaseGrant", { ID: 1, TTL: 60 });
+  await client.call("Put", { key: bytes("leased"), lease: 1 });
+  using source = new EtcdSource(etcdOptionsOf({ endpoints: etcdUrlIn(local.cluster), timeout: 60 }));
+  const { revision } = await currentState(source);
+  await client.call("LeaseRevoke", { ID: 1 });
+  await client.call("Put", { key: bytes("later") });
+  const store = new HostedStore();
+  const copy = async (): Promise<void> => {
+    for await (const chunk of chunksOfEtcd(source, revision)) store.machine.slicing.restore(store.state, chunk, 2);
+  };
+  await copy();
+  const all = { key: "\0", end: "\0" };
+  expect(store.query(all)).toMatchObject({ revision, response: { entries: [{ key: "leased", lease: 1 }] } });
+  store.passTime(1_000);
+  expect(store.query(all)).toMatchObject({ response: { entries: [] } });
+  await client.call("Compact", { revision: revision + 1 });
+  await expect(copy()).rejects.toThrow("etcd has compacted the revision");
+});
+
+it.each<[flags: readonly string[], status: number, error: RegExp]>([
+  [[], 75, /does not respond: .*Check that etcd runs there/],
+  [["--user", "root"], 64, /needs a password/],
+  [["--password", "secret"], 64, /needs --user/],
+  [["--cert", "package.json"], 64, /both --cert and --key/],
+  [["--cert", "package.json", "--key", "package.json"], 64, /in PEM/],
+  [["--cacert", "missing.pem"], 64, /missing.pem cannot be read/],
+  [["--cacert", "package.json"], 64, /has no TLS/],
+  [["--endpoints", "unix:///etcd"], 64, /takes addresses/],
+])("with %j and no server, it exits with %i and leaves no file", async (flags, status, error) => {
+  const folder = scratchFolder();
+  const endpoint = `http://127.0.0.1:${await freePort()}`;
+  const ended = await quorateHere(["snapshot", "from-etcd", join(folder, "file"), "--endpoints", endpoint, ...flags]);
+  const left = readdirSync(folder);
+  rmSync(folder, { recursive: true });
+  expect({ ...ended, left }).toMatchObject({ status, stderr: expect.stringMatching(error), left: [] });
+});
