@@ -1,6 +1,7 @@
+import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { describe, expect, it } from "vitest";
 import { importsOf } from "./import-graph.ts";
 
@@ -33,15 +34,28 @@ describe("the import graph of the built package", () => {
     ).toEqual([]);
   });
 
-  it("quorate/node imports only the certificate packages, lazily and from one file", () => {
+  it("quorate/node imports only the packages for certificates and protobuf, the former lazily and from one file", () => {
     const { foreign, files } = importsOf(join(root, manifest.exports["./node"]!.default));
     expect([...foreign].filter((name) => !name.startsWith("node:")).sort()).toEqual([
       "@peculiar/x509",
+      "long",
+      "protobufjs/light.js",
       "reflect-metadata",
     ]);
     const importers = [...files].filter((file) => /@peculiar\/x509|reflect-metadata/.test(readFileSync(file, "utf8")));
     expect(importers.map((file) => relative(root, file))).toEqual([join("dist", "chunks", "issue-certificates.js")]);
     expect(readFileSync(importers[0]!, "utf8")).not.toMatch(/^import .*(@peculiar|reflect-metadata)/m);
+  });
+
+  it("loading quorate/node does not load protobuf", () => {
+    const entry = JSON.stringify(pathToFileURL(join(root, manifest.exports["./node"]!.default)).href);
+    const loaded = `Object.keys((await import("node:module")).createRequire(${entry}).cache).some((file) => /protobufjs/.test(file))`;
+    const script = `await import(${entry}); console.log(${loaded}); await import("protobufjs/light.js"); console.log(${loaded});`;
+    const output = execFileSync(process.execPath, ["--input-type=module", "-e", script], {
+      cwd: root,
+      encoding: "utf8",
+    });
+    expect(output).toMatch(/false.*true/s);
   });
 
   it("quorate/client reaches neither the server nor the lab", () => {
