@@ -2,7 +2,7 @@ import type { ChildProcess } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { makeLocalCluster } from "quorate/node";
-import { replicaNodeOptions } from "#internals";
+import { etcdReplicaNodeOptions, replicaNodeOptions } from "#internals";
 import { awaitApplied } from "./catch-up.ts";
 import { freePort, start } from "./processes.ts";
 import type { LoopStalls, SystemOptions } from "./system.ts";
@@ -69,7 +69,8 @@ export class QuorateCluster {
 
   startOne(id: number): void {
     const watch = this.#options.watchesLoops === true ? ["--import", loopWatch] : [];
-    const args = [...watch, ...replicaNodeOptions, this.#command, "serve", "--config", this.#fileOf(id)];
+    const options = this.#options.servesEtcd === true ? etcdReplicaNodeOptions : replicaNodeOptions;
+    const args = [...watch, ...options, this.#command, "serve", "--config", this.#fileOf(id)];
     this.children.set(id, start(process.execPath, args, { ...process.env, QUORATE_LOOP_WATCH: this.#watchFileOf(id) }));
   }
 

@@ -8,3 +8,6 @@ export const replicaNodeOptions: readonly string[] = [
   // start a full collection.
   "--initial-old-space-size=48",
 ];
+
+/** Node options for a replica that serves etcd's API. Its HTTP/2 streams would outlive a small young generation. */
+export const etcdReplicaNodeOptions: readonly string[] = ["--max-semi-space-size=16", ...replicaNodeOptions.slice(1)];

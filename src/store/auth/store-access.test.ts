@@ -9,7 +9,12 @@ import { storeAccess } from "./store-access.ts";
 const hashWith = (salt: string): string => `scrypt$${salt.repeat(22)}$${"h".repeat(43)}`;
 const digestOf = (number: number): string => String(number).padEnd(43, "d");
 const as = (user: string, salt?: string): string =>
-  principalWith({ origin: "tls", serial: "1", passwordId: salt === undefined ? "" : passwordIdOf(hashWith(salt)), user });
+  principalWith({
+    origin: "tls",
+    serial: "1",
+    passwordId: salt === undefined ? "" : passwordIdOf(hashWith(salt)),
+    user,
+  });
 
 const change = ({ state }: HostedStore, what: AccessChange, by = as("root")) =>
   storeAccess.command(state, { kind: "access", change: what }, by);
@@ -35,7 +40,8 @@ const secured = (): HostedStore => {
 
 it("keeps a token for its time to live after the last renewal, and while its password lasts", () => {
   const store = secured();
-  const keep = (number: number, by = as("a/b", "a")) => change(store, { kind: "keep token", digest: digestOf(number) }, by);
+  const keep = (number: number, by = as("a/b", "a")) =>
+    change(store, { kind: "keep token", digest: digestOf(number) }, by);
   expect([keep(1, as("a/b")), keep(1, as("a/b", "x")), keep(1), keep(2), keep(1, as("root", "r"))]).toMatchObject([
     { why: "permission denied" },
     { why: "authentication failed" },
@@ -78,7 +84,13 @@ it("is part of the hash and of both kinds of snapshot, and leaves views as they 
 it("refuses rules beyond their limit, and still deletes", () => {
   const store = secured();
   const grant = (key: string) =>
-    change(store, { kind: "grant permission", role: "own", key: key.repeat(accessLimits.rulesBytesMax / 2), end: "", allows: "read" });
+    change(store, {
+      kind: "grant permission",
+      role: "own",
+      key: key.repeat(accessLimits.rulesBytesMax / 2),
+      end: "",
+      allows: "read",
+    });
   expect([grant("a"), grant("b")]).toMatchObject([{ kind: "access" }, { why: "too many rules" }]);
   expect(change(store, { kind: "delete role", role: "own" })).toMatchObject({ kind: "access" });
 });
@@ -100,15 +112,30 @@ it("lets no request, however it is formed, read or change a foreign key", () => 
   const lease = (store.apply({ kind: "grant", ttlMs: 60_000 }) as { lease: number }).lease;
   store.apply({ kind: "put", key: "secret", value: "secret", lease });
   const before = store.query({ key: "secret" });
-  const leaf = fc.constantFrom<unknown>("own", "own", "secret", "", "\0", null, true, 0, 1, lease, String(lease), ["own"]);
-  const kind = fc.constantFrom("put", "delete", "range", "transaction", "changes", "lease", "revoke", "access", "toString");
+  const leaf = fc.constantFrom<unknown>("own", "own", "secret", "", "\0", null, true, 0, 1, lease, String(lease), [
+    "own",
+  ]);
+  const kind = fc.constantFrom(
+    "put",
+    "delete",
+    "range",
+    "transaction",
+    "changes",
+    "lease",
+    "revoke",
+    "access",
+    "toString",
+  );
   const { request } = fc.letrec((tie) => {
     const list = fc.oneof({ maxDepth: 2 }, fc.constant([]), fc.array(tie("request"), { maxLength: 2 }), leaf);
     const keys = fc.record({ key: leaf, end: leaf }, { requiredKeys: ["key"] });
     const shapes = [
       fc.record({ kind, key: leaf, end: leaf, previous: leaf }, { requiredKeys: ["key"] }),
       fc.record({ kind, key: leaf, value: leaf, lease: leaf }, { requiredKeys: ["kind"] }),
-      fc.record({ kind, lease: leaf, withKeys: leaf, dialect: fc.constant("etcd") }, { requiredKeys: ["kind", "lease"] }),
+      fc.record(
+        { kind, lease: leaf, withKeys: leaf, dialect: fc.constant("etcd") },
+        { requiredKeys: ["kind", "lease"] },
+      ),
       fc.record({ kind, keys, after: leaf }),
       fc.record({ kind: fc.constant("transaction"), compare: list, success: list, failure: list }),
     ];

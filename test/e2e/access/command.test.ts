@@ -1,10 +1,10 @@
+import { execFile } from "node:child_process";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { readReplicaConfiguration } from "../../../src/server/index.ts";
 import { command, quorateHere } from "../cli/command.ts";
 import { LocalReplicas } from "../service/local-replicas.ts";
-import { execFile } from "node:child_process";
 
 it("quorate auth sets up users, whose rights survive a restore, and a certificate recovers root's password", async () => {
   await using local = await LocalReplicas.start({ replicas: 1, open: false });
@@ -20,11 +20,19 @@ it("quorate auth sets up users, whose rights survive a restore, and a certificat
     expect(await run(line, password)).toMatchObject({ status: 64, stderr: expect.stringMatching(text) });
   /** In a process of its own, which has a standard input. */
   const piped = (line: string, input: string): Promise<unknown> =>
-    new Promise((resolve) => execFile(process.execPath, [command, ...line.split(" "), "--data", directory], resolve).stdin!.end(input));
+    new Promise((resolve) =>
+      execFile(process.execPath, [command, ...line.split(" "), "--data", directory], resolve).stdin!.end(input),
+    );
 
   await refused("auth enable", /no user root/);
   expect(await piped("auth user add root", "first\n")).toBeNull();
-  for (const line of ["user grant root root", "user add client --no-password", "role add shop", "user grant client shop"]) await ok(`auth ${line}`);
+  for (const line of [
+    "user grant root root",
+    "user add client --no-password",
+    "role add shop",
+    "user grant client shop",
+  ])
+    await ok(`auth ${line}`);
   await ok("auth role grant shop readwrite shop/ --prefix");
   await ok("auth role grant shop read a --end c");
   expect(await ok("auth role get shop")).toBe('read\tkeys from "a" to before "c"\nreadwrite\tprefix "shop/"\n');
@@ -32,8 +40,10 @@ it("quorate auth sets up users, whose rights survive a restore, and a certificat
   expect(JSON.parse(await ok("auth status --json"))).toEqual({ enabled: true });
 
   const saved = join(directory, "saved");
-  for (const line of ["kv put shop/a 1", "kv get shop/ --prefix --revision 2", "kv export --prefix shop/", "status"]) await ok(line);
-  for (const line of ["kv put b 1", "auth user list", "compact 2", "member remove 0", `snapshot save ${saved}`]) await refused(line, /permission denied/);
+  for (const line of ["kv put shop/a 1", "kv get shop/ --prefix --revision 2", "kv export --prefix shop/", "status"])
+    await ok(line);
+  for (const line of ["kv put b 1", "auth user list", "compact 2", "member remove 0", `snapshot save ${saved}`])
+    await refused(line, /permission denied/);
   await refused("kv get b --user root", /password\s+is\s+wrong/, "second");
   await ok(`snapshot save ${saved} --user root`, "first");
 
@@ -47,7 +57,10 @@ it("quorate auth sets up users, whose rights survive a restore, and a certificat
   const certificates = join(directory, "certificates");
   await quorateHere(["certs", certificates, "--cluster", "test", "--clients", "root"]);
   const asRoot = `--cluster ${join(directory, "root.json")}`;
-  writeFileSync(join(directory, "root.json"), readFileSync(clusterFile, "utf8").replaceAll("client-client", "client-root"));
+  writeFileSync(
+    join(directory, "root.json"),
+    readFileSync(clusterFile, "utf8").replaceAll("client-client", "client-root"),
+  );
   expect(await piped(`auth user password root ${asRoot}`, "second")).toBeNull();
   await ok("kv put b 1 --user root", "second");
   await refused(`auth cert revoke ${join(certificates, "member-0.crt")} ${asRoot}`, /belongs\s+to\s+a\s+replica/);

@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import type { NodeId } from "../../../model/index.ts";
 import { builtFile } from "../../../runners/built-files.ts";
 import { permanentExitCodes } from "../../../runners/exit-code.ts";
-import { replicaNodeOptions } from "../../../server/index.ts";
+import { etcdReplicaNodeOptions, readReplicaConfiguration, replicaNodeOptions } from "../../../server/index.ts";
 
 /** Starts the built command directly: bin/quorate.mjs would check again whether a clone is built. */
 const command = fileURLToPath(builtFile("cli/main.js"));
@@ -19,6 +19,15 @@ export interface ReplicaProcessListener {
   /** A replica exited unexpectedly. */
   readonly onEnd: (id: NodeId, how: string, isStartedAgain: boolean) => void;
 }
+
+const nodeOptionsFor = (file: string): readonly string[] => {
+  try {
+    return readReplicaConfiguration(file).etcd === undefined ? replicaNodeOptions : etcdReplicaNodeOptions;
+  } catch {
+    // The replica itself reports what is wrong with its file.
+    return replicaNodeOptions;
+  }
+};
 
 /** Runs the replicas of a local cluster as child processes. */
 export class ReplicaProcesses {
@@ -69,7 +78,10 @@ export class ReplicaProcesses {
     // cleanly. The pipe to standard input closes when this process dies, even by SIGKILL, and then the replica stops
     // too.
     const args = [command, "serve", "--stop-on-stdin-end", "--config", this.#files.get(id)!];
-    const child = spawn(process.execPath, [...replicaNodeOptions, ...args], { stdio: "pipe", detached: true });
+    const child = spawn(process.execPath, [...nodeOptionsFor(this.#files.get(id)!), ...args], {
+      stdio: "pipe",
+      detached: true,
+    });
     child.stdin.on("error", () => undefined);
     const startedAtMs = performance.now();
     this.#children.set(id, child);

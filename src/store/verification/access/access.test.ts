@@ -7,4 +7,3 @@ it("refuses exactly what the model refuses, under faults", () => {
   const { verdicts } = runCampaign(prepare(accessScenario), { runs: runsOf(20, 600), shrinkRunsMax: 0 });
   expect(verdicts.filter(({ verdict }) => verdict !== "holds")).toEqual([]);
 }, 1_800_000);
-

@@ -173,6 +173,9 @@ it("keeps little for watchers that do not read, and sends them every event later
     for (const { kv } of JSON.parse(line).result.events ?? []) seen[1]!.push(Number(kv.version));
     if (seen[1]!.length === versions.length) break;
   }
-  json.removeAllListeners("error").on("error", () => undefined).destroy();
+  json
+    .removeAllListeners("error")
+    .on("error", () => undefined)
+    .destroy();
   expect(seen).toEqual([versions, versions]);
 });

@@ -27,6 +27,8 @@ interface Subscription {
   incompleteBytes: number;
 }
 
+type Hold = "full" | "paused";
+
 const resendMs = 200;
 
 /** About the memory of an event, and at least its size on the wire. */
@@ -47,7 +49,9 @@ export class LocalFeed {
   readonly #asking = new Set<number>();
   #timer: NodeJS.Timeout | undefined;
   #lastId = 0;
-  #isSlow = false;
+  readonly #holds = new Set<Hold>();
+  #pauseMs = 0;
+  #awaitsProgress = false;
 
   /** `onProgress` reports that the current subscriptions have had all events up to a revision. */
   constructor(
@@ -95,18 +99,38 @@ export class LocalFeed {
 
   /** Requests a report. Without a request, one comes about once a second. */
   askProgress(): void {
+    this.#awaitsProgress = true;
     if (!this.#call.isOver) this.#handler.handle(this.#connection, { kind: "ask progress" });
   }
 
   /** Holds back further results if the output is full, until it has drained. */
   throttle(output: Output<never>): void {
-    if (!output.isFull || this.#isSlow) return;
-    const setSlow = (isSlow: boolean): void => {
-      this.#isSlow = isSlow;
-      if (!this.#call.isOver) this.#handler.setKeepsUp(this.#connection, !isSlow);
-    };
-    setSlow(true);
-    void output.drained().then(() => setSlow(false));
+    if (!output.isFull || this.#holds.has("full")) return;
+    this.#setHeld("full", true);
+    void output.drained().then(() => this.#setHeld("full", false));
+  }
+
+  /** Holds back further results for a while, after those of this turn. */
+  pause(ms: number): void {
+    const isPending = this.#pauseMs > 0;
+    this.#pauseMs = ms;
+    if (isPending) return;
+    setImmediate(() => {
+      this.#setHeld("paused", true);
+      setTimeout(() => {
+        this.#pauseMs = 0;
+        this.#setHeld("paused", false);
+      }, this.#pauseMs);
+    });
+  }
+
+  #setHeld(why: Hold, isHeld: boolean): void {
+    if (isHeld) this.#holds.add(why);
+    else this.#holds.delete(why);
+    if (this.#call.isOver) return;
+    this.#handler.setKeepsUp(this.#connection, this.#holds.size === 0);
+    // The replica drops the reports that are due meanwhile.
+    if (this.#holds.size === 0 && this.#awaitsProgress) this.askProgress();
   }
 
   /** Asks until the replica answers. It ignores a repetition of a query that it follows. */
@@ -128,7 +152,7 @@ export class LocalFeed {
 
   #resend(): void {
     this.#timer = undefined;
-    if (this.#isSlow) this.#timer = setTimeout(() => this.#resend(), resendMs).unref();
+    if (this.#holds.has("full")) this.#timer = setTimeout(() => this.#resend(), resendMs).unref();
     else for (const id of [...this.#asking]) this.#ask(id);
   }
 
@@ -138,6 +162,7 @@ export class LocalFeed {
     else if (response.kind === "unfollowed") this.#ask(response.id);
     else if (response.kind === "progress") {
       const behind = new Set(response.behind);
+      this.#awaitsProgress &&= behind.size > 0;
       this.#onProgress(response.position, (id) => !behind.has(id) && !this.#asking.has(id));
     }
   }

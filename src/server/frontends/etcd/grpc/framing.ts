@@ -13,17 +13,36 @@ export const prefixOf = (length: number): Buffer => {
   return prefix;
 };
 
+/** Growing a new buffer for each message would make three times its size in garbage. */
+let idleWriter: protobuf.Writer | null = null;
+const idleBytesMax = 2 * 1024 * 1024;
+
+const written = (write: (writer: protobuf.Writer) => protobuf.Writer): Buffer => {
+  const writer = idleWriter ?? protobuf.Writer.create();
+  idleWriter = null;
+  const bytes = write(writer).finish() as Buffer;
+  if (bytes.length <= idleBytesMax) idleWriter = writer.reset();
+  return bytes;
+};
+
+/** Encodes a message without a prefix. */
+export const encodingOf = (codec: protobuf.Type, message: object): Buffer =>
+  written((writer) => codec.encode(message, writer));
+
 const encodings = new WeakMap<object, Uint8Array>();
 
 const encodedOnce = (codec: protobuf.Type, message: object): Uint8Array => {
-  if (!encodings.has(message)) encodings.set(message, codec.encode(message).finish());
+  if (!encodings.has(message)) encodings.set(message, encodingOf(codec, message));
   return encodings.get(message)!;
 };
 
 /** Encodes a message with its prefix. `shared` has further fields, which other messages have too. */
 export const frameOf = (codec: protobuf.Type, message: object, shared?: object): Buffer => {
-  const writer = codec.encode(message, protobuf.Writer.create().uint32(0).fixed32(0));
-  const frame = (shared === undefined ? writer : writer.raw(encodedOnce(codec, shared))).finish() as Buffer;
+  const rest = shared && encodedOnce(codec, shared);
+  const frame = written((writer) => {
+    codec.encode(message, writer.uint32(0).fixed32(0));
+    return rest === undefined ? writer : writer.raw(rest);
+  });
   frame.writeUInt32BE(frame.length - prefixBytes, 1);
   return frame;
 };

@@ -5,7 +5,7 @@ import { decodeRequest } from "../schema/codec.ts";
 import { codes, Status, statusOf } from "../statuses.ts";
 import { StreamInput } from "../stream-input.ts";
 import { StreamOutput } from "../stream-output.ts";
-import { FrameReader, frameOf, prefixOf } from "./framing.ts";
+import { encodingOf, FrameReader, frameOf, prefixOf } from "./framing.ts";
 import type { Route } from "./routes.ts";
 
 const responseHeaders = { ":status": 200, "content-type": "application/grpc" };
@@ -135,7 +135,7 @@ export class GrpcCall {
   /** Encoded messages that follow each other are decoded as one, so no step has to encode all of a long response. */
   #addPiece(piece: object): void {
     if (!this.#isOpen) return;
-    const bytes = this.#route.response.encode(piece).finish();
+    const bytes = encodingOf(this.#route.response, piece);
     this.#pieces ??= [];
     this.#pieces.push(bytes);
     this.#call.hold(bytes.length);

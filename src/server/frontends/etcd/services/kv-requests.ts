@@ -89,10 +89,12 @@ const compareOf = (compare: Decoded<"Compare">): EtcdCompare => {
   const [target, field] = entry;
   // The operand of another target counts as absent.
   const isSet = compare.target_union === field;
-  const keys = keysOf(compare);
-  if (target === "value") return { ...keys, relation, target, value: isSet ? bytesOf(compare.value) : "" };
-  if (target === "lease") return { ...keys, relation, target, value: isSet ? idOf(compare.lease) : 0 };
-  return { ...keys, relation, target, value: isSet ? countOf(compare[field]) : 0 };
+  let value: number | string;
+  if (field === "value") value = isSet ? bytesOf(compare.value) : "";
+  else value = isSet ? (field === "lease" ? idOf : countOf)(compare[field]) : 0;
+  const condition: Draft<Keys> = { key: bytesOf(compare.key), relation, target, value } as EtcdCompare;
+  if (compare.range_end.length > 0) condition.end = bytesOf(compare.range_end);
+  return condition as EtcdCompare;
 };
 
 const operationOf = (operation: Decoded<"RequestOp">, depth: number): EtcdOperation => {

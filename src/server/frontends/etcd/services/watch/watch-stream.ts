@@ -8,6 +8,7 @@ import type { Decoded, Encodable } from "../../schema/message-types.ts";
 import type { Output } from "../../service.ts";
 import { codes, statusOfRefusal } from "../../statuses.ts";
 import { keysOf } from "../kv-requests.ts";
+import { busyMs, type EventPacer } from "./event-pacer.ts";
 import { bodiesOf } from "./events.ts";
 
 type Response = Encodable<"WatchResponse">;
@@ -24,10 +25,13 @@ interface Watch {
   readonly wantsProgress: boolean;
   /** `quiet` after an interval without events; `due` after one more, until it is notified. */
   progress: "busy" | "quiet" | "due";
+  /** When it last had events. */
+  sentAtMs: number;
 }
 
 /** In a response, this id stands for no watch, or for all of them. */
 const noWatch = -1;
+const largeEvents = 1_000;
 const [noPut, noDelete] = [0, 1];
 
 const queryOf = (request: CreateRequest): ChangesQuery => {
@@ -56,13 +60,15 @@ export class WatchStream {
   readonly #output: Output<Response>;
   readonly #call: Call;
   readonly #feed: LocalFeed;
+  readonly #pacer: EventPacer;
   readonly #watches = new Map<LeaseId, Watch>();
   #nextId = 0;
   /** The revision that the answer to a progress request must reach; null without a request. */
   #requestedRevision: number | null = null;
   #isProgressDue = false;
 
-  constructor(backend: Backend, output: Output<Response>, call: Call, progressMs: number) {
+  constructor(backend: Backend, output: Output<Response>, call: Call, progressMs: number, pacer: EventPacer) {
+    this.#pacer = pacer;
     this.#backend = backend;
     this.#output = output;
     this.#call = call;
@@ -137,6 +143,7 @@ export class WatchStream {
       isMuted: filters.includes(noPut) && filters.includes(noDelete),
       wantsProgress: request.progress_notify,
       progress: "quiet",
+      sentAtMs: Number.NEGATIVE_INFINITY,
     };
     this.#watches.set(id, watch);
     return watch;
@@ -165,6 +172,11 @@ export class WatchStream {
     const response = { header: this.#backend.replica.header(until), watch_id: watch.wireId };
     for (const body of bodiesOf(events, watch.allowsFragments)) this.#output.send(response, body);
     this.#feed.throttle(this.#output);
+    const nowMs = performance.now();
+    const pauseMs = nowMs - watch.sentAtMs < busyMs ? this.#pacer.pauseMsAfter(nowMs) : 0;
+    watch.sentAtMs = nowMs;
+    // A pause saves nothing if the response is large already, as when a watch reads the history.
+    if (pauseMs > 0 && events.length < largeEvents) this.#feed.pause(pauseMs);
   }
 
   #onInterval(): void {
