@@ -199,7 +199,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "key-value/version-off-by-one": [
     changed(
-      "store/kv/transaction.ts",
+      "store/kv/conditions.ts",
       'if (relation === "=") return is === value;',
       'if (relation === "=") return is === value + 1;',
     ),
