@@ -7,6 +7,7 @@ import {
 } from "node:http2";
 import type { Socket } from "node:net";
 import { browserRefusalOf } from "../../admin/admin-listener.ts";
+import { AcceptedStreams } from "./accepted-streams.ts";
 import { Backend, type BackendOptions } from "./backend/backend.ts";
 import { Callers } from "./callers.ts";
 import { Dispatcher } from "./dispatcher.ts";
@@ -32,6 +33,9 @@ const sessionOptions = {
   settings: { maxConcurrentStreams: 10_000, initialWindowSize: streamWindowBytes },
   // In megabytes. Node refuses new streams beyond it, so it lies above the dispatcher's limit for all calls.
   maxSessionMemory: 1_024,
+  // Clients cancel a stream for each watch that ends and each call that times out. Node 20 ignores these two.
+  streamResetBurst: 50_000,
+  streamResetRate: 10_000,
 };
 const connectionWindowBytes = 4 * 1024 * 1024;
 const crowdingStreamsMax = 100;
@@ -94,13 +98,15 @@ export class EtcdFrontEnd {
     session.on("error", ignore).on("close", () => this.#sessions.delete(session));
     session.once("connect", () => session.destroyed || session.setLocalWindowSize(connectionWindowBytes));
     session.once("remoteSettings", () => clearTimeout(late));
-    session.on("stream", (stream, headers) => {
-      stream.on("error", ignore);
-      const refusal = this.#dispatcher.isCrowded ? crowdingRefusalOf(stream, crowding) : null;
-      if (isGrpc(headers)) this.#serveGrpc(stream, headers, certificate, refusal);
-      else if (refusal !== null) sendStatus(http2Exchange(stream, headers), refusal);
-      else this.#json.serve(http2Exchange(stream, headers), certificate);
-    });
+    const accepted = new AcceptedStreams(session);
+    session.on("stream", (stream, headers) =>
+      accepted.add(stream.on("error", ignore), () => {
+        const refusal = this.#dispatcher.isCrowded ? crowdingRefusalOf(stream, crowding) : null;
+        if (isGrpc(headers)) this.#serveGrpc(stream, headers, certificate, refusal);
+        else if (refusal !== null) sendStatus(http2Exchange(stream, headers), refusal);
+        else this.#json.serve(http2Exchange(stream, headers), certificate);
+      }),
+    );
   }
 
   #serveGrpc(

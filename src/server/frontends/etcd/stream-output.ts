@@ -2,6 +2,7 @@ import type { Writable } from "node:stream";
 import { slowBytes } from "../client-limits.ts";
 import type { Call } from "./call.ts";
 import type { Output } from "./service.ts";
+import { statusOf } from "./statuses.ts";
 import { chunkOverheadBytes } from "./stream-input.ts";
 
 /** Returns null once the stream takes no more responses. */
@@ -47,7 +48,7 @@ export class StreamOutput implements Output<object> {
   }
 
   send(response: object, shared?: object): void {
-    const bytes = this.#encode(response, shared);
+    const bytes = this.#bytesOf(response, shared);
     if (bytes === null) return;
     this.#unsentBytes += bytes.length;
     this.#queued.push(bytes);
@@ -70,6 +71,16 @@ export class StreamOutput implements Output<object> {
       if (!error) this.flush();
       if (!this.isFull) this.#wake();
     });
+  }
+
+  /** Responses are sent within steps of the replica, where an exception would end the process. */
+  #bytesOf(response: object, shared: object | undefined): Buffer | null {
+    try {
+      return this.#encode(response, shared);
+    } catch (error) {
+      this.#call.abort(statusOf(error));
+      return null;
+    }
   }
 
   #wake(): void {

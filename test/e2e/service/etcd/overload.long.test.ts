@@ -60,3 +60,44 @@ it("ends idle connections and slow requests of HTTP/1.1, but not a quiet watch",
   expect(watch.destroyed).toBe(false);
   watch.destroy();
 });
+
+it("ends a watch as compacted at a revision that is too large for it, over gRPC and JSON", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  using client = EtcdClient.of(local.cluster);
+  const keys = { key, range_end: Buffer.from("b") };
+  for (let at = 0; at < 140; at++)
+    await client.call("Put", { key: Buffer.from(`a${at}`), value: Buffer.alloc(2 ** 20) });
+  const start_revision = (await client.call("DeleteRange", keys)).header!.revision.toNumber();
+  const call = client.open("Watch").send({ create_request: { ...keys, start_revision, prev_kv: true } });
+  await call.next();
+  const { canceled, events, compact_revision } = (await call.next())!;
+  expect([canceled, events, compact_revision.toNumber()]).toEqual([true, [], start_revision + 1]);
+  const create_request = { key: btoa("a"), range_end: btoa("b"), start_revision, prev_kv: true };
+  const response = await fetch(`${etcdUrlIn(local.cluster)}/v3/watch`, {
+    method: "POST",
+    body: JSON.stringify({ create_request }),
+  });
+  let lines = "";
+  for await (const chunk of response.body!) {
+    lines += Buffer.from(chunk).toString();
+    if (lines.split("\n").length > 2) break;
+  }
+  expect(lines).toContain(`"compact_revision":"${start_revision + 1}"`);
+});
+
+it("refuses a watch beyond the limit, and still serves its stream and other clients' reads", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  using client = EtcdClient.of(local.cluster);
+  const calls = Array.from({ length: 90 }, () => client.open("Watch"));
+  await Promise.all(
+    calls.map(async (call) => {
+      for (let at = 0; at < 1_000; at++)
+        expect((await call.send({ create_request: { key } }).next())!.canceled).toBe(false);
+    }),
+  );
+  const call = calls[0]!;
+  expect((await call.send({ create_request: { key } }).next())!.cancel_reason).toContain("too many requests");
+  await client.call("Range", { key });
+  await call.send({ cancel_request: { watch_id: 0 } }).next();
+  expect(await call.send({ create_request: { key } }).next()).toMatchObject({ created: true, canceled: false });
+});

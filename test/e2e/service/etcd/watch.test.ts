@@ -118,6 +118,25 @@ describe("Watch", () => {
     for (const call of [whole, split]) call.cancel();
   });
 
+  it("gives a large revision to many watches in turn, also while some of their clients do not read", async () => {
+    for (let count = 0; count < 4; count++) await put(`turns/${count}`, Buffer.alloc(700_000));
+    const create_request = { ...under("turns"), prev_kv: true };
+    const calls = Array.from({ length: 6 }, () =>
+      client.open("Watch").send({ create_request }).send({ create_request }),
+    );
+    for (const call of [...calls, ...calls]) await next(call);
+    await other.call("DeleteRange", under("turns"));
+    await put("turns/later");
+    const expected = [...[0, 1, 2, 3].map((count) => `delete turns/${count}`), "put turns/later"];
+    for (const call of calls.reverse()) {
+      const events: Record<string, string[]> = { 0: [], 1: [] };
+      while (Object.values(events).flat().length < 10)
+        await next(call).then((each) => events[each.id]!.push(...each.events));
+      expect(events).toEqual({ 0: expected, 1: expected });
+      call.cancel();
+    }
+  });
+
   it("gives a client that has not read for a while every event, and progress only after them", async () => {
     const call = client.open("Watch").send({ create_request: under("slow") });
     await next(call);

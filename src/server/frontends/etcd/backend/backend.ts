@@ -15,6 +15,7 @@ import { handlerConnectors } from "../../in-process/handler-connector.ts";
 import type { Call } from "../call.ts";
 import type { Output } from "../service.ts";
 import { canceled, notUpgraded, stopped, timedOut, tooManyRequests } from "../statuses.ts";
+import { FeedRoom } from "./feed-room.ts";
 import { LocalReads, requestMsMax } from "./local-reads.ts";
 import { LocalReplica } from "./local-replica.ts";
 
@@ -40,6 +41,7 @@ const probePauseMs = 25;
 /** The way from the methods to the store. Refusals of the store are returned; every other failure is thrown. */
 export class Backend {
   readonly replica: LocalReplica;
+  readonly feedRoom: FeedRoom = new FeedRoom();
   readonly options: BackendOptions;
   readonly #connectorFor: (caller: Caller) => Connector;
   readonly #clients: ClientPool<StoreConnection>;

@@ -2,6 +2,8 @@ import type { EtcdEvent, EtcdQuery, EtcdRefused, EtcdResult } from "../../../../
 import type { FrontEndHandler, LocalConnection, ReplicaResponse } from "../../../requests/request-handler.ts";
 import type { Call } from "../call.ts";
 import type { Output } from "../service.ts";
+import type { FeedRoom } from "./feed-room.ts";
+import { RevisionAssembly } from "./revision-assembly.ts";
 
 export type ChangesQuery = Extract<EtcdQuery, { readonly kind: "changes" }>;
 
@@ -11,29 +13,31 @@ export interface Subscriber {
   onStart(revision: number): void;
   /** Complete revisions, up to `until`. */
   onEvents(events: readonly EtcdEvent[], until: number): void;
-  /** Nothing follows. */
+  /** Nothing follows. A revision that is too large to deliver counts as compacted. */
   onRefused(refusal: EtcdRefused): void;
+  /** In place of `onStart`, if the replica has no room for the query. */
+  onOverloaded(): void;
 }
 
-interface Subscription {
+export interface Subscription {
   readonly subscriber: Subscriber;
+  readonly query: ChangesQuery;
+  readonly assembly: RevisionAssembly;
   /** Where to continue. */
   after: number | "now";
   skip: number;
-  readonly query: ChangesQuery;
   hasStarted: boolean;
-  /** The first events of a revision that comes in several results. */
-  incomplete: EtcdEvent[];
-  incompleteBytes: number;
+  /** The replica's id for the query, or 0 while it waits for a turn. A new start has a new id, so late results are ignored. */
+  id: number;
 }
 
+type OnProgress = (revision: number, isCurrent: (subscription: Subscription) => boolean) => void;
 type Hold = "full" | "paused";
 
 const resendMs = 200;
-
-/** About the memory of an event, and at least its size on the wire. */
-export const bytesOfEvent = ({ key, entry, previous }: EtcdEvent): number =>
-  128 + 2 * key.length + (entry?.value.length ?? 0) + (previous?.value.length ?? 0);
+/** A subscription needs a turn to keep more of an incomplete revision. */
+const freeBytesMax = 65_536;
+const revisionBytesMax = 134_217_728;
 
 /**
  * The changes that one call follows at this replica. The replica keeps only their positions while the call does not keep
@@ -41,60 +45,54 @@ export const bytesOfEvent = ({ key, entry, previous }: EtcdEvent): number =>
  */
 export class LocalFeed {
   readonly #handler: FrontEndHandler;
+  readonly #room: FeedRoom;
   readonly #call: Call;
   readonly #connection: LocalConnection;
-  readonly #onProgress: (revision: number, isCurrent: (id: number) => boolean) => void;
-  readonly #subscriptions = new Map<number, Subscription>();
+  readonly #onProgress: OnProgress;
+  readonly #subscriptions = new Set<Subscription>();
+  readonly #byId = new Map<number, Subscription>();
   /** The subscriptions that the replica does not follow yet. */
-  readonly #asking = new Set<number>();
+  readonly #asking = new Set<Subscription>();
+  /** Those that have asked for a turn, and those that will once the output has drained. */
+  readonly #inTurn = new Set<Subscription>();
+  readonly #blocked = new Set<Subscription>();
+  readonly #holds = new Set<Hold>();
   #timer: NodeJS.Timeout | undefined;
   #lastId = 0;
-  readonly #holds = new Set<Hold>();
   #pauseMs = 0;
   #awaitsProgress = false;
 
   /** `onProgress` reports that the current subscriptions have had all events up to a revision. */
-  constructor(
-    handler: FrontEndHandler,
-    call: Call,
-    onProgress: (revision: number, isCurrent: (id: number) => boolean) => void = () => undefined,
-  ) {
+  constructor(handler: FrontEndHandler, room: FeedRoom, call: Call, onProgress: OnProgress = () => undefined) {
     this.#handler = handler;
+    this.#room = room;
     this.#call = call;
     this.#onProgress = onProgress;
     this.#connection = handler.open(call.caller, (response) => this.#onResponse(response));
     call.onEnd(() => {
       clearTimeout(this.#timer);
-      this.#subscriptions.clear();
-      this.#asking.clear();
+      for (const subscription of this.#subscriptions) this.unsubscribe(subscription);
       handler.close(this.#connection);
     });
   }
 
-  /** Returns an id. The start is linearizable, so it waits while there is no leader. */
-  subscribe(query: ChangesQuery, subscriber: Subscriber): number {
-    const id = ++this.#lastId;
-    if (this.#call.isOver) return id;
-    const { after } = query;
-    this.#subscriptions.set(id, {
-      subscriber,
-      query,
-      after,
-      skip: 0,
-      hasStarted: false,
-      incomplete: [],
-      incompleteBytes: 0,
-    });
-    // The replica may answer within `handle`, before the caller knows the id.
-    queueMicrotask(() => this.#ask(id));
-    return id;
+  /** The start is linearizable, so it waits while there is no leader. The subscriber is not called before this returns. */
+  subscribe(query: ChangesQuery, subscriber: Subscriber): Subscription {
+    const assembly = new RevisionAssembly();
+    const subscription = { subscriber, query, assembly, after: query.after, skip: 0, hasStarted: false, id: 0 };
+    if (this.#call.isOver) return subscription;
+    const hasRoom = this.#room.enter();
+    if (hasRoom) this.#subscriptions.add(subscription);
+    queueMicrotask(() => (hasRoom ? this.#follow(subscription) : subscriber.onOverloaded()));
+    return subscription;
   }
 
-  unsubscribe(id: number): void {
-    this.#call.hold(-(this.#subscriptions.get(id)?.incompleteBytes ?? 0));
-    this.#subscriptions.delete(id);
-    this.#asking.delete(id);
-    if (!this.#call.isOver) this.#handler.handle(this.#connection, { kind: "unfollow", ids: [id] });
+  unsubscribe(subscription: Subscription): void {
+    if (!this.#subscriptions.delete(subscription)) return;
+    this.#rewind(subscription);
+    this.#inTurn.delete(subscription);
+    this.#blocked.delete(subscription);
+    this.#room.leave(subscription);
   }
 
   /** Requests a report. Without a request, one comes about once a second. */
@@ -107,10 +105,15 @@ export class LocalFeed {
   throttle(output: Output<never>): void {
     if (!output.isFull || this.#holds.has("full")) return;
     this.#setHeld("full", true);
-    void output.drained().then(() => this.#setHeld("full", false));
+    // A client that does not read must not keep the turns from the others.
+    for (const subscription of [...this.#inTurn]) this.#awaitTurn(subscription);
+    void output.drained().then(() => {
+      this.#setHeld("full", false);
+      for (const subscription of [...this.#blocked]) this.#awaitTurn(subscription);
+    });
   }
 
-  /** Holds back further results for a while, after those of this turn. */
+  /** Holds back further results for a while, after those of this turn of the event loop. */
   pause(ms: number): void {
     const isPending = this.#pauseMs > 0;
     this.#pauseMs = ms;
@@ -133,12 +136,48 @@ export class LocalFeed {
     if (this.#holds.size === 0 && this.#awaitsProgress) this.askProgress();
   }
 
+  #follow(subscription: Subscription): void {
+    if (!this.#subscriptions.has(subscription)) return;
+    this.#unfollow(subscription);
+    subscription.id = ++this.#lastId;
+    this.#byId.set(subscription.id, subscription);
+    this.#ask(subscription);
+  }
+
+  #unfollow(subscription: Subscription): void {
+    const { id } = subscription;
+    subscription.id = 0;
+    this.#asking.delete(subscription);
+    if (this.#byId.delete(id)) this.#dropQuery(id);
+  }
+
+  #dropQuery(id: number): void {
+    if (!this.#call.isOver) this.#handler.handle(this.#connection, { kind: "unfollow", ids: [id] });
+  }
+
+  /** Stops following, and forgets the incomplete revision. */
+  #rewind(subscription: Subscription): void {
+    this.#unfollow(subscription);
+    this.#call.hold(-subscription.assembly.bytes);
+    subscription.assembly.take();
+    subscription.skip = 0;
+  }
+
+  #awaitTurn(subscription: Subscription): void {
+    if (!this.#subscriptions.has(subscription)) return;
+    const isBlocked = this.#holds.has("full");
+    this.#rewind(subscription);
+    this.#room.endTurn(subscription);
+    (isBlocked ? this.#blocked : this.#inTurn).add(subscription);
+    (isBlocked ? this.#inTurn : this.#blocked).delete(subscription);
+    if (!isBlocked)
+      this.#room.awaitTurn(subscription, () => this.#inTurn.has(subscription) && this.#follow(subscription));
+  }
+
   /** Asks until the replica answers. It ignores a repetition of a query that it follows. */
-  #ask(id: number): void {
-    const subscription = this.#subscriptions.get(id);
-    if (subscription === undefined) return;
-    const { query, after, skip } = subscription;
-    this.#asking.add(id);
+  #ask(subscription: Subscription): void {
+    const { id, query, after, skip } = subscription;
+    this.#asking.add(subscription);
     this.#timer ??= setTimeout(() => this.#resend(), resendMs).unref();
     const queries = [{ ...query, after, skip }];
     this.#handler.handle(this.#connection, {
@@ -153,56 +192,60 @@ export class LocalFeed {
   #resend(): void {
     this.#timer = undefined;
     if (this.#holds.has("full")) this.#timer = setTimeout(() => this.#resend(), resendMs).unref();
-    else for (const id of [...this.#asking]) this.#ask(id);
+    else for (const subscription of [...this.#asking]) if (this.#asking.has(subscription)) this.#ask(subscription);
   }
 
   #onResponse(response: ReplicaResponse): void {
     if (response.kind === "pushed" || response.kind === "results")
       for (const [at, id] of response.ids.entries()) this.#onResult(id, response.results[at] as EtcdResult);
-    else if (response.kind === "unfollowed") this.#ask(response.id);
+    else if (response.kind === "queries refused" && response.why === "overloaded")
+      for (const id of response.ids) this.#onOverloaded(this.#byId.get(id));
+    else if (response.kind === "unfollowed" && this.#byId.has(response.id)) this.#follow(this.#byId.get(response.id)!);
     else if (response.kind === "progress") {
       const behind = new Set(response.behind);
       this.#awaitsProgress &&= behind.size > 0;
-      this.#onProgress(response.position, (id) => !behind.has(id) && !this.#asking.has(id));
+      this.#onProgress(response.position, (each) => each.id !== 0 && !behind.has(each.id) && !this.#asking.has(each));
     }
+  }
+
+  /** One that has started keeps asking. */
+  #onOverloaded(subscription: Subscription | undefined): void {
+    if (subscription === undefined || subscription.hasStarted) return;
+    this.unsubscribe(subscription);
+    subscription.subscriber.onOverloaded();
   }
 
   #onResult(id: number, result: EtcdResult): void {
-    const subscription = this.#subscriptions.get(id);
-    // A repeated query may have arrived after its subscription had ended.
-    if (subscription === undefined) return this.unsubscribe(id);
-    const { subscriber } = subscription;
-    if (result.kind !== "changes") {
-      this.unsubscribe(id);
-      return subscriber.onRefused(result as EtcdRefused);
-    }
-    this.#asking.delete(id);
-    subscription.after = result.until;
-    subscription.skip = result.skip ?? 0;
-    if (!subscription.hasStarted) subscriber.onStart(result.revision);
+    const subscription = this.#byId.get(id);
+    // A repeated query may have arrived after its end.
+    if (subscription === undefined) return this.#dropQuery(id);
+    if (result.kind !== "changes") return this.#refuse(subscription, result as EtcdRefused);
+    const { subscriber, assembly, after, hasStarted } = subscription;
+    const { revision, until, skip = 0 } = result;
+    this.#asking.delete(subscription);
+    // The start may still lie in the future.
+    subscription.after = after === "now" ? until : Math.max(after, until);
+    subscription.skip = skip;
     subscription.hasStarted = true;
-    const events = this.#completed(subscription, result);
-    if (events.length > 0) subscriber.onEvents(events, result.until);
+    const before = assembly.bytes;
+    const events = assembly.add(result);
+    if (assembly.bytes !== before) this.#call.hold(assembly.bytes - before);
+    // A turn covers one revision. It ends before the events are sent, which may fill the output.
+    if ((skip === 0 || until !== after) && this.#inTurn.delete(subscription)) this.#room.endTurn(subscription);
+    if (!hasStarted) subscriber.onStart(revision);
+    if (events.length > 0) subscriber.onEvents(events, until);
+    if (assembly.bytes > revisionBytesMax)
+      this.#refuse(subscription, { kind: "refused", why: "compacted", revision, oldest: until + 2 });
+    else if (assembly.bytes > freeBytesMax) this.#keepTurn(subscription);
   }
 
-  /** The events of the revisions that are complete with this result. The others are kept. */
-  #completed(
-    subscription: Subscription,
-    { events, until, skip }: EtcdResult & { kind: "changes" },
-  ): readonly EtcdEvent[] {
-    if (skip === undefined && subscription.incomplete.length === 0) return events;
-    const before = subscription.incompleteBytes;
-    let completed: EtcdEvent[] = [];
-    if ((subscription.incomplete[0]?.revision ?? Infinity) <= until) {
-      completed = subscription.incomplete;
-      subscription.incomplete = [];
-      subscription.incompleteBytes = 0;
-    }
-    for (const event of events) {
-      (event.revision <= until ? completed : subscription.incomplete).push(event);
-      if (event.revision > until) subscription.incompleteBytes += bytesOfEvent(event);
-    }
-    this.#call.hold(subscription.incompleteBytes - before);
-    return completed;
+  #keepTurn(subscription: Subscription): void {
+    if (!this.#holds.has("full") && this.#room.takeTurn(subscription)) this.#inTurn.add(subscription);
+    else this.#awaitTurn(subscription);
+  }
+
+  #refuse(subscription: Subscription, refusal: EtcdRefused): void {
+    this.unsubscribe(subscription);
+    subscription.subscriber.onRefused(refusal);
   }
 }

@@ -16,10 +16,10 @@ import type {
 } from "../../../../store/etcd/etcd-types.ts";
 import type { Keys } from "../../../../store/kv/key-value-types.ts";
 import type { Backend } from "../backend/backend.ts";
-import { LocalFeed } from "../backend/local-feed.ts";
+import { LocalFeed, type Subscription } from "../backend/local-feed.ts";
 import type { Call } from "../call.ts";
 import { idOf } from "../schema/integers.ts";
-import { accepted, canceled, codes, Status, statusOfRefusal } from "../statuses.ts";
+import { accepted, canceled, codes, Status, statusOfRefusal, tooManyRequests } from "../statuses.ts";
 
 /** A key in a queue. A later key of the same name has another create revision. */
 export interface Place {
@@ -74,7 +74,7 @@ export class LockQueue {
   }
 
   get feed(): LocalFeed {
-    this.#feed ??= new LocalFeed(this.#backend.options.handler, this.#call);
+    this.#feed ??= new LocalFeed(this.#backend.options.handler, this.#backend.feedRoom, this.#call);
     return this.#feed;
   }
 
@@ -128,16 +128,17 @@ export class LockQueue {
   /** Passes on the events after a revision until `isLast` holds, or until they are compacted: then read again. */
   async follow(ranges: readonly Keys[], after: number, isLast: (event: EtcdEvent) => boolean): Promise<void> {
     const { feed } = this;
-    let ids: readonly number[] = [];
+    let subscriptions: readonly Subscription[] = [];
     let withdraw!: () => void;
     await new Promise<void>((resolve, reject) => {
       withdraw = this.#call.onEnd(() => reject(canceled));
       let isOver = false;
-      ids = ranges.map((keys) =>
+      subscriptions = ranges.map((keys) =>
         feed.subscribe(
           { dialect: "etcd", kind: "changes", keys, after },
           {
             onStart: () => undefined,
+            onOverloaded: () => reject(tooManyRequests),
             onEvents: (events) => {
               isOver ||= events.some(isLast);
               if (isOver) resolve();
@@ -148,7 +149,7 @@ export class LockQueue {
       );
     }).finally(() => {
       withdraw();
-      for (const id of ids) feed.unsubscribe(id);
+      for (const subscription of subscriptions) feed.unsubscribe(subscription);
     });
   }
 

@@ -1,7 +1,7 @@
 import { arrayOf } from "../../../../../client/kv/latin1-bytes.ts";
 import type { EtcdEvent } from "../../../../../store/etcd/etcd-types.ts";
 import { keyValueLimits } from "../../../../../store/index.ts";
-import { bytesOfEvent } from "../../backend/local-feed.ts";
+import { bytesOfEvent } from "../../backend/revision-assembly.ts";
 import type { Encodable } from "../../schema/message-types.ts";
 import { keyValueOf } from "../kv-responses.ts";
 

@@ -1,12 +1,12 @@
 import type Long from "long";
 import type { EtcdEvent, EtcdRefused, LeaseId } from "../../../../../store/etcd/etcd-types.ts";
 import type { Backend } from "../../backend/backend.ts";
-import { type ChangesQuery, LocalFeed } from "../../backend/local-feed.ts";
+import { type ChangesQuery, LocalFeed, type Subscription } from "../../backend/local-feed.ts";
 import type { Call } from "../../call.ts";
 import { countOf, idOf, int64Of } from "../../schema/integers.ts";
 import type { Decoded, Encodable } from "../../schema/message-types.ts";
 import type { Output } from "../../service.ts";
-import { codes, statusOfRefusal } from "../../statuses.ts";
+import { codes, type Status, statusOfRefusal, tooManyRequests } from "../../statuses.ts";
 import { keysOf } from "../kv-requests.ts";
 import { busyMs, type EventPacer } from "./event-pacer.ts";
 import { bodiesOf } from "./events.ts";
@@ -17,7 +17,7 @@ type CreateRequest = Decoded<"WatchCreateRequest">;
 interface Watch {
   readonly id: LeaseId;
   readonly wireId: Long | number;
-  readonly subscription: number;
+  readonly subscription: Subscription;
   readonly startRevision: number;
   readonly allowsFragments: boolean;
   /** Both filters are set. */
@@ -48,8 +48,7 @@ const queryOf = (request: CreateRequest): ChangesQuery => {
 };
 
 /** Clients compare these reasons with the text of a gRPC error in Go. */
-const reasonOf = (refusal: EtcdRefused): string => {
-  const { code, message } = statusOfRefusal(refusal);
+const reasonOf = ({ code, message }: Status): string => {
   const [name] = Object.entries(codes).find(([, number]) => number === code)!;
   return `rpc error: code = ${name[0]!.toUpperCase()}${name.slice(1)} desc = ${message}`;
 };
@@ -72,7 +71,7 @@ export class WatchStream {
     this.#backend = backend;
     this.#output = output;
     this.#call = call;
-    this.#feed = new LocalFeed(backend.options.handler, call, (revision, isCurrent) =>
+    this.#feed = new LocalFeed(backend.options.handler, backend.feedRoom, call, (revision, isCurrent) =>
       this.#onProgress(revision, isCurrent),
     );
     const timer = setInterval(() => this.#onInterval(), progressMs).unref();
@@ -118,19 +117,23 @@ export class WatchStream {
       onAnswered();
       return watch;
     };
-    const subscription: number = this.#feed.subscribe(query, {
+    const subscription: Subscription = this.#feed.subscribe(query, {
       onStart: start,
+      onOverloaded: () => {
+        this.#refuse(reasonOf(tooManyRequests));
+        onAnswered();
+      },
       onEvents: (events, until) => this.#onEvents(watch!, events, until),
       onRefused: (refusal) => {
         if (watch !== undefined || refusal.why === "compacted")
           return this.#end(watch ?? start(refusal.revision), refusal);
-        this.#refuse(reasonOf(refusal));
+        this.#refuse(reasonOf(statusOfRefusal(refusal)));
         onAnswered();
       },
     });
   }
 
-  #add(request: CreateRequest, subscription: number): Watch {
+  #add(request: CreateRequest, subscription: Subscription): Watch {
     const { watch_id: chosen, filters } = request;
     if (chosen.isZero()) while (this.#watches.has(this.#nextId)) this.#nextId++;
     const id = chosen.isZero() ? this.#nextId++ : idOf(chosen);
@@ -162,7 +165,12 @@ export class WatchStream {
     this.#watches.delete(id);
     if (refusal.why === "compacted")
       this.#send(0, { watch_id: wireId, canceled: true, compact_revision: refusal.oldest });
-    else this.#send(refusal.revision, { watch_id: wireId, canceled: true, cancel_reason: reasonOf(refusal) });
+    else
+      this.#send(refusal.revision, {
+        watch_id: wireId,
+        canceled: true,
+        cancel_reason: reasonOf(statusOfRefusal(refusal)),
+      });
   }
 
   /** The header has the revision up to which the watch is complete, since some clients resume from there. */
@@ -188,7 +196,7 @@ export class WatchStream {
     if (this.#isProgressDue) this.#feed.askProgress();
   }
 
-  #onProgress(revision: number, isCurrent: (subscription: number) => boolean): void {
+  #onProgress(revision: number, isCurrent: (subscription: Subscription) => boolean): void {
     const hasReached = (watch: Watch): boolean => isCurrent(watch.subscription) && revision >= watch.startRevision;
     const requested = this.#requestedRevision;
     if (requested !== null && revision >= requested) {
