@@ -91,7 +91,9 @@ class LeasedKey implements Registration {
   }
 
   async #fail(error: unknown): Promise<void> {
+    const isLost = this.#isPut && !this.signal.aborted && !this.#host.isClosed;
     this.#ended.abort(error);
+    if (isLost) this.#onChange(false);
     await this.#lease?.revoke();
   }
 

@@ -45,6 +45,16 @@ describe("a cluster with access control", () => {
     await expect(wrong.lease()).rejects.toMatchObject({ why: "authentication failed" });
   });
 
+  it("reports the end of a registration whose user loses its role", async () => {
+    await using writer = await cluster.client("stranger", { user: "writer", password });
+    const changes: boolean[] = [];
+    const registration = await writer.register("app/up", "1", { onChange: (is) => changes.push(is) });
+    await cluster.change({ kind: "revoke role", user: "writer", role: "both" });
+    await vi.waitUntil(() => registration.signal.aborted, 10_000);
+    await cluster.change({ kind: "grant role", user: "writer", role: "both" });
+    expect(changes).toEqual([false]);
+  });
+
   it("ends quiet watches when their right, role, user or certificate goes, and no others", async () => {
     const [user, role, serial] = ["reader", "reads", cluster.serialOf("reader")];
     const range = { role, key: "app/", end: "app0" };
