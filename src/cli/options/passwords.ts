@@ -4,6 +4,7 @@ import { createInterface } from "node:readline";
 import { Writable } from "node:stream";
 import type { LoginOptions } from "../../client/client-options.ts";
 import { usage } from "../../runners/cli-error.ts";
+import { complain } from "../terminal/terminal.ts";
 import type { ClusterFlags } from "./cluster-flags.ts";
 
 /** Reads a line from the standard input. A terminal shows the prompt, but not what is typed. */
@@ -39,6 +40,9 @@ const firstLineOf = (path: string): string => {
 export const loginOf = async ({ user, passwordFile }: ClusterFlags): Promise<LoginOptions> => {
   if (user === undefined && passwordFile !== undefined) throw usage("--password-file needs --user");
   if (user === undefined) return {};
+  // Such a name is valid, so this is no error. It isn't repeated, since it may contain a password.
+  if (user.includes(":"))
+    complain("note: --user takes only a name, not NAME:PASSWORD, so the colon is part of the name");
   const password = passwordFile === undefined ? process.env["QUORATE_PASSWORD"] : firstLineOf(passwordFile);
   if (password !== undefined) return { user, password };
   // The standard input may carry a value or a transaction.

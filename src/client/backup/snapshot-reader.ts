@@ -71,10 +71,7 @@ export class SnapshotReader {
   async header(): Promise<SnapshotHeader> {
     if (this.#header !== null) return this.#header;
     const signature = await this.#upTo(snapshotSignature.length);
-    if (Buffer.compare(signature, snapshotSignature) !== 0)
-      throw new BackupError(
-        `${this.#name} is not a file of \`quorate snapshot save\`, or its start is damaged. For a file of \`quorate kv export\`, use \`quorate kv import\``,
-      );
+    if (Buffer.compare(signature, snapshotSignature) !== 0) throw await this.#foreign(signature);
     const header = this.#parsed(await this.#record(), (bytes) => JSON.parse(new TextDecoder().decode(bytes)));
     const { format } = Object(header) as { readonly format?: unknown };
     if (typeof format === "number" && format > snapshotFormat)
@@ -158,6 +155,17 @@ export class SnapshotReader {
     const read = bytes.subarray(0, filled);
     this.#hash.update(read);
     return read;
+  }
+
+  /** The error for a file that begins with other bytes than the signature. */
+  async #foreign(start: Uint8Array): Promise<BackupError> {
+    // A database of bbolt has its magic number after a page header of 16 bytes.
+    const magic = Buffer.concat([start, await this.#upTo(20)]).toString("hex", 16, 20);
+    return new BackupError(
+      magic === "edda0ced"
+        ? `${this.#name} is a database of etcd, which quorate can't read. Run etcd on it, and copy its keys with \`quorate snapshot from-etcd\``
+        : `${this.#name} is not a file of \`quorate snapshot save\`, or its start is damaged. For a file of \`quorate kv export\`, use \`quorate kv import\``,
+    );
   }
 
   #damaged(why: string): BackupError {

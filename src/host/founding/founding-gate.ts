@@ -6,7 +6,13 @@ import type { DirectoryInfo } from "../transport/directory-info.ts";
 import { RepeatLimiter } from "../transport/repeat-limiter.ts";
 import type { DirectoryGate } from "../transport/transport-options.ts";
 import type { Hello, Refusal } from "../transport/wire.ts";
-import { admitsLateVoter, type FoundingRecord, nextFoundingStep, type ReachedVoter } from "./founding.ts";
+import {
+  admitsLateVoter,
+  type FoundingRecord,
+  nextFoundingStep,
+  type ReachedVoter,
+  restoredPrefix,
+} from "./founding.ts";
 
 /** Time for missing voters to respond before a founder chosen by an operator continues without them. */
 const missingVotersMs = 3_000;
@@ -42,6 +48,11 @@ const remedy =
 
 const newDirectoryText = (self: NodeId, path: string, peer: NodeId): string =>
   `replica ${self} has a new data directory, ${path}, but replica ${peer} knows it with another one. ${remedy}`;
+
+const otherDirectoryText = (self: NodeId, peer: NodeId, known: string, actual: string): string =>
+  known.startsWith(restoredPrefix) && actual.startsWith(restoredPrefix)
+    ? `replicas ${peer} and ${self} were restored with different ids, files or members: restore the one that all others refuse again, with their file and --id`
+    : `member ${peer} came back with another disk: it may have forgotten its votes`;
 
 /**
  * Admits members by their data directories. A node with a new directory waits here, without voting, until the cluster
@@ -105,14 +116,11 @@ export class FoundingGate implements DirectoryGate {
   }
 
   refusalOf({ from, directory, boots = [] }: Hello): Pick<Refusal, "reason" | "message"> | null {
-    const { records, admitsForgetful } = this.#options;
+    const { self, records, admitsForgetful } = this.#options;
     if (admitsForgetful) return null;
     const known = records.directoryOf(from);
     if (known !== undefined && known !== directory)
-      return {
-        reason: "directory",
-        message: `member ${from} came back with another disk: it may have forgotten its votes`,
-      };
+      return { reason: "directory", message: otherDirectoryText(self, from, known, directory) };
     if (!records.isOlderCopy(from, boots)) return null;
     return {
       reason: "older copy",

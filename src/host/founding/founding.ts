@@ -98,3 +98,6 @@ export const nextFoundingStep = (view: FoundingView): FoundingStep => {
 /** Whether the founder adds the directory of a voter that was missing when the cluster was founded. */
 export const admitsLateVoter = (record: FoundingRecord, self: NodeId, peer: NodeId, state: DirectoryState): boolean =>
   record.founder === self && state.kind === "new" && record.voters.includes(peer) && !record.directories.has(peer);
+
+/** The start of the id of a data directory that was restored from a snapshot file. */
+export const restoredPrefix = "restore-";

@@ -7,6 +7,10 @@ import { waitingText } from "./waiting-replica.ts";
 const thrownText = (error: unknown): string =>
   isError(error) ? `${error.message} (${/\n\s*(at .*)/.exec(error.stack ?? "")?.[1] ?? error.name})` : String(error);
 
+/** `quorate auth enable` refuses this state, but a restore or a changed configuration can lead to it. */
+export const accessWithoutTlsText =
+  "access control is enabled, but the cluster has no TLS: any process that reaches a replica can pose as another replica, and read or change all keys. Give the replicas certificates: see `quorate certs`";
+
 /** The log line for an event; null for events of normal operation. */
 export const eventText = (event: HostEvent | ReplicaEvent): string | null => {
   switch (event.kind) {
@@ -31,6 +35,8 @@ export const eventText = (event: HostEvent | ReplicaEvent): string | null => {
       return `the certificate expires at ${new Date(event.atMs).toISOString()}: ${event.remedy}. The replica reloads the files by itself`;
     case "quota exceeds memory":
       return event.message;
+    case "access control without tls":
+      return `WARNING: ${accessWithoutTlsText}`;
     case "torn tail cut":
       return `truncated a torn write of ${event.bytes} bytes at the end of ${event.file}; it was never acknowledged`;
     case "queue overflow":

@@ -9,5 +9,7 @@ export type ReplicaEvent =
   | { readonly kind: "certificate expires"; readonly atMs: number; readonly remedy: string }
   /** The store could run out of memory before it reaches its quota. Reported at the start. */
   | { readonly kind: "quota exceeds memory"; readonly message: string }
+  /** Access control is enabled, but any process can pose as a replica. Reported once after each start. */
+  | { readonly kind: "access control without tls" }
   /** ALARM: another replica has a different state after the same entries. */
   | { readonly kind: "diverged"; readonly index: number; readonly peer: NodeId };

@@ -89,6 +89,11 @@ export class ReplicaNode {
     return this.acceptsOperations && this.#options.service.machine.access !== undefined;
   }
 
+  /** As far as this replica has applied the log. */
+  get isAccessControlEnabled(): boolean {
+    return this.hasAccessControl && this.status().stateSize?.counts?.["accessControl"] === 1;
+  }
+
   get hasTls(): boolean {
     return this.#options.configuration.security.kind === "tls";
   }

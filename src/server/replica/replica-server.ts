@@ -27,6 +27,8 @@ import type { ReplicaServerOptions } from "./replica-options.ts";
 import { overridesIn } from "./replica-overrides.ts";
 import { type DirectoryMarks, readMarks } from "./restore-marker.ts";
 
+const accessCheckMs = 2_000;
+
 const memberRenewalText = ({ cluster, member, security }: ReplicaConfiguration): string =>
   security.kind === "tls" ? renewalText(security.certificateFile, { kind: "member", cluster, member }) : "";
 
@@ -46,6 +48,7 @@ export class ReplicaServer implements AsyncDisposable {
   /** Only with PBFT and TLS. */
   readonly #trust: ClientTrust | undefined;
   #admin: AdminListener | null = null;
+  #accessCheck: NodeJS.Timeout | undefined;
   #closing: Promise<void> | null = null;
   #ignoreSignal: () => void = () => undefined;
 
@@ -66,6 +69,7 @@ export class ReplicaServer implements AsyncDisposable {
       limits: clientLimits,
       endpoints: () => this.#node.endpoints,
       isUpgraded: () => this.#node.isUpgraded,
+      isRemoved: () => this.#node.removedBy !== null,
       status: () => this.#node.status(),
       urlsOf: (id) => memberUrlsOf(id, configuration, members, this.#node.host.featuresOf(id)),
       metricsText: this.#pages.metrics,
@@ -162,6 +166,10 @@ export class ReplicaServer implements AsyncDisposable {
       ...this.#handler.replicaListener,
       onEvent: (event) => {
         this.#emit(event);
+        if (event.kind === "removed") {
+          this.#frontEnds.etcd?.onRemoved();
+          this.#handler.onRemoved();
+        }
         if (event.kind !== "certificates reloaded") return;
         this.#certificates.reload();
         this.#frontEnds.etcd?.onCertificatesChanged();
@@ -182,6 +190,13 @@ export class ReplicaServer implements AsyncDisposable {
     const { removedBy } = this.#node;
     if (removedBy !== null) this.#emit({ kind: "removed", peer: removedBy });
     this.#certificates.start();
+    if (this.#node.hasAccessControl && !this.#node.hasTls) this.#warnOfAccessControl();
+  }
+
+  /** Checks repeatedly: the entry or snapshot that enables access control may be applied long after the start. */
+  #warnOfAccessControl(): void {
+    if (this.#node.isAccessControlEnabled) this.#emit({ kind: "access control without tls" });
+    else this.#accessCheck = setTimeout(() => this.#warnOfAccessControl(), accessCheckMs).unref();
   }
 
   /** Before the log is read: that may be what exhausts the memory. */
@@ -218,6 +233,7 @@ export class ReplicaServer implements AsyncDisposable {
 
   async #stopServing(): Promise<void> {
     this.#node.detach();
+    clearTimeout(this.#accessCheck);
     this.#certificates.stop();
     await Promise.allSettled([this.#frontEnds.close(), this.#admin?.close()]);
   }

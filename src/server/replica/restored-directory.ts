@@ -8,8 +8,10 @@ import { DirectoryRefusedError } from "../../host/errors.ts";
 import type { Files } from "../../host/files/files.ts";
 import { NodeFileStore } from "../../host/files/node-file-store.ts";
 import { nodeFiles } from "../../host/files/node-files.ts";
+import { restoredPrefix } from "../../host/founding/founding.ts";
 import type { NodeId } from "../../model/index.ts";
 import { epochsFeature, type Restore } from "../../replication/index.ts";
+import type { StateSize } from "../../replication/state-machine.ts";
 import type { ReplicaConfiguration } from "../config/replica-configuration.ts";
 import type { ServedService } from "./replica-options.ts";
 import { unfinishedRestore, writeMarker } from "./restore-marker.ts";
@@ -30,13 +32,15 @@ const digestOf = (id: string, sha256: string, voters: readonly NodeId[]): string
  * Each restored replica knows the directories of all voters in advance. So it refuses a replica of the old cluster, an
  * empty one, and one that was restored from another file or at another time: their logs could agree in index and term, and differ in state.
  */
-const directoryId = (restoreId: string, member: NodeId): string => `restore-${restoreId}-${member}`;
+const directoryId = (restoreId: string, member: NodeId): string => `${restoredPrefix}${restoreId}-${member}`;
 
 /**
  * A data directory that is being restored from a snapshot file. From `begin` until `commit`, its `replica.json` names a
  * feature that no release has. So after a crash it starts neither with a part of the data, nor as a new, empty replica.
  */
 export class RestoredDirectory implements AsyncDisposable {
+  /** Set by `write`, if the state machine reports it. */
+  stateSize: StateSize | null = null;
   readonly #configuration: ReplicaConfiguration;
   readonly #files: Required<Files>;
   readonly #lock: DirectoryLock;
@@ -96,7 +100,8 @@ export class RestoredDirectory implements AsyncDisposable {
     });
     try {
       const target = { machine, store, checkStore, saveChunk: log.add.bind(log) };
-      const { files, floor } = await restoreState(target, index, reader.chunks());
+      const { files, floor, size } = await restoreState(target, index, reader.chunks());
+      this.stateSize = size;
       const verified = await reader.end();
       const restoreId = digestOf(id, verified.sha256, voters);
       const directories = new Map(voters.map((voter) => [voter, directoryId(restoreId, voter)]));

@@ -18,6 +18,7 @@ import {
 } from "../../replication/apply/service-snapshot.ts";
 import { tableOf, volumeOf } from "../../replication/files/file-table.ts";
 import { type SnapshotChunk, slicingOf } from "../../replication/index.ts";
+import { type StateSize, sizeOrNull } from "../../replication/state-machine.ts";
 import type { ServedService } from "./replica-options.ts";
 
 /** Replicas begin the names of their folders with a digit. */
@@ -36,6 +37,8 @@ export interface RestoredState {
   readonly files: LocalFiles | undefined;
   /** The floor of the last restore before the snapshot was saved, or 0. */
   readonly floor: number;
+  /** Null if the state machine reports none. */
+  readonly size: StateSize | null;
 }
 
 const awaitStore = async ({ checkStore }: RestoreTarget, isDone: () => boolean): Promise<void> => {
@@ -73,6 +76,7 @@ export const restoreState = async (
     });
     await awaitStore(target, hasRoom);
   }
+  const size = sizeOrNull(machine, state!.data);
   const slicing = onVolume?.checkpointing ?? portable;
   // The configuration files say where the members are now.
   const view = blamingMachine(target, () => takeSnapshot({ ...state!, addresses: new Map() }, index, slicing));
@@ -91,5 +95,5 @@ export const restoreState = async (
   const sync = store.sync();
   await awaitStore(target, () => store.synced >= sync);
   const files = onVolume && { folder, lastFile: table.lastFile, heads: [...checkpoint.heads.values()] };
-  return { files, floor: state!.timeline?.floor ?? 0 };
+  return { files, floor: state!.timeline?.floor ?? 0, size };
 };

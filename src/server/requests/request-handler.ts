@@ -38,6 +38,8 @@ export interface RelayedConnection {
 export interface HandledReplica extends OperatedReplica, SavedReplica {
   readonly requests: ReplicaPort["requests"];
   readonly hasAccessControl: boolean;
+  readonly isAccessControlEnabled: boolean;
+  readonly removedBy: NodeId | null;
   readonly hasTls: boolean;
   isMember(id: NodeId): boolean;
 }
@@ -97,6 +99,16 @@ export class RequestHandler {
     };
   }
 
+  /** Whether this replica must serve no data: it was removed, so it will never learn that a right was revoked. */
+  get hasStaleRights(): boolean {
+    return this.#replica.removedBy !== null && this.#replica.isAccessControlEnabled;
+  }
+
+  /** This replica has learned of its removal. Clients notice that their watches are silent, and move them. */
+  onRemoved(): void {
+    if (this.hasStaleRights) for (const id of this.#clients.keys()) this.#replica.requests.left(id);
+  }
+
   /** `respond` may be called from within `handle`. It must copy what it keeps, since a response may share replica state. */
   open(caller: Caller, respond: (response: ReplicaResponse) => void): LocalConnection {
     const id = ++this.#lastId;
@@ -113,9 +125,13 @@ export class RequestHandler {
     if (request.kind === "log in") return void this.#logIn(connection, client, request);
     if (request.kind === "act for") return void Object.assign(client, { actsFor: request.principal });
     const principal = this.#replica.hasAccessControl ? this.#senderOf(connection, client) : undefined;
+    if (request.kind === "save snapshot" && this.hasStaleRights)
+      return client.respond({ kind: "snapshot refused", why: "not ready" });
     if (request.kind === "save snapshot") return this.#snapshots.begin(connection.id, request, principal);
     if (isOperatorRequest(request)) return this.#operators.handle(connection.id, request, principal);
     this.#clientMessages++;
+    if (request.kind === "query" && this.hasStaleRights)
+      return client.respond({ kind: "queries refused", ids: request.ids, why: "not leader", leader: null });
     this.#trust?.received(connection.id, request);
     this.#replica.requests.receive(connection.id, request, principal);
   }
@@ -168,4 +184,4 @@ export class RequestHandler {
 export type FrontEndHandler = Pick<RequestHandler, "open" | "handle" | "setKeepsUp" | "close">;
 
 /** For front ends that check passwords or tokens themselves. */
-export type LoginHandler = FrontEndHandler & Pick<RequestHandler, "questions" | "logins">;
+export type LoginHandler = FrontEndHandler & Pick<RequestHandler, "questions" | "logins" | "hasStaleRights">;

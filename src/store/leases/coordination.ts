@@ -2,7 +2,14 @@ import { type AnyResult, isEtcd } from "../etcd/dialect.ts";
 import type { EtcdAnswer, EtcdCommand, EtcdQuery, LeaseId } from "../etcd/etcd-types.ts";
 import { closeSegment, type Policy } from "../history/history.ts";
 import { compactHistory, dischargeUpTo, trimHistory } from "../history/retention.ts";
-import { type Coordination, indexBytes, type KeyValueState, oldestAgreed, type Write } from "../kv/key-value-state.ts";
+import {
+  type Coordination,
+  indexBytes,
+  type KeyValueState,
+  oldestAgreed,
+  oldestReadable,
+  type Write,
+} from "../kv/key-value-state.ts";
 import { compactedBefore, refusal } from "../kv/refusal.ts";
 import { leave } from "../kv/unfinished.ts";
 import type { CoordinationCommand, CoordinationLimits, CoordinationQuery } from "./coordination-types.ts";
@@ -107,6 +114,9 @@ const compact = (state: KeyValueState, command: Command & { readonly kind: "comp
   const compacted = compactedRevision(state);
   const oldest = Math.max(0, compacted);
   if (revision <= (isEtcd(command) ? compacted : oldest)) return compactedBefore(state, oldest);
+  // A restore or an upgrade leaves no earlier history, although nothing was compacted.
+  const readable = oldestReadable(state);
+  if (isEtcd(command) && revision > 0 && revision < readable) return compactedBefore(state, readable);
   if (revision === 0) coordination.isCompactedAtZero = true;
   coordination.compacted = revision;
   compactHistory(state.history!, revision);

@@ -6,6 +6,17 @@ import { readReplicaConfiguration } from "../../../src/server/index.ts";
 import { command, quorateHere } from "../cli/command.ts";
 import { LocalReplicas } from "../service/local-replicas.ts";
 
+const expectWarningsWithoutTls = async (snapshot: string): Promise<void> => {
+  const events: string[] = [];
+  await using local = await LocalReplicas.start({ replicas: 1, only: [], onEvent: ({ kind }) => events.push(kind) });
+  const run = (...words: string[]) => quorateHere([...words, "--data", local.cluster.directory]);
+  const warned = { status: 0, stderr: expect.stringContaining("enabled, but the cluster has no TLS") };
+  expect(await run("snapshot", "restore", snapshot)).toMatchObject(warned);
+  await local.startOne(0);
+  expect(await run("auth", "status")).toMatchObject(warned);
+  await expect.poll(() => events, { timeout: 10_000 }).toContain("access control without tls");
+};
+
 it("quorate auth sets up users, whose rights survive a restore, and a certificate recovers root's password", async () => {
   await using local = await LocalReplicas.start({ replicas: 1, open: false });
   const { directory, clusterFile, replicaFiles } = local.cluster;
@@ -36,7 +47,18 @@ it("quorate auth sets up users, whose rights survive a restore, and a certificat
   await ok("auth role grant shop readwrite shop/ --prefix");
   await ok("auth role grant shop read a --end c");
   expect(await ok("auth role get shop")).toBe('read\tkeys from "a" to before "c"\nreadwrite\tprefix "shop/"\n');
+  expect(await ok("auth role list")).toMatch(/^root\tbuilt in.*\nquorate.operator\tbuilt in.*\nshop\n$/);
+  expect(await ok("auth role get quorate.operator")).toContain("save snapshots");
+  await refused("auth user grant client quorate.operater", /quorate.operator are built in/);
+  await refused("auth user add dave:secret", /not NAME:PASSWORD/);
+  await ok("kv put other 1");
+  await ok("auth role grant shop read  --prefix");
+  const exported = join(directory, "exported");
+  writeFileSync(exported, await ok("kv export"));
   await ok("auth enable");
+  await refused(`kv import ${exported} --overwrite --no-restore`, /grant a role. To write all of them, correct that/);
+  await ok("auth role revoke shop  --prefix --user root", "first");
+  await refused("kv get b --user root:first", /not NAME:PASSWORD/, "first");
   expect(JSON.parse(await ok("auth status --json"))).toEqual({ enabled: true });
 
   const saved = join(directory, "saved");
@@ -64,6 +86,9 @@ it("quorate auth sets up users, whose rights survive a restore, and a certificat
   expect(await piped(`auth user password root ${asRoot}`, "second")).toBeNull();
   await ok("kv put b 1 --user root", "second");
   await refused(`auth cert revoke ${join(certificates, "member-0.crt")} ${asRoot}`, /belongs\s+to\s+a\s+replica/);
+  await refused(`auth cert revoke ${join(certificates, "authority.crt")} ${asRoot}`, /Replace the authority/);
   await ok(`auth cert revoke ${join(certificates, "client-client.crt")} ${asRoot}`);
   await refused("kv get shop/a --user root", /revoked/, "second");
+
+  await expectWarningsWithoutTls(saved);
 }, 60_000);

@@ -1,6 +1,8 @@
 // `quorate snapshot from-etcd`, with the listener of another cluster in place of etcd.
-import { readdirSync, rmSync } from "node:fs";
+import { readdirSync, rmSync, writeFileSync } from "node:fs";
+import type { AddressInfo } from "node:net";
 import { join } from "node:path";
+import { createServer } from "node:tls";
 import { expect, it } from "vitest";
 import { freePort } from "../../../bench/service/processes.ts";
 import { chunksOfEtcd, currentState } from "../../../src/cli/commands/operate/snapshot/from-etcd/copy-etcd.ts";
@@ -10,7 +12,7 @@ import type { CertificateFiles } from "../../../src/host/index.ts";
 import { readReplicaConfiguration } from "../../../src/server/index.ts";
 import { HostedStore } from "../../../src/store/test-support/hosted-store.ts";
 import { readClusterFile } from "../../../src/wire/index.ts";
-import { EtcdClient, etcdUrlIn } from "../../support/etcd-client.ts";
+import { EtcdClient, etcdUrlIn, tlsOptionsOf } from "../../support/etcd-client.ts";
 import { quorateHere, scratchFolder } from "../cli/command.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "../service/local-replicas.ts";
@@ -60,6 +62,28 @@ it("copies one revision while the source changes, and fails if that is compacted
   expect(store.query(all)).toMatchObject({ response: { entries: [] } });
   await client.call("Compact", { revision: revision + 1 });
   await expect(copy()).rejects.toThrow("etcd has compacted the revision");
+});
+
+it("names a missing client certificate, an unknown authority and a file of etcd as errors of usage", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, open: false, only: [] });
+  const { directory, replicaFiles } = local.cluster;
+  const files = readReplicaConfiguration(replicaFiles.get(0)!).security as CertificateFiles;
+  const { ca, cert, key } = tlsOptionsOf(files);
+  const server = createServer({ ca, cert, key, requestCert: true, ALPNProtocols: ["h2"] });
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  const url = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const tls = { ca, checkServerIdentity: () => undefined };
+  using source = new EtcdSource({ urls: [url], tls, login: null, timeoutMs: 10_000 });
+  const missing = await currentState(source).catch((error: unknown) => error);
+  const file = join(directory, "db");
+  const unknown = await quorateHere(["snapshot", "from-etcd", file, "--endpoints", url]);
+  server.close();
+  expect(missing).toMatchObject({ exitCode: 64, message: expect.stringContaining("requires a client certificate") });
+  expect(unknown).toMatchObject({ status: 64, stderr: expect.stringContaining("check --cacert") });
+  writeFileSync(file, Buffer.from("00000000000000000400000000000000edda0ced02000000", "hex"));
+  expect((await quorateHere(["snapshot", "restore", file, "--data", directory])).stderr).toContain(
+    "snapshot from-etcd",
+  );
 });
 
 it.each<[flags: readonly string[], status: number, error: RegExp]>([

@@ -51,6 +51,7 @@ export const expectMoved = async (target: LocalReplicas, before: Plain): Promise
   const watch = client.open("Watch").send({ create_request: { ...everyKey, start_revision: +before.header.revision } });
   await watch.next();
   expect((await watch.next())!.compact_revision.toNumber()).toBeGreaterThan(Number(before.header.revision));
+  await expect(client.call("Compact", { revision: +before.header.revision })).rejects.toThrow("has been compacted");
   for (const ID of [...leases, 13]) {
     const { TTL, grantedTTL } = await client.call("LeaseTimeToLive", { ID });
     expect([grantedTTL.toNumber(), TTL.toNumber() > 1_800]).toEqual([3_600, true]);

@@ -10,6 +10,8 @@ export class Call {
   requestBytes = 0;
   /** From then on, an abort must not invite a retry. */
   mayHaveWritten = false;
+  /** The call may cause the removal of this replica, and must still report its result. */
+  outlivesRemoval = false;
   /** The call has ended, or its client has left. */
   isOver = false;
   /** Ends the call from outside its method, and frees what its transport holds. */

@@ -6,7 +6,7 @@ import type { Callers, Credentials } from "./callers.ts";
 import { RequestPacer } from "./request-pacer.ts";
 import type { MethodName } from "./schema/methods.ts";
 import type { Output, Service, StreamingMethod, UnaryMethod } from "./service.ts";
-import { canceled, noLeader, ownStatus, type Status, tooManyRequests } from "./statuses.ts";
+import { canceled, noLeader, outcomeUnknown, ownStatus, removed, type Status, tooManyRequests } from "./statuses.ts";
 
 /** The largest request that is read. As in etcd, writes have a lower limit. */
 export const messageBytesMax: number = 2 * 1024 * 1024;
@@ -30,24 +30,26 @@ export class Dispatcher {
   readonly #replica: LocalReplica;
   readonly #memory = new CallMemory(heldBytesMax);
   readonly #pacer = new RequestPacer();
-  #calls = 0;
+  readonly #isRemoved: () => boolean;
+  readonly #calls = new Set<Call>();
   #started = 0;
 
-  constructor(service: Service, callers: Callers, replica: LocalReplica) {
+  constructor(service: Service, callers: Callers, replica: LocalReplica, isRemoved: () => boolean) {
+    this.#isRemoved = isRemoved;
     this.#service = service;
     this.#callers = callers;
     this.#replica = replica;
   }
 
   get isCrowded(): boolean {
-    return this.#calls >= crowdedCalls;
+    return this.#calls.size >= crowdedCalls;
   }
 
   get metrics(): Omit<EtcdMetrics, "etcdConnections"> {
     const { bytes, aborted } = this.#memory;
     return {
       etcdCalls: this.#started,
-      etcdCallsPending: this.#calls,
+      etcdCallsPending: this.#calls.size,
       etcdCallsAborted: aborted,
       etcdPendingBytes: bytes,
     };
@@ -55,16 +57,23 @@ export class Dispatcher {
 
   /** The transport must pass the call to `end`. `abort` must lead there too. @throws Status. */
   begin(abort: (status: Status) => void): Call {
-    if (this.#calls >= callsMax) throw tooManyRequests;
-    this.#calls++;
+    if (this.#calls.size >= callsMax) throw tooManyRequests;
     this.#started++;
-    return new Call(this.#memory, abort);
+    const call = new Call(this.#memory, abort);
+    this.#calls.add(call);
+    return call;
   }
 
   end(call: Call): void {
     if (call.isOver) return;
-    this.#calls--;
+    this.#calls.delete(call);
     call.end();
+  }
+
+  /** Ends the pending calls, so that their clients turn to another replica. */
+  onRemoved(): void {
+    for (const call of this.#calls)
+      if (!call.outlivesRemoval) call.abort(call.mayHaveWritten ? outcomeUnknown : removed);
   }
 
   /** Rejects with something for `statusOf`. */
@@ -72,6 +81,7 @@ export class Dispatcher {
     const admitted = this.#admit(head, call);
     if (admitted !== undefined) await admitted;
     call.mayHaveWritten = head.method !== "Range";
+    call.outlivesRemoval = head.method === "MemberRemove";
     return await (this.#service[head.method] as UnaryMethod<object, object>)(request, call, addPiece);
   }
 
@@ -85,6 +95,7 @@ export class Dispatcher {
 
   /** Returns no promise if the caller is known already, as for most calls. */
   #admit(head: CallHead, call: Call): Promise<void> | undefined {
+    if (this.#isRemoved()) throw removed;
     if (this.#service[head.method] === undefined) throw ownStatus("unimplemented", `${head.method} is not offered`);
     if (head.requiresLeader && !this.#replica.hasLeader) throw noLeader;
     const caller = this.#callers.identify(head);

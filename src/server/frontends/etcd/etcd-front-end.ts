@@ -65,7 +65,12 @@ export class EtcdFrontEnd {
     this.#backend = backend;
     const tokens = new Tokens(backend);
     const callers = new Callers(options.configuration.cluster, tokens);
-    this.#dispatcher = new Dispatcher(allServices(backend, options.progressMs, tokens), callers, backend.replica);
+    this.#dispatcher = new Dispatcher(
+      allServices(backend, options.progressMs, tokens),
+      callers,
+      backend.replica,
+      options.isRemoved,
+    );
     this.#json = new JsonGateway(this.#dispatcher, backend, options.metricsText);
     this.#helloMsMax = options.helloMsMax;
   }
@@ -78,6 +83,11 @@ export class EtcdFrontEnd {
     if (this.#isClosed || socket.destroyed) socket.destroy();
     else if (protocol === "h2") this.#acceptHttp2(socket, certificate);
     else this.#http1.accept(socket, (exchange) => this.#json.serve(exchange, certificate));
+  }
+
+  /** This replica has learned of its removal. */
+  onRemoved(): void {
+    this.#dispatcher.onRemoved();
   }
 
   /** Fails pending calls, and closes the connections. */

@@ -205,6 +205,8 @@ export class HttpGateway {
     if (!this.#isStore)
       return refusal(501, "unsupported", "this cluster runs a custom state machine: use quorate/client");
     if (this.#isClosed) return refusal(503, "unavailable", "this replica is stopping: ask another one");
+    if (this.#options.handler.hasStaleRights)
+      return refusal(503, "unavailable", "this replica was removed from the cluster: ask another one");
     if (this.#requests > requestsMax) return overloaded;
     return null;
   }

@@ -66,6 +66,8 @@ describe("etcd's Maintenance service", () => {
     await configureReplica(local.cluster.replicaFiles.get(0)!, { quotaBytes: 100_000 });
     await local.startOne(0);
     using client = EtcdClient.of(local.cluster);
+    const empty = await client.call("Status", {});
+    expect([empty.dbSize.toNumber(), empty.dbSizeInUse.toNumber()]).toEqual([1, 1]);
     const { revision, member_id: memberID } = (await client.call("Put", { key })).header!;
     const before = await client.call("HashKV", {});
     expect(await client.call("Status", {})).toMatchObject({ leader: memberID, errors: [], header: { revision } });

@@ -10,6 +10,7 @@ import {
   type AccessRefused,
   type AccessResult,
   accessLimits,
+  operatorRole,
 } from "../../../../store/auth/access-types.ts";
 import { readClusterFile } from "../../../../wire/index.ts";
 import { clusterFileOf } from "../../../options/cluster-flags.ts";
@@ -25,7 +26,7 @@ const refusalTexts: { readonly [Why in AccessRefused["why"]]: string } = {
   "user exists": "the user exists already",
   "role exists": "the role exists already",
   "no such user": "there is no such user: see `quorate auth user list`",
-  "no such role": "there is no such role: see `quorate auth role list`",
+  "no such role": `there is no such role: see \`quorate auth role list\`. The roles root and ${operatorRole} are built in`,
   "role not granted": "the user does not have this role",
   "permission not granted": "the role has no permission for exactly these keys: see `quorate auth role get`",
   "certificate not revoked": "the certificate is not revoked: see `quorate auth cert list`",
@@ -67,16 +68,19 @@ export const change = async (
   return 0;
 };
 
-/** Asks a question, and prints its answer as JSON or as lines. */
+type Shown = readonly [json: object, lines: readonly string[]];
+
+/** Asks a question, and prints its answer as JSON or as lines. `builtIn` is shown for a role that the store doesn't list. */
 export const show = async <Question extends AccessQuestion>(
   flags: KeyValueFlags,
   question: Question,
-  format: (facts: AccessResult<Question> & { readonly kind: "access" }) => readonly [object, readonly string[]],
+  format: (facts: AccessResult<Question> & { readonly kind: "access" }) => Shown,
+  builtIn?: Shown,
 ): Promise<number> => {
   await using connection = await connectionOf(flags);
-  const [json, lines] = format(
-    accepted((await connection.query({ kind: "access", question })) as AccessResult<Question>),
-  );
+  const reply = await connection.query({ kind: "access", question });
+  const isMissing = reply?.kind === "refused" && reply.why === "no such role";
+  const [json, lines] = isMissing && builtIn ? builtIn : format(accepted(reply as AccessResult<Question>));
   if (flags.json === true) printJson(json);
   else for (const line of lines) print(line);
   return 0;

@@ -1,12 +1,24 @@
 import type { Command } from "commander";
+import { accessWithoutTlsText } from "../../../../server/replica/event-text.ts";
+import { readClusterFile } from "../../../../wire/index.ts";
+import { clusterFileOf } from "../../../options/cluster-flags.ts";
 import { clientCommand, exitCodes } from "../../../options/cluster-options.ts";
 import type { Finish } from "../../../options/common-options.ts";
+import { complain } from "../../../terminal/terminal.ts";
+import type { KeyValueFlags } from "../../store/with-client.ts";
 import { change, show } from "./access-requests.ts";
 import { declareCertificates } from "./certificates.ts";
 import { declareRoles } from "./roles.ts";
 import { declareUsers } from "./users.ts";
 
 const enabled = "access control is enabled: log in with --user NAME, or use a certificate with a user's name";
+
+const showStatus = (flags: KeyValueFlags): Promise<number> =>
+  show(flags, { kind: "status" }, ({ isEnabled }) => {
+    if (isEnabled && readClusterFile(clusterFileOf(flags)).security.kind !== "tls")
+      complain(`warning: ${accessWithoutTlsText}`);
+    return [{ enabled: isEnabled }, [`access control is ${isEnabled ? "enabled" : "disabled"}`]];
+  });
 
 export const declareAuth = (auth: Command, finish: Finish): void => {
   auth
@@ -21,12 +33,7 @@ export const declareAuth = (auth: Command, finish: Finish): void => {
     finish(await change(flags, { kind: "disable" }, "access control is disabled")),
   );
   clientCommand(auth, "status", "show whether access control is enabled").action(async (flags) =>
-    finish(
-      await show(flags, { kind: "status" }, ({ isEnabled }) => [
-        { enabled: isEnabled },
-        [`access control is ${isEnabled ? "enabled" : "disabled"}`],
-      ]),
-    ),
+    finish(await showStatus(flags)),
   );
   declareUsers(auth.command("user").summary("add, change and list users"), finish);
   declareRoles(auth.command("role").summary("add, change and list roles"), finish);

@@ -17,9 +17,13 @@ const certificateIn = (path: string): X509Certificate => {
 };
 
 /** Refuses certificates whose revocation would promise more than it does. */
-const serialIn = (argument: string): string => {
+const serialIn = (argument: string, action: "revoke" | "reinstate"): string => {
   if (!existsSync(argument) && /^[0-9a-f]{1,64}$/i.test(argument.replaceAll(":", ""))) return serialOf(argument);
-  const { serialNumber, subjectAltName } = certificateIn(argument);
+  const { serialNumber, subjectAltName, ca } = certificateIn(argument);
+  if (ca && action === "revoke")
+    throw usage(
+      `${argument} belongs to an authority, and can't be revoked: only a client's own certificate is checked. Replace the authority: see "Certificates" in docs/guides/operations.md`,
+    );
   if (nameIn(subjectAltName)?.kind === "member")
     throw usage(
       `${argument} belongs to a replica, and can't be revoked: remove the replica with \`quorate member remove\``,
@@ -35,15 +39,15 @@ export const declareCertificates = (certificates: Command, finish: Finish): void
     );
   command("revoke", "refuse a certificate, and end its watches")
     .description(
-      "Refuses all requests with this certificate while access control is enabled, whatever password they have.",
+      "Refuses all requests with this certificate while access control is enabled, whatever password they have. Only a client's own certificate is checked, not those of its authorities.",
     )
     .action(async (certificate, flags) => {
-      const serial = serialIn(certificate);
+      const serial = serialIn(certificate, "revoke");
       const done = `certificate ${serial} is refused while access control is enabled`;
       finish(await change(flags, { kind: "revoke certificate", serial }, done));
     });
   command("reinstate", "accept a revoked certificate again").action(async (certificate, flags) => {
-    const serial = serialIn(certificate);
+    const serial = serialIn(certificate, "reinstate");
     finish(await change(flags, { kind: "reinstate certificate", serial }, `certificate ${serial} is accepted again`));
   });
   clientCommand(certificates, "list", "list the serial numbers of revoked certificates").action(async (flags) =>

@@ -2,7 +2,7 @@ import { Argument, type Command, Option } from "commander";
 import { toBytes } from "../../../../client/kv/entries.ts";
 import { bytesJson } from "../../../../client/kv/entry-json.ts";
 import { arrayOf } from "../../../../client/kv/latin1-bytes.ts";
-import type { Permission } from "../../../../store/auth/access-types.ts";
+import { operatorRole, type Permission } from "../../../../store/auth/access-types.ts";
 import { prefixKeys } from "../../../../store/kv/prefix-keys.ts";
 import { clientCommand } from "../../../options/cluster-options.ts";
 import type { Finish } from "../../../options/common-options.ts";
@@ -29,6 +29,21 @@ const permissionJson = ({ key, end, allows }: Permission): object => ({
   ...bytesJson("key", arrayOf(key)),
   ...bytesJson("end", arrayOf(end)),
 });
+
+const builtInRoles: ReadonlyMap<string, string> = new Map([
+  ["root", "built in: every right"],
+  [operatorRole, "built in: change members, save snapshots, compact"],
+]);
+
+const shownRole = (role: string, permissions: readonly Permission[]): readonly [object, readonly string[]] => [
+  { role, builtIn: builtInRoles.has(role), permissions: permissions.map(permissionJson) },
+  [builtInRoles.get(role) ?? [], permissions.map((one) => `${one.allows}\t${rangeText(one)}`)].flat(),
+];
+
+const shownRoles = (added: readonly string[]): readonly [object, readonly string[]] => [
+  { roles: added, builtInRoles: [...builtInRoles.keys()] },
+  [...[...builtInRoles].map((row) => row.join("\t")), ...added.filter((role) => !builtInRoles.has(role))],
+];
 
 const withKeys = (command: Command): Command =>
   command
@@ -70,13 +85,15 @@ export const declareRoles = (roles: Command, finish: Finish): void => {
   });
   command("get", "list the permissions of a role").action(async (role, flags) =>
     finish(
-      await show(flags, { kind: "role", role }, ({ permissions }) => [
-        { role, permissions: permissions.map(permissionJson) },
-        permissions.map((permission) => `${permission.allows}\t${rangeText(permission)}`),
-      ]),
+      await show(
+        flags,
+        { kind: "role", role },
+        ({ permissions }) => shownRole(role, permissions),
+        builtInRoles.has(role) ? shownRole(role, []) : undefined,
+      ),
     ),
   );
-  clientCommand(roles, "list", "list the roles that were added").action(async (flags) =>
-    finish(await show(flags, { kind: "roles" }, (facts) => [{ roles: facts.roles }, facts.roles])),
+  clientCommand(roles, "list", "list the built-in roles, and those that were added").action(async (flags) =>
+    finish(await show(flags, { kind: "roles" }, (facts) => shownRoles(facts.roles))),
   );
 };

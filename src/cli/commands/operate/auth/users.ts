@@ -1,4 +1,5 @@
 import type { Command } from "commander";
+import { usage } from "../../../../runners/cli-error.ts";
 import { type AccessChange, operatorRole } from "../../../../store/auth/access-types.ts";
 import { hashPassword } from "../../../../wire/passwords.ts";
 import { clientCommand } from "../../../options/cluster-options.ts";
@@ -21,6 +22,10 @@ export const declareUsers = (users: Command, finish: Finish): void => {
     .description(`Adds a user without roles. ${newPasswordHelp}`)
     .option("--no-password", "the user has only certificates with its name")
     .action(async (user, flags) => {
+      if (flags.password && user.includes(":"))
+        throw usage(
+          "USER is only the name, not NAME:PASSWORD as in etcdctl: the password is asked for. If the name has a colon, add it with --no-password, then run `quorate auth user password`",
+        );
       const what = flags.password
         ? withNewPassword("add user", user)
         : ({ kind: "add user", user, password: null } as const);

@@ -2,11 +2,14 @@ import { randomBytes } from "node:crypto";
 import { statSync } from "node:fs";
 import type { SnapshotReader, VerifiedSnapshot } from "../../../../client/backup/snapshot-reader.ts";
 import { listed } from "../../../../model/text/lists.ts";
+import { byteSize } from "../../../../model/text/numbers.ts";
+import type { StateSize } from "../../../../replication/state-machine.ts";
 import { usage } from "../../../../runners/cli-error.ts";
 import { type AnyService, type ReplicaConfiguration, readReplicaConfiguration } from "../../../../server/index.ts";
+import { accessWithoutTlsText } from "../../../../server/replica/event-text.ts";
 import { RestoredDirectory } from "../../../../server/replica/restored-directory.ts";
 import { type FloorFlags, restoreAfter } from "../../../options/restore-floor.ts";
-import { print, printJson } from "../../../terminal/terminal.ts";
+import { complain, print, printJson } from "../../../terminal/terminal.ts";
 import { loadService } from "../load-machine.ts";
 import { type ReplicaFlags, replicaFilesOf } from "../replica-files.ts";
 import { readingSnapshot, snapshotJson, snapshotText } from "./snapshot-file.ts";
@@ -32,6 +35,15 @@ const checkMachine = async (reader: SnapshotReader, { name, version }: AnyServic
     );
 };
 
+/** What the state needs, and the configuration lacks. */
+const warningsOf = ({ security }: ReplicaConfiguration, size: StateSize | null): readonly string[] => {
+  const { bytes = 0, bytesMax = Number.POSITIVE_INFINITY, counts } = size ?? {};
+  const warnings = counts?.["accessControl"] === 1 && security.kind !== "tls" ? [accessWithoutTlsText] : [];
+  if (bytes <= bytesMax) return warnings;
+  const sizes = `the state has ${byteSize(bytes)}, but the quota is ${byteSize(bytesMax)}`;
+  return [...warnings, `${sizes}, so writes will fail: raise the quota (quotaBytes) of every replica`];
+};
+
 /** Restores all directories before it commits one, so that an interrupted command can be repeated. */
 const restoreAll = async (
   path: string,
@@ -52,6 +64,8 @@ const restoreAll = async (
       });
     }
     for (const directory of directories) await directory.commit();
+    const warnings = configurations.flatMap((one, at) => warningsOf(one, directories[at]!.stateSize));
+    for (const warning of new Set(warnings)) complain(`warning: ${warning}`);
     return verified!;
   } catch (error) {
     if (error instanceof Error && directories.some(({ isUnfinished }) => isUnfinished))
@@ -86,7 +100,8 @@ export const restore = async (path: string, flags: RestoreFlags): Promise<number
   const lines = replicas.map(({ member, restoreId }) => `replica ${member} is restored, with id ${restoreId}\n`);
   const others = replicas[0]!.voters.filter((voter) => !replicas.some(({ member }) => member === voter));
   const named = `${others.length === 1 ? "replica" : "replicas"} ${listed(others.map(String))}`;
-  const next = others.length === 0 ? "" : `Restore ${named} too, from the same file and with --id ${id}.\n`;
+  const unless = flags.id === undefined ? "" : ", unless you already have";
+  const next = others.length === 0 ? "" : `Restore ${named} once, from the same file and with --id ${id}${unless}.\n`;
   const ends = verified.header.source === "etcd" ? "watches. The leases of etcd continue" : "leases and watches";
   print(
     `${path}\n${snapshotText(verified)}${lines.join("")}${next}When the cluster starts, it raises its revisions and ends ${ends}.\n`,

@@ -1,6 +1,6 @@
 import { Writer } from "../../../../client/backup/backup-writer.ts";
 import type { Backup } from "../../../../client/backup/open-backup.ts";
-import type { KeyValueClient } from "../../../../client/index.ts";
+import { type KeyValueClient, KeyValueError } from "../../../../client/index.ts";
 import { CliError, failureOf } from "../../../../runners/cli-error.ts";
 import { asSentence } from "../../../terminal/say-failure.ts";
 
@@ -22,8 +22,9 @@ export const importBackup = async (
   } catch (error) {
     const { exitCode, message } = failureOf(error);
     const how = `stopped after the first ${writer.written} of ${count} keys; some later ones may have been written too`;
-    throw new CliError(exitCode, `${how}. ${asSentence(message)} To write all of them, import again with ${again}.`, {
-      cause: error,
-    });
+    // The refusal speaks only of its own batch, and would recur.
+    const why = asSentence(message.replace(/ Nothing was changed\.?/i, ""));
+    const next = error instanceof KeyValueError ? "correct that, then import again" : "import again";
+    throw new CliError(exitCode, `${how}. ${why} To write all of them, ${next} with ${again}.`, { cause: error });
   }
 };

@@ -26,6 +26,8 @@ export interface BackendOptions {
   readonly members: () => readonly ClusterMember[];
   /** False while a member is known to run an older release. */
   readonly isUpgraded: () => boolean;
+  /** Whether this replica knows that it was removed from the cluster. */
+  readonly isRemoved: () => boolean;
   readonly status: () => ReplicaStatus;
   readonly urlsOf: (member: NodeId) => MemberUrls;
 }

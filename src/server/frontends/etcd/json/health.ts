@@ -3,7 +3,7 @@ import type { Caller } from "../../../requests/caller.ts";
 import { type Backend, probe } from "../backend/backend.ts";
 import { LocalReads } from "../backend/local-reads.ts";
 import { alarmsOf } from "../services/alarms.ts";
-import { canceled, noLeader, notUpgraded, type Status } from "../statuses.ts";
+import { canceled, noLeader, notUpgraded, removed, type Status } from "../statuses.ts";
 import { etcdVersion } from "../version.ts";
 import { jsonType, textType } from "./exchange.ts";
 
@@ -65,7 +65,8 @@ export class HealthPages {
   }
 
   async #whyUnhealthy(excluded: readonly string[], isSerializable: boolean): Promise<string> {
-    const { replica } = this.#backend;
+    const { replica, options } = this.#backend;
+    if (options.isRemoved()) return removed.message;
     const alarm = alarmsOf(replica.status).find((name) => !excluded.includes(name));
     if (alarm !== undefined) return `ALARM ${alarm}`;
     if (!isSerializable && !replica.hasLeader) return "RAFT NO LEADER";
@@ -85,6 +86,7 @@ export class HealthPages {
 
   async #read(consistency: Consistency): Promise<string | null> {
     const { replica, options } = this.#backend;
+    if (options.isRemoved()) return removed.message;
     if (consistency === "linearizable" && !replica.hasLeader) return noLeader.message;
     if (consistency === "linearizable" && !options.isUpgraded()) return notUpgraded.message;
     const reads = new LocalReads(options.handler, prober, () => undefined);

@@ -62,6 +62,11 @@ export class EtcdEndpoint {
     if (this.#etcd.security === undefined) this.#certificates.reload();
   }
 
+  /** This replica has learned of its removal. */
+  onRemoved(): void {
+    this.#frontEnd.onRemoved();
+  }
+
   async close(): Promise<void> {
     this.#certificates.stop();
     await Promise.all([this.listener.close(), this.#frontEnd.close()]);

@@ -24,13 +24,15 @@ const statusResponseOf = ({ replica, options }: Backend): Encodable<"StatusRespo
   const status = options.status();
   const { leader, stateSize, configuration } = status;
   const { member } = options.configuration;
+  // etcdctl divides by the size, since the file of etcd is never empty.
+  const bytes = Math.max(1, stateSize?.bytes ?? 0);
   return {
     header: replica.header(stateSize?.counts?.["revision"] ?? 0),
     version: etcdVersion.server,
     storageVersion: etcdVersion.storage,
     // Tools compare the size with the quota, and defragment if it exceeds the size in use.
-    dbSize: stateSize?.bytes,
-    dbSizeInUse: stateSize?.bytes,
+    dbSize: bytes,
+    dbSizeInUse: bytes,
     dbSizeQuota: stateSize?.bytesMax,
     leader: leader === null ? 0 : replica.memberIdOf(leader),
     raftIndex: status.commit,

@@ -24,6 +24,21 @@ type Method = "Authenticate" | "Range" | "LeaseLeases" | "LeaseTimeToLive";
 export const isTooLong = (error: unknown): boolean =>
   error instanceof CliError && error.cause instanceof Status && error.cause.message.includes("larger than max");
 
+/** The advice for a handshake that has failed because of a certificate, which no retry can mend; otherwise null. */
+const certificateFaultOf = ({ code, message }: Status): string | null => {
+  if (code !== noStatus) return null;
+  if (/alert certificate required/.test(message)) return "requires a client certificate: give --cert and --key";
+  if (/alert (\w+ certificate|certificate \w+|unknown ca)/.test(message))
+    return "rejects the client certificate, or requires one: give --cert and --key of an authority that it trusts";
+  if (
+    /self.signed certificate|unable to (verify|get).* certificate|certificate has expired|certificate's altnames/.test(
+      message,
+    )
+  )
+    return `has a certificate that can't be verified (${escapeControls(message)}): check --cacert and --endpoints`;
+  return null;
+};
+
 const isTemporary = ({ code, message }: Status): boolean =>
   code === noStatus ||
   code === codes.unavailable ||
@@ -32,6 +47,8 @@ const isTemporary = ({ code, message }: Status): boolean =>
 
 const errorOf = (url: string, status: Status): CliError => {
   const text = escapeControls(status.message);
+  const fault = certificateFaultOf(status);
+  if (fault !== null) return usage(`${url} ${fault}`);
   if (status.message === statusOfRefusal({ why: "compacted" }).message)
     return new CliError(
       exitUnavailable,
@@ -78,7 +95,7 @@ export class EtcdSource implements Disposable {
       } catch (error) {
         if (!(error instanceof Status)) throw error;
         const isLast = attempt === attemptsPerEndpoint * this.#options.urls.length;
-        if (isLast || !isTemporary(error)) throw errorOf(connection.url, error);
+        if (isLast || !isTemporary(error) || certificateFaultOf(error) !== null) throw errorOf(connection.url, error);
         if (this.#connection === connection) this.#disconnect();
         await sleep(retryMs);
         if (this.#isClosed) throw errorOf(connection.url, error);
