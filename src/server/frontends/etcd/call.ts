@@ -1,3 +1,4 @@
+import { timerMs } from "../../../host/timers/timer-limit.ts";
 import type { Caller } from "../../requests/caller.ts";
 import type { CallMemory } from "./call-memory.ts";
 import { canceled, type Status } from "./statuses.ts";
@@ -16,12 +17,16 @@ export class Call {
   isOver = false;
   /** Ends the call from outside its method, and frees what its transport holds. */
   readonly abort: (status: Status) => void;
+  /** Identifies the connection of the client. */
+  readonly connection: object;
   readonly #memory: CallMemory;
+  readonly #timers: NodeJS.Timeout[] = [];
   #endActions: Set<() => void> | undefined;
   #controller: AbortController | undefined;
 
-  constructor(memory: CallMemory, abort: (status: Status) => void) {
+  constructor(memory: CallMemory, connection: object, abort: (status: Status) => void) {
     this.#memory = memory;
+    this.connection = connection;
     this.abort = abort;
   }
 
@@ -43,6 +48,13 @@ export class Call {
     return () => this.#endActions!.delete(action);
   }
 
+  /** Aborts the call after a time, unless it is over by then, or the returned timer is cleared. */
+  abortAfter(ms: number, status: Status): NodeJS.Timeout {
+    const timer = setTimeout(this.abort, timerMs(ms), status);
+    this.#timers.push(timer);
+    return timer;
+  }
+
   /** Counts bytes that the call keeps in memory, or with a negative number, no longer keeps. This may abort it. */
   hold(bytes: number): void {
     if (!this.isOver) this.#memory.add(this, bytes);
@@ -53,6 +65,7 @@ export class Call {
     if (this.isOver) return;
     this.isOver = true;
     this.#memory.release(this);
+    for (const timer of this.#timers) clearTimeout(timer);
     if (this.#endActions !== undefined) for (const action of this.#endActions) action();
   }
 }

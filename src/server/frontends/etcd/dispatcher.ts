@@ -16,6 +16,9 @@ const callsMax = 50_000;
 const crowdedCalls = 0.8 * callsMax;
 const heldBytesMax = 512 * 1024 * 1024;
 
+/** These methods write at most one command, and `Backend` sets `mayHaveWritten` when it sends that. */
+const tracksWrites: ReadonlySet<MethodName> = new Set(["Range", "Put", "DeleteRange", "Txn"]);
+
 /** What a transport has read from the headers of a call. */
 export interface CallHead extends Credentials {
   readonly method: MethodName;
@@ -56,10 +59,10 @@ export class Dispatcher {
   }
 
   /** The transport must pass the call to `end`. `abort` must lead there too. @throws Status. */
-  begin(abort: (status: Status) => void): Call {
+  begin(connection: object, abort: (status: Status) => void): Call {
     if (this.#calls.size >= callsMax) throw tooManyRequests;
     this.#started++;
-    const call = new Call(this.#memory, abort);
+    const call = new Call(this.#memory, connection, abort);
     this.#calls.add(call);
     return call;
   }
@@ -80,7 +83,7 @@ export class Dispatcher {
   async unary(head: CallHead, request: object, call: Call, addPiece: (piece: object) => void): Promise<object> {
     const admitted = this.#admit(head, call);
     if (admitted !== undefined) await admitted;
-    call.mayHaveWritten = head.method !== "Range";
+    call.mayHaveWritten = !tracksWrites.has(head.method);
     call.outlivesRemoval = head.method === "MemberRemove";
     return await (this.#service[head.method] as UnaryMethod<object, object>)(request, call, addPiece);
   }

@@ -12,10 +12,11 @@ import { type Caller, type Identity, principalOf } from "../../requests/caller.t
 import type { LoginHandler } from "../../requests/request-handler.ts";
 import type { ClientLimits } from "../client-limits.ts";
 import { ClientPool, poolLimitsFor } from "../in-process/client-pool.ts";
+import { CommandGate } from "../in-process/command-gate.ts";
 import { handlerConnectors } from "../in-process/handler-connector.ts";
 import { callerWithPassword, unauthorized } from "./basic-login.ts";
 import { headerRefusalOf } from "./header-refusal.ts";
-import { keyRequestOf, toOriginForm } from "./http-request.ts";
+import { type KeyRequest, keyRequestOf, toOriginForm } from "./http-request.ts";
 import { getKey, listKeys, writeKey } from "./key-routes.ts";
 import { conditionalRead } from "./preconditions.ts";
 import { closingText, malformed, type Reply, refusal, send } from "./reply.ts";
@@ -26,6 +27,9 @@ const { keyBytesMax, valueBytesMax } = keyValueLimits;
 const requestsMax = 256;
 /** A connection that completes no request for this long is closed, whether it is idle or slow. */
 const idleMsMax = 30_000;
+
+/** The timeout of a write, as for a native client. */
+const writeMsMax = 10_000;
 
 /** The size of a write's message without its value and its key. A conditional write has the key twice. */
 const framingBytesMax = 1_024;
@@ -111,6 +115,7 @@ export class HttpGateway {
   /** Null with TLS, where the certificate verifies the name. */
   readonly #hostNames: ReadonlySet<string> | null;
   readonly #clients: ClientPool<KeyValueClient>;
+  readonly #gate = new CommandGate(writeMsMax);
   #requests = 0;
   #isClosed = false;
 
@@ -224,11 +229,7 @@ export class HttpGateway {
         : this.#withClient(caller, "keys", (client) => getKey(client, asked));
       return conditionalRead(request.headers, await read);
     }
-    // A caller that hung up while it waited for a client may have written a newer value through another replica.
-    const write = (value: Buffer | null): Promise<Reply> =>
-      this.#withClient(caller, "keys", async (client) =>
-        request.socket.writable ? writeKey(client, asked, value) : noClient,
-      );
+    const write = (value: Buffer | null): Promise<Reply> => this.#write(caller, request.socket, asked, value);
     if (asked.method === "DELETE") return write(null);
     // A follower relays the write as one native message, which the leader limits.
     const { messageBytesMax = Number.POSITIVE_INFINITY } = this.#options.limits ?? {};
@@ -236,6 +237,22 @@ export class HttpGateway {
     const value = await bodyOf(request, response, bytesMax);
     if (value === null) return refusal(413, "value too large", `a value has at most ${bytesMax} bytes: split it`);
     return write(value);
+  }
+
+  #write(caller: Caller, socket: Socket, asked: KeyRequest, value: Buffer | null): Promise<Reply> {
+    const onCancel = (action: () => void): (() => void) => {
+      if (socket.destroyed) action();
+      socket.once("close", action);
+      return () => socket.off("close", action);
+    };
+    const bytes = asked.key.length + (value?.length ?? 0);
+    const command = { kind: "plain", principal: principalOf(caller), connection: socket, bytes, onCancel } as const;
+    // A caller that hung up while it waited for a client may have written a newer value through another replica.
+    return this.#gate.run(command, (_session, deadline) =>
+      this.#withClient(caller, "keys", async (client) =>
+        socket.writable ? writeKey(client, asked, value, deadline) : noClient,
+      ),
+    );
   }
 
   async #withClient(

@@ -62,11 +62,12 @@ export const writeKey = async (
   client: KeyValueClient,
   { key, condition }: KeyRequest,
   value: Buffer | null,
+  signal: AbortSignal,
 ): Promise<Reply> => {
   const transaction = client.transaction().andThen<[unknown]>(value === null ? op.delete(key) : op.put(key, value));
   if (condition !== null)
     transaction.if(condition === "any" ? compare.exists(key) : compare.modRevision(key, "=", condition));
-  const { succeeded, revision, results } = await transaction.commit();
+  const { succeeded, revision, results } = await transaction.commit({ signal });
   if (!succeeded) return conditionFailed;
   if (value !== null) return { status: 200, body: { revision }, headers: etagOf(revision) };
   return results[0] === 0 ? noSuchKey : { status: 200, body: { revision } };

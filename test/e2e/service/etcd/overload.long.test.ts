@@ -39,7 +39,19 @@ it("aborts calls when incomplete requests reach the limit of memory, and serves 
   await other.call("Put", { key, value: Buffer.alloc(1_000_000) });
 });
 
-it("ends idle connections and slow requests of HTTP/1.1, but not a quiet watch", async () => {
+it("sends only a few large writes without a majority, and reports the others as not applied", async () => {
+  await using local = await LocalReplicas.start({ etcd: "plain" });
+  using client = EtcdClient.of(local.cluster);
+  await client.call("Put", { key });
+  for (const id of [1, 2]) await local.stopOne(id);
+  const value = Buffer.alloc(1_400_000);
+  const puts = Array.from({ length: 40 }, () => client.call("Put", { key, value }).catch(({ code }) => code));
+  const codes = await Promise.all(puts);
+  expect(codes.filter((code) => code === 14).length).toBeGreaterThanOrEqual(20);
+  expect(codes.filter((code) => code !== 14 && code !== 2)).toEqual([]);
+});
+
+it("ends idle connections and slow requests, but not a quiet watch", async () => {
   await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
   const send = (request: string) => {
     const socket = connect(Number(new URL(etcdUrlIn(local.cluster)).port), "127.0.0.1");
@@ -50,6 +62,8 @@ it("ends idle connections and slow requests of HTTP/1.1, but not a quiet watch",
     `POST /v3/${path} HTTP/1.1\r\nHost: localhost\r\nContent-Length: ${length}\r\n\r\n${body}`;
   const watch = send(post("watch", '{"create_request":{"key":"YQ=="}}'));
   await once(watch, "data");
+  using client = EtcdClient.of(local.cluster);
+  const endless = expect(client.open("Put").next()).rejects.toThrow("not complete within 30 s");
   const requests = ["POST /v3/kv/put HTTP/1.1\r\nHo", post("kv/put", "{", 9), post("lease/leases", "")];
   const responses = await Promise.all(requests.map((request) => text(send(request))));
   expect(responses).toEqual([
@@ -57,6 +71,7 @@ it("ends idle connections and slow requests of HTTP/1.1, but not a quiet watch",
     expect.stringContaining("not complete within 30 s"),
     expect.stringContaining("200 OK"),
   ]);
+  await endless;
   expect(watch.destroyed).toBe(false);
   watch.destroy();
 });

@@ -11,10 +11,12 @@ import type { MemberUrls } from "../../../replica/member-urls.ts";
 import { type Caller, principalOf } from "../../../requests/caller.ts";
 import type { LoginHandler } from "../../../requests/request-handler.ts";
 import { ClientPool, poolLimitsFor } from "../../in-process/client-pool.ts";
+import { CommandGate } from "../../in-process/command-gate.ts";
 import { handlerConnectors } from "../../in-process/handler-connector.ts";
-import type { Call } from "../call.ts";
+import { Call } from "../call.ts";
 import type { Output } from "../service.ts";
 import { canceled, notUpgraded, stopped, timedOut, tooManyRequests } from "../statuses.ts";
+import { kindOf } from "./command-kind.ts";
 import { FeedRoom } from "./feed-room.ts";
 import { LocalReads, requestMsMax } from "./local-reads.ts";
 import { LocalReplica } from "./local-replica.ts";
@@ -39,6 +41,10 @@ type StoreCalls = CheckedCalls<EtcdCommand, EtcdAnswer, EtcdQuery, EtcdResult>;
 /** The cheapest query. No lease has this id. */
 export const probe: EtcdQuery = { dialect: "etcd", kind: "lease", lease: 0, withKeys: false };
 const probePauseMs = 25;
+/** Further ranges first wait for a majority on their caller's shared connection, where waiting is cheap. */
+const waitingRangesMax = 64;
+
+const ignore = (): void => undefined;
 
 /** The way from the methods to the store. Refusals of the store are returned; every other failure is thrown. */
 export class Backend {
@@ -47,9 +53,14 @@ export class Backend {
   readonly options: BackendOptions;
   readonly #connectorFor: (caller: Caller) => Connector;
   readonly #clients: ClientPool<StoreConnection>;
+  /** A pool of their own, so that grants and renewals never wait for the clients of other commands. */
+  readonly #leaseClients: ClientPool<StoreConnection>;
+  readonly #gate = new CommandGate(requestMsMax);
   readonly #reads = new Map<string, LocalReads<EtcdResult>>();
   /** The highest revision of a write that was answered here. */
   #written = 0;
+  /** The ranges that have a connection, but no part yet. */
+  readonly #waitingRanges = new Set<object>();
   #isReady = false;
   #probing: Promise<void> | null = null;
   #isClosed = false;
@@ -60,6 +71,7 @@ export class Backend {
     this.replica = new LocalReplica(configuration.cluster, configuration.member, status);
     this.#connectorFor = handlerConnectors(handler, configuration);
     this.#clients = new ClientPool(poolLimitsFor(() => members().length));
+    this.#leaseClients = new ClientPool(poolLimitsFor(() => members().length));
   }
 
   /**
@@ -74,12 +86,32 @@ export class Backend {
     await this.#probing;
   }
 
-  /** Executes a command at most once, whichever replica leads. */
-  async execute(command: EtcdCommand, { caller }: Pick<Call, "caller">): Promise<EtcdAnswer> {
+  /** Executes a command at most once, whichever replica leads. If `origin` is a call, its end drops an unsent command. */
+  async execute(command: EtcdCommand, origin: Call | Pick<Call, "caller">): Promise<EtcdAnswer> {
+    const { caller } = origin;
+    const call = origin instanceof Call ? origin : null;
     if (!this.#isReady) await this.ready(caller);
-    const answer = await this.withClient(caller, (client) =>
-      (checkedCalls.get(client) as StoreCalls).execute(command, undefined),
+    const kind = kindOf(command);
+    const gated = {
+      kind,
+      principal: principalOf(caller),
+      connection: call?.connection ?? this,
+      bytes: kind === "lease" ? 0 : (call?.requestBytes ?? 0),
+      onCancel: (action: () => void) => call?.onEnd(action) ?? ignore,
+    };
+    const clients = kind === "lease" ? this.#leaseClients : this.#clients;
+    const answer = await this.#gate.run(gated, (session, deadline) =>
+      clients.use(
+        session,
+        () => this.#openClient(caller),
+        (client) => {
+          if (call?.isOver) throw canceled;
+          if (call !== null && kind !== "lease") call.mayHaveWritten = true;
+          return (checkedCalls.get(client) as StoreCalls).execute(command, deadline);
+        },
+      ),
     );
+    if (answer === null) throw tooManyRequests;
     if (answer.revision > this.#written) this.#written = answer.revision;
     return answer;
   }
@@ -102,12 +134,17 @@ export class Backend {
     output?: Omit<Output<never>, "send">,
   ): Promise<void> {
     if (!this.#isReady) await this.ready(call.caller);
+    const needsProbe =
+      consistency === "linearizable" ? this.#waitingRanges.size >= waitingRangesMax : this.#written > 0;
+    if (needsProbe) await this.query(probe, consistency, call);
+    if (call.isOver) throw canceled;
     // Only the end of its connection stops a long result, so each has its own.
-    const reads = new LocalReads<EtcdResult>(this.options.handler, call.caller, () => undefined);
-    const written = this.#written;
+    const reads = new LocalReads<EtcdResult>(this.options.handler, call.caller, ignore);
+    this.#waitingRanges.add(reads);
     let withdraw: (() => void) | undefined;
     await new Promise<void>((resolve, reject) => {
       const receive = (part: EtcdResult, isLast: boolean): void => {
+        this.#waitingRanges.delete(reads);
         try {
           onPart(part, isLast);
         } catch (error) {
@@ -119,20 +156,18 @@ export class Backend {
         reads.setKeepsUp(false);
         void output.drained().then(() => reads.setKeepsUp(true));
       };
-      const start = (consistency: Consistency): void =>
-        reads.add({ query, consistency, onPart: receive, onFailure: reject });
-      if (consistency === "linearizable" || written === 0) start(consistency);
-      else this.query(probe, consistency, call).then(() => start(consistency), reject);
+      reads.add({ query, consistency, onPart: receive, onFailure: reject });
       withdraw = call.onEnd(() => reject(canceled));
     }).finally(() => {
       withdraw?.();
+      this.#waitingRanges.delete(reads);
       reads.close(canceled);
     });
   }
 
-  /** Runs `work` with the caller's client of the cluster, which follows the leader. */
+  /** Runs an operator's `work` with a client of the cluster, which follows the leader. */
   async withClient<T>(caller: Caller, work: (client: StoreConnection) => Promise<T>): Promise<T> {
-    const result = await this.#clients.use(principalOf(caller), () => this.#openClient(caller), work);
+    const result = await this.#clients.use(`operator ${principalOf(caller)}`, () => this.#openClient(caller), work);
     if (result === null) throw tooManyRequests;
     return result;
   }
@@ -141,7 +176,7 @@ export class Backend {
   async close(): Promise<void> {
     this.#isClosed = true;
     for (const reads of this.#reads.values()) reads.close(stopped);
-    await this.#clients.close();
+    await Promise.all([this.#clients.close(), this.#leaseClients.close()]);
   }
 
   async #probe(caller: Caller): Promise<void> {

@@ -5,6 +5,7 @@ import { decodeRequest } from "../schema/codec.ts";
 import { codes, Status, statusOf } from "../statuses.ts";
 import { StreamInput } from "../stream-input.ts";
 import { StreamOutput } from "../stream-output.ts";
+import { deadlineExceeded, idleMsMax, tooSlow } from "../timeouts.ts";
 import { encodingOf, FrameReader, frameOf, prefixOf } from "./framing.ts";
 import type { Route } from "./routes.ts";
 
@@ -56,15 +57,20 @@ export class GrpcCall {
     this.#route = route;
     this.#head = head;
     this.#dispatcher = dispatcher;
-    this.#call = dispatcher.begin((status) => this.#abort(status));
+    this.#call = dispatcher.begin(stream.session ?? stream, (status) => this.#abort(status));
   }
 
-  start(): void {
+  start(timeoutMs: number | undefined): void {
     const stream = this.#stream;
     stream.on("close", () => this.#end());
+    if (timeoutMs !== undefined) this.#call.abortAfter(timeoutMs, deadlineExceeded);
     if (this.#route.kind === "duplex") return this.#runStreaming(this.#requests(new StreamInput(stream, this.#call)));
     stream.on("data", (chunk: Buffer) => this.#onData(chunk));
-    stream.on("end", () => this.#onRequest());
+    const late = this.#call.abortAfter(idleMsMax, tooSlow);
+    stream.on("end", () => {
+      clearTimeout(late);
+      this.#onRequest();
+    });
   }
 
   get #isOpen(): boolean {

@@ -2,6 +2,7 @@ import type { X509Certificate } from "node:crypto";
 import type { IncomingHttpHeaders, ServerHttp2Stream } from "node:http2";
 import type { Dispatcher } from "../dispatcher.ts";
 import { codes, Status, statusOf } from "../statuses.ts";
+import { timeoutMsOf } from "../timeouts.ts";
 import { GrpcCall, refuseStream } from "./grpc-call.ts";
 import { routes } from "./routes.ts";
 
@@ -23,7 +24,8 @@ export const serveGrpc = (
   const token = (headers["token"] ?? headers.authorization) as string | undefined;
   const head = { method: route.method, certificate, token, requiresLeader: headers["hasleader"] === "true" };
   try {
-    new GrpcCall(stream, route, head, dispatcher).start();
+    const timeoutMs = timeoutMsOf(headers);
+    new GrpcCall(stream, route, head, dispatcher).start(timeoutMs);
   } catch (error) {
     refuseStream(stream, statusOf(error));
   }

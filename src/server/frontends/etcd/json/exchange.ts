@@ -3,11 +3,10 @@ import { constants, type IncomingHttpHeaders as Http2Headers, type ServerHttp2St
 import type { Readable, Writable } from "node:stream";
 import { codes, type Status } from "../statuses.ts";
 
-/** A connection without a request, or a request without the end of its body, is closed after this time. */
-export const idleMsMax = 30_000;
-
 /** One request and its response, in either version of HTTP. */
 export interface Exchange {
+  /** Identifies the connection. */
+  readonly connection: object;
   readonly method: string;
   readonly url: string;
   readonly headers: IncomingHttpHeaders;
@@ -23,6 +22,7 @@ export const http2Exchange = (stream: ServerHttp2Stream, headers: Http2Headers):
   // Tells a client that is still sending to stop.
   stream.on("finish", () => stream.readableEnded || stream.resume().close());
   return {
+    connection: stream.session ?? stream,
     method: headers[":method"] ?? "",
     url: headers[":path"] ?? "",
     headers: { ...headers, host: headers[":authority"] ?? headers.host },

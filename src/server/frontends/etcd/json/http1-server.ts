@@ -1,6 +1,7 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { Socket } from "node:net";
-import { type Exchange, idleMsMax } from "./exchange.ts";
+import { idleMsMax } from "../timeouts.ts";
+import type { Exchange } from "./exchange.ts";
 
 /** Requests of one connection that may wait behind the one that is served. */
 const pipelinedMax = 32;
@@ -12,6 +13,7 @@ interface Connection {
 }
 
 const exchangeOf = (request: IncomingMessage, response: ServerResponse): Exchange => ({
+  connection: request.socket,
   method: request.method ?? "",
   url: request.url ?? "",
   headers: request.headers,

@@ -1,12 +1,12 @@
-import { timerMs } from "../../../../host/timers/timer-limit.ts";
 import type { Call } from "../call.ts";
 import { type CallHead, type Dispatcher, messageBytesMax } from "../dispatcher.ts";
 import { codecOf, requestFieldsMax } from "../schema/codec.ts";
 import { methods } from "../schema/methods.ts";
-import { codes, ownStatus, requestTooLarge, Status, statusOf } from "../statuses.ts";
+import { ownStatus, requestTooLarge, type Status, statusOf } from "../statuses.ts";
 import { StreamInput } from "../stream-input.ts";
 import { StreamOutput } from "../stream-output.ts";
-import { type Exchange, idleMsMax, jsonType, sendParts, sendStatus, statusJson } from "./exchange.ts";
+import { deadlineExceeded, idleMsMax, tooSlow } from "../timeouts.ts";
+import { type Exchange, jsonType, sendParts, sendStatus, statusJson } from "./exchange.ts";
 import { fromJson } from "./from-json.ts";
 import { JsonSplitter } from "./json-splitter.ts";
 import { JsonPieces, toJson } from "./to-json.ts";
@@ -18,8 +18,6 @@ const jsonDepthMax = 64;
 /** Some clients parse each chunk as one response, so only a long backlog is joined. */
 const writesMax = 256;
 
-const deadlineExceeded = new Status(codes.deadlineExceeded, "context deadline exceeded");
-const tooSlow = ownStatus("deadlineExceeded", `the request was not complete within ${idleMsMax / 1_000} s`);
 const notOneObject = ownStatus("invalidArgument", "this method takes one request: send one object");
 
 /** One call of the JSON gateway. Each response of a stream is a line with `result` or `error`. */
@@ -39,22 +37,15 @@ export class JsonCall {
     this.#head = head;
     this.#method = methods[head.method];
     this.#dispatcher = dispatcher;
-    this.#call = dispatcher.begin((status) => this.#abort(status));
+    this.#call = dispatcher.begin(exchange.connection, (status) => this.#abort(status));
   }
 
   start(timeoutMs: number | undefined): void {
     this.#exchange.output.once("close", () => this.#end());
-    if (timeoutMs !== undefined) this.#abortAfter(timeoutMs, deadlineExceeded);
+    if (timeoutMs !== undefined) this.#call.abortAfter(timeoutMs, deadlineExceeded);
     (this.#method[1] === "unary" ? this.#runUnary() : this.#runStreaming()).catch((error: unknown) =>
       this.#finish(statusOf(error)),
     );
-  }
-
-  /** Returns a function that withdraws the timeout. */
-  #abortAfter(ms: number, status: Status): () => void {
-    const timer = setTimeout(() => this.#abort(status), timerMs(ms));
-    this.#call.onEnd(() => clearTimeout(timer));
-    return () => clearTimeout(timer);
   }
 
   /** The way through protobuf gives a request the same defaults and the same size as over gRPC. */
@@ -81,14 +72,14 @@ export class JsonCall {
 
   /** An empty body stands for an empty request. */
   async #onlyRequest(): Promise<object> {
-    const withdraw = this.#abortAfter(idleMsMax, tooSlow);
+    const late = this.#call.abortAfter(idleMsMax, tooSlow);
     let only: object | undefined;
     for await (const request of this.#requests(new StreamInput(this.#exchange.body, this.#call))) {
       if (only !== undefined) throw notOneObject;
       only = request;
       this.#call.hold(this.#call.requestBytes);
     }
-    withdraw();
+    clearTimeout(late);
     return only ?? this.#decode({});
   }
 

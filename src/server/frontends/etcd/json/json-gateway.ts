@@ -1,5 +1,4 @@
 import type { X509Certificate } from "node:crypto";
-import type { IncomingHttpHeaders } from "node:http";
 import { browserRefusalOf } from "../../../admin/admin-listener.ts";
 import { etcdSecurityOf } from "../../../config/etcd-configuration.ts";
 import type { ReplicaConfiguration } from "../../../config/replica-configuration.ts";
@@ -7,6 +6,7 @@ import type { Backend } from "../backend/backend.ts";
 import type { Dispatcher } from "../dispatcher.ts";
 import { type MethodName, methodNames, methods } from "../schema/methods.ts";
 import { codes, ownStatus, Status, statusOf } from "../statuses.ts";
+import { timeoutMsOf } from "../timeouts.ts";
 import { type Exchange, sendParts, sendStatus, textType } from "./exchange.ts";
 import { HealthPages, type Page } from "./health.ts";
 import { JsonCall } from "./json-call.ts";
@@ -16,18 +16,8 @@ const routes: ReadonlyMap<string, MethodName> = new Map(
   methodNames.flatMap((name) => methods[name].slice(4).map((path) => [path, name] as const)),
 );
 
-const msByUnit: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000, S: 1_000, m: 1, u: 1e-3, n: 1e-6 };
-
 const noPage: Page = { status: 404, type: textType, text: "404 page not found\n" };
 const onlyGet: Page = { status: 405, type: textType, text: "Method Not Allowed\n" };
-
-const timeoutMsOf = (headers: IncomingHttpHeaders): number | undefined => {
-  const text = headers["grpc-timeout"];
-  if (text === undefined) return undefined;
-  const [, count, unit] = /^(\d{1,8})([HMSmun])$/.exec(String(text)) ?? [];
-  if (unit === undefined) throw ownStatus("invalidArgument", "Grpc-Timeout must be a number and a unit, such as 5S");
-  return Math.ceil(Number(count) * msByUnit[unit]!);
-};
 
 /** The host names that requests may use; null with TLS, where the certificate verifies the name. */
 const hostNamesOf = (configuration: ReplicaConfiguration): ReadonlySet<string> | null => {
@@ -89,9 +79,11 @@ export class JsonGateway {
     const page = this.#pages.find(path);
     if (page === undefined) return sendPage(exchange, noPage);
     if (exchange.method !== "GET") return sendPage(exchange, onlyGet);
-    // A page counts as a call, so that their limit bounds the pending ones.
-    const call = this.#dispatcher.begin(() => exchange.reset());
-    exchange.output.once("close", () => this.#dispatcher.end(call));
+    // A page counts as a call, so that their limit bounds the pending ones. `/livez` never waits, and must not fail under load.
+    if (!path.startsWith("/livez")) {
+      const call = this.#dispatcher.begin(exchange.connection, () => exchange.reset());
+      exchange.output.once("close", () => this.#dispatcher.end(call));
+    }
     page(query).then(
       (made) => sendPage(exchange, made),
       (error: unknown) => sendStatus(exchange, statusOf(error)),

@@ -109,7 +109,7 @@ export class LockQueue {
       }
     } catch (error) {
       // If this fails too, the key ends with its lease.
-      if (mayLeave) await this.ifPresent(place, { kind: "delete", key }).catch(() => undefined);
+      if (mayLeave) await this.#leave(place).catch(() => undefined);
       throw error;
     }
   }
@@ -163,6 +163,12 @@ export class LockQueue {
     ]);
     if (entryIn(responses[0])?.createRevision !== place.createRevision) throw sessionExpired;
     return { revision, ahead: entryIn(responses[1]) };
+  }
+
+  /** It runs apart from the call, whose end would drop it. */
+  async #leave(place: Place): Promise<void> {
+    const transaction = ifCreatedAt(place, { kind: "delete", key: place.key });
+    await this.#backend.execute({ dialect: "etcd", ...transaction }, { caller: this.#call.caller });
   }
 
   async #grant(): Promise<LeaseId> {

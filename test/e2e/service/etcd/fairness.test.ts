@@ -1,0 +1,58 @@
+import { expect, it } from "vitest";
+import { EtcdClient, etcdMetricsAt, etcdUrlIn } from "../../../support/etcd-client.ts";
+import { LocalReplicas } from "../local-replicas.ts";
+
+const key = Buffer.from("a");
+
+it("serves another connection of the same user before a throttled backlog, and drops canceled writes", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  using busy = EtcdClient.of(local.cluster);
+  using other = EtcdClient.of(local.cluster);
+  const [large, last] = [Buffer.from("large"), Buffer.from("last")];
+  const metrics = () => etcdMetricsAt(etcdUrlIn(local.cluster));
+  const comparing = (compared: Buffer, written: Buffer) => ({
+    compare: [{ key: compared, target: 3, result: 3, value: key }],
+    success: [{ request_put: { key: written } }],
+  });
+  await busy.call("Put", { key: large, value: Buffer.alloc(1024 * 1024) });
+  let ended = 0;
+  const count = (): number => ended++;
+  for (let at = 0; at < 1_100; at++) busy.call("Txn", comparing(large, key)).then(count, count);
+  const canceled = busy.open("Txn").send(comparing(large, last));
+  canceled.end();
+  await expect.poll(async () => (await metrics())["calls_total"], { timeout: 5_000 }).toBeGreaterThan(1_102);
+  canceled.cancel();
+  const { ID } = await busy.call("LeaseGrant", { TTL: 60 });
+  const renewal = other.open("LeaseKeepAlive").send({ ID });
+  expect(Number((await renewal.next())!.TTL)).toBe(60);
+  await other.call("Put", { key });
+  await other.call("Txn", comparing(key, key));
+  expect(ended).toBeLessThan(200);
+  // The backlog is cheap from now on.
+  await other.call("Put", { key: large });
+  await expect.poll(() => ended, { timeout: 10_000 }).toBe(1_100);
+  expect((await other.call("Range", { key: last })).kvs).toEqual([]);
+});
+
+it("answers more ranges at once than may wait on connections of their own", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  using client = EtcdClient.of(local.cluster);
+  await client.call("Put", { key });
+  const ranges = Array.from({ length: 300 }, () => client.call("Range", { key, range_end: Buffer.from("b") }));
+  expect((await Promise.all(ranges)).map(({ kvs }) => kvs.length)).toEqual(ranges.map(() => 1));
+});
+
+it("ends a call at its grpc-timeout, even if its request is not complete", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  using client = EtcdClient.of(local.cluster);
+  for (const method of ["Put", "Watch"] as const)
+    await expect(client.open(method, { "grpc-timeout": "20m" }).next()).rejects.toMatchObject({ code: 4 });
+  await expect(client.call("Put", { key }, { "grpc-timeout": "soon" })).rejects.toMatchObject({ code: 3 });
+  await client.call("Put", { key }, { "grpc-timeout": "99999999H" });
+});
+
+it("does not count /livez as a call", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  expect((await fetch(`${etcdUrlIn(local.cluster)}/livez`)).status).toBe(200);
+  expect(await etcdMetricsAt(etcdUrlIn(local.cluster))).toMatchObject({ calls_total: 1 });
+});
