@@ -25,8 +25,16 @@ export const isAccessRefusal = (why: unknown): why is AccessRefusal =>
  * undefined if an older release accepted the request. Like `apply`, every method must be deterministic.
  */
 export interface AccessControl<State, Command, Answer, Query, Result> {
-  /** Refuses a command, or applies one that manages access. Returns null to pass the command to `apply`. */
-  command(state: State, command: Command, principal: Principal | undefined): Answer | null;
+  /**
+   * Refuses a command, or applies one that manages access and adds its work to the meter. Returns null to pass the
+   * command to `apply`.
+   */
+  command(
+    state: State,
+    command: Command,
+    principal: Principal | undefined,
+    turn?: { readonly meter?: { spent: number } | undefined },
+  ): Answer | null;
   /** The same for a query. It is called again for each result of a held or followed query. */
   query(state: State, query: Query, principal: Principal | undefined): Result | null;
   /** Why a principal may not save a backup, or null. */

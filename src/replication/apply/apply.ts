@@ -59,7 +59,7 @@ const applyCommand = (
   const applied = callMachine(
     machine,
     io,
-    () => access?.command(s.data, command, principal) ?? machine.apply(s.data, command, at),
+    () => access?.command(s.data, command, principal, at) ?? machine.apply(s.data, command, at),
   );
   const work = at.meter?.spent || plainBytes(applied);
   if (isMetered) charge(session, work);

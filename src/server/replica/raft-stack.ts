@@ -6,9 +6,11 @@ import { keepsFilesFeature } from "../../replication/entry.ts";
 import { featureOfStored, replicatedService, type ServiceOptions } from "../../replication/index.ts";
 import { plainBytes } from "../../replication/plain-bytes.ts";
 import { etcdUrlOf } from "../config/etcd-configuration.ts";
+import type { StoredAccess } from "../requests/rights-gate.ts";
 import { memoryForState, memoryLimits } from "./quota-memory.ts";
 import type { AnyService, ReplicaServerOptions, ServedService } from "./replica-options.ts";
 import type { DirectoryMarks } from "./restore-marker.ts";
+import { reportingAccess } from "./stored-access.ts";
 import type { ReplicaPort } from "./waiting-replica.ts";
 import { watchedMachine } from "./watched-machine.ts";
 
@@ -54,11 +56,13 @@ const ownService = (
 export const raftHostOptions = (
   { configuration, service, raft: options, founds, storage, onEvent }: ReplicaServerOptions,
   { needsEpochs }: DirectoryMarks,
+  onStoredAccess: (stored: StoredAccess) => void,
 ): ConsensusOptions => {
   const { voters, snapshotEvery } = configuration;
   const times = raftTimes(options?.electionTimeoutMs ?? configuration.electionTimeoutMs ?? electionTimeoutMsDefault);
   const kept = snapshotEvery === undefined ? {} : { entriesKept: Math.ceil(snapshotEvery / 2) };
-  const log = stack(raft<unknown, unknown>({ ...times, bytesOf: plainBytes, ...kept, ...options, voters }), {
+  const server = raft<unknown, unknown>({ ...times, bytesOf: plainBytes, ...kept, ...options, voters });
+  const log = stack(service.machine.access === undefined ? server : reportingAccess(server, onStoredAccess), {
     sessions: hostSessions<never>("raft") as never,
   });
   const keepsFiles = service.machine.onVolume !== undefined && (storage?.files ?? nodeFiles).readNow !== undefined;

@@ -158,7 +158,7 @@ export class ReplicaServer implements AsyncDisposable {
     const { member, members, admin } = configuration;
     const consensus =
       configuration.pbft === undefined
-        ? raftHostOptions(this.#options, marks)
+        ? raftHostOptions(this.#options, marks, (stored) => this.#handler.gate.onBoot(stored))
         : pbftHostOptions(configuration, service.machine, this.#trust, pbftStack);
     if (configuration.pbft === undefined) this.#compareQuota();
     await this.#frontEnds.load();
@@ -181,6 +181,7 @@ export class ReplicaServer implements AsyncDisposable {
     });
     try {
       await this.#node.becomeReady(marks.restore);
+      this.#handler.start();
       this.clientAddress = await this.#frontEnds.listen(members.find(({ id }) => id === member)!.client);
       if (admin !== undefined) this.#admin = await this.#openAdmin(admin);
     } catch (error) {
@@ -234,6 +235,7 @@ export class ReplicaServer implements AsyncDisposable {
   async #stopServing(): Promise<void> {
     this.#node.detach();
     clearTimeout(this.#accessCheck);
+    this.#handler.gate.stop();
     this.#certificates.stop();
     await Promise.allSettled([this.#frontEnds.close(), this.#admin?.close()]);
   }

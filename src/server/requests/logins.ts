@@ -49,7 +49,8 @@ export class Logins {
       if (stored === null) return { kind: "unavailable", why: "no leader" };
       if (stored.kind === "refused") break;
       isEnabled = stored.isEnabled;
-      const hash: PasswordHash | null = stored.password ?? (isEnabled ? absentHash : null);
+      // A native client sends only a hash, so the store can't refuse an empty password.
+      const hash: PasswordHash | null = (password === "" ? null : stored.password) ?? (isEnabled ? absentHash : null);
       if (hash === null || hash === refuted) continue;
       const matches = await this.#matches(password, hash);
       if (matches === null) return { kind: "unavailable", why: "overloaded" };

@@ -4,6 +4,7 @@ import type { OperatorAnswer, OperatorRequest, ReplicaReport } from "../../wire/
 import { notOfferedByPbft } from "../../wire/pbft/limits.ts";
 import type { ReplicaPort } from "../replica/waiting-replica.ts";
 import type { AccessQuestions } from "./access-questions.ts";
+import { type RightsGate, showsAccessControl } from "./rights-gate.ts";
 
 /** An operator gets the last known status if a new one is not available within this time because of the disk. */
 const statusMsMax = 500;
@@ -55,6 +56,7 @@ const mayOperate = { kind: "may", act: "operate" } as const;
 export class OperatorRequests {
   readonly #replica: OperatedReplica;
   readonly #questions: AccessQuestions;
+  readonly #gate: RightsGate;
   readonly #respond: (connection: number, answer: OperatorAnswer) => void;
   readonly #statusRequests: Pending[] = [];
   readonly #operations = new Map<number, Pending>();
@@ -63,10 +65,12 @@ export class OperatorRequests {
   constructor(
     replica: OperatedReplica,
     questions: AccessQuestions,
+    gate: RightsGate,
     respond: (connection: number, answer: OperatorAnswer) => void,
   ) {
     this.#replica = replica;
     this.#questions = questions;
+    this.#gate = gate;
     this.#respond = respond;
   }
 
@@ -91,7 +95,7 @@ export class OperatorRequests {
   onStatus(): void {
     if (this.#statusRequests.length === 0) return;
     const report = this.#replica.report();
-    const isGuarded = report.stateSize?.counts?.["accessControl"] === 1;
+    const isGuarded = showsAccessControl(report) || this.#gate.awaitsChanges;
     for (const { connection, id, principal } of this.#statusRequests.splice(0))
       if (!isGuarded || principal === undefined) this.#respond(connection, { kind: "report", id, report });
       else

@@ -1,5 +1,6 @@
 import type { NodeId } from "../../model/index.ts";
-import type { Principal, ToClient, ToReplica } from "../../replication/index.ts";
+import type { Consistency, Principal, ToClient, ToReplica } from "../../replication/index.ts";
+import { replicaPrincipal } from "../../store/auth/principal.ts";
 import type { OperatorAnswer, OperatorRequest } from "../../wire/client-protocol.ts";
 import type { LoginRequest, LoginResponse } from "../../wire/login-protocol.ts";
 import type { SnapshotRequest, SnapshotResponse } from "../../wire/snapshot-protocol.ts";
@@ -10,6 +11,7 @@ import { AccessQuestions } from "./access-questions.ts";
 import { type Caller, principalOf } from "./caller.ts";
 import { Logins } from "./logins.ts";
 import { isOperatorRequest, type OperatedReplica, OperatorRequests } from "./operator-requests.ts";
+import { RightsGate } from "./rights-gate.ts";
 import { type SavedReplica, SnapshotStreams } from "./snapshot-streams.ts";
 
 /** A message of a client, or a request of an operator. The front end has validated its shape. */
@@ -70,6 +72,7 @@ export class RequestHandler {
   };
   readonly questions: AccessQuestions;
   readonly logins: Logins;
+  readonly gate: RightsGate;
   readonly #replica: HandledReplica;
   readonly #operators: OperatorRequests;
   readonly #snapshots: SnapshotStreams;
@@ -82,9 +85,10 @@ export class RequestHandler {
   constructor(replica: HandledReplica, trust: ClientTrust | undefined) {
     this.#replica = replica;
     this.#trust = trust;
-    this.questions = new AccessQuestions(replica);
+    this.gate = new RightsGate(() => replica.report());
+    this.questions = new AccessQuestions(replica, this.gate);
     this.logins = new Logins(this.questions);
-    this.#operators = new OperatorRequests(replica, this.questions, (connection, answer) =>
+    this.#operators = new OperatorRequests(replica, this.questions, this.gate, (connection, answer) =>
       this.#respond(connection, answer),
     );
     this.#snapshots = new SnapshotStreams(replica, (connection, response) => this.#respond(connection, response));
@@ -109,6 +113,14 @@ export class RequestHandler {
     if (this.hasStaleRights) for (const id of this.#clients.keys()) this.#replica.requests.left(id);
   }
 
+  /** Once the replica has a status: lets it catch up with the rights that it had before its restart. */
+  start(): void {
+    void this.gate.catchUp(async () => {
+      this.#replica.requests.askStatus();
+      return (await this.questions.ask({ kind: "status" }, replicaPrincipal, "linearizable")) !== null;
+    });
+  }
+
   /** `respond` may be called from within `handle`. It must copy what it keeps, since a response may share replica state. */
   open(caller: Caller, respond: (response: ReplicaResponse) => void): LocalConnection {
     const id = ++this.#lastId;
@@ -127,13 +139,13 @@ export class RequestHandler {
     const principal = this.#replica.hasAccessControl ? this.#senderOf(connection, client) : undefined;
     if (request.kind === "save snapshot" && this.hasStaleRights)
       return client.respond({ kind: "snapshot refused", why: "not ready" });
-    if (request.kind === "save snapshot") return this.#snapshots.begin(connection.id, request, principal);
+    if (request.kind === "save snapshot") return this.#snapshots.begin(connection.id, this.#gated(request), principal);
     if (isOperatorRequest(request)) return this.#operators.handle(connection.id, request, principal);
     this.#clientMessages++;
     if (request.kind === "query" && this.hasStaleRights)
       return client.respond({ kind: "queries refused", ids: request.ids, why: "not leader", leader: null });
     this.#trust?.received(connection.id, request);
-    this.#replica.requests.receive(connection.id, request, principal);
+    this.#replica.requests.receive(connection.id, request.kind === "query" ? this.#gated(request) : request, principal);
   }
 
   /** Back-pressure: while a caller does not keep up with its responses, further parts of long results are held back. */
@@ -152,6 +164,11 @@ export class RequestHandler {
 
   #respond(connection: number, response: ReplicaResponse): void {
     this.#clients.get(connection)?.respond(response);
+  }
+
+  #gated<Read extends { readonly consistency: Consistency }>(read: Read): Read {
+    const consistency = this.gate.consistencyFor(read.consistency);
+    return consistency === read.consistency ? read : { ...read, consistency };
   }
 
   #principalOf(caller: Caller): Principal {

@@ -14,7 +14,8 @@ const matching =
     typeof value === "string" && pattern.test(value);
 
 const name: Shape = (value) => typeof value === "string" && value.length <= accessLimits.nameLengthMax;
-const password = matching(/^scrypt\$[\w-]{22}\$[\w-]{43}$/);
+const hash = matching(/^scrypt\$[\w-]{22}\$[\w-]{43}$/);
+const password: Shape = (value) => value === null || hash(value);
 /** As `serialOf` writes it. */
 const serial = matching(/^-?(0|[1-9A-F][0-9A-F]{0,63})$/);
 const digest = matching(/^[\w-]{43}$/);
@@ -24,7 +25,7 @@ export const isAccessCommand = fieldsOf<AccessCommand>({
   change: kindsOf<AccessChange>({
     enable: {},
     disable: {},
-    "add user": { user: name, password: (value) => value === null || password(value) },
+    "add user": { user: name, password },
     "delete user": { user: name },
     "set password": { user: name, password },
     "grant role": { user: name, role: name },

@@ -1,10 +1,11 @@
 import { hashPlain53 } from "../../model/index.ts";
 import { plainBytes } from "../../replication/plain-bytes.ts";
 import type { Login, PasswordHash, Permission } from "./access-types.ts";
+import { type SortedMap, valueAt, withValue } from "./sorted-map.ts";
 
-/** An immutable map with the sums of its rows' hashes and sizes. Changes are rare, so each one copies the map. */
+/** An immutable map with the sums of its rows' hashes and sizes. */
 export interface Rows<Row> {
-  readonly byName: ReadonlyMap<string, Row>;
+  readonly byName: SortedMap<string, Row>;
   readonly hash: number;
   readonly bytes: number;
 }
@@ -18,6 +19,17 @@ export interface User {
 export interface Token extends Login {
   /** In service time. */
   readonly expiryMs: number;
+  /** Counts issues and renewals, so tokens expire in the order of their numbers. */
+  readonly number: number;
+}
+
+export interface Tokens {
+  readonly lastNumber: number;
+  readonly byDigest: Rows<Token>;
+  /** The digests. This index and the next follow from `byDigest`, so they are not hashed. */
+  readonly byNumber: SortedMap<number, string>;
+  /** The numbers of each user's tokens. */
+  readonly byUser: SortedMap<string, SortedMap<number, true>>;
 }
 
 /** Everything that decides about rights. */
@@ -34,37 +46,35 @@ export interface Rules {
 /** The replicated state of access control. It is immutable, so views and snapshots share it. */
 export interface Access {
   readonly rules: Rules;
-  /** By digest, in order of expiry. */
-  readonly tokens: Rows<Token>;
+  readonly tokens: Tokens;
 }
 
-const noRows = (): Rows<never> => ({ byName: new Map<string, never>(), hash: 0, bytes: 0 });
+const noRows = (): Rows<never> => ({ byName: null, hash: 0, bytes: 0 });
 
 /** Stands for the state until its first change. */
 export const noAccess: Access = {
   rules: { isEnabled: false, version: 1, users: noRows(), roles: noRows(), revoked: noRows() },
-  tokens: noRows(),
+  tokens: { lastNumber: 0, byDigest: noRows(), byNumber: null, byUser: null },
 };
 
 /** The sum of two numbers below it is exact. */
 const hashes = 0x10_0000_0000_0000;
 
-/** Sets rows, or with null removes them. A row that is set moves to the end of the order. */
+export const rowOf = <Row>({ byName }: Rows<Row>, name: string): Row | undefined => valueAt(byName, name);
+
+/** Sets rows, or with null removes them. */
 export const withRows = <Row>(rows: Rows<Row>, changes: Iterable<readonly [string, Row | null]>): Rows<Row> => {
-  const byName = new Map(rows.byName);
-  let { hash, bytes } = rows;
+  let { byName, hash, bytes } = rows;
   const count = (name: string, row: Row, sign: 1 | -1): void => {
     const own = hashPlain53([name, row]) % hashes;
     hash = (hash + (sign === 1 ? own : hashes - own)) % hashes;
     bytes += sign * plainBytes([name, row]);
   };
   for (const [name, row] of changes) {
-    const before = byName.get(name);
+    const before = valueAt(byName, name);
     if (before !== undefined) count(name, before, -1);
-    byName.delete(name);
-    if (row === null) continue;
-    byName.set(name, row);
-    count(name, row, 1);
+    if (row !== null) count(name, row, 1);
+    byName = withValue(byName, name, row);
   }
   return { byName, hash, bytes };
 };
@@ -73,4 +83,4 @@ export const rulesBytes = ({ users, roles, revoked }: Rules): number => users.by
 
 /** Takes constant time. */
 export const accessHash = ({ rules: { isEnabled, version, users, roles, revoked }, tokens }: Access): number =>
-  hashPlain53([isEnabled, version, users.hash, roles.hash, revoked.hash, tokens.hash]);
+  hashPlain53([isEnabled, version, users.hash, roles.hash, revoked.hash, tokens.byDigest.hash, tokens.lastNumber]);

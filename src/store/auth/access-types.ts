@@ -23,7 +23,7 @@ export type AccessChange =
   /** A user without a password is identified only by certificates. */
   | { readonly kind: "add user"; readonly user: string; readonly password: PasswordHash | null }
   | { readonly kind: "delete user"; readonly user: string }
-  | { readonly kind: "set password"; readonly user: string; readonly password: PasswordHash }
+  | { readonly kind: "set password"; readonly user: string; readonly password: PasswordHash | null }
   | { readonly kind: "grant role"; readonly user: string; readonly role: string }
   | { readonly kind: "revoke role"; readonly user: string; readonly role: string }
   | { readonly kind: "add role"; readonly role: string }

@@ -1,31 +1,19 @@
-import { type Access, noAccess, type Rows, rulesBytes, type Token, withRows } from "./access-state.ts";
+import { type Access, noAccess, type Rows, rowOf, rulesBytes } from "./access-state.ts";
 import {
   type AccessChange,
   type AccessFacts,
   type AccessQuestion,
   type AccessRefused,
   accessLimits,
-  type Login,
   root,
 } from "./access-types.ts";
 import { passwordIdOf } from "./principal.ts";
 import type { Rights } from "./rights.ts";
-import { changedRules } from "./rule-changes.ts";
+import { changedRules, workOfChange } from "./rule-changes.ts";
+import { entriesOf } from "./sorted-map.ts";
+import { withToken } from "./token-table.ts";
 
 type Why = AccessRefused["why"];
-
-/** Adds or renews a token, and drops those that have expired or exceed a limit. */
-const withToken = (tokens: Rows<Token>, digest: string, { user, passwordId }: Login, nowMs: number): Rows<Token> => {
-  const { tokensMax, tokensPerUserMax, tokenTtlMs } = accessLimits;
-  const others = [...tokens.byName].filter(([other]) => other !== digest);
-  const dropped = others.filter(([, { expiryMs }]) => expiryMs <= nowMs);
-  const live = others.slice(dropped.length);
-  const own = live.filter(([, token]) => token.user === user);
-  if (own.length >= tokensPerUserMax) dropped.push(own[0]!);
-  else if (live.length >= tokensMax) dropped.push(live[0]!);
-  const token = { user, passwordId, expiryMs: nowMs + tokenTtlMs };
-  return withRows(tokens, [...dropped.map(([other]) => [other, null] as const), [digest, token]]);
-};
 
 const keepToken = ({ rules, tokens }: Access, digest: string, rights: Rights, nowMs: number): Access | Why => {
   const { refusal, credentials } = rights;
@@ -33,16 +21,23 @@ const keepToken = ({ rules, tokens }: Access, digest: string, rights: Rights, no
   if (refusal !== null) return refusal;
   // A token for a certificate would outlive its revocation.
   if (credentials.passwordId === "") return "permission denied";
-  if ((tokens.byName.get(digest) ?? credentials).user !== credentials.user) return "permission denied";
+  if ((rowOf(tokens.byDigest, digest) ?? credentials).user !== credentials.user) return "permission denied";
   return { rules, tokens: withToken(tokens, digest, credentials, nowMs) };
 };
 
 /** The state after a change, or why it is refused. */
-export const changedAccess = (access: Access, change: AccessChange, rights: Rights, nowMs: number): Access | Why => {
+export const changedAccess = (
+  access: Access,
+  change: AccessChange,
+  rights: Rights,
+  nowMs: number,
+  meter?: { spent: number },
+): Access | Why => {
   if (change.kind === "keep token") return keepToken(access, change.digest, rights, nowMs);
   const before = access.rules;
   if (before.isEnabled && !rights.isRoot) return rights.refusal ?? "permission denied";
   if (change.kind === "enable" && rights.credentials.origin !== "tls") return "needs tls";
+  if (meter !== undefined) meter.spent += workOfChange(before, change);
   const rules = changedRules(before, change);
   if (typeof rules === "string") return rules;
   if (rules === before) return access;
@@ -68,15 +63,15 @@ export const questionRefusal = ({ rules }: Access, question: AccessQuestion, rig
 };
 
 const liveToken = ({ rules, tokens }: Access, digest: string, nowMs: number): AccessFacts["token"]["token"] => {
-  const token = tokens.byName.get(digest);
+  const token = rowOf(tokens.byDigest, digest);
   if (token === undefined || token.expiryMs <= nowMs) return null;
   const { user, passwordId, expiryMs } = token;
-  const password = rules.users.byName.get(user)?.password ?? null;
+  const password = rowOf(rules.users, user)?.password ?? null;
   if (password === null || passwordIdOf(password) !== passwordId) return null;
   return { user, passwordId, remainingMs: expiryMs - nowMs };
 };
 
-const namesIn = ({ byName }: Rows<unknown>): readonly string[] => [...byName.keys()].sort();
+const namesIn = ({ byName }: Rows<unknown>): readonly string[] => entriesOf(byName).map(([name]) => name);
 
 export const factsOf = (
   access: Access,
@@ -90,13 +85,13 @@ export const factsOf = (
     case "users":
       return { users: namesIn(users) };
     case "user": {
-      const user = users.byName.get(question.user);
+      const user = rowOf(users, question.user);
       return user === undefined ? "no such user" : { roles: user.roles, hasPassword: user.password !== null };
     }
     case "roles":
       return { roles: namesIn(roles) };
     case "role": {
-      const permissions = roles.byName.get(question.role);
+      const permissions = rowOf(roles, question.role);
       if (permissions === undefined) return "no such role";
       return { permissions: question.role === root ? [{ key: "", end: "\0", allows: "readwrite" }] : permissions };
     }
@@ -105,7 +100,7 @@ export const factsOf = (
     case "may":
       return { isPermitted: true };
     case "password":
-      return { isEnabled, password: users.byName.get(question.user)?.password ?? null };
+      return { isEnabled, password: rowOf(users, question.user)?.password ?? null };
     case "token":
       return { isEnabled, token: liveToken(access, question.digest, nowMs) };
   }

@@ -1,7 +1,7 @@
 import type { AccessRefusal, Principal } from "../../replication/access-control.ts";
 import type { Bytes } from "../kv/bytes.ts";
 import { type Span, spanOf } from "../kv/span.ts";
-import type { Rules } from "./access-state.ts";
+import { type Rules, rowOf } from "./access-state.ts";
 import { operatorRole, type Permission, root } from "./access-types.ts";
 import { type Credentials, credentialsOf, passwordIdOf } from "./principal.ts";
 
@@ -50,18 +50,18 @@ export const spanAround = (spans: Spans, key: Bytes): Span | undefined => {
 
 /** Why credentials don't prove the name that they carry, or null. */
 const flawOf = ({ users, revoked }: Rules, { serial, passwordId, user }: Credentials): AccessRefusal | null => {
-  if (revoked.byName.has(serial)) return "certificate revoked";
+  if (rowOf(revoked, serial) !== undefined) return "certificate revoked";
   if (passwordId === "") return user === "" ? "no user" : null;
-  const password = users.byName.get(user)?.password ?? null;
+  const password = rowOf(users, user)?.password ?? null;
   return password !== null && passwordIdOf(password) === passwordId ? null : "authentication failed";
 };
 
 const computeRights = (rules: Rules, principal: Principal | undefined): Rights => {
   const credentials = credentialsOf(principal);
   const flaw = flawOf(rules, credentials);
-  const user = flaw === null ? rules.users.byName.get(credentials.user) : undefined;
+  const user = flaw === null ? rowOf(rules.users, credentials.user) : undefined;
   const roles = user?.roles ?? [];
-  const permissions = roles.flatMap((role) => rules.roles.byName.get(role) ?? []);
+  const permissions = roles.flatMap((role) => rowOf(rules.roles, role) ?? []);
   const isRoot = roles.includes(root);
   return {
     credentials,

@@ -1,6 +1,8 @@
 // The order of the checks follows etcd, so that a request with several faults gets the same error.
-import { type Rules, type User, withRows } from "./access-state.ts";
+import { plainBytes } from "../../replication/plain-bytes.ts";
+import { type Rules, rowOf, type User, withRows } from "./access-state.ts";
 import { type AccessChange, type ManagementRefusal, operatorRole, type Permission, root } from "./access-types.ts";
+import { entriesOf } from "./sorted-map.ts";
 
 type RuleChange = Exclude<AccessChange, { readonly kind: "keep token" }>;
 
@@ -18,12 +20,12 @@ const withRole = (rules: Rules, name: string, permissions: readonly Permission[]
 });
 
 const onUser = (rules: Rules, name: string, change: (user: User) => Outcome): Outcome => {
-  const user = rules.users.byName.get(name);
+  const user = rowOf(rules.users, name);
   return user === undefined ? "no such user" : change(user);
 };
 
 const onRole = (rules: Rules, name: string, change: (permissions: readonly Permission[]) => Outcome): Outcome => {
-  const permissions = rules.roles.byName.get(name);
+  const permissions = rowOf(rules.roles, name);
   return permissions === undefined ? "no such role" : change(permissions);
 };
 
@@ -34,7 +36,7 @@ const otherRanges = (all: readonly Permission[], { key, end }: Omit<Permission, 
 
 const changes: { readonly [Change in RuleChange as Change["kind"]]: (rules: Rules, change: Change) => Outcome } = {
   enable(rules) {
-    const user = rules.users.byName.get(root);
+    const user = rowOf(rules.users, root);
     if (user === undefined) return "no root user";
     if (!user.roles.includes(root)) return "no root role";
     return rules.isEnabled ? rules : { ...rules, isEnabled: true };
@@ -42,7 +44,7 @@ const changes: { readonly [Change in RuleChange as Change["kind"]]: (rules: Rule
   disable: (rules) => (rules.isEnabled ? { ...rules, isEnabled: false } : rules),
   "add user"(rules, { user, password }) {
     if (user === "") return "empty user name";
-    return rules.users.byName.has(user) ? "user exists" : withUser(rules, user, { password, roles: [] });
+    return rowOf(rules.users, user) !== undefined ? "user exists" : withUser(rules, user, { password, roles: [] });
   },
   "delete user": (rules, { user }) =>
     rules.isEnabled && user === root ? "root is needed" : onUser(rules, user, () => withUser(rules, user, null)),
@@ -50,7 +52,7 @@ const changes: { readonly [Change in RuleChange as Change["kind"]]: (rules: Rule
     onUser(rules, user, ({ roles }) => withUser(rules, user, { password, roles })),
   "grant role": (rules, { user, role }) =>
     onUser(rules, user, ({ password, roles }) => {
-      if (role !== root && role !== operatorRole && !rules.roles.byName.has(role)) return "no such role";
+      if (role !== root && role !== operatorRole && rowOf(rules.roles, role) === undefined) return "no such role";
       return roles.includes(role) ? rules : withUser(rules, user, { password, roles: [...roles, role].sort() });
     }),
   "revoke role"(rules, { user: name, role }) {
@@ -61,11 +63,11 @@ const changes: { readonly [Change in RuleChange as Change["kind"]]: (rules: Rule
   },
   "add role"(rules, { role }) {
     if (role === "") return "empty role name";
-    return rules.roles.byName.has(role) ? "role exists" : withRole(rules, role, []);
+    return rowOf(rules.roles, role) !== undefined ? "role exists" : withRole(rules, role, []);
   },
   "delete role"(rules, { role }) {
     if (rules.isEnabled && role === root) return "root is needed";
-    const holders = [...rules.users.byName].filter(([, { roles }]) => roles.includes(role));
+    const holders = entriesOf(rules.users.byName).filter(([, { roles }]) => roles.includes(role));
     const users = holders.map(([name, user]) => [name, withoutRole(user, role)] as const);
     return onRole(rules, role, () => ({ ...withRole(rules, role, null), users: withRows(rules.users, users) }));
   },
@@ -84,9 +86,19 @@ const changes: { readonly [Change in RuleChange as Change["kind"]]: (rules: Rule
     }),
   "revoke certificate": (rules, { serial }) => ({ ...rules, revoked: withRows(rules.revoked, [[serial, true]]) }),
   "reinstate certificate": (rules, { serial }) =>
-    rules.revoked.byName.has(serial)
+    rowOf(rules.revoked, serial) !== undefined
       ? { ...rules, revoked: withRows(rules.revoked, [[serial, null]]) }
       : "certificate not revoked",
 };
 
 export const changedRules = (rules: Rules, change: RuleChange): Outcome => changes[change.kind](rules, change as never);
+
+/** Copying and hashing a row takes much longer than reading as many bytes of a value. */
+const workPerByte = 8;
+
+/** The work of a change grows with the rows that it reads, whether or not it is accepted. */
+export const workOfChange = ({ users, roles }: Rules, change: RuleChange): number => {
+  const user = "user" in change ? rowOf(users, change.user) : undefined;
+  const role = "role" in change && !("user" in change) ? rowOf(roles, change.role) : undefined;
+  return workPerByte * (plainBytes([user, role]) + (change.kind === "delete role" ? users.bytes : 0));
+};

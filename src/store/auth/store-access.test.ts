@@ -66,6 +66,47 @@ it("lets a user's new tokens displace only that user's old ones", () => {
   expect([0, 1, 2].map((number) => tokenOf(store, number) !== null)).toEqual([true, false, true]);
 });
 
+/** The objects of a value that are not in `known`, to which it adds them. */
+const newObjects = (value: unknown, known: Set<unknown>): number => {
+  if (typeof value !== "object" || value === null || known.has(value)) return 0;
+  known.add(value);
+  const parts = value instanceof Map ? [...value] : Object.values(value);
+  return parts.reduce((sum: number, part) => sum + newObjects(part, known), 1);
+};
+
+it("copies little for a change of full tables, and charges for large rows", () => {
+  const store = secured();
+  const keep = (number: number): [AccessChange, string] => [
+    { kind: "keep token", digest: digestOf(number) },
+    as(`u${number % 6}`, "u"),
+  ];
+  for (let at = 0; at < 2_000; at++) {
+    change(store, { kind: "add user", user: `u${at}`, password: hashWith("u") });
+    change(store, { kind: "revoke certificate", serial: `A${at}` });
+  }
+  for (let at = 0; at <= accessLimits.tokensMax; at++) change(store, ...keep(at));
+  expect([0, 1].map((number) => tokenOf(store, number) !== null)).toEqual([false, true]);
+  const known = new Set();
+  const costOf = (what: AccessChange, by = as("root")) => {
+    newObjects(store.state.coordination!.access, known);
+    const meter = { spent: 0 };
+    expect(storeAccess.command(store.state, { kind: "access", change: what }, by, { meter })?.kind).toBe("access");
+    return { objects: newObjects(store.state.coordination!.access, known), work: meter.spent };
+  };
+  const large = { kind: "grant permission", role: "own", key: "k".repeat(100_000), end: "", allows: "read" } as const;
+  const small = [
+    costOf(...keep(20_000)),
+    costOf({ kind: "add user", user: "new", password: null }),
+    costOf({ kind: "reinstate certificate", serial: "A7" }),
+  ];
+  expect(small.filter(({ objects, work }) => objects > 200 || work > 1_000)).toEqual([]);
+  change(store, large);
+  expect(costOf({ ...large, key: "k" }).work).toBeGreaterThan(100_000);
+  change(store, { kind: "add role", role: "empty" });
+  expect(costOf({ kind: "delete role", role: "empty" }).work).toBeGreaterThan(100_000);
+  expect(store.restored("slicing").hash).toBe(store.hash);
+});
+
 it("is part of the hash and of both kinds of snapshot, and leaves views as they were", () => {
   const store = secured();
   const [view, before] = [store.view(), store.hash];

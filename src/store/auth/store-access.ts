@@ -29,11 +29,12 @@ const guard = (state: KeyValueState, request: unknown, principal: Principal | un
 
 /** Users and roles for the store. A malformed request about them reaches the store, which refuses it like any other. */
 export const storeAccess: AccessControl<KeyValueState, unknown, AccessAnswer, unknown, AccessResult> = {
-  command(state, command, principal) {
+  command(state, command, principal, turn) {
     const { coordination, revision } = state;
     if (!isAboutAccess(command) || !isAccessCommand(command) || !coordination) return guard(state, command, principal);
     const before = accessOf(state);
-    const access = changedAccess(before, command.change, rightsOf(before.rules, principal), coordination.timeMs);
+    const rights = rightsOf(before.rules, principal);
+    const access = changedAccess(before, command.change, rights, coordination.timeMs, turn?.meter);
     if (typeof access === "string") return refused(state, access);
     if (access !== before) coordination.access = access;
     return { kind: "access", revision };

@@ -185,6 +185,29 @@ it("asks for a password on a listener without TLS", async () => {
   );
 });
 
+it("lets no empty password log in, and drops no part of a new password in silence", async () => {
+  await using cluster = await SecuredCluster.start(1);
+  using etcd = EtcdClient.of(cluster.local.cluster, 0, cluster.filesOf("root"));
+  for (const method of ["UserAdd", "UserChangePassword"] as const)
+    for (const plain of ["", "other"])
+      await expect(etcd.call(method, { name: "writer", password: plain, hashedPassword: "aGFzaA==" })).rejects.toThrow(
+        "hashedPassword is not supported",
+      );
+  await expect(etcd.call("UserAdd", { name: "new", password, options: { no_password: true } })).rejects.toThrow(
+    "can't have a password",
+  );
+  await etcd.call("Authenticate", { name: "writer", password });
+  await etcd.call("UserChangePassword", { name: "writer" });
+  await etcd.call("UserAdd", { name: "new" });
+  await cluster.change({ kind: "set password", user: "idle", password: await hashPassword("") });
+  await expect(etcd.call("Authenticate", { name: "writer", password })).rejects.toThrow("invalid user ID or password");
+  for (const user of ["writer", "new", "idle"]) {
+    await expect(etcd.call("Authenticate", { name: user })).rejects.toThrow("invalid user ID or password");
+    using raw = await cluster.raw("stranger", 0);
+    expect(await raw.ask({ kind: "log in", user, password: "" })).toMatchObject({ outcome: "wrong password" });
+  }
+});
+
 it("can't be enabled in a cluster without TLS, where a password does no harm", async () => {
   await using local = await LocalReplicas.start({ replicas: 1 });
   await using client = await KeyValueClient.open({ cluster: local.cluster.clusterFile, user: "ann", password });

@@ -1,3 +1,4 @@
+import { vi } from "vitest";
 import type { AccessChange } from "../../../src/store/auth/access-types.ts";
 import { EtcdClient } from "../../support/etcd-client.ts";
 import { Connections, isOffered, type Login, type Protocol, protocols } from "./protocols.ts";
@@ -72,8 +73,12 @@ const resetKeys = async ({ root }: SecuredCluster): Promise<void> => {
 /** The hash covers keys, revisions, leases with their expiry, the compaction, users, roles and tokens. */
 const stateOf = async ({ root }: SecuredCluster): Promise<string> => {
   await root.query({ key: "a" });
-  const { stateHash, configuration, term } = (await root.ask({ kind: "status", id: 1 })).report;
-  return JSON.stringify([stateHash ?? Math.random(), configuration, term]);
+  // A busy replica leaves the hash out if it can't check the right to it in time.
+  const { stateHash, configuration, term } = await vi.waitUntil(async () => {
+    const { report } = await root.ask({ kind: "status", id: 1 });
+    return report.stateHash !== null && report;
+  }, 30_000);
+  return JSON.stringify([stateHash, configuration, term]);
 };
 
 const isAboutRules = ({ native }: Row): boolean => JSON.stringify(native ?? {}).includes('"change"');

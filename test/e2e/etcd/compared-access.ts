@@ -31,6 +31,16 @@ export const enableAccess = async (pair: ServerPair): Promise<(sender: Sender) =
   };
 };
 
+/** As root: changes the password of a user who sends no other calls, and tries each password after each change. */
+export const comparePasswords = async (pair: ServerPair): Promise<void> => {
+  const [name, passwords] = ["carl", ["second", "", "first"]];
+  await pair.call("UserAdd", { name, password: "first" });
+  for (const changed of passwords) {
+    await pair.call("UserChangePassword", { name, password: changed });
+    for (const password of passwords) await pair.call("Authenticate", { name, password }, ({ token, ...rest }) => rest);
+  }
+};
+
 export const compareManagement = (pair: ServerPair, requests: RandomRequests): Promise<Plain> => {
   const { random } = requests;
   const role = requests.oneIn(12) ? random.pick(["", "root", "unknown"]) : random.pick(roles);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { EtcdClient } from "../../support/etcd-client.ts";
 import { LocalReplicas } from "../service/local-replicas.ts";
-import { compareManagement, enableAccess } from "./compared-access.ts";
+import { compareManagement, comparePasswords, enableAccess } from "./compared-access.ts";
 import { compareCalls, compareCompaction } from "./compared-calls.ts";
 import { compareWatches } from "./compared-watches.ts";
 import { EtcdProcess } from "./etcd-process.ts";
@@ -60,6 +60,8 @@ it.each([7, 8, 9, 10])("seed %i: 10,000 random requests of users with changing r
   withServers(outcomesWithAccess, async (pair) => {
     const requests = new RandomRequests(seed);
     const sendAs = await enableAccess(pair);
+    sendAs("root");
+    await comparePasswords(pair);
     while (pair.requests < requestsPerRun) {
       sendAs("root");
       requests.isRestricted = false;

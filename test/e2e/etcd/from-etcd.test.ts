@@ -3,6 +3,7 @@ import { readdirSync, rmSync, writeFileSync } from "node:fs";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { createServer } from "node:tls";
+import Long from "long";
 import { expect, it } from "vitest";
 import { freePort } from "../../../bench/service/processes.ts";
 import { chunksOfEtcd, currentState } from "../../../src/cli/commands/operate/snapshot/from-etcd/copy-etcd.ts";
@@ -10,6 +11,7 @@ import { etcdOptionsOf } from "../../../src/cli/commands/operate/snapshot/from-e
 import { EtcdSource } from "../../../src/cli/commands/operate/snapshot/from-etcd/etcd-source.ts";
 import type { CertificateFiles } from "../../../src/host/index.ts";
 import { readReplicaConfiguration } from "../../../src/server/index.ts";
+import { keyValueLimits } from "../../../src/store/index.ts";
 import { HostedStore } from "../../../src/store/test-support/hosted-store.ts";
 import { readClusterFile } from "../../../src/wire/index.ts";
 import { EtcdClient, etcdUrlIn, tlsOptionsOf } from "../../support/etcd-client.ts";
@@ -62,6 +64,18 @@ it("copies one revision while the source changes, and fails if that is compacted
   expect(store.query(all)).toMatchObject({ response: { entries: [] } });
   await client.call("Compact", { revision: revision + 1 });
   await expect(copy()).rejects.toThrow("etcd has compacted the revision");
+});
+
+it("refuses a value that could not be written again", async () => {
+  const { valueBytesMax } = keyValueLimits;
+  const numbers = { create_revision: Long.ONE, mod_revision: Long.ONE, version: Long.ONE, lease: Long.ZERO };
+  const copy = async (valueBytes: number): Promise<void> => {
+    const kvs = [{ ...numbers, key: bytes("large"), value: new Uint8Array(valueBytes) }];
+    const source = { call: async () => ({ leases: [], kvs, more: false }) } as unknown as EtcdSource;
+    for await (const chunk of chunksOfEtcd(source, 1)) expect(chunk.imported.revision).toBe(1);
+  };
+  await copy(valueBytesMax);
+  await expect(copy(valueBytesMax + 1)).rejects.toThrow('the value of the key that begins with "large" has 1,572,865');
 });
 
 it("names a missing client certificate, an unknown authority and a file of etcd as errors of usage", async () => {

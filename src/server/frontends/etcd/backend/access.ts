@@ -11,7 +11,7 @@ import { type Caller, principalOf } from "../../../requests/caller.ts";
 import { accepted, noLeader, statusOfRefusal } from "../statuses.ts";
 import type { Backend } from "./backend.ts";
 
-/** A replica with a stalled disk must still report its status. */
+/** After this time the leader is asked instead. */
 const localMsMax = 250;
 
 /** Returns the revision of the store. @throws Status. */
@@ -34,7 +34,7 @@ export const askAccess = async <Question extends AccessQuestion>(
 
 /**
  * Asks the store for a right before a method runs. The local state suffices to pass, since whatever reads keys or changes
- * the cluster is checked again. Members and status need no leader, and native clients see them in any case.
+ * the cluster is checked again. So members and status need no leader.
  *
  * @throws Status.
  */
@@ -44,8 +44,8 @@ export const requireRight = async (
   caller: Caller,
 ): Promise<void> => {
   const { questions } = backend.options.handler;
-  const local = await questions.ask({ kind: "may", act }, principalOf(caller), "serializable", localMsMax);
-  if (local === null ? act === "connect" : local.kind === "access") return;
+  const local = await questions.askLocally(act, principalOf(caller), localMsMax);
+  if (local?.kind === "access") return;
   const result = (await questions.ask({ kind: "may", act }, principalOf(caller), "linearizable")) ?? local;
   if (result === null) throw noLeader;
   accepted("access", result);

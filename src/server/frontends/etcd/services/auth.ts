@@ -4,15 +4,35 @@ import { askAccess, changeAccess, requireRight } from "../backend/access.ts";
 import type { Backend } from "../backend/backend.ts";
 import type { Call } from "../call.ts";
 import type { Service } from "../service.ts";
-import { etcdStatus, noLeader, statusOfRefusal, tooManyRequests } from "../statuses.ts";
+import { etcdStatus, noLeader, ownStatus, statusOfRefusal, tooManyRequests } from "../statuses.ts";
 import type { Tokens } from "../tokens.ts";
 
 /** In the order of etcd's enumeration. */
 const permissionTypes = ["read", "write", "readwrite"] as const;
 
-/** The right is checked first, so that other callers can't fill the queue of passwords this way. */
-const hashOf = async (backend: Backend, password: string, { caller }: Call): Promise<PasswordHash> => {
+const foreignHash = ownStatus("unimplemented", "hashedPassword is not supported: send the password itself");
+const needlessPassword = ownStatus(
+  "invalidArgument",
+  "a user with no_password can't have a password: omit one of them",
+);
+
+interface NewPassword {
+  readonly password: string;
+  readonly hashedPassword: string;
+  readonly options?: { readonly no_password: boolean } | null;
+}
+
+/** Null for an empty password, which must not let anyone log in. */
+const hashOf = async (
+  backend: Backend,
+  { password, hashedPassword, options }: NewPassword,
+  { caller }: Call,
+): Promise<PasswordHash | null> => {
+  if (password === "" && hashedPassword === "") return null;
+  // The right is checked first, so that other callers can't fill the queue of passwords this way.
   await requireRight(backend, "manage", caller);
+  if (hashedPassword !== "") throw foreignHash;
+  if (options?.no_password === true) throw needlessPassword;
   const hash = await backend.options.handler.logins.hash(password);
   if (hash === null) throw tooManyRequests;
   return hash;
@@ -25,14 +45,11 @@ const changeMethods = (backend: Backend): Service => {
   return {
     AuthEnable: (_request, call) => change({ kind: "enable" }, call),
     AuthDisable: (_request, call) => change({ kind: "disable" }, call),
-    // As in etcd, `hashedPassword` is not for clients.
-    async UserAdd({ name: user, password: plain, options }, call) {
-      const password = options?.no_password === true ? null : await hashOf(backend, plain, call);
-      return change({ kind: "add user", user, password }, call);
-    },
+    UserAdd: async (request, call) =>
+      change({ kind: "add user", user: request.name, password: await hashOf(backend, request, call) }, call),
     UserDelete: ({ name: user }, call) => change({ kind: "delete user", user }, call),
-    UserChangePassword: async ({ name: user, password }, call) =>
-      change({ kind: "set password", user, password: await hashOf(backend, password, call) }, call),
+    UserChangePassword: async (request, call) =>
+      change({ kind: "set password", user: request.name, password: await hashOf(backend, request, call) }, call),
     UserGrantRole: ({ user, role }, call) => change({ kind: "grant role", user, role }, call),
     UserRevokeRole: ({ name: user, role }, call) => change({ kind: "revoke role", user, role }, call),
     RoleAdd: ({ name: role }, call) => change({ kind: "add role", role }, call),

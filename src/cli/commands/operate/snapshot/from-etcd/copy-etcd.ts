@@ -43,12 +43,17 @@ const leaseOf = async (source: EtcdSource, lease: LeaseId): Promise<ImportedLeas
   return ttlMs <= 0 ? endedLease(lease) : { lease, ttlMs, remainingMs: Math.min(ttlMs, (countOf(TTL) + 1) * 1_000) };
 };
 
+const checkSize = (key: string, part: "the key" | "the value of the key", bytes: number, bytesMax: number): void => {
+  if (bytes > bytesMax)
+    throw usage(
+      `${part} that begins with ${JSON.stringify(key.slice(0, 40))} has ${grouped(bytes)} bytes, and the limit is ${grouped(bytesMax)}: delete it in etcd`,
+    );
+};
+
 const entryOf = (found: Decoded<"KeyValue">): EtcdKeyValue => {
   const key = bytesOf(found.key);
-  if (key.length > keyValueLimits.keyBytesMax)
-    throw usage(
-      `the key that begins with ${JSON.stringify(key.slice(0, 40))} has ${grouped(key.length)} bytes, and the limit is ${grouped(keyValueLimits.keyBytesMax)}: delete it in etcd`,
-    );
+  checkSize(key, "the key", key.length, keyValueLimits.keyBytesMax);
+  checkSize(key, "the value of the key", found.value.length, keyValueLimits.valueBytesMax);
   return {
     key,
     value: copyOf(found.value),
