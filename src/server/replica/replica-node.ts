@@ -6,6 +6,7 @@ import type { NodeId } from "../../model/index.ts";
 import type { MemberAddress, ReplicaStatus, Restore } from "../../replication/index.ts";
 import type { ReplicaReport } from "../../wire/client-protocol.ts";
 import { packageVersion } from "../../wire/package-version.ts";
+import { showsAccessControl } from "../requests/rights-gate.ts";
 import { type MemberRegistry, membersIn } from "./member-registry.ts";
 import type { ConsensusOptions } from "./raft-stack.ts";
 import type { ReplicaEvent } from "./replica-event.ts";
@@ -91,7 +92,7 @@ export class ReplicaNode {
 
   /** As far as this replica has applied the log. */
   get isAccessControlEnabled(): boolean {
-    return this.hasAccessControl && this.status().stateSize?.counts?.["accessControl"] === 1;
+    return this.hasAccessControl && showsAccessControl(this.status());
   }
 
   get hasTls(): boolean {
