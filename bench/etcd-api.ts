@@ -15,6 +15,7 @@ import {
   drive,
   driveFailover,
   driveLoad,
+  endpointsAt,
 } from "./service/etcd-driver.ts";
 import { killLeaders, medianMs } from "./service/kills.ts";
 import { terminate } from "./service/processes.ts";
@@ -67,12 +68,12 @@ const load = (
     }),
 });
 
-const fanOut = (watches: number, writers: number, puts: number): Row => ({
-  what: `watch fan-out, ${figure(watches)} watches on 10 connections, puts: ${writers} at a time`,
-  measure: ({ endpoints }) =>
+const fanOut = (watches: number, writers: number, at: "leader" | "all"): Row => ({
+  what: `watch fan-out, ${figure(watches)} watches on 10 connections, puts: ${writers} at a time${at === "all" ? ", at all members" : ""}`,
+  measure: (cluster) =>
     median(async () => {
-      const task = { kind: "fan-out", name: "", clients: 10, outstanding: writers, watches, keys: puts } as const;
-      const value = await drive<number>(endpoints, task);
+      const task = { kind: "fan-out", name: "", clients: 10, outstanding: writers, watches, keys: 2_000 } as const;
+      const value = await drive<number>(await endpointsAt(cluster, at), task);
       return { value, text: `${figure(value)} events/s` };
     }),
 });
@@ -93,8 +94,7 @@ const rows = [
   ...[sharedClient, separate, oneAtATime].map((shape) => load("linearizable gets", "linearizable get", shape)),
   load("linearizable gets", "linearizable get", sharedClient, "all"),
   load(`pages of ${pageKeys} keys`, "page", listers),
-  fanOut(1_000, 16, 1_000),
-  fanOut(100, 1, 1_000),
+  ...(["leader", "all"] as const).flatMap((at) => [fanOut(1_000, 16, at), fanOut(100, 1, at)]),
   failover,
 ].filter(({ what }) => what.includes(option("rows") ?? ""));
 

@@ -56,13 +56,16 @@ export const drive = async <Result>(
 
 export const leaderOf = ({ endpoints }: DrivenCluster): Promise<number> => drive(endpoints, { kind: "leader" });
 
+export const endpointsAt = async (cluster: DrivenCluster, at: "leader" | "all"): Promise<readonly string[]> =>
+  at === "all" ? cluster.endpoints : [cluster.endpoints[await leaderOf(cluster)]!];
+
 /** Runs a workload at the leader, or at all members. */
 export const driveLoad = async (
   cluster: DrivenCluster,
   workload: DrivenWorkload,
   at: "leader" | "all",
 ): Promise<Served> => {
-  const endpoints = at === "all" ? cluster.endpoints : [cluster.endpoints[await leaderOf(cluster)]!];
+  const endpoints = await endpointsAt(cluster, at);
   let before = 0;
   const result = await drive<Omit<Served, "cpuUs">>(endpoints, { kind: "load", ...workload }, () => {
     before = cpuSeconds(cluster.pids());
