@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { Call } from "./call.ts";
 import { CallMemory } from "./call-memory.ts";
 
 it("at its limit it aborts the calls that keep most, and not the one that asks", () => {
@@ -25,6 +26,6 @@ it("does not report a call that may have written as unavailable, which clients r
   const memory = new CallMemory(100);
   const codes: number[] = [];
   for (const mayHaveWritten of [false, true])
-    memory.add({ mayHaveWritten, abort: ({ code }) => codes.push(code) }, 101);
+    Object.assign(new Call(memory, {}, ({ code }) => codes.push(code)), { mayHaveWritten }).hold(101);
   expect(codes).toEqual([14, 2]);
 });

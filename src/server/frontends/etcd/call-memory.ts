@@ -1,7 +1,6 @@
 import { ownStatus, type Status } from "./statuses.ts";
 
 interface Holder {
-  readonly mayHaveWritten: boolean;
   readonly abort: (status: Status) => void;
 }
 
@@ -45,7 +44,7 @@ export class CallMemory {
       if (this.#bytes <= 0.9 * this.#bytesMax) return;
       this.release(holder);
       this.aborted++;
-      holder.abort(ownStatus(holder.mayHaveWritten ? "unknown" : "unavailable", text));
+      holder.abort(ownStatus("unavailable", text));
     }
   }
 }

@@ -1,7 +1,7 @@
 import { timerMs } from "../../../host/timers/timer-limit.ts";
 import type { Caller } from "../../requests/caller.ts";
 import type { CallMemory } from "./call-memory.ts";
-import { canceled, type Status } from "./statuses.ts";
+import { canceled, type Status, withoutRetry } from "./statuses.ts";
 
 /** One call of a method, over gRPC or JSON. */
 export class Call {
@@ -9,7 +9,7 @@ export class Call {
   caller!: Caller;
   /** The size of the last request on the wire. */
   requestBytes = 0;
-  /** From then on, an abort must not invite a retry. */
+  /** From then on, the status of an abort is `Unknown`. */
   mayHaveWritten = false;
   /** The call may cause the removal of this replica, and must still report its result. */
   outlivesRemoval = false;
@@ -27,7 +27,7 @@ export class Call {
   constructor(memory: CallMemory, connection: object, abort: (status: Status) => void) {
     this.#memory = memory;
     this.connection = connection;
-    this.abort = abort;
+    this.abort = (status) => abort(this.mayHaveWritten ? withoutRetry(status) : status);
   }
 
   /** Aborted when the call is over. Its reason is a `Status`. */

@@ -9,6 +9,8 @@ export interface Output<Response> {
    * pass the same object, a transport may encode it once.
    */
   send(response: Response, shared?: Response): void;
+  /** Gives a part of a long response ahead of its `send`. Their repeated fields are joined. */
+  addPiece(piece: Response): void;
   /** The client reads more slowly than responses are sent. The method should wait for `drained`. */
   readonly isFull: boolean;
   /** Resolves when the output is not full, or the call is over. */

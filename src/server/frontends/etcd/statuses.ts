@@ -57,6 +57,9 @@ export const notUpgraded: Status = ownStatus(
 /** A write may still take effect. The text is etcd's, but not the code: some clients retry after `Unavailable`. */
 export const outcomeUnknown: Status = etcdStatus("unknown", "request timed out");
 
+/** For a write that may take effect. etcd's Go client repeats any call after `Canceled` or `DeadlineExceeded`. */
+export const withoutRetry = ({ message }: Status): Status => new Status(codes.unknown, message);
+
 const noSpace = etcdStatus("resourceExhausted", "mvcc: database space exceeded");
 const permissionDenied = etcdStatus("permissionDenied", "permission denied");
 const emptyUser = etcdStatus("invalidArgument", "user name is empty");

@@ -5,14 +5,18 @@ import type { Output } from "./service.ts";
 import { statusOf } from "./statuses.ts";
 import { chunkOverheadBytes } from "./stream-input.ts";
 
-/** Returns null once the stream takes no more responses. */
-type Encode = (response: object, shared: object | undefined) => Buffer | null;
+export interface Encoder {
+  /** Encodes and keeps a part of the next response. */
+  readonly addPiece: (piece: object) => void;
+  /** Returns null once the stream takes no more responses. */
+  readonly encode: (response: object, shared: object | undefined) => Buffer | null;
+}
 
 /** Writes the responses of a streaming method, and counts those that the client has not read. */
 export class StreamOutput implements Output<object> {
   readonly #stream: Writable;
   readonly #call: Call;
-  readonly #encode: Encode;
+  readonly #encoder: Encoder;
   readonly #writesMax: number;
   #queued: Buffer[] = [];
   #writes = 0;
@@ -23,11 +27,11 @@ export class StreamOutput implements Output<object> {
    * Beyond `writesMax` pending writes, responses are joined. When a client leaves, Node creates an error for each pending
    * write, which would take seconds.
    */
-  constructor(stream: Writable, call: Call, writesMax: number, encode: Encode) {
+  constructor(stream: Writable, call: Call, writesMax: number, encoder: Encoder) {
     this.#writesMax = writesMax;
     this.#stream = stream;
     this.#call = call;
-    this.#encode = encode;
+    this.#encoder = encoder;
     call.onEnd(() => this.#wake());
   }
 
@@ -45,6 +49,10 @@ export class StreamOutput implements Output<object> {
       this.#drained = { promise, resolve };
     }
     return this.#drained.promise;
+  }
+
+  addPiece(piece: object): void {
+    this.#encoder.addPiece(piece);
   }
 
   send(response: object, shared?: object): void {
@@ -76,7 +84,7 @@ export class StreamOutput implements Output<object> {
   /** Responses are sent within steps of the replica, where an exception would end the process. */
   #bytesOf(response: object, shared: object | undefined): Buffer | null {
     try {
-      return this.#encode(response, shared);
+      return this.#encoder.encode(response, shared);
     } catch (error) {
       this.#call.abort(statusOf(error));
       return null;

@@ -109,8 +109,8 @@ describe.each([
     await expect.poll(waiters).toContain('"count":"2"');
     input.destroy();
     expect(await send("/v3/lock/lock", '{"name":"cQ=="}', { "grpc-timeout": "50m" })).toEqual([
-      504,
-      '{"code":4,"message":"context deadline exceeded"}',
+      500,
+      '{"code":2,"message":"context deadline exceeded"}',
     ]);
     await expect.poll(waiters).toContain('"count":"1"');
   });

@@ -83,6 +83,8 @@ it("a write whose outcome is unknown does not get a code that clients retry", as
   await Promise.all([0, 1, 2].filter((id) => id !== leader).map((id) => local.stopOne(id)));
   const put = clients[leader]!.call("Put", { key: bytes("unknown") }).catch((error) => error);
   await expect.poll(() => local.servers.get(leader)!.status().waiting).toBe(1);
+  const late = clients[leader]!.call("Put", { key: bytes("late") }, { "grpc-timeout": "200m" });
+  await expect(late).rejects.toMatchObject({ code: 2, message: "context deadline exceeded" });
   await local.stopOne(leader);
   expect(await put).toMatchObject({ code: 2, message: "etcdserver: request timed out" });
 });

@@ -1,6 +1,8 @@
+import { createInterface } from "node:readline";
+import { Readable } from "node:stream";
 import Long from "long";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type EtcdCall, EtcdClient } from "../../../support/etcd-client.ts";
+import { type EtcdCall, EtcdClient, etcdUrlIn } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 
 const bytes = (text: string) => Buffer.from(text);
@@ -135,6 +137,38 @@ describe("Watch", () => {
       expect(events).toEqual({ 0: expected, 1: expected });
       call.cancel();
     }
+  });
+
+  it("sends a revision in several steps, also while another watch keeps filling the stream", async () => {
+    const keys = Array.from({ length: 12 }, (_, at) => `steps/${at + 10}`);
+    for (const key of keys) await put(key, Buffer.alloc(1_000_000));
+    const create_request = { ...under("steps"), prev_kv: true };
+    const call = client
+      .open("Watch")
+      .send({ create_request })
+      .send({ create_request: { key: bytes("noisy") } });
+    for (const each of [call, call]) await next(each);
+    const json = await fetch(`${etcdUrlIn(local.cluster)}/v3/watch`, {
+      method: "POST",
+      body: JSON.stringify({ create_request: { key: btoa("steps/"), range_end: btoa("steps0"), prev_kv: true } }),
+    });
+    await other.call("DeleteRange", under("steps"));
+    let events: string[] = [];
+    for (let puts = 0; events.length === 0; puts++) {
+      expect(puts).toBeLessThan(40);
+      await put("noisy", Buffer.alloc(1_200_000));
+      for (let each = await next(call); each.id === "0"; each = await next(call)) events = each.events;
+    }
+    expect(events).toEqual(keys.map((key) => `delete ${key}`));
+    const body = Readable.fromWeb(json.body as never);
+    for await (const line of createInterface(body)) {
+      const { result } = JSON.parse(line);
+      if (result.created) continue;
+      expect(result.events.map(({ kv }: { kv: { key: string } }) => atob(kv.key))).toEqual(keys);
+      break;
+    }
+    body.destroy();
+    call.cancel();
   });
 
   it("gives a client that has not read for a while every event, and progress only after them", async () => {

@@ -27,6 +27,16 @@ export class FeedRoom {
     return this.#assembling.has(subscription);
   }
 
+  get isContended(): boolean {
+    return this.#waiting.size > 0;
+  }
+
+  /** Counts a collected revision as a turn until it is sent. */
+  extendTurn(sent: Promise<void>): void {
+    this.#assembling.add(sent);
+    void sent.then(() => this.endTurn(sent));
+  }
+
   /** Calls `onTurn` once the subscription has a turn. */
   awaitTurn(subscription: object, onTurn: () => void): void {
     if (this.takeTurn(subscription)) onTurn();
@@ -38,7 +48,7 @@ export class FeedRoom {
     this.#waiting.delete(subscription);
     if (!this.#assembling.delete(subscription)) return;
     const [next] = this.#waiting;
-    if (next === undefined) return;
+    if (next === undefined || this.#assembling.size >= assembliesMax) return;
     this.#waiting.delete(next[0]);
     this.#assembling.add(next[0]);
     queueMicrotask(next[1]);

@@ -11,8 +11,8 @@ export type ChangesQuery = Extract<EtcdQuery, { readonly kind: "changes" }>;
 export interface Subscriber {
   /** Called first, with the store's revision, unless the query is refused at once. */
   onStart(revision: number): void;
-  /** Complete revisions, up to `until`. */
-  onEvents(events: readonly EtcdEvent[], until: number): void;
+  /** Complete revisions, up to `until`. Further results are held back until a returned promise resolves. */
+  onEvents(events: readonly EtcdEvent[], until: number): Promise<void> | undefined;
   /** Nothing follows. A revision that is too large to deliver counts as compacted. */
   onRefused(refusal: EtcdRefused): void;
   /** In place of `onStart`, if the replica has no room for the query. */
@@ -32,9 +32,11 @@ export interface Subscription {
 }
 
 type OnProgress = (revision: number, isCurrent: (subscription: Subscription) => boolean) => void;
-type Hold = "full" | "paused";
+type Hold = "full" | "paused" | Promise<void>;
 
 const resendMs = 200;
+/** A client that reads nothing for this long loses its turns, if others wait for them. */
+const stallMs = 1_000;
 /** A subscription needs a turn to keep more of an incomplete revision. */
 const freeBytesMax = 65_536;
 const revisionBytesMax = 134_217_728;
@@ -61,6 +63,7 @@ export class LocalFeed {
   #lastId = 0;
   #pauseMs = 0;
   #awaitsProgress = false;
+  #isStalled = false;
 
   /** `onProgress` reports that the current subscriptions have had all events up to a revision. */
   constructor(handler: FrontEndHandler, room: FeedRoom, call: Call, onProgress: OnProgress = () => undefined) {
@@ -105,9 +108,13 @@ export class LocalFeed {
   throttle(output: Output<never>): void {
     if (!output.isFull || this.#holds.has("full")) return;
     this.#setHeld("full", true);
-    // A client that does not read must not keep the turns from the others.
-    for (const subscription of [...this.#inTurn]) this.#awaitTurn(subscription);
+    const stall = setInterval(() => {
+      this.#isStalled ||= this.#room.isContended;
+      if (this.#isStalled) for (const subscription of [...this.#inTurn]) this.#awaitTurn(subscription);
+    }, stallMs).unref();
     void output.drained().then(() => {
+      clearInterval(stall);
+      this.#isStalled = false;
       this.#setHeld("full", false);
       for (const subscription of [...this.#blocked]) this.#awaitTurn(subscription);
     });
@@ -165,7 +172,7 @@ export class LocalFeed {
 
   #awaitTurn(subscription: Subscription): void {
     if (!this.#subscriptions.has(subscription)) return;
-    const isBlocked = this.#holds.has("full");
+    const isBlocked = this.#isStalled;
     this.#rewind(subscription);
     this.#room.endTurn(subscription);
     (isBlocked ? this.#blocked : this.#inTurn).add(subscription);
@@ -230,17 +237,25 @@ export class LocalFeed {
     const before = assembly.bytes;
     const events = assembly.add(result);
     if (assembly.bytes !== before) this.#call.hold(assembly.bytes - before);
-    // A turn covers one revision. It ends before the events are sent, which may fill the output.
-    if ((skip === 0 || until !== after) && this.#inTurn.delete(subscription)) this.#room.endTurn(subscription);
     if (!hasStarted) subscriber.onStart(revision);
-    if (events.length > 0) subscriber.onEvents(events, until);
+    const sent = events.length > 0 ? subscriber.onEvents(events, until) : undefined;
+    if (sent !== undefined) this.#holdUntil(sent);
+    // A turn covers one revision.
+    if ((skip === 0 || until !== after) && this.#inTurn.delete(subscription)) this.#room.endTurn(subscription);
     if (assembly.bytes > revisionBytesMax)
       this.#refuse(subscription, { kind: "refused", why: "compacted", revision, oldest: until + 2 });
     else if (assembly.bytes > freeBytesMax) this.#keepTurn(subscription);
   }
 
+  #holdUntil(sent: Promise<void>): void {
+    this.#room.extendTurn(sent);
+    this.#setHeld(sent, true);
+    void sent.then(() => this.#setHeld(sent, false));
+  }
+
   #keepTurn(subscription: Subscription): void {
-    if (!this.#holds.has("full") && this.#room.takeTurn(subscription)) this.#inTurn.add(subscription);
+    if (!this.#subscriptions.has(subscription)) return;
+    if (!this.#isStalled && this.#room.takeTurn(subscription)) this.#inTurn.add(subscription);
     else this.#awaitTurn(subscription);
   }
 

@@ -16,9 +16,13 @@ const succeeded = { "grpc-status": "0" };
 /** Smaller responses of unary methods are not counted against the memory of calls. The limit of calls bounds them. */
 const countedBytesMin = 4_096;
 const writesMax = 4;
+/** The client notices its own deadline first, and reports that. */
+const deadlineGraceMs = 100;
 
 const notOneMessage = new Status(codes.internal, "grpc: this method takes exactly one message");
 const incomplete = new Status(codes.internal, "grpc: the last message is incomplete");
+
+const lengthOf = (pieces: readonly Uint8Array[]): number => pieces.reduce((sum, { length }) => sum + length, 0);
 
 const trailersOf = ({ code, message }: Status): OutgoingHttpHeaders => ({
   "grpc-status": String(code),
@@ -63,7 +67,7 @@ export class GrpcCall {
   start(timeoutMs: number | undefined): void {
     const stream = this.#stream;
     stream.on("close", () => this.#end());
-    if (timeoutMs !== undefined) this.#call.abortAfter(timeoutMs, deadlineExceeded);
+    if (timeoutMs !== undefined) this.#call.abortAfter(timeoutMs + deadlineGraceMs, deadlineExceeded);
     if (this.#route.kind === "duplex") return this.#runStreaming(this.#requests(new StreamInput(stream, this.#call)));
     stream.on("data", (chunk: Buffer) => this.#onData(chunk));
     const late = this.#call.abortAfter(idleMsMax, tooSlow);
@@ -127,10 +131,17 @@ export class GrpcCall {
   }
 
   #runStreaming(input: object): void {
-    this.#output = new StreamOutput(this.#stream, this.#call, writesMax, (response, shared) => {
-      if (!this.#isOpen) return null;
-      this.#respond();
-      return frameOf(this.#route.response, response, shared);
+    this.#output = new StreamOutput(this.#stream, this.#call, writesMax, {
+      addPiece: (piece) => this.#addPiece(piece),
+      encode: (response, shared) => {
+        if (!this.#isOpen) return null;
+        this.#respond();
+        if (this.#pieces === null) return frameOf(this.#route.response, response, shared);
+        const pieces = [...this.#pieces, encodingOf(this.#route.response, { ...response, ...shared })];
+        this.#call.hold(-lengthOf(this.#pieces));
+        this.#pieces = null;
+        return Buffer.concat([prefixOf(lengthOf(pieces)), ...pieces]);
+      },
     });
     this.#dispatcher.streaming(this.#head, input, this.#output, this.#call).then(
       () => this.#finish(null),
@@ -152,10 +163,7 @@ export class GrpcCall {
     if (!this.#isOpen) return;
     const stream = this.#stream;
     const pieces = this.#pieces;
-    const first =
-      pieces === null
-        ? frameOf(this.#route.response, response)
-        : prefixOf(pieces.reduce((sum, { length }) => sum + length, 0));
+    const first = pieces === null ? frameOf(this.#route.response, response) : prefixOf(lengthOf(pieces));
     this.#isFinished = true;
     this.#pieces = null;
     this.#respond();
@@ -196,9 +204,9 @@ export class GrpcCall {
     this.#end();
   }
 
-  /** Node sends CANCEL only after pending writes, unless the stream is destroyed. */
+  /** Not CANCEL, after which clients repeat a write. Node resets only after pending writes, unless the stream is destroyed. */
   #reset(): void {
-    this.#stream.close(constants.NGHTTP2_CANCEL);
+    this.#stream.close(constants.NGHTTP2_INTERNAL_ERROR);
     this.#stream.destroy();
   }
 

@@ -4,7 +4,7 @@ import { codecOf, requestFieldsMax } from "../schema/codec.ts";
 import { methods } from "../schema/methods.ts";
 import { ownStatus, requestTooLarge, type Status, statusOf } from "../statuses.ts";
 import { StreamInput } from "../stream-input.ts";
-import { StreamOutput } from "../stream-output.ts";
+import { type Encoder, StreamOutput } from "../stream-output.ts";
 import { deadlineExceeded, idleMsMax, tooSlow } from "../timeouts.ts";
 import { type Exchange, jsonType, sendParts, sendStatus, statusJson } from "./exchange.ts";
 import { fromJson } from "./from-json.ts";
@@ -102,17 +102,38 @@ export class JsonCall {
   }
 
   async #runStreaming(): Promise<void> {
-    const [, kind, , type] = this.#method;
+    const [, kind] = this.#method;
     const input =
       kind === "duplex" ? this.#requests(new StreamInput(this.#exchange.body, this.#call)) : await this.#onlyRequest();
     if (this.#isFinished) return;
-    this.#output = new StreamOutput(this.#exchange.output, this.#call, writesMax, (response, shared) => {
-      if (this.#isFinished) return null;
-      this.#respond();
-      return Buffer.from(`{"result":${toJson(type, { ...response, ...shared })}}\n`);
-    });
+    this.#output = new StreamOutput(this.#exchange.output, this.#call, writesMax, this.#encoder());
     await this.#dispatcher.streaming(this.#head, input, this.#output, this.#call);
     this.#finish(null);
+  }
+
+  #encoder(): Encoder {
+    const [, , , type] = this.#method;
+    let pieces: JsonPieces | null = null;
+    let heldBytes = 0;
+    return {
+      addPiece: (piece) => {
+        pieces ??= new JsonPieces(type);
+        const bytes = pieces.add(piece);
+        heldBytes += bytes;
+        this.#call.hold(bytes);
+      },
+      encode: (response, shared) => {
+        if (this.#isFinished) return null;
+        this.#respond();
+        const last = { ...response, ...shared };
+        if (pieces === null) return Buffer.from(`{"result":${toJson(type, last)}}\n`);
+        pieces.add(last);
+        const parts = ['{"result":', ...pieces.parts(), "}\n"];
+        this.#call.hold(-heldBytes);
+        [pieces, heldBytes] = [null, 0];
+        return Buffer.concat(parts.map((part) => (typeof part === "string" ? Buffer.from(part) : part)));
+      },
+    };
   }
 
   #respond(): void {

@@ -142,6 +142,7 @@ export class LockQueue {
             onEvents: (events) => {
               isOver ||= events.some(isLast);
               if (isOver) resolve();
+              return undefined;
             },
             onRefused: (refusal) => (refusal.why === "compacted" ? resolve() : reject(statusOfRefusal(refusal))),
           },

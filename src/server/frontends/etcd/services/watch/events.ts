@@ -5,14 +5,14 @@ import { bytesOfEvent } from "../../backend/revision-assembly.ts";
 import type { Encodable } from "../../schema/message-types.ts";
 import { keyValueOf } from "../kv-responses.ts";
 
-const eventOf = ({ revision, key, entry, previous }: EtcdEvent): Encodable<"Event"> => ({
+export const eventOf = ({ revision, key, entry, previous }: EtcdEvent): Encodable<"Event"> => ({
   type: entry === null ? 1 : 0,
   kv: entry === null ? { key: arrayOf(key), mod_revision: revision } : keyValueOf(entry),
   prev_kv: previous && keyValueOf(previous),
 });
 
 /** Splits events into fragments no larger than a request may be. A larger event is alone in its fragment. */
-const fragmentsOf = (events: readonly EtcdEvent[]): EtcdEvent[][] => {
+export const fragmentsOf = (events: readonly EtcdEvent[]): EtcdEvent[][] => {
   const fragments: EtcdEvent[][] = [];
   let bytes = Number.POSITIVE_INFINITY;
   for (const event of events) {

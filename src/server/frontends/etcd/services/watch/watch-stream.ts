@@ -9,7 +9,7 @@ import type { Output } from "../../service.ts";
 import { codes, type Status, statusOfRefusal, tooManyRequests } from "../../statuses.ts";
 import { keysOf } from "../kv-requests.ts";
 import { busyMs, type EventPacer } from "./event-pacer.ts";
-import { bodiesOf } from "./events.ts";
+import { WatchOutput } from "./watch-output.ts";
 
 type Response = Encodable<"WatchResponse">;
 type CreateRequest = Decoded<"WatchCreateRequest">;
@@ -57,6 +57,7 @@ const reasonOf = ({ code, message }: Status): string => {
 export class WatchStream {
   readonly #backend: Backend;
   readonly #output: Output<Response>;
+  readonly #ordered: WatchOutput;
   readonly #call: Call;
   readonly #feed: LocalFeed;
   readonly #pacer: EventPacer;
@@ -70,6 +71,7 @@ export class WatchStream {
     this.#pacer = pacer;
     this.#backend = backend;
     this.#output = output;
+    this.#ordered = new WatchOutput(output, call);
     this.#call = call;
     this.#feed = new LocalFeed(backend.options.handler, backend.feedRoom, call, (revision, isCurrent) =>
       this.#onProgress(revision, isCurrent),
@@ -92,6 +94,11 @@ export class WatchStream {
       this.#subscribe(request, query, resolve);
     });
     withdraw();
+  }
+
+  /** Resolves when the stream has room for the answer to a further request. */
+  drained(): Promise<void> {
+    return this.#ordered.drained();
   }
 
   cancel(id: Long): void {
@@ -174,17 +181,18 @@ export class WatchStream {
   }
 
   /** The header has the revision up to which the watch is complete, since some clients resume from there. */
-  #onEvents(watch: Watch, events: readonly EtcdEvent[], until: number): void {
-    if (watch.isMuted) return;
+  #onEvents(watch: Watch, events: readonly EtcdEvent[], until: number): Promise<void> | undefined {
+    if (watch.isMuted) return undefined;
     watch.progress = "busy";
     const response = { header: this.#backend.replica.header(until), watch_id: watch.wireId };
-    for (const body of bodiesOf(events, watch.allowsFragments)) this.#output.send(response, body);
+    const sending = this.#ordered.sendEvents(response, events, watch.allowsFragments);
     this.#feed.throttle(this.#output);
     const nowMs = performance.now();
     const pauseMs = nowMs - watch.sentAtMs < busyMs ? this.#pacer.pauseMsAfter(nowMs) : 0;
     watch.sentAtMs = nowMs;
     // A pause saves nothing if the response is large already, as when a watch reads the history.
     if (pauseMs > 0 && events.length < largeEvents) this.#feed.pause(pauseMs);
+    return sending?.then(() => this.#feed.throttle(this.#output));
   }
 
   #onInterval(): void {
@@ -215,7 +223,7 @@ export class WatchStream {
   }
 
   #send(revision: number, response: Response): void {
-    this.#output.send({ header: this.#backend.replica.header(revision), ...response });
+    this.#ordered.send({ header: this.#backend.replica.header(revision), ...response });
     this.#feed.throttle(this.#output);
   }
 }

@@ -13,7 +13,7 @@ export const watchService = (backend: Backend, progressMs: number): Service => {
         if (request.request_union === "create_request") await stream.create(request.create_request!);
         else if (request.request_union === "cancel_request") stream.cancel(request.cancel_request!.watch_id);
         else if (request.request_union === "progress_request") stream.requestProgress();
-        await output.drained();
+        await stream.drained();
       }
       // The watches outlast the client's last request.
       await new Promise<void>((resolve) => call.onEnd(resolve));

@@ -1,0 +1,73 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+import type { EtcdEvent } from "../../../../../store/etcd/etcd-types.ts";
+import { bytesOfEvent } from "../../backend/revision-assembly.ts";
+import type { Call } from "../../call.ts";
+import type { Encodable } from "../../schema/message-types.ts";
+import type { Output } from "../../service.ts";
+import { statusOf } from "../../statuses.ts";
+import { bodiesOf, eventOf, fragmentsOf } from "./events.ts";
+
+type Response = Encodable<"WatchResponse">;
+
+/** More events than this are encoded in several turns of the event loop. One result of the store has fewer. */
+const atOnceBytesMax = 8 * 1024 * 1024;
+
+/** Sends the responses of a watch stream in their order, also while a large one is being encoded. */
+export class WatchOutput {
+  readonly #output: Output<Response>;
+  readonly #call: Call;
+  /** Settles when the last response so far is sent; null if it is. */
+  #sending: Promise<void> | null = null;
+
+  constructor(output: Output<Response>, call: Call) {
+    this.#output = output;
+    this.#call = call;
+  }
+
+  /** Resolves when the stream has room for further responses. */
+  async drained(): Promise<void> {
+    await this.#sending;
+    await this.#output.drained();
+  }
+
+  send(response: Response): void {
+    if (this.#sending === null) this.#output.send(response);
+    else void this.#enqueue(() => this.#output.send(response));
+  }
+
+  /** Returns a promise if they are not sent yet. It never rejects. */
+  sendEvents(head: Response, events: readonly EtcdEvent[], allowsFragments: boolean): Promise<void> | undefined {
+    const bytes = events.reduce((sum, event) => sum + bytesOfEvent(event), 0);
+    if (this.#sending === null && bytes <= atOnceBytesMax) {
+      for (const body of bodiesOf(events, allowsFragments)) this.#output.send(head, body);
+      return undefined;
+    }
+    this.#call.hold(bytes);
+    return this.#enqueue(async () => {
+      await this.#sendInPieces(head, events, allowsFragments);
+      this.#call.hold(-bytes);
+    });
+  }
+
+  async #sendInPieces(head: Response, events: readonly EtcdEvent[], allowsFragments: boolean): Promise<void> {
+    const pieces = fragmentsOf(events);
+    for (const [at, piece] of pieces.entries()) {
+      await nextTurn();
+      if (this.#call.isOver) return;
+      const [body, isLast] = [{ events: piece.map(eventOf) }, at === pieces.length - 1];
+      if (allowsFragments || isLast) this.#output.send({ ...head, ...body, fragment: !isLast });
+      else this.#output.addPiece(body);
+    }
+  }
+
+  #enqueue(send: () => Promise<void> | void): Promise<void> {
+    const sending: Promise<void> = (this.#sending ?? Promise.resolve())
+      .then(send)
+      .catch((error: unknown) => this.#call.abort(statusOf(error)))
+      .then(() => {
+        if (this.#sending === sending) this.#sending = null;
+      });
+    this.#sending = sending;
+    return sending;
+  }
+}
