@@ -1,9 +1,18 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { ClientPool } from "./client-pool.ts";
+import { descriptorLimit } from "../../../host/descriptors.ts";
+import { ClientPool, type PoolLimits, poolLimitsFor } from "./client-pool.ts";
 
-const poolOfTwo = () => {
+const poolOfTwo = (limits: Partial<PoolLimits> = {}) => {
   const events: string[] = [];
-  const pool = new ClientPool({ clientsMax: () => 2, waitersMax: 2, waitMsMax: 500, idleMsMax: 1_000 });
+  const pool = new ClientPool({
+    clientsMax: () => 2,
+    waitersMax: 2,
+    waitMsMax: 500,
+    retireAfterMs: 200,
+    staleMs: 800,
+    idleMsMax: 1_000,
+    ...limits,
+  });
   onTestFinished(() => pool.close());
   const open = async (key: string) => {
     events.push(`open ${key}`);
@@ -19,6 +28,13 @@ const poolOfTwo = () => {
 };
 
 const endless = new Promise<string>(() => undefined);
+
+const useFakeTimers = (): void => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+};
+
+const lasting = (ms: number) => new Promise<string>((resolve) => setTimeout(resolve, ms, "done"));
 
 describe("ClientPool", () => {
   it("opens a client again after opening it has failed", async () => {
@@ -39,33 +55,63 @@ describe("ClientPool", () => {
     expect(events).toEqual(["open a"]);
   });
 
-  it("closes the least recently used client when it is full", async () => {
-    const { events, use } = poolOfTwo();
-    for (const key of ["a", "b", "a", "c"]) await use(key);
-    expect(events).toEqual(["open a", "open b", "open c", "close b"]);
+  it("keeps the clients of most callers if more callers than it holds come in a cycle", async () => {
+    useFakeTimers();
+    const { events, use } = poolOfTwo({ clientsMax: () => 10 });
+    const cycle = async () => {
+      for (let caller = 0; caller < 12; caller++) await use(`${caller}`);
+      return events.splice(0).filter((event) => event.startsWith("open"));
+    };
+    await cycle();
+    for (let round = 0; round < 3; round++) expect(await cycle()).toEqual(["open 9", "open 10", "open 11"]);
   });
 
-  it("if all clients are in use, later uses wait in order, and too many are refused", async () => {
+  it("holds 1,111 clients with three replicas, as far as descriptors allow", () => {
+    expect(poolLimitsFor(() => 3).clientsMax()).toBe(Math.min(1_111, Math.floor(descriptorLimit() / 16)));
+  });
+
+  it("evicts a stale client first", async () => {
+    useFakeTimers();
     const { events, use } = poolOfTwo();
-    let finishB = (_: string): void => undefined;
+    await use("a");
+    await vi.advanceTimersByTimeAsync(800);
+    for (const key of ["b", "c"]) await use(key);
+    expect(events).toEqual(["open a", "open b", "open c", "close a"]);
+  });
+
+  it("if all clients are in use, only callers without one wait, and too many are refused", async () => {
+    useFakeTimers();
+    const { events, use } = poolOfTwo();
     void use("a", endless);
-    void use("b", new Promise((resolve) => (finishB = resolve)));
-    const waiting = [use("c"), use("a")];
-    expect(await use("d")).toBeNull();
+    void use("b", lasting(100));
+    const waiting = [use("c"), use("d")];
+    expect([await use("e"), await use("a")]).toEqual([null, "done"]);
     expect(events).toEqual(["open a", "open b"]);
-    finishB("done");
+    await vi.advanceTimersByTimeAsync(100);
     expect(await Promise.all(waiting)).toEqual(["done", "done"]);
-    expect(events).toEqual(["open a", "open b", "open c", "close b"]);
+    expect(events).toEqual(["open a", "open b", "open c", "close b", "open d", "close c"]);
   });
 
-  it("a use that waits too long returns null, and the uses behind it proceed", async () => {
-    vi.useFakeTimers();
-    onTestFinished(() => void vi.useRealTimers());
+  it("callers that always use their clients do not starve another one", async () => {
+    useFakeTimers();
+    const { events, use } = poolOfTwo();
+    const uses = [use("a", lasting(150)), use("b", lasting(150)), use("c")];
+    for (let round = 0; round < 5; round++) {
+      await vi.advanceTimersByTimeAsync(100);
+      uses.push(use("a", lasting(150)), use("b", lasting(150)));
+    }
+    await vi.advanceTimersByTimeAsync(150);
+    expect(new Set(await Promise.all(uses))).toEqual(new Set(["done"]));
+    expect(events.filter((event) => event.startsWith("open"))).toEqual(["open a", "open b", "open c", "open a"]);
+  });
+
+  it("a use that waits too long returns null", async () => {
+    useFakeTimers();
     const { events, use } = poolOfTwo();
     for (const key of ["a", "b"]) void use(key, endless);
-    const waiting = [use("c"), use("a")];
+    const waiting = use("c");
     await vi.advanceTimersByTimeAsync(500);
-    expect(await Promise.all(waiting)).toEqual([null, "done"]);
+    expect([await waiting, await use("a"), await use("b")]).toEqual([null, "done", "done"]);
     expect(events).toEqual(["open a", "open b"]);
   });
 
@@ -78,10 +124,9 @@ describe("ClientPool", () => {
   });
 
   it("closes a client after the idle time, counted from the end of its last use", async () => {
-    vi.useFakeTimers();
-    onTestFinished(() => void vi.useRealTimers());
+    useFakeTimers();
     const { events, use } = poolOfTwo();
-    void use("a", new Promise((resolve) => setTimeout(resolve, 1_500, "done")));
+    void use("a", lasting(1_500));
     await vi.advanceTimersByTimeAsync(2_499);
     expect(events).toEqual(["open a"]);
     await vi.advanceTimersByTimeAsync(1);

@@ -6,22 +6,29 @@ export interface PoolLimits {
   readonly clientsMax: () => number;
   readonly waitersMax: number;
   readonly waitMsMax: number;
+  /** After a wait of this length, a client that is always in use is taken from its caller. */
+  readonly retireAfterMs: number;
+  /** A client that was not used for this long is evicted first. */
+  readonly staleMs: number;
   /** A client that was not used for this long is closed. */
   readonly idleMsMax: number;
 }
 
 /** The part of the process's descriptors that a pool's clients may hold. Each connects to every other member. */
 const descriptorShare = 1 / 8;
-const clientsMax = 256;
+/** A third of the cluster's sessions, since a replica has up to three pools. Those of all members share it. */
+const sessionsPerPoolKind = 3_333;
 
 /** The limits for the clients of one front end. With the time of a call, a wait stays within 30 seconds. */
 export const poolLimitsFor = (members: () => number): PoolLimits => ({
   clientsMax() {
-    const affordable = Math.floor((descriptorLimit() * descriptorShare) / Math.max(1, members() - 1));
-    return Math.min(clientsMax, Math.max(2, affordable));
+    const byDescriptors = (descriptorLimit() * descriptorShare) / Math.max(1, members() - 1);
+    return Math.max(2, Math.floor(Math.min(byDescriptors, sessionsPerPoolKind / Math.max(1, members()))));
   },
-  waitersMax: clientsMax,
+  waitersMax: 1_024,
   waitMsMax: 10_000,
+  retireAfterMs: 1_000,
+  staleMs: 60_000,
   idleMsMax: 5 * 60 * 1_000,
 });
 
@@ -33,6 +40,9 @@ interface Entry<Client> {
   readonly client: Promise<Client>;
   readonly idleTimer: NodeJS.Timeout;
   users: number;
+  lastUsedMs: number;
+  /** It gets no further users, and is closed after the last one. */
+  isRetired: boolean;
 }
 
 interface Waiter<Client> {
@@ -43,14 +53,15 @@ interface Waiter<Client> {
 }
 
 /**
- * Keeps clients by key, so that the requests of one caller share a session. When the pool is full, the least recently used
- * idle client is closed. A client that is in use is never evicted, since its commands would end with an unknown outcome.
+ * Keeps clients by key, so that the requests of one caller share a session. When the pool is full, an idle client is
+ * closed. A client that is in use is never evicted, since its commands would end with an unknown outcome.
  */
 export class ClientPool<Client extends Closable> {
   readonly #limits: PoolLimits;
-  /** The least recently used first. */
+  /** In the order in which they were opened. */
   readonly #entries = new Map<string, Entry<Client>>();
-  readonly #waiters: Waiter<Client>[] = [];
+  /** The uses that have no client, oldest first. */
+  readonly #waiters = new Set<Waiter<Client>>();
   readonly #closing = new Set<Promise<unknown>>();
   #isClosed = false;
 
@@ -59,75 +70,118 @@ export class ClientPool<Client extends Closable> {
   }
 
   /**
-   * Runs `work` with the client for `key`, and opens that client if necessary. If all clients are in use, it waits for its
-   * turn. Returns null without running `work` if too many are waiting already, or if the wait times out.
+   * Runs `work` with the client for `key`. If there is none, it opens one, and may have to wait for room. Returns null
+   * without running `work` if too many are waiting already, or if the wait times out.
    *
    * @throws ClientClosedError if the pool is closed.
    */
   async use<T>(key: string, open: () => Promise<Client>, work: (client: Client) => Promise<T>): Promise<T | null> {
     if (this.#isClosed) throw new ClientClosedError("no");
-    if (this.#waiters.length >= this.#limits.waitersMax) return null;
-    const entry = await this.#acquire(key, open);
+    const entry = this.#take(key) ?? (await this.#acquire(key, open));
     if (entry === null) return null;
     try {
       return await work(await entry.client);
     } finally {
-      entry.users--;
-      if (!this.#isClosed) entry.idleTimer.refresh();
-      this.#admit();
+      this.#release(key, entry);
     }
   }
 
   /** Closes all clients, which fails their pending calls. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    for (const { reject } of this.#waiters.splice(0)) reject(new ClientClosedError("no"));
+    for (const { reject } of this.#waiters) reject(new ClientClosedError("no"));
+    this.#waiters.clear();
     for (const [key, entry] of this.#entries) this.#remove(key, entry);
     await Promise.all(this.#closing);
   }
 
-  #acquire(key: string, open: () => Promise<Client>): Promise<Entry<Client> | null> {
-    let timer: NodeJS.Timeout | undefined;
-    return new Promise<Entry<Client> | null>((resolve, reject) => {
-      const waiter = { key, open, resolve, reject };
-      this.#waiters.push(waiter);
-      this.#admit();
-      if (this.#waiters.length > 0) timer = setTimeout(() => this.#giveUp(waiter), this.#limits.waitMsMax);
-    }).finally(() => clearTimeout(timer));
+  #take(key: string): Entry<Client> | null {
+    const entry = this.#entries.get(key);
+    if (entry === undefined || entry.isRetired) return null;
+    entry.users++;
+    return entry;
   }
 
-  #giveUp(waiter: Waiter<Client>): void {
-    this.#waiters.splice(this.#waiters.indexOf(waiter), 1);
-    waiter.resolve(null);
+  #release(key: string, entry: Entry<Client>): void {
+    if (--entry.users > 0) return;
+    entry.lastUsedMs = performance.now();
+    if (this.#entries.get(key) === entry) {
+      if (entry.isRetired) this.#remove(key, entry);
+      else entry.idleTimer.refresh();
+    }
     this.#admit();
   }
 
-  /** Strictly in order of arrival. Otherwise busy callers could keep their clients forever, and starve the others. */
+  #acquire(key: string, open: () => Promise<Client>): Promise<Entry<Client> | null> | null {
+    const { waitersMax, waitMsMax, retireAfterMs } = this.#limits;
+    if (this.#waiters.size >= waitersMax) return null;
+    const timers: NodeJS.Timeout[] = [];
+    return new Promise<Entry<Client> | null>((resolve, reject) => {
+      const waiter = { key, open, resolve, reject };
+      this.#waiters.add(waiter);
+      this.#admit();
+      if (!this.#waiters.has(waiter)) return;
+      const giveUp = (): void => {
+        this.#waiters.delete(waiter);
+        resolve(null);
+        this.#admit();
+      };
+      timers.push(
+        setTimeout(() => this.#retireOne(), retireAfterMs),
+        setTimeout(giveUp, waitMsMax),
+      );
+    }).finally(() => timers.forEach(clearTimeout));
+  }
+
+  /** Without this, busy callers could keep their clients forever, and starve the others. */
+  #retireOne(): void {
+    const entries = [...this.#entries.values()];
+    const waitingKeys = new Set([...this.#waiters].map(({ key }) => key).filter((key) => !this.#entries.has(key)));
+    if (entries.filter(({ isRetired }) => isRetired).length >= waitingKeys.size) return;
+    const oldest = entries.find(({ isRetired, users }) => !isRetired && users > 0);
+    if (oldest !== undefined) oldest.isRetired = true;
+  }
+
+  /** Opens clients in order of arrival, as far as there is room. */
   #admit(): void {
-    while (this.#waiters.length > 0) {
-      const { key, open, resolve } = this.#waiters[0]!;
-      const entry = this.#entries.get(key) ?? this.#add(key, open);
-      if (entry === null) return;
-      this.#waiters.shift();
-      this.#entries.delete(key);
-      this.#entries.set(key, entry);
-      entry.users++;
+    let hasRoom = true;
+    for (const waiter of this.#waiters) {
+      const { key, open, resolve } = waiter;
+      const known = this.#entries.get(key);
+      if (hasRoom && known === undefined) hasRoom = this.#add(key, open);
+      // No earlier use lacks room, so the retirement is no longer needed.
+      if (hasRoom && known !== undefined) known.isRetired = false;
+      const entry = this.#take(key);
+      if (entry === null) continue;
+      this.#waiters.delete(waiter);
       resolve(entry);
     }
   }
 
-  #add(key: string, open: () => Promise<Client>): Entry<Client> | null {
+  /** Returns false if there is no room. */
+  #add(key: string, open: () => Promise<Client>): boolean {
     const clientsMax = this.#limits.clientsMax();
     while (this.#entries.size >= clientsMax) {
-      const idle = [...this.#entries].find(([, { users }]) => users === 0);
-      if (idle === undefined) return null;
-      this.#remove(...idle);
+      const victim = this.#victim();
+      if (victim === undefined) return false;
+      this.#remove(...victim);
     }
     const idleTimer = setTimeout(() => entry.users === 0 && this.#remove(key, entry), this.#limits.idleMsMax).unref();
-    const entry: Entry<Client> = { client: open(), idleTimer, users: 0 };
+    const entry: Entry<Client> = { client: open(), idleTimer, users: 0, lastUsedMs: 0, isRetired: false };
+    this.#entries.set(key, entry);
     // The next request tries again.
     entry.client.catch(() => this.#entries.get(key) === entry && this.#remove(key, entry));
-    return entry;
+    return true;
+  }
+
+  /**
+   * A stale client, or else the idle one that was opened last. Callers renew their leases in a cycle, so the least recently
+   * used client is the one that is needed next. This way only the callers beyond the limit have to reconnect.
+   */
+  #victim(): [string, Entry<Client>] | undefined {
+    const staleBeforeMs = performance.now() - this.#limits.staleMs;
+    const idle = [...this.#entries].filter(([, { users }]) => users === 0);
+    return idle.find(([, { lastUsedMs }]) => lastUsedMs <= staleBeforeMs) ?? idle.at(-1);
   }
 
   #remove(key: string, { client, idleTimer }: Entry<Client>): void {

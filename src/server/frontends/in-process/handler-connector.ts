@@ -7,6 +7,7 @@ import type { ReplicaConfiguration } from "../../config/replica-configuration.ts
 import { type Caller, principalOf } from "../../requests/caller.ts";
 import type { FrontEndHandler, RelayedConnection, ReplicaRequest } from "../../requests/request-handler.ts";
 import { LocalLink } from "./local-link.ts";
+import { pacedConnector } from "./paced-connector.ts";
 
 /** Wraps a link to another replica, so that its requests pass this replica's handler first. */
 const relayedLink = (handler: FrontEndHandler, caller: Caller, link: ReplicaLink): ReplicaLink => {
@@ -35,7 +36,8 @@ export const handlerConnectors = (
   let network: Promise<Connector> | null = null;
   return (caller) => async (target, events) => {
     if (target.member === member) return new LocalLink(handler, caller, events);
-    network ??= socketConnector(security, cluster, (socket) => descriptorShortage(socket, "relay")).catch(
+    network ??= socketConnector(security, cluster, (socket) => descriptorShortage(socket, "relay")).then(
+      pacedConnector,
       (error: unknown) => {
         // The certificate files may just be changing, so the next attempt reads them again.
         network = null;
