@@ -3,10 +3,13 @@ import { randomBytes, scrypt, timingSafeEqual } from "node:crypto";
 /** 16 MiB and about 50 ms. Stored hashes don't record the cost, so another one needs another prefix. */
 const cost = { N: 16_384, r: 8, p: 1 };
 
+/** scrypt pads a short password with zeros. Without an end mark, trailing NUL characters would make no difference. */
+const endMark = "\x01";
+
 /** Runs in Node's thread pool. */
 const derive = (password: string, salt: string): Promise<string> =>
   new Promise((resolve, reject) =>
-    scrypt(password, salt, 32, cost, (error, key) =>
+    scrypt(password + endMark, salt, 32, cost, (error, key) =>
       error === null ? resolve(`scrypt$${salt}$${key.toString("base64url")}`) : reject(error),
     ),
   );

@@ -9,7 +9,7 @@ const loginsOn = (local: string | null, current?: string): Logins => {
     const password = consistency === "serializable" ? local : current;
     return password === undefined ? null : { kind: "access", revision: 1, isEnabled: true, password };
   };
-  return new Logins({ ask } as Pick<AccessQuestions, "ask">);
+  return new Logins({ ask } as Pick<AccessQuestions, "ask">, () => false);
 };
 
 it("accepts a password that a lagging replica does not know yet, and calls none wrong without a leader", async () => {
@@ -17,6 +17,16 @@ it("accepts a password that a lagging replica does not know yet, and calls none 
   expect(await loginsOn(old, current).check("ann", "new")).toMatchObject({ kind: "accepted" });
   expect(await loginsOn(old).check("ann", "old")).toMatchObject({ kind: "accepted" });
   expect(await loginsOn(old).check("ann", "new")).toEqual({ kind: "unavailable", why: "no leader" });
+});
+
+it("tells passwords apart that differ only in trailing NUL characters", async () => {
+  const outcomeOf = async (stored: string, given: string) => {
+    const hash = await hashPassword(stored);
+    return (await loginsOn(hash, hash).check("ann", given)).kind;
+  };
+  expect(await outcomeOf("right", "right\0\0")).toBe("wrong password");
+  expect(await outcomeOf("", "\0")).toBe("wrong password");
+  expect(await outcomeOf("right\0", "right\0")).toBe("accepted");
 });
 
 it("hashes one password once for many requests, and refuses at once what does not fit into its queue", async () => {

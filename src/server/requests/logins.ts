@@ -12,7 +12,7 @@ export type LoginOutcome =
   | { readonly kind: "accepted"; readonly login: Login }
   /** The store refuses this login, if access control is enabled. */
   | { readonly kind: "wrong password"; readonly login: Login; readonly isEnabled: boolean }
-  /** The replica has no leader, or too many passwords to hash. */
+  /** The replica has no leader, as after its removal, or too many passwords to hash. */
   | { readonly kind: "unavailable"; readonly why: "no leader" | "overloaded" };
 
 /** Checked in place of a missing password, so that the response time does not tell which users exist. */
@@ -21,13 +21,15 @@ const absentHash = `scrypt$${"0".repeat(22)}$${"0".repeat(43)}`;
 /** Hashes and checks passwords. They never leave this process, and only keyed digests of them stay in its memory. */
 export class Logins {
   readonly #questions: Pick<AccessQuestions, "ask">;
+  readonly #hasStaleRights: () => boolean;
   readonly #key = randomBytes(32);
   /** Pending and successful checks, oldest first. HTTP callers send their password with every request. */
   readonly #checks = new Map<string, Promise<boolean | null>>();
   #lastJob: Promise<unknown> = Promise.resolve();
   #waiting = 0;
 
-  constructor(questions: Pick<AccessQuestions, "ask">) {
+  constructor(questions: Pick<AccessQuestions, "ask">, hasStaleRights: () => boolean) {
+    this.#hasStaleRights = hasStaleRights;
     this.#questions = questions;
   }
 
@@ -41,6 +43,7 @@ export class Logins {
    * Only the current state can show that it is wrong.
    */
   async check(user: string, password: string): Promise<LoginOutcome> {
+    if (this.#hasStaleRights()) return { kind: "unavailable", why: "no leader" };
     const question = { kind: "password", user } as const;
     let refuted: PasswordHash | null = null;
     let isEnabled = false;

@@ -87,7 +87,7 @@ export class RequestHandler {
     this.#trust = trust;
     this.gate = new RightsGate(() => replica.report());
     this.questions = new AccessQuestions(replica, this.gate);
-    this.logins = new Logins(this.questions);
+    this.logins = new Logins(this.questions, () => this.hasStaleRights);
     this.#operators = new OperatorRequests(replica, this.questions, this.gate, (connection, answer) =>
       this.#respond(connection, answer),
     );

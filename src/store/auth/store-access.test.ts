@@ -58,6 +58,15 @@ it("keeps a token for its time to live after the last renewal, and while its pas
   expect(tokenOf(store, 2)).toBeNull();
 });
 
+it("ends all tokens at a restore, and keeps the users", () => {
+  const store = secured();
+  const keep = (number: number) => change(store, { kind: "keep token", digest: digestOf(number) }, as("a/b", "a"));
+  keep(1);
+  store.machine.afterRestore!(store.state, 0);
+  keep(2);
+  expect([tokenOf(store, 1), tokenOf(store, 2)]).toMatchObject([null, { user: "a/b" }]);
+});
+
 it("lets a user's new tokens displace only that user's old ones", () => {
   const store = secured();
   change(store, { kind: "keep token", digest: digestOf(0) }, as("root", "r"));

@@ -27,6 +27,11 @@ const guard = (state: KeyValueState, request: unknown, principal: Principal | un
   return isPermitted ? null : refused(state, "permission denied");
 };
 
+/** For a restore. The restored state may have tokens that have expired or were revoked since. */
+export const endTokens = ({ coordination }: KeyValueState): void => {
+  if (coordination?.access !== undefined) coordination.access = { ...coordination.access, tokens: noAccess.tokens };
+};
+
 /** Users and roles for the store. A malformed request about them reaches the store, which refuses it like any other. */
 export const storeAccess: AccessControl<KeyValueState, unknown, AccessAnswer, unknown, AccessResult> = {
   command(state, command, principal, turn) {

@@ -3,7 +3,7 @@ import { coordinationFeature } from "../../replication/entry.ts";
 import type { Volume } from "../../replication/files/volume.ts";
 import { withFiles } from "../../replication/files/with-files.ts";
 import type { MachineOnVolume, StateMachine, StateSize } from "../../replication/state-machine.ts";
-import { storeAccess } from "../auth/store-access.ts";
+import { endTokens, storeAccess } from "../auth/store-access.ts";
 import { type Disk, defaultLayout, type Layout } from "../backend/stream.ts";
 import { checkRetention } from "../check-retention.ts";
 import { type AnyCommand, type AnyQuery, type AnyResult, etcdTtlMs, isEtcd, isUpgraded } from "../etcd/dialect.ts";
@@ -102,7 +102,10 @@ export const storeOnVolume = (
     // Requests about users and roles have types of their own, which the other code of the store never sees.
     access: storeAccess as NonNullable<StoreOnVolume["access"]>,
     isKeepAlive: (command) => command?.kind === "renew" || command?.kind === "grant",
-    afterRestore: restartAbove,
+    afterRestore(state, floor) {
+      restartAbove(state, floor);
+      endTokens(state);
+    },
     passTime,
     dueMs: ({ coordination }) => (coordination === null ? Number.MAX_SAFE_INTEGER : nextExpiryMs(coordination.leases)),
     apply(state, command, { setting: storeBytesMax = bounds.storeBytesMax, meter, idOffset = 0 }) {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { EtcdClient } from "../../support/etcd-client.ts";
 import { Connections } from "./protocols.ts";
-import { SecuredCluster } from "./secured-cluster.ts";
+import { password, SecuredCluster } from "./secured-cluster.ts";
 
 const key = Buffer.from("app/a");
 
@@ -32,6 +32,7 @@ it("a removed replica ends its etcd streams, and serves no data on any protocol"
   expect(await raw.query({ kind: "range", key: "app/a" }, "serializable")).toMatchObject({ why: "not leader" });
   const save = { kind: "save snapshot", consistency: "serializable" };
   expect(await raw.ask(save)).toMatchObject({ why: "not ready" });
+  expect(await raw.ask({ kind: "log in", user: "writer", password })).toMatchObject({ outcome: "unavailable" });
   using connections = new Connections(cluster, member, "root");
   const { content } = await connections.send({ http: ["GET", "/kv/app/a?serializable"] }, "http");
   expect(content).toMatch(/^503 .*was removed/);
