@@ -157,6 +157,6 @@ const serviceOptions: KnownOptions<ServiceOptions> = {
     memoryBytes: true,
     forwarding: { requestsMax: true, bytesMax: true },
   },
-  client: { timeoutMs: true, retryMs: true, spreadsQueries: true, togetherMax: true },
+  client: { timeoutMs: true, retryMs: true, resendMs: true, spreadsQueries: true, togetherMax: true },
   rules: true,
 };

@@ -65,6 +65,11 @@ export interface ServiceClientOptions<Result = unknown> {
   /** Milliseconds without any reply after which the client tries the next replica, and between retries without a leader. */
   readonly retryMs: Delay;
   /**
+   * Milliseconds before the client resends a command to a replica that has neither answered nor rejected it, on the same
+   * connection. Set it only if connections lose no messages. By default, each retry resends all pending commands.
+   */
+  readonly resendMs?: number;
+  /**
    * Whether queries are spread over all replicas. That gives more throughput and higher latency than the leader alone.
    */
   readonly spreadsQueries?: boolean;
@@ -96,6 +101,7 @@ export interface Settings {
   readonly tickMs: number;
   readonly timeoutTicks: number;
   readonly retryMs: Delay;
+  readonly resendTicks: number | null;
   readonly spreadsQueries: boolean;
   readonly togetherMax: number;
   readonly join: (parts: readonly unknown[]) => unknown;
@@ -117,6 +123,7 @@ export const settingsOf = <Result>(options: ServiceClientOptions<Result>): Setti
     timeoutTicks: 1 + Math.ceil(timeoutMs / tickMs),
     tickMs,
     retryMs,
+    resendTicks: options.resendMs === undefined ? null : Math.ceil(options.resendMs / tickMs),
     spreadsQueries,
     togetherMax,
     join: (options.join as Settings["join"] | undefined) ?? onlyPart,

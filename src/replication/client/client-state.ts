@@ -28,6 +28,8 @@ export interface Command<C> {
   sequence: number;
   /** How many times the command was sent, minus the rejections. Each remaining copy may still be applied. */
   copiesAtLarge: number;
+  /** The servers that should still have a copy, and when it was sent. Only with `resendMs`. */
+  copies?: readonly { readonly server: NodeId; readonly tick: number }[];
   /** The reason to report at a timeout: that of the last rejection, if there was one. */
   why: CommandFailure;
 }
@@ -93,6 +95,11 @@ export interface ClientState<C, Q> {
   silentSince: Map<NodeId, number>;
   /** The leader to which the client asked the target to forward, and the tick of that request. */
   forwarding: { readonly leader: NodeId; readonly tick: number } | null;
+  /**
+   * Whether the target got only the first of the pending commands. New ones wait, so that they don't overtake the rest.
+   * Absent without `resendMs`.
+   */
+  isProbing?: boolean;
   ticking: boolean;
   /** Ticks so far. The client measures time in ticks, so it needs no clock. */
   ticks: number;

@@ -9,6 +9,7 @@ import {
   runBytesMax,
   runsOf,
 } from "./client-state.ts";
+import { recordCopies, selectRetries } from "./copies.ts";
 import { openSession, send } from "./session.ts";
 
 /** Removes a pending command and reports its outcome. */
@@ -38,6 +39,7 @@ const sendRun = (s: Client, io: ClientIO, run: readonly Command<unknown>[]): voi
   if (commands === null || commands.length > commandBytesMax)
     return failCommand(s, io, run[0]!.call, "too large", "no");
   for (const command of run) command.copiesAtLarge++;
+  recordCopies(s, run);
   const [{ session: inSession, sequence: first }] = run as [Command<unknown>];
   const session = inSession!;
   send(s, io, {
@@ -59,6 +61,7 @@ export const sendNew = (s: Client, io: ClientIO): void => {
     if (s.opening === 0 && unsent.length > 0) openSession(s, io);
     return;
   }
+  if (s.isProbing === true) return;
   const fresh: Command<unknown>[] = [];
   let taken = 0;
   const end = doneBelow(s, session.id) + session.commandsMax;
@@ -91,10 +94,11 @@ export const execute = (
 };
 
 /**
- * Resends all commands that have a sequence number. That includes commands of an earlier session, because only the
+ * Resends the commands that have a sequence number. That includes commands of an earlier session, because only the
  * replicas know whether that session has expired.
  */
-export const retryCommands = (s: Client, io: ClientIO, { rules }: Settings): void => {
+export const retryCommands = (s: Client, io: ClientIO, settings: Settings, isProbe = false): void => {
+  const { rules } = settings;
   const { session } = s;
   const again: Command<unknown>[] = [];
   for (const [call, command] of s.commands) {
@@ -108,7 +112,7 @@ export const retryCommands = (s: Client, io: ClientIO, { rules }: Settings): voi
     }
     again.push(command);
   }
-  sendCommands(s, io, again);
+  sendCommands(s, io, selectRetries(s, settings, again, isProbe));
 };
 
 /** Retries the commands whose copies were all rejected. */

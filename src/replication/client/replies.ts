@@ -6,6 +6,7 @@ import { renewed } from "../sessions/renewed-map.ts";
 import type { Client, ClientIO, Settings } from "./client-options.ts";
 import { callOf, forgetSession } from "./client-state.ts";
 import { endCommand, failCommand } from "./commands.ts";
+import { forgetCopies, forgetCopy } from "./copies.ts";
 import { onProgress, onPushed, onUnfollowed, preferTarget } from "./feeds.ts";
 import { ask, onHeld, onPart, onResult } from "./queries.ts";
 import { onOpened } from "./session.ts";
@@ -18,6 +19,7 @@ const onSessionExpired = (s: Client, io: ClientIO, { rules }: Settings, call: nu
   if (!rules.mayMove(command.copiesAtLarge)) return failCommand(s, io, call, why, "maybe");
   io.mark("a command moves to a new session");
   command.session = null;
+  if (command.copies !== undefined) command.copies = [];
   s.unsent.push(call);
 };
 
@@ -33,6 +35,7 @@ const onCommandRefused = (
 ): void => {
   const command = s.commands.get(call)!;
   command.copiesAtLarge--;
+  forgetCopy(command, from);
   if (why === "not leader") return followHint(s, io, settings, from, hint);
   if (why === "overloaded" || why === "too many commands") {
     command.why = why;
@@ -99,6 +102,7 @@ const onOpenRefused = (
 };
 
 const onRedirect = (s: Client, io: ClientIO, settings: Settings, from: NodeId, message: Reply<"redirect">): void => {
+  forgetCopies(s, from);
   // The target rejected requests while there was no leader, and has now become the leader.
   if (from === message.leader && from === s.target) return retarget(s, io, settings, from);
   if (from === s.target) s.forwarding = null;
@@ -134,6 +138,8 @@ export const receive = (
       onCommandEnd(s, io, settings, from, callOf(s, session, first + at), ends[at]!);
     s.commands = renewed(s.commands, ends.length);
     s.calls = renewed(s.calls, ends.length);
+    // This server gets commands committed, so the search for the leader is over.
+    if (s.isProbing === true) retarget(s, io, settings, from);
   } else if (message.kind === "results") {
     const { index, ids, results } = message;
     for (let at = 0; at < ids.length; at++) onResult(s, io, ids[at]!, results[at], index);

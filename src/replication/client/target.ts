@@ -3,24 +3,25 @@ import type { LeaderHint } from "../service-messages.ts";
 import type { Client, ClientIO, Settings } from "./client-options.ts";
 import { isReachable, nextServer, recordSilence } from "./client-state.ts";
 import { retryCommands, retryRefusedCommands } from "./commands.ts";
+import { forgetCopies } from "./copies.ts";
 import { endFeed } from "./feeds.ts";
 import { ask, endPartialAnswers, isOnlyHeld, retryQueries, retryRefusedQueries } from "./queries.ts";
 import { openSession, send } from "./session.ts";
 
 /** Resends all pending requests to `s.target`, the server that the client currently uses. */
-const sendAll = (s: Client, io: ClientIO, settings: Settings): void => {
+const sendAll = (s: Client, io: ClientIO, settings: Settings, isProbe = false): void => {
   if (s.target === null) return;
   if (s.session === null && s.unsent.length > 0) openSession(s, io);
-  retryCommands(s, io, settings);
+  retryCommands(s, io, settings, isProbe);
   retryQueries(s);
 };
 
 /** Switches to the server `target`, which may be the current one, and resends all pending requests to it. */
-export const retarget = (s: Client, io: ClientIO, settings: Settings, target: NodeId | null): void => {
+export const retarget = (s: Client, io: ClientIO, settings: Settings, target: NodeId | null, isProbe = false): void => {
   s.target = target;
   s.heard = true;
   s.forwarding = null;
-  sendAll(s, io, settings);
+  sendAll(s, io, settings, isProbe);
 };
 
 /** Asks the target to forward requests to the leader, and retries the pending ones. */
@@ -31,6 +32,8 @@ const forward = (s: Client, io: ClientIO, settings: Settings, leader: NodeId): v
   io.mark("a follower is asked to forward");
   s.forwarding = { leader, tick: s.ticks };
   send(s, io, { kind: "forward" });
+  // The target rejects the commands that it received before this request.
+  forgetCopies(s, s.target!);
   sendAll(s, io, settings);
 };
 
@@ -55,6 +58,7 @@ export const onSession = (s: Client, io: ClientIO, settings: Settings, server: N
   if (!settings.servers.includes(server)) return;
   if (!s.connected.includes(server)) s.connected.push(server);
   s.silentSince.delete(server);
+  forgetCopies(s, server);
   const isLeader = s.forwarding?.leader === server;
   if (s.target === null || s.target === server || isLeader) retarget(s, io, settings, server);
 };
@@ -92,7 +96,7 @@ export const retry = (s: Client, io: ClientIO, settings: Settings): void => {
   } else {
     io.mark("another server is asked");
     recordSilence(s);
-    retarget(s, io, settings, nextServer(s, settings.servers));
+    retarget(s, io, settings, nextServer(s, settings.servers), true);
   }
   s.heard = false;
 };

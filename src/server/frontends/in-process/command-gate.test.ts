@@ -43,6 +43,12 @@ it("uses four sessions for the costly commands of any number of connections", ()
   expect(new Set(sent.map(({ session }) => session)).size).toBe(4);
 });
 
+it.each(["plain", "costly"] as const)("sends two of a connection's 24 large commands at a time (%s)", (kind) => {
+  const { run, sent } = gated();
+  for (let at = 0; at < 24; at++) void run(a, { kind, bytes: MiB });
+  expect(sent).toHaveLength(2);
+});
+
 it("lets connections take turns", async () => {
   const { run, sent } = gated();
   for (const connection of [a, a, a, a, b, b]) void run(connection, { bytes: 8 * MiB });

@@ -16,6 +16,8 @@ export interface GatedCommand {
 
 const costlySessionsMax = 4;
 const sentBytesMax = 32 * 1024 * 1024;
+/** Renewals and Raft's heartbeats queue behind these bytes, and a busy replica needs tens of milliseconds for each MiB. */
+const sessionBytesMax = 2 * 1024 * 1024;
 /** Each session may send this much even if others have used up `sentBytesMax`. */
 const reservedBytes = 64 * 1024;
 /** Commands that arrive within this time share a deadline, since a signal for each would be slow. */
@@ -24,8 +26,8 @@ const deadlineStepMs = 100;
 /** `commandsMax` and `bytesMax` limit the commands that one session has sent. */
 const limitsByKind = {
   lease: { sessionsMax: 1, commandsMax: 1_024, bytesMax: reservedBytes },
-  plain: { sessionsMax: 1, commandsMax: 1_024, bytesMax: 8 * 1024 * 1024 },
-  costly: { sessionsMax: costlySessionsMax, commandsMax: 256, bytesMax: 4 * 1024 * 1024 },
+  plain: { sessionsMax: 1, commandsMax: 1_024, bytesMax: sessionBytesMax },
+  costly: { sessionsMax: costlySessionsMax, commandsMax: 256, bytesMax: sessionBytesMax },
 } as const;
 
 interface Pending {
@@ -106,8 +108,8 @@ const laneFor = (lanes: readonly Lane[], connection: object): Lane => {
 };
 
 /**
- * Decides when, and in which session, a front end sends a command. A client encodes its pending commands again for each
- * retry, so it gets only a bounded number of bytes. Other commands wait here, where connections take turns, and where a
+ * Decides when, and in which session, a front end sends a command. Sent commands delay all later ones, so a
+ * session gets only a bounded number of bytes. Other commands wait here, where connections take turns, and where a
  * command that is canceled or times out has certainly not been applied.
  */
 export class CommandGate {
