@@ -88,3 +88,19 @@ it("a write whose outcome is unknown does not get a code that clients retry", as
   await local.stopOne(leader);
   expect(await put).toMatchObject({ code: 2, message: "etcdserver: request timed out" });
 });
+
+it("a restarted replica reports no revision below one that it has reported before", async () => {
+  await using cluster = await LocalReplicas.start({ etcd: "plain" });
+  const put = async () => {
+    using before = EtcdClient.of(cluster.cluster);
+    return (await before.call("Put", { key: bytes("a") })).header!.revision;
+  };
+  await put();
+  const revision = await put();
+  for (const id of [0, 1, 2]) await cluster.stopOne(id);
+  await cluster.startOne(0);
+  using after = EtcdClient.of(cluster.cluster);
+  await expect(after.call("Status", {}, { "grpc-timeout": "50m" })).rejects.toThrow("deadline exceeded");
+  await cluster.startOne(1);
+  expect((await after.call("Status", {})).header!.revision).toEqual(revision);
+});

@@ -27,7 +27,7 @@ const statusResponseOf = ({ replica, options }: Backend): Encodable<"StatusRespo
   // etcdctl divides by the size, since the file of etcd is never empty.
   const bytes = Math.max(1, stateSize?.bytes ?? 0);
   return {
-    header: replica.header(stateSize?.counts?.["revision"] ?? 0),
+    header: replica.header(Math.max(replica.revision, stateSize?.counts?.["revision"] ?? 0)),
     version: etcdVersion.server,
     storageVersion: etcdVersion.storage,
     // Tools compare the size with the quota, and defragment if it exceeds the size in use.
@@ -58,7 +58,11 @@ const hashOf = async (backend: Backend, revision: number, call: Call): Promise<E
 };
 
 export const maintenanceService = (backend: Backend): Service => ({
-  Status: async () => statusResponseOf(backend),
+  async Status(_request, call) {
+    // While a replica replays its log, its revision is lower than before its restart. Clients compact by that number.
+    if (backend.options.isUpgraded()) await backend.ready(call.caller);
+    return statusResponseOf(backend);
+  },
   Alarm: alarm(backend),
   async Hash(_request, call) {
     const { revision, hash } = await hashOf(backend, 0, call);
