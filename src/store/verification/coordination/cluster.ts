@@ -126,7 +126,13 @@ const processesOf = (
     hashEvery: 4,
     replica: { snapshotEvery, countMs, holdMs: 300 * slowdown, ...(hasEpochs && { epochs: "always" }) },
     rules: { ...rules, host: withIdOffset(rules.idOffset ?? usageRules.idOffset) },
-    client: { timeoutMs: 1_000 * slowdown, retryMs: { from: 60 * slowdown, to: 90 * slowdown }, spreadsQueries },
+    client: {
+      timeoutMs: 1_000 * slowdown,
+      retryMs: { from: 60 * slowdown, to: 90 * slowdown },
+      spreadsQueries,
+      // As in real clients. The scenarios of earlier releases keep their runs.
+      ...(hasEpochs && !isRestored && { resendMs: 500 * slowdown }),
+    },
   });
   const log = among(servers, raftLog(rules, snapshotEvery, undefined, slowdown));
   const door = sessions<ServiceMessage<StoreAnswer, StoreQuery, StoreResult>>("service", 80 * slowdown, attemptsMax);

@@ -139,6 +139,11 @@ func main() {
 	}
 	config := validate.Config{ExpectRevisionUnique: workload.ExpectUniqueRevision()}
 	result := validate.ValidateAndReturnVisualize(log, config, reports, persisted, 5*time.Minute)
+	if result.Linearization.Error() != nil {
+		// The run cannot be repeated, so its history is the only evidence.
+		path := fmt.Sprintf("%s/quorate-robustness-%d.html", os.TempDir(), os.Getpid())
+		fmt.Println("history:", path, result.Linearization.Visualize(log, path))
+	}
 	calls := traffic.CalculateStats(reports, 0, 24*time.Hour)
 	check(json.NewEncoder(os.Stdout).Encode(verdict{
 		Assumptions:   result.Assumptions.String(),
