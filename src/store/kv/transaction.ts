@@ -198,7 +198,7 @@ const perform = (state: KeyValueState, operation: EtcdOperation, context: Attemp
   return { kind: "transaction", succeeded, responses };
 };
 
-const hasWritten = (response: EtcdResponse): boolean => {
+export const hasWritten = (response: EtcdResponse): boolean => {
   if (response.kind === "delete") return response.deleted > 0;
   if (response.kind === "transaction") return response.responses.some(hasWritten);
   return response.kind === "put";

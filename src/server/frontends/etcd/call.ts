@@ -1,7 +1,7 @@
 import { timerMs } from "../../../host/timers/timer-limit.ts";
 import type { Caller } from "../../requests/caller.ts";
 import type { CallMemory } from "./call-memory.ts";
-import { canceled, type Status, withoutRetry } from "./statuses.ts";
+import { type Status, withoutRetry } from "./statuses.ts";
 
 /** One call of a method, over gRPC or JSON. */
 export class Call {
@@ -22,22 +22,11 @@ export class Call {
   readonly #memory: CallMemory;
   readonly #timers: NodeJS.Timeout[] = [];
   #endActions: Set<() => void> | undefined;
-  #controller: AbortController | undefined;
 
   constructor(memory: CallMemory, connection: object, abort: (status: Status) => void) {
     this.#memory = memory;
     this.connection = connection;
     this.abort = (status) => abort(this.mayHaveWritten ? withoutRetry(status) : status);
-  }
-
-  /** Aborted when the call is over. Its reason is a `Status`. */
-  get signal(): AbortSignal {
-    if (this.#controller === undefined) {
-      const controller = new AbortController();
-      this.#controller = controller;
-      this.onEnd(() => controller.abort(canceled));
-    }
-    return this.#controller.signal;
   }
 
   /** Runs an action when the call is over. Returns a function that withdraws it. */

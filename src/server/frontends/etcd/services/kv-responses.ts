@@ -1,6 +1,7 @@
 // From the store's responses to etcd's.
 import { arrayOf } from "../../../../client/kv/latin1-bytes.ts";
 import type { EtcdKeyValue, EtcdResponse } from "../../../../store/etcd/etcd-types.ts";
+import { hasWritten } from "../../../../store/kv/transaction.ts";
 import { int64Of } from "../schema/integers.ts";
 import type { Encodable } from "../schema/message-types.ts";
 
@@ -33,11 +34,6 @@ export const deleteResponseOf = (header: Header, response: Of<"delete">): Encoda
   deleted: response.deleted,
   prev_kvs: response.previous?.map(keyValueOf),
 });
-
-const hasWritten = (response: EtcdResponse): boolean => {
-  if (response.kind === "transaction") return response.responses.some(hasWritten);
-  return response.kind === "put" || (response.kind === "delete" && response.deleted > 0);
-};
 
 /** Each response has the revision that its operation saw: the new one from the first write on. */
 export const txnResponseOf = (header: Header, revision: number, root: Of<"transaction">): Encodable<"TxnResponse"> => {
