@@ -97,9 +97,13 @@ export interface ClientState<C, Q> {
   forwarding: { readonly leader: NodeId; readonly tick: number } | null;
   /**
    * Whether the target got only the first of the pending commands. New ones wait, so that they don't overtake the rest.
-   * Absent without `resendMs`.
+   * A probe lasts until the next tick at most. Absent without `resendMs`.
    */
   isProbing?: boolean;
+  /** Whether the target has named no reachable leader. Its answers to queries don't change that. Only with `resendMs`. */
+  isLeaderless?: boolean;
+  /** The tick of the last request for a session. Only with `resendMs`. */
+  openingSince?: number;
   ticking: boolean;
   /** Ticks so far. The client measures time in ticks, so it needs no clock. */
   ticks: number;
@@ -123,6 +127,9 @@ export const newClient = <C, Q>(): ClientState<C, Q> => ({
   ticking: false,
   ticks: 0,
 });
+
+/** Whether the client has `resendMs`. Without it, the fields for that option stay absent. */
+export const tracksCopies = (s: ClientState<unknown, unknown>): boolean => s.isProbing !== undefined;
 
 /** Maximum bytes of commands or queries in one message. A larger command or query is sent alone. */
 export const runBytesMax: number = 131_072;

@@ -9,7 +9,7 @@ import {
   runBytesMax,
   runsOf,
 } from "./client-state.ts";
-import { recordCopies, selectRetries } from "./copies.ts";
+import { recordCopies, selectMissing, selectRetries } from "./copies.ts";
 import { openSession, send } from "./session.ts";
 
 /** Removes a pending command and reports its outcome. */
@@ -61,7 +61,10 @@ export const sendNew = (s: Client, io: ClientIO): void => {
     if (s.opening === 0 && unsent.length > 0) openSession(s, io);
     return;
   }
-  if (s.isProbing === true) return;
+  if (s.isProbing === true) {
+    if (s.calls.size > 0) return;
+    s.isProbing = false;
+  }
   const fresh: Command<unknown>[] = [];
   let taken = 0;
   const end = doneBelow(s, session.id) + session.commandsMax;
@@ -115,13 +118,11 @@ export const retryCommands = (s: Client, io: ClientIO, settings: Settings, isPro
   sendCommands(s, io, selectRetries(s, settings, again, isProbe));
 };
 
-/** Retries the commands whose copies were all rejected. */
-export const retryRefusedCommands = (s: Client, io: ClientIO): void =>
-  sendCommands(
-    s,
-    io,
-    [...s.commands.values()].filter(({ session, copiesAtLarge }) => session !== null && copiesAtLarge === 0),
-  );
+/** Retries the commands that a responsive target lacks. */
+export const retryMissingCommands = (s: Client, io: ClientIO, settings: Settings): void => {
+  const numbered = [...s.commands.values()].filter(({ session }) => session !== null);
+  sendCommands(s, io, selectMissing(s, settings, numbered));
+};
 
 /** Fails the commands that have timed out. Deadlines ascend, so the scan stops at the first one in the future. */
 export const timeOutCommands = (s: Client, io: ClientIO, { rules }: Settings): void => {

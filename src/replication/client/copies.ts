@@ -1,7 +1,7 @@
 import type { NodeId } from "../../model/index.ts";
 import { plainBytes } from "../plain-bytes.ts";
 import type { Client, Settings } from "./client-options.ts";
-import { type Command, runBytesMax } from "./client-state.ts";
+import { type Command, runBytesMax, tracksCopies } from "./client-state.ts";
 
 /*
  * A leader appends every copy of a command to its log. If clients resent their commands whenever it was slow, it would
@@ -11,7 +11,7 @@ import { type Command, runBytesMax } from "./client-state.ts";
 
 /** Records that commands were sent to the target. */
 export const recordCopies = (s: Client, commands: readonly Command<unknown>[]): void => {
-  if (s.isProbing === undefined) return;
+  if (!tracksCopies(s)) return;
   const server = s.target!;
   const sent = [{ server, tick: s.ticks }];
   for (const command of commands) {
@@ -29,6 +29,18 @@ export const forgetCopies = (s: Client, server: NodeId): void => {
   for (const command of s.commands.values()) forgetCopy(command, server);
 };
 
+/** The ticks since the target got its copy of a command. Infinite if it has none. */
+const ageOfCopy = (s: Client, { copies }: Command<unknown>): number =>
+  s.ticks - (copies?.find(({ server }) => server === s.target)?.tick ?? -Infinity);
+
+/** The first commands, until they have `runBytesMax` bytes. */
+const firstRun = (commands: readonly Command<unknown>[]): readonly Command<unknown>[] => {
+  let count = 0;
+  for (let bytes = 0; count < commands.length && bytes < runBytesMax; count++)
+    bytes += plainBytes(commands[count]!.command);
+  return commands.slice(0, count);
+};
+
 /**
  * The commands to resend to the target: those that it does not have. A probe, which only looks for the leader, ends once
  * it has `runBytesMax` bytes. Sets `isProbing` if that leaves commands out.
@@ -40,12 +52,27 @@ export const selectRetries = (
   isProbe: boolean,
 ): readonly Command<unknown>[] => {
   if (resendTicks === null) return commands;
-  const missing = commands.filter(
-    ({ copies = [] }) => !copies.some(({ server, tick }) => server === s.target && s.ticks - tick < resendTicks),
+  const missing = commands.filter((command) => ageOfCopy(s, command) >= resendTicks);
+  const selected = isProbe ? firstRun(missing) : missing;
+  s.isProbing = selected.length < missing.length;
+  return selected;
+};
+
+/**
+ * The commands to resend to a target that replies, which ends a probe. The target gets those that it has rejected or
+ * never received, even if a former leader has a copy. It gets only a few of its overdue ones, because it may just be slow.
+ * Without `resendMs`, it gets those whose copies were all rejected.
+ */
+export const selectMissing = (
+  s: Client,
+  { resendTicks }: Settings,
+  commands: readonly Command<unknown>[],
+): readonly Command<unknown>[] => {
+  if (resendTicks === null) return commands.filter(({ copiesAtLarge }) => copiesAtLarge === 0);
+  s.isProbing = false;
+  const isMissing = (command: Command<unknown>): boolean => ageOfCopy(s, command) === Infinity;
+  const overdue = new Set(
+    firstRun(commands.filter((command) => !isMissing(command) && ageOfCopy(s, command) >= resendTicks)),
   );
-  let count = isProbe ? 0 : missing.length;
-  for (let bytes = 0; count < missing.length && bytes < runBytesMax; count++)
-    bytes += plainBytes(missing[count]!.command);
-  s.isProbing = count < missing.length;
-  return missing.slice(0, count);
+  return commands.filter((command) => isMissing(command) || overdue.has(command));
 };

@@ -10,7 +10,7 @@ import { forgetCopies, forgetCopy } from "./copies.ts";
 import { onProgress, onPushed, onUnfollowed, preferTarget } from "./feeds.ts";
 import { ask, onHeld, onPart, onResult } from "./queries.ts";
 import { onOpened } from "./session.ts";
-import { followHint, retarget } from "./target.ts";
+import { followHint, hasJustAskedToForward, recordLeader, retarget } from "./target.ts";
 
 /** The session of a command has expired. The command moves to a new session only if it was certainly not applied. */
 const onSessionExpired = (s: Client, io: ClientIO, { rules }: Settings, call: number, why: CommandFailure): void => {
@@ -35,7 +35,8 @@ const onCommandRefused = (
 ): void => {
   const command = s.commands.get(call)!;
   command.copiesAtLarge--;
-  forgetCopy(command, from);
+  // If the client has just resent the command for forwarding, this rejects the copy before that one.
+  if (from !== s.target || !hasJustAskedToForward(s, hint.leader)) forgetCopy(command, from);
   if (why === "not leader") return followHint(s, io, settings, from, hint);
   if (why === "overloaded" || why === "too many commands") {
     command.why = why;
@@ -132,6 +133,7 @@ export const receive = (
   if (message.kind === "pushed" && !onPushed(s, io, settings, from, message)) return;
   recordAlive(s, io, settings, from);
   if (message.kind === "executed") {
+    if (from === s.target) recordLeader(s, true);
     if (from === s.target && s.feeds !== undefined) preferTarget(s, io);
     const { session, first, ends } = message;
     for (let at = 0; at < ends.length; at++)

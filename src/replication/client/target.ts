@@ -1,12 +1,12 @@
 import type { NodeId } from "../../model/index.ts";
 import type { LeaderHint } from "../service-messages.ts";
 import type { Client, ClientIO, Settings } from "./client-options.ts";
-import { isReachable, nextServer, recordSilence } from "./client-state.ts";
-import { retryCommands, retryRefusedCommands } from "./commands.ts";
+import { isReachable, nextServer, recordSilence, tracksCopies } from "./client-state.ts";
+import { retryCommands, retryMissingCommands } from "./commands.ts";
 import { forgetCopies } from "./copies.ts";
 import { endFeed } from "./feeds.ts";
 import { ask, endPartialAnswers, isOnlyHeld, retryQueries, retryRefusedQueries } from "./queries.ts";
-import { openSession, send } from "./session.ts";
+import { openSession, retryOpening, send } from "./session.ts";
 
 /** Resends all pending requests to `s.target`, the server that the client currently uses. */
 const sendAll = (s: Client, io: ClientIO, settings: Settings, isProbe = false): void => {
@@ -16,19 +16,31 @@ const sendAll = (s: Client, io: ClientIO, settings: Settings, isProbe = false): 
   retryQueries(s);
 };
 
+/** Records whether the target is, or can reach, a leader. */
+export const recordLeader = (s: Client, hasLeader: boolean): void => {
+  if (tracksCopies(s)) s.isLeaderless = !hasLeader;
+};
+
 /** Switches to the server `target`, which may be the current one, and resends all pending requests to it. */
 export const retarget = (s: Client, io: ClientIO, settings: Settings, target: NodeId | null, isProbe = false): void => {
   s.target = target;
   s.heard = true;
   s.forwarding = null;
+  recordLeader(s, true);
   sendAll(s, io, settings, isProbe);
 };
 
+/**
+ * Whether the client asked for forwarding in this tick. Then the target is still rejecting requests sent before that. A
+ * rejection in a later tick means that it has stopped forwarding.
+ */
+export const hasJustAskedToForward = (s: Client, leader: NodeId | null): boolean =>
+  s.forwarding?.leader === leader && s.forwarding.tick === s.ticks;
+
 /** Asks the target to forward requests to the leader, and retries the pending ones. */
 const forward = (s: Client, io: ClientIO, settings: Settings, leader: NodeId): void => {
-  // If the client already asked for forwarding in this tick, don't ask again: the server is still rejecting requests
-  // sent before that. A rejection in a later tick means that the server has stopped forwarding.
-  if (s.forwarding?.leader === leader && s.forwarding.tick === s.ticks) return;
+  recordLeader(s, true);
+  if (hasJustAskedToForward(s, leader)) return;
   io.mark("a follower is asked to forward");
   s.forwarding = { leader, tick: s.ticks };
   send(s, io, { kind: "forward" });
@@ -49,8 +61,11 @@ export const followHint = (
   if (from !== s.target) return;
   if (leader !== null && leader !== from && isReachable(s, leader)) retarget(s, io, settings, leader);
   else if (leader !== null && forwards) forward(s, io, settings, leader);
-  // No leader is reachable, so the next tick tries another server.
-  else s.heard = false;
+  else {
+    // No leader is reachable, so the next tick tries another server.
+    s.heard = false;
+    recordLeader(s, false);
+  }
 };
 
 /** A connection to a server has opened. */
@@ -81,7 +96,7 @@ export const startTicking = (s: Client, io: ClientIO, { retryMs }: Settings): vo
 
 /**
  * Runs on each tick with pending calls. Retries rejected requests, or switches to the next server if the target was
- * silent.
+ * silent or has no leader.
  */
 export const retry = (s: Client, io: ClientIO, settings: Settings): void => {
   if (isOnlyHeld(s)) {
@@ -90,8 +105,9 @@ export const retry = (s: Client, io: ClientIO, settings: Settings): void => {
     s.heard = true;
     return;
   }
-  if (s.heard) {
-    retryRefusedCommands(s, io);
+  if (s.heard && s.isLeaderless !== true) {
+    retryOpening(s, io);
+    retryMissingCommands(s, io, settings);
     retryRefusedQueries(s);
   } else {
     io.mark("another server is asked");
