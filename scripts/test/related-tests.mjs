@@ -89,19 +89,18 @@ function walkImports(test) {
   return distances;
 }
 
-/** `lock-command.test.ts` is named after `lock.ts`, and `http.test.ts` after each file in `http/`. */
-const isNamedAfter = (test, file) =>
-  [basename(file).split(".")[0], basename(dirname(file))].some((name) =>
-    basename(test).replace(".", "-").startsWith(`${name}-`),
-  );
+const stemOf = (file) => basename(file).split(".")[0];
+
+/** `lock-command.test.ts` is named after `lock`, and `http.test.ts` after `http`. */
+const isNamedAfter = (test, name) => basename(test).replace(".", "-").startsWith(`${name}-`);
 
 /** A test of a command has a string that begins with the command's name: `compact 5` for `compact.ts`. */
-const mentions = (test, file) =>
-  new RegExp(`["\`]${basename(file).split(".")[0]}[ "\`]`).test(readFileSync(test, "utf8"));
+const mentions = (test, file) => new RegExp(`["\`]${stemOf(file)}[ "\`]`).test(readFileSync(test, "utf8"));
 
 /**
  * Selects the tests among `files`. For each file that they don't reach, adds the tests that import it or are
- * named after it. If there are none and `files` contains no test, adds the tests that mention it, or else its nearest.
+ * named after it or its folder. If none imports it or has its name, and `files` contains no test, also adds the tests
+ * that mention it: a folder's name alone may be a coincidence. If there is still none, adds its nearest tests.
  * `unreached` lists the files with exports that no selected test reaches. All paths are absolute.
  */
 export function relatedTests(files, allTests) {
@@ -115,10 +114,11 @@ export function relatedTests(files, allTests) {
   const others = files.flatMap((file) => {
     if (reaching(file, own).length > 0) return [];
     const candidates = reaching(file, allTests);
-    const close = candidates.filter((test) => distances.get(test).get(file) === 1 || isNamedAfter(test, file));
-    if (close.length > 0 || own.length > 0) return close;
-    const mentioning = candidates.filter((test) => mentions(test, file));
-    return mentioning.length > 0 ? mentioning : nearest(file, candidates);
+    const close = candidates.filter((test) => distances.get(test).get(file) === 1 || isNamedAfter(test, stemOf(file)));
+    const ofFolder = candidates.filter((test) => isNamedAfter(test, basename(dirname(file))));
+    if (close.length > 0 || own.length > 0) return [...close, ...ofFolder];
+    const likely = [...ofFolder, ...candidates.filter((test) => mentions(test, file))];
+    return likely.length > 0 ? likely : nearest(file, candidates);
   });
   const tests = [...new Set([...own, ...others])].sort();
   const unreached = files.filter((file) => moduleAt(file).declared.size > 0 && reaching(file, tests).length === 0);
