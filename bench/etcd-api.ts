@@ -1,11 +1,13 @@
 // `npm run bench -- etcd-api`: etcd's own Go client against three members of etcd and three replicas of quorate.
-// Every write is synced, values have 256 bytes, and there is no TLS. It needs Go.
+// Every write is synced, values have 256 bytes unless a row says otherwise, and there is no TLS. It needs Go, and
+// about 8 GB in the temporary directory.
 //   --etcd PATH   if etcd is not on PATH
 //   --only etcd|quorate, --rows TEXT (those whose name contains it), --seconds N, --rounds N, --json
 
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { currentBuild } from "./service/builds.ts";
 import { etcdName, startEtcd } from "./service/etcd.ts";
 import {
@@ -17,8 +19,8 @@ import {
   driveLoad,
   endpointsAt,
 } from "./service/etcd-driver.ts";
-import { killLeaders, medianMs } from "./service/kills.ts";
-import { terminate } from "./service/processes.ts";
+import { killLeaders, medianMs, settleMs } from "./service/kills.ts";
+import { cpuSeconds, terminate } from "./service/processes.ts";
 import { QuorateCluster } from "./service/quorate-cluster.ts";
 import { fillOutstanding, oneAtATime, pageKeys, type Shape, sharedClient, valueBytes } from "./service/workload.ts";
 import { figure, type Measurement, measurementsText } from "./support/measurement.ts";
@@ -78,6 +80,33 @@ const fanOut = (watches: number, writers: number, at: "leader" | "all"): Row => 
     }),
 });
 
+/** A fixed number for all rounds together, not a duration, so that fast machines stay within both stores' quotas. */
+const largePutsTotal = 600;
+const largePutsOutstanding = 8;
+
+const putLargeValues = async (cluster: Cluster): Promise<Result> => {
+  const count = Math.ceil(largePutsTotal / rounds);
+  const task = { kind: "fill", keys: count, outstanding: largePutsOutstanding, valueBytes: 2 ** 20 } as const;
+  let [startMs, cpuBefore] = [0, 0];
+  await drive(await endpointsAt(cluster, "leader"), task, () => {
+    [startMs, cpuBefore] = [performance.now(), cpuSeconds(cluster.pids())];
+  });
+  const value = (1_000 * count) / (performance.now() - startMs);
+  const cpuUs = ((cpuSeconds(cluster.pids()) - cpuBefore) * 1e6) / count;
+  return { value, text: `${figure(value)}/s (CPU per call ${figure(cpuUs)} µs)` };
+};
+
+const largePuts: Row = {
+  what: `puts of 1 MiB, ${largePutsOutstanding} at a time`,
+  async measure(cluster) {
+    // The row before this one has just restarted a member. Wait until each member serves, and has had time to catch up.
+    for (const endpoint of cluster.endpoints)
+      await drive([endpoint], { kind: "fill", keys: 1, outstanding: 1, valueBytes });
+    await sleep(settleMs);
+    return median(() => putLargeValues(cluster));
+  },
+};
+
 const failover: Row = {
   what: "writes resume after SIGKILL of the leader",
   lowerIsBetter: true,
@@ -96,6 +125,8 @@ const rows = [
   load(`pages of ${pageKeys} keys`, "page", listers),
   ...(["leader", "all"] as const).flatMap((at) => [fanOut(1_000, 16, at), fanOut(100, 1, at)]),
   failover,
+  // This row comes last, because its values would slow down the reads and restarts of the others.
+  largePuts,
 ].filter(({ what }) => what.includes(option("rows") ?? ""));
 
 const startQuorate = async (directory: string): Promise<Cluster> => {

@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { System } from "./system.ts";
 
-const settleMs = 2_000;
+/** How long a restarted replica gets to catch up. */
+export const settleMs = 2_000;
 
 /** The write outage after each kill of the leader, in ascending order. */
 export interface Outages {
