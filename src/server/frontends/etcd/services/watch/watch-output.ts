@@ -12,6 +12,8 @@ type Response = Encodable<"WatchResponse">;
 /** More events than this are encoded in several turns of the event loop. One result of the store has fewer. */
 const atOnceBytesMax = 8 * 1024 * 1024;
 
+const bytesOf = (events: readonly EtcdEvent[]): number => events.reduce((sum, event) => sum + bytesOfEvent(event), 0);
+
 /** Sends the responses of a watch stream in their order, also while a large one is being encoded. */
 export class WatchOutput {
   readonly #output: Output<Response>;
@@ -37,24 +39,24 @@ export class WatchOutput {
 
   /** Returns a promise if they are not sent yet. It never rejects. */
   sendEvents(head: Response, events: readonly EtcdEvent[], allowsFragments: boolean): Promise<void> | undefined {
-    const bytes = events.reduce((sum, event) => sum + bytesOfEvent(event), 0);
+    const bytes = bytesOf(events);
     if (this.#sending === null && bytes <= atOnceBytesMax) {
       for (const body of bodiesOf(events, allowsFragments)) this.#output.send(head, body);
       return undefined;
     }
     this.#call.hold(bytes);
-    return this.#enqueue(async () => {
-      await this.#sendInPieces(head, events, allowsFragments);
-      this.#call.hold(-bytes);
-    });
+    const pieces = fragmentsOf(events);
+    return this.#enqueue(() => this.#sendInPieces(head, pieces, allowsFragments));
   }
 
-  async #sendInPieces(head: Response, events: readonly EtcdEvent[], allowsFragments: boolean): Promise<void> {
-    const pieces = fragmentsOf(events);
-    for (const [at, piece] of pieces.entries()) {
+  /** Empties `pieces`: once a piece is encoded, the output keeps and counts its bytes. */
+  async #sendInPieces(head: Response, pieces: EtcdEvent[][], allowsFragments: boolean): Promise<void> {
+    while (pieces.length > 0) {
       await nextTurn();
       if (this.#call.isOver) return;
-      const [body, isLast] = [{ events: piece.map(eventOf) }, at === pieces.length - 1];
+      const piece = pieces.shift()!;
+      this.#call.hold(-bytesOf(piece));
+      const [body, isLast] = [{ events: piece.map(eventOf) }, pieces.length === 0];
       if (allowsFragments || isLast) this.#output.send({ ...head, ...body, fragment: !isLast });
       else this.#output.addPiece(body);
     }
