@@ -71,7 +71,7 @@ it("refuses a value that could not be written again", async () => {
   const numbers = { create_revision: Long.ONE, mod_revision: Long.ONE, version: Long.ONE, lease: Long.ZERO };
   const copy = async (valueBytes: number): Promise<void> => {
     const kvs = [{ ...numbers, key: bytes("large"), value: new Uint8Array(valueBytes) }];
-    const source = { call: async () => ({ leases: [], kvs, more: false }) } as unknown as EtcdSource;
+    const source = { call: async () => ({ leases: [], kvs, more: false, count: Long.ONE }) } as unknown as EtcdSource;
     for await (const chunk of chunksOfEtcd(source, 1)) expect(chunk.imported.revision).toBe(1);
   };
   await copy(valueBytesMax);

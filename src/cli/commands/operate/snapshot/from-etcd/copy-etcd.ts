@@ -9,16 +9,11 @@ import type { EtcdKeyValue, LeaseId } from "../../../../../store/etcd/etcd-types
 import { coordinationLimits, keyValueLimits } from "../../../../../store/index.ts";
 import { leaseNumberOf } from "../../../../../store/leases/lease-id.ts";
 import type { ImportedChunk, ImportedLease } from "../../../../../store/snapshots/imported.ts";
-import { type EtcdSource, isTooLong } from "./etcd-source.ts";
+import { pagesOf } from "./etcd-pages.ts";
+import type { EtcdSource } from "./etcd-source.ts";
 
 const zero = Uint8Array.of(0);
 
-/** etcd counts all remaining keys for each page, so pages should be large. */
-const pageBytes = 8_388_608;
-const pageKeysMax = 20_000;
-const firstPageKeys = 16;
-/** A restore adds a chunk in one step. */
-const chunkKeysMax = 1_000;
 const pendingLeasesMax = 64;
 
 /** The state of etcd that is copied. */
@@ -64,26 +59,6 @@ const entryOf = (found: Decoded<"KeyValue">): EtcdKeyValue => {
   };
 };
 
-/** The number of keys in a page follows the size of the values. */
-async function* pagesOf(source: EtcdSource, revision: number): AsyncGenerator<readonly Decoded<"KeyValue">[]> {
-  for (let [key, limit] = [zero, firstPageKeys]; ; ) {
-    const page = await source.call("Range", { key, range_end: zero, revision, limit }).catch((error: unknown) => {
-      if (limit > 1 && isTooLong(error)) return null;
-      throw error;
-    });
-    if (page === null) {
-      limit = Math.ceil(limit / 8);
-      continue;
-    }
-    const { kvs, more } = page;
-    yield kvs;
-    if (!more || kvs.length === 0) return;
-    key = Uint8Array.from([...kvs.at(-1)!.key, 0]);
-    const bytes = kvs.reduce((sum, each) => sum + each.key.length + each.value.length, 0);
-    limit = Math.min(pageKeysMax, 4 * limit, Math.ceil((kvs.length * pageBytes) / bytes));
-  }
-}
-
 /** Records a lease by its number. Returns whether it is new. */
 const isNewIn = (known: Map<number, LeaseId>, lease: LeaseId): boolean => {
   const number = leaseNumberOf(lease);
@@ -106,12 +81,11 @@ export async function* chunksOfEtcd(source: EtcdSource, revision: number): Async
     const leases = await Promise.all(ids.slice(at, at + pendingLeasesMax).map((lease) => leaseOf(source, lease)));
     yield { imported: { revision, leases, entries: [] } };
   }
-  for await (const page of pagesOf(source, revision))
-    for (let at = 0; at < page.length; at += chunkKeysMax) {
-      const entries = page.slice(at, at + chunkKeysMax).map(entryOf);
-      // A member that lags may have left a lease out of its list, so these are looked up too.
-      const leases: ImportedLease[] = [];
-      for (const { lease = 0 } of entries) if (isNew(lease)) leases.push(await leaseOf(source, lease));
-      yield { imported: { revision, leases, entries } };
-    }
+  for await (const page of pagesOf(source, revision)) {
+    const entries = page.map(entryOf);
+    // A member that lags may have left a lease out of its list, so these are looked up too.
+    const leases: ImportedLease[] = [];
+    for (const { lease = 0 } of entries) if (isNew(lease)) leases.push(await leaseOf(source, lease));
+    yield { imported: { revision, leases, entries } };
+  }
 }

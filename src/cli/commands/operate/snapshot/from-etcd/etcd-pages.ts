@@ -1,0 +1,66 @@
+// Reads all keys of a live etcd in pages that cost it little memory and time.
+import { countOf } from "../../../../../server/frontends/etcd/schema/integers.ts";
+import type { Decoded } from "../../../../../server/frontends/etcd/schema/message-types.ts";
+import { type EtcdSource, isTooLong } from "./etcd-source.ts";
+
+/** etcd builds a whole page in memory, and the values after small ones may be of any size. */
+const pageKeysMax = 64;
+const firstPageKeys = 16;
+const pageBytes = 8_388_608;
+/** etcd counts all keys of the range for each page. Longer ranges are bisected, or the time would be quadratic. */
+const rangeKeysMax = 4_096;
+
+/** The first key, and as the end of a range, no end. */
+const zero = Uint8Array.of(0);
+
+/** The range from the next key to `end`. */
+interface Range {
+  readonly end: Uint8Array;
+  /** How many keys lie before `end`, by etcd's count. */
+  keysBefore: number;
+}
+
+/** A key halfway between two others, which are read as fractions; null if only trailing zeros tell them apart. */
+const middleOf = (key: Uint8Array, end: Uint8Array): Uint8Array | null => {
+  const digits = 2 * (Math.max(key.length, end.length) + 1);
+  const numberOf = (bytes: Uint8Array): bigint => BigInt(`0x${Buffer.from(bytes).toString("hex").padEnd(digits, "0")}`);
+  const [low, high] = [numberOf(key), end === zero ? 16n ** BigInt(digits) : numberOf(end)];
+  if (low >= high) return null;
+  const middle = Buffer.from(((low + high) / 2n).toString(16).padStart(digits, "0"), "hex");
+  return middle.subarray(0, middle.findLastIndex((byte) => byte !== 0) + 1);
+};
+
+/** Yields the keys in ascending order. No page is empty. @throws CliError. */
+export async function* pagesOf(source: EtcdSource, revision: number): AsyncGenerator<readonly Decoded<"KeyValue">[]> {
+  // Each range lies within the one before it.
+  const ranges: Range[] = [{ end: zero, keysBefore: 0 }];
+  let key: Uint8Array = zero;
+  for (let [limit, copied] = [firstPageKeys, 0]; ranges.length > 0; ) {
+    const range = ranges.at(-1)!;
+    const page = await source.call("Range", { key, range_end: range.end, revision, limit }).catch((error: unknown) => {
+      if (limit > 1 && isTooLong(error)) return null;
+      throw error;
+    });
+    if (page === null) {
+      limit = Math.ceil(limit / 8);
+      continue;
+    }
+    const { kvs, more, count } = page;
+    range.keysBefore = copied + countOf(count);
+    if (kvs.length > 0) {
+      yield kvs;
+      copied += kvs.length;
+      key = Uint8Array.from([...kvs.at(-1)!.key, 0]);
+      const bytes = kvs.reduce((sum, each) => sum + each.key.length + each.value.length, 0);
+      limit = Math.min(pageKeysMax, 4 * limit, Math.ceil((kvs.length * pageBytes) / bytes));
+    }
+    if (!more || kvs.length === 0) {
+      ranges.pop();
+      // This only saves requests: the outermost range is always read to its end.
+      while (ranges.length > 1 && ranges.at(-1)!.keysBefore <= copied) ranges.pop();
+    } else if (range.keysBefore - copied > rangeKeysMax) {
+      const end = middleOf(key, range.end);
+      if (end !== null) ranges.push({ end, keysBefore: 0 });
+    }
+  }
+}
