@@ -29,3 +29,16 @@ it("does not report a call that may have written as unavailable, which clients r
     Object.assign(new Call(memory, {}, ({ code }) => codes.push(code)), { mayHaveWritten }).hold(101);
   expect(codes).toEqual([14, 2]);
 });
+
+it("does not abort a large call again and again for the sake of calls that never read", () => {
+  const memory = new CallMemory(1_000);
+  for (let count = 0; count < 85; count++) memory.add({ abort: () => undefined }, 10);
+  const attempt = (): boolean => {
+    let isAborted = false;
+    const holder = { abort: () => (isAborted = true) };
+    for (let piece = 0; piece < 30 && !isAborted; piece++) memory.add(holder, 10);
+    memory.release(holder);
+    return !isAborted;
+  };
+  expect([attempt(), attempt()]).toEqual([false, true]);
+});

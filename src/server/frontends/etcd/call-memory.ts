@@ -13,6 +13,8 @@ export class CallMemory {
   aborted = 0;
   readonly #bytesMax: number;
   readonly #held = new Map<Holder, number>();
+  /** The calls whose bytes have not changed since the limit was last reached. */
+  #stalled = new Set<Holder>();
   #bytes = 0;
 
   constructor(bytesMax: number) {
@@ -26,6 +28,7 @@ export class CallMemory {
   add(holder: Holder, bytes: number): void {
     const held = (this.#held.get(holder) ?? 0) + bytes;
     this.#bytes += bytes;
+    this.#stalled.delete(holder);
     if (held === 0) this.#held.delete(holder);
     else this.#held.set(holder, held);
     if (this.#bytes > this.#bytesMax) this.#abortLargest();
@@ -35,13 +38,22 @@ export class CallMemory {
     if (this.#held.size === 0) return;
     this.#bytes -= this.#held.get(holder) ?? 0;
     this.#held.delete(holder);
+    this.#stalled.delete(holder);
   }
 
-  /** Frees a tenth at once, or every further message would search all calls again. */
+  /**
+   * Frees a tenth at once, or every further message would search all calls again. Stalled calls go first if they keep that
+   * much. Otherwise many small ones would stay forever, and every retry of a larger call would be aborted.
+   */
   #abortLargest(): void {
     const text = `pending messages exceed ${this.#bytesMax / 2 ** 20} MiB: read responses faster, or list in smaller pages`;
-    for (const [holder] of [...this.#held].sort(([, one], [, other]) => other - one)) {
-      if (this.#bytes <= 0.9 * this.#bytesMax) return;
+    const all = [...this.#held].sort(([, one], [, other]) => other - one);
+    const stalled = all.filter(([holder]) => this.#stalled.has(holder));
+    const stalledBytes = stalled.reduce((sum, [, bytes]) => sum + bytes, 0);
+    const bytesLeftMax = 0.9 * this.#bytesMax;
+    this.#stalled = new Set(this.#held.keys());
+    for (const [holder] of this.#bytes - stalledBytes <= bytesLeftMax ? stalled : all) {
+      if (this.#bytes <= bytesLeftMax) return;
       this.release(holder);
       this.aborted++;
       holder.abort(ownStatus("unavailable", text));

@@ -1,13 +1,22 @@
 /** Below the replica's limit of queries, so that watches always leave room for reads. */
 const subscriptionsMax = 90_000;
-const assembliesMax = 2;
+/** Bounds the memory of the large revisions that are being collected or encoded. */
+const turnsMax = 2;
+
+/** A feed has one turn, or one place in the queue, at a time. */
+export interface TurnTaker {
+  /** Identifies the connection of the client. */
+  readonly connection: object;
+  /** `endTurn` must follow. */
+  readonly onTurn: () => void;
+}
 
 /** What the feeds of all calls share: the number of their subscriptions, and the turns to collect a large revision. */
 export class FeedRoom {
   #subscriptions = 0;
-  readonly #assembling = new Set<object>();
-  /** In order of arrival. */
-  readonly #waiting = new Map<object, () => void>();
+  readonly #inTurn = new Set<TurnTaker>();
+  /** Served round-robin by connection, so that a client gains nothing from many streams. */
+  readonly #waiting = new Map<object, Set<TurnTaker>>();
 
   /** Returns false if there are too many subscriptions. Otherwise `leave` must follow. */
   enter(): boolean {
@@ -16,41 +25,33 @@ export class FeedRoom {
     return true;
   }
 
-  leave(subscription: object): void {
+  leave(): void {
     this.#subscriptions--;
-    this.endTurn(subscription);
   }
 
-  /** Whether a subscription has a turn, or gets one now. */
-  takeTurn(subscription: object): boolean {
-    if (this.#assembling.size < assembliesMax) this.#assembling.add(subscription);
-    return this.#assembling.has(subscription);
-  }
-
-  get isContended(): boolean {
-    return this.#waiting.size > 0;
-  }
-
-  /** Counts a collected revision as a turn until it is sent. */
-  extendTurn(sent: Promise<void>): void {
-    this.#assembling.add(sent);
-    void sent.then(() => this.endTurn(sent));
-  }
-
-  /** Calls `onTurn` once the subscription has a turn. */
-  awaitTurn(subscription: object, onTurn: () => void): void {
-    if (this.takeTurn(subscription)) onTurn();
-    else this.#waiting.set(subscription, onTurn);
+  /** `onTurn` is not called before this returns. */
+  awaitTurn(taker: TurnTaker): void {
+    this.#waiting.set(taker.connection, (this.#waiting.get(taker.connection) ?? new Set<TurnTaker>()).add(taker));
+    this.#grant();
   }
 
   /** Gives up a turn, or the wait for it. */
-  endTurn(subscription: object): void {
-    this.#waiting.delete(subscription);
-    if (!this.#assembling.delete(subscription)) return;
-    const [next] = this.#waiting;
-    if (next === undefined || this.#assembling.size >= assembliesMax) return;
-    this.#waiting.delete(next[0]);
-    this.#assembling.add(next[0]);
-    queueMicrotask(next[1]);
+  endTurn(taker: TurnTaker): void {
+    const queue = this.#waiting.get(taker.connection);
+    if (queue?.delete(taker) === true && queue.size === 0) this.#waiting.delete(taker.connection);
+    this.#inTurn.delete(taker);
+    this.#grant();
+  }
+
+  #grant(): void {
+    for (const [connection, queue] of this.#waiting) {
+      if (this.#inTurn.size >= turnsMax) return;
+      const taker = queue.values().next().value!;
+      queue.delete(taker);
+      this.#waiting.delete(connection);
+      if (queue.size > 0) this.#waiting.set(connection, queue);
+      this.#inTurn.add(taker);
+      queueMicrotask(() => this.#inTurn.has(taker) && taker.onTurn());
+    }
   }
 }

@@ -2,7 +2,7 @@ import type { EtcdEvent, EtcdQuery, EtcdRefused, EtcdResult } from "../../../../
 import type { FrontEndHandler, LocalConnection, ReplicaResponse } from "../../../requests/request-handler.ts";
 import type { Call } from "../call.ts";
 import type { Output } from "../service.ts";
-import type { FeedRoom } from "./feed-room.ts";
+import type { FeedRoom, TurnTaker } from "./feed-room.ts";
 import { RevisionAssembly } from "./revision-assembly.ts";
 
 export type ChangesQuery = Extract<EtcdQuery, { readonly kind: "changes" }>;
@@ -34,9 +34,15 @@ export interface Subscription {
 type OnProgress = (revision: number, isCurrent: (subscription: Subscription) => boolean) => void;
 type Hold = "full" | "paused" | Promise<void>;
 
+/**
+ * A turn covers one revision of one subscription. It is collected over a connection to the handler that has no other query
+ * and no back-pressure, so neither the client's speed nor its other watches can prolong the turn.
+ */
+type Turn =
+  | { readonly kind: "none" | "awaited" | "sending" }
+  | { readonly kind: "collecting"; readonly subscription: Subscription; readonly connection: LocalConnection };
+
 const resendMs = 200;
-/** A client that reads nothing for this long loses its turns, if others wait for them. */
-const stallMs = 1_000;
 /** A subscription needs a turn to keep more of an incomplete revision. */
 const freeBytesMax = 65_536;
 const revisionBytesMax = 134_217_728;
@@ -54,16 +60,16 @@ export class LocalFeed {
   readonly #subscriptions = new Set<Subscription>();
   readonly #byId = new Map<number, Subscription>();
   /** The subscriptions that the replica does not follow yet. */
-  readonly #asking = new Set<Subscription>();
-  /** Those that have asked for a turn, and those that will once the output has drained. */
-  readonly #inTurn = new Set<Subscription>();
-  readonly #blocked = new Set<Subscription>();
+  readonly #asking = new Map<Subscription, "pending" | "refused">();
+  /** Those that need a turn, in order of arrival. */
+  readonly #waiting = new Set<Subscription>();
+  readonly #taker: TurnTaker;
   readonly #holds = new Set<Hold>();
   #timer: NodeJS.Timeout | undefined;
   #lastId = 0;
   #pauseMs = 0;
   #awaitsProgress = false;
-  #isStalled = false;
+  #turn: Turn = { kind: "none" };
 
   /** `onProgress` reports that the current subscriptions have had all events up to a revision. */
   constructor(handler: FrontEndHandler, room: FeedRoom, call: Call, onProgress: OnProgress = () => undefined) {
@@ -72,9 +78,11 @@ export class LocalFeed {
     this.#call = call;
     this.#onProgress = onProgress;
     this.#connection = handler.open(call.caller, (response) => this.#onResponse(response));
+    this.#taker = { connection: call.connection, onTurn: () => this.#onTurn() };
     call.onEnd(() => {
       clearTimeout(this.#timer);
       for (const subscription of this.#subscriptions) this.unsubscribe(subscription);
+      room.endTurn(this.#taker);
       handler.close(this.#connection);
     });
   }
@@ -93,9 +101,9 @@ export class LocalFeed {
   unsubscribe(subscription: Subscription): void {
     if (!this.#subscriptions.delete(subscription)) return;
     this.#rewind(subscription);
-    this.#inTurn.delete(subscription);
-    this.#blocked.delete(subscription);
-    this.#room.leave(subscription);
+    this.#waiting.delete(subscription);
+    this.#room.leave();
+    if (this.#turnConnectionOf(subscription) !== undefined) this.#endTurn();
   }
 
   /** Requests a report. Without a request, one comes about once a second. */
@@ -108,15 +116,11 @@ export class LocalFeed {
   throttle(output: Output<never>): void {
     if (!output.isFull || this.#holds.has("full")) return;
     this.#setHeld("full", true);
-    const stall = setInterval(() => {
-      this.#isStalled ||= this.#room.isContended;
-      if (this.#isStalled) for (const subscription of [...this.#inTurn]) this.#awaitTurn(subscription);
-    }, stallMs).unref();
     void output.drained().then(() => {
-      clearInterval(stall);
-      this.#isStalled = false;
+      // Before further results can fill the output again.
+      this.#holds.delete("full");
+      this.#awaitTurn();
       this.#setHeld("full", false);
-      for (const subscription of [...this.#blocked]) this.#awaitTurn(subscription);
     });
   }
 
@@ -170,24 +174,46 @@ export class LocalFeed {
     subscription.skip = 0;
   }
 
-  #awaitTurn(subscription: Subscription): void {
-    if (!this.#subscriptions.has(subscription)) return;
-    const isBlocked = this.#isStalled;
-    this.#rewind(subscription);
-    this.#room.endTurn(subscription);
-    (isBlocked ? this.#blocked : this.#inTurn).add(subscription);
-    (isBlocked ? this.#inTurn : this.#blocked).delete(subscription);
-    if (!isBlocked)
-      this.#room.awaitTurn(subscription, () => this.#inTurn.has(subscription) && this.#follow(subscription));
+  /** While the output is full, a further revision would only wait in memory. */
+  #awaitTurn(): void {
+    if (this.#turn.kind !== "none" || this.#waiting.size === 0 || this.#holds.has("full") || this.#call.isOver) return;
+    this.#turn = { kind: "awaited" };
+    this.#room.awaitTurn(this.#taker);
+  }
+
+  #onTurn(): void {
+    const [subscription] = this.#waiting;
+    if (subscription === undefined) return this.#endTurn();
+    this.#waiting.delete(subscription);
+    const connection = this.#handler.open(this.#call.caller, (response) => {
+      // Its reports say nothing about the other subscriptions.
+      if (response.kind !== "progress") this.#onResponse(response);
+    });
+    this.#turn = { kind: "collecting", subscription, connection };
+    this.#follow(subscription);
+  }
+
+  #turnConnectionOf(subscription: Subscription): LocalConnection | undefined {
+    const turn = this.#turn;
+    return turn.kind === "collecting" && turn.subscription === subscription ? turn.connection : undefined;
+  }
+
+  /** A collected revision keeps the turn until it is `sent`. */
+  #endTurn(sent?: Promise<void>): void {
+    if (this.#turn.kind === "collecting") this.#handler.close(this.#turn.connection);
+    this.#turn = { kind: sent === undefined ? "none" : "sending" };
+    if (sent !== undefined) return void sent.then(() => this.#endTurn());
+    this.#room.endTurn(this.#taker);
+    this.#awaitTurn();
   }
 
   /** Asks until the replica answers. It ignores a repetition of a query that it follows. */
   #ask(subscription: Subscription): void {
     const { id, query, after, skip } = subscription;
-    this.#asking.add(subscription);
+    this.#asking.set(subscription, "pending");
     this.#timer ??= setTimeout(() => this.#resend(), resendMs).unref();
     const queries = [{ ...query, after, skip }];
-    this.#handler.handle(this.#connection, {
+    this.#handler.handle(this.#turnConnectionOf(subscription) ?? this.#connection, {
       kind: "query",
       consistency: "linearizable",
       ids: [id],
@@ -196,28 +222,40 @@ export class LocalFeed {
     });
   }
 
+  /** While the output is full, the replica keeps pending queries in its queue, where repetitions would pile up. */
   #resend(): void {
-    this.#timer = undefined;
-    if (this.#holds.has("full")) this.#timer = setTimeout(() => this.#resend(), resendMs).unref();
-    else for (const subscription of [...this.#asking]) if (this.#asking.has(subscription)) this.#ask(subscription);
+    this.#timer = this.#asking.size > 0 ? setTimeout(() => this.#resend(), resendMs).unref() : undefined;
+    for (const [subscription, state] of [...this.#asking]) {
+      const isHeld = this.#holds.has("full") && this.#turnConnectionOf(subscription) === undefined;
+      if (this.#asking.has(subscription) && (state === "refused" || !isHeld)) this.#ask(subscription);
+    }
   }
 
   #onResponse(response: ReplicaResponse): void {
     if (response.kind === "pushed" || response.kind === "results")
       for (const [at, id] of response.ids.entries()) this.#onResult(id, response.results[at] as EtcdResult);
-    else if (response.kind === "queries refused" && response.why === "overloaded")
-      for (const id of response.ids) this.#onOverloaded(this.#byId.get(id));
+    else if (response.kind === "queries refused")
+      for (const id of response.ids) this.#onQueryRefused(this.#byId.get(id), response.why === "overloaded");
     else if (response.kind === "unfollowed" && this.#byId.has(response.id)) this.#follow(this.#byId.get(response.id)!);
     else if (response.kind === "progress") {
       const behind = new Set(response.behind);
       this.#awaitsProgress &&= behind.size > 0;
-      this.#onProgress(response.position, (each) => each.id !== 0 && !behind.has(each.id) && !this.#asking.has(each));
+      this.#onProgress(response.position, (each) => this.#isFollowed(each) && !behind.has(each.id));
     }
   }
 
+  /** Whether the progress reports cover a subscription. */
+  #isFollowed(subscription: Subscription): boolean {
+    return (
+      subscription.id !== 0 && !this.#asking.has(subscription) && this.#turnConnectionOf(subscription) === undefined
+    );
+  }
+
   /** One that has started keeps asking. */
-  #onOverloaded(subscription: Subscription | undefined): void {
-    if (subscription === undefined || subscription.hasStarted) return;
+  #onQueryRefused(subscription: Subscription | undefined, isOverloaded: boolean): void {
+    if (subscription === undefined || !this.#asking.has(subscription)) return;
+    this.#asking.set(subscription, "refused");
+    if (subscription.hasStarted || !isOverloaded) return;
     this.unsubscribe(subscription);
     subscription.subscriber.onOverloaded();
   }
@@ -240,23 +278,26 @@ export class LocalFeed {
     if (!hasStarted) subscriber.onStart(revision);
     const sent = events.length > 0 ? subscriber.onEvents(events, until) : undefined;
     if (sent !== undefined) this.#holdUntil(sent);
-    // A turn covers one revision.
-    if ((skip === 0 || until !== after) && this.#inTurn.delete(subscription)) this.#room.endTurn(subscription);
+    if (!this.#subscriptions.has(subscription)) return;
+    const isInTurn = this.#turnConnectionOf(subscription) !== undefined;
     if (assembly.bytes > revisionBytesMax)
       this.#refuse(subscription, { kind: "refused", why: "compacted", revision, oldest: until + 2 });
-    else if (assembly.bytes > freeBytesMax) this.#keepTurn(subscription);
+    else if (isInTurn && (skip === 0 || until !== after)) {
+      this.#rewind(subscription);
+      this.#endTurn(sent);
+      this.#follow(subscription);
+    } else if (!isInTurn && assembly.bytes > freeBytesMax) {
+      this.#rewind(subscription);
+      // Earlier revisions have filled this result. The next one may have room for the whole revision.
+      if (events.length > 0) return this.#follow(subscription);
+      this.#waiting.add(subscription);
+      this.#awaitTurn();
+    }
   }
 
   #holdUntil(sent: Promise<void>): void {
-    this.#room.extendTurn(sent);
     this.#setHeld(sent, true);
     void sent.then(() => this.#setHeld(sent, false));
-  }
-
-  #keepTurn(subscription: Subscription): void {
-    if (!this.#subscriptions.has(subscription)) return;
-    if (!this.#isStalled && this.#room.takeTurn(subscription)) this.#inTurn.add(subscription);
-    else this.#awaitTurn(subscription);
   }
 
   #refuse(subscription: Subscription, refusal: EtcdRefused): void {
