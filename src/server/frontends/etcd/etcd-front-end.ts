@@ -13,6 +13,7 @@ import { Callers } from "./callers.ts";
 import { Dispatcher } from "./dispatcher.ts";
 import { refuseStream } from "./grpc/grpc-call.ts";
 import { isGrpc, serveGrpc } from "./grpc/grpc-server.ts";
+import { UploadTurns } from "./grpc/upload-turns.ts";
 import { http2Exchange, sendStatus } from "./json/exchange.ts";
 import { Http1Server } from "./json/http1-server.ts";
 import { JsonGateway } from "./json/json-gateway.ts";
@@ -55,6 +56,7 @@ export class EtcdFrontEnd {
   readonly #backend: Backend;
   readonly #dispatcher: Dispatcher;
   readonly #sessions = new Map<ServerHttp2Session, Socket>();
+  readonly #uploads = new UploadTurns();
   readonly #json: JsonGateway;
   readonly #http1 = new Http1Server();
   readonly #helloMsMax: number;
@@ -128,6 +130,6 @@ export class EtcdFrontEnd {
     const fromBrowser = browserRefusalOf({ headers }, null);
     if (fromBrowser !== null) refuseStream(stream, ownStatus("permissionDenied", fromBrowser.trim()));
     else if (refusal !== null) refuseStream(stream, refusal);
-    else serveGrpc(this.#dispatcher, stream, headers, certificate);
+    else serveGrpc(this.#dispatcher, this.#uploads, stream, headers, certificate);
   }
 }

@@ -1,11 +1,16 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { CommandError } from "../../../client/service-errors.ts";
 import { onAbort } from "../../../host/abort-actions.ts";
 import { CommandGate, type GatedCommand } from "./command-gate.ts";
 
 const MiB = 1024 * 1024;
 const [a, b] = [{ name: "a" }, { name: "b" }];
+
+const useFakeClock = (): void => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+};
 
 /** A gate in front of a client whose commands end when the test says so, or at their deadline. */
 const gated = (timeoutMs = 60_000) => {
@@ -43,10 +48,10 @@ it("uses four sessions for the costly commands of any number of connections", ()
   expect(new Set(sent.map(({ session }) => session)).size).toBe(4);
 });
 
-it.each(["plain", "costly"] as const)("sends two of a connection's 24 large commands at a time (%s)", (kind) => {
+it.each(["plain", "costly"] as const)("sends one of a connection's 24 large commands at a time (%s)", (kind) => {
   const { run, sent } = gated();
   for (let at = 0; at < 24; at++) void run(a, { kind, bytes: MiB });
-  expect(sent).toHaveLength(2);
+  expect(sent).toHaveLength(1);
 });
 
 it("lets connections take turns", async () => {
@@ -60,23 +65,74 @@ it("lets connections take turns", async () => {
   expect(sent.map(({ connection }) => connection)).toEqual([a, a, b, a, b, a]);
 });
 
-it("bounds the bytes of all callers together, and keeps room for small commands", async () => {
+it("shares one budget among all callers, which take turns", async () => {
+  useFakeClock();
   const { run, sent } = gated();
-  for (let at = 0; at < 40; at++) void run(a, { principal: String(at), bytes: MiB });
-  expect(sent).toHaveLength(32);
-  void run(b);
-  expect(sent).toHaveLength(33);
-  sent[32]!.end();
+  for (const principal of "pppqqr") void run({}, { principal, bytes: MiB });
+  for (let at = 0; at < 6; at++) {
+    expect(sent).toHaveLength(at + 1);
+    sent[at]!.end();
+    await nextTurn();
+  }
+  expect(sent.map(({ session }) => session.at(-1)).join("")).toBe("ppqrpq");
+});
+
+it("sends renewals and small commands past the large ones of the same caller and connection", () => {
+  const { run, sent } = gated();
+  for (const kind of ["plain", "costly"] as const) for (let at = 0; at < 9; at++) void run(a, { kind, bytes: MiB });
+  expect(sent).toHaveLength(2);
+  void run(a, { kind: "lease", bytes: 0 });
+  for (const kind of ["plain", "costly"] as const) void run(a, { kind, bytes: 64 * 1024 });
+  expect(sent).toHaveLength(5);
+});
+
+it("keeps room for the tiny commands of a caller when others have used up the budget", () => {
+  const { run, sent } = gated();
+  for (let at = 0; at < 100; at++) void run(a, { principal: String(at), bytes: 64 * 1024 });
+  expect(sent).toHaveLength(16);
+  for (let at = 0; at < 100; at++) void run(b, { bytes: 1024 });
+  expect(sent).toHaveLength(20);
+});
+
+it("sends as much as the cluster has recently committed in 100 ms, between 1 and 8 MiB", async () => {
+  useFakeClock();
+  const { run, sent } = gated(1e9);
+  for (let at = 0; at < 2_000; at++) void run(a, { principal: String(at % 16), bytes: MiB });
+  const pendingAt = async (mibPerSecond: number): Promise<number> => {
+    for (let at = 0; at < 5 * mibPerSecond; at++) {
+      vi.advanceTimersByTime(1_000 / mibPerSecond);
+      sent.shift()!.end();
+      await nextTurn();
+    }
+    return sent.length;
+  };
+  expect([await pendingAt(40), await pendingAt(200), await pendingAt(4)]).toEqual([5, 8, 1]);
+});
+
+it("does not send a command that has used three quarters of its time", async () => {
+  useFakeClock();
+  const { run, sent } = gated(8_000);
+  const outcomes = [run(a, { bytes: MiB }), run(a, { bytes: MiB })];
+  vi.advanceTimersByTime(6_100);
+  sent[0]!.end();
+  expect(await Promise.all(outcomes)).toEqual(["ok", "timeout: no"]);
+  expect(sent).toHaveLength(1);
+});
+
+it("sends a large command that waited for its session's limit of commands", async () => {
+  const { run, sent } = gated();
+  for (let at = 0; at < 2_000; at++) void run(a);
+  void run(b, { bytes: MiB });
   sent[0]!.end();
   await nextTurn();
-  expect(sent.slice(33)).toMatchObject([{ session: "plain 0 32" }]);
+  expect(sent.slice(1_024)).toMatchObject([{ connection: b }]);
 });
 
 it("drops a canceled command that waits, and counts one that was sent until it ends", async () => {
   const { run, sent } = gated();
   const controller = new AbortController();
-  const outcomes = [run(a, { bytes: 8 * MiB }, controller), run(a, {}, controller)];
-  void run(b);
+  const outcomes = [run(a, { bytes: 8 * MiB }, controller), run(a, { bytes: MiB }, controller)];
+  void run(b, { bytes: MiB });
   controller.abort();
   await nextTurn();
   expect(sent).toHaveLength(1);
@@ -88,6 +144,9 @@ it("drops a canceled command that waits, and counts one that was sent until it e
 
 it("times out commands, and reports those that waited as not applied", async () => {
   const { run, sent } = gated(1);
-  expect(await Promise.all([run(a, { bytes: 8 * MiB }), run(a)])).toEqual(["timeout: maybe", "timeout: no"]);
+  expect(await Promise.all([run(a, { bytes: 8 * MiB }), run(a, { bytes: MiB })])).toEqual([
+    "timeout: maybe",
+    "timeout: no",
+  ]);
   expect(sent).toHaveLength(1);
 });

@@ -1,5 +1,6 @@
 import { CommandError } from "../../../client/service-errors.ts";
 import { onAbort } from "../../../host/abort-actions.ts";
+import { Lane, SharedQueue } from "./command-gate-queue.ts";
 
 /** Commands of different kinds never share a session. Only `costly` ones can make the replicas throttle theirs. */
 export type CommandKind = "lease" | "plain" | "costly";
@@ -15,53 +16,50 @@ export interface GatedCommand {
 }
 
 const costlySessionsMax = 4;
-const sentBytesMax = 32 * 1024 * 1024;
-/** Renewals and Raft's heartbeats queue behind these bytes, and a busy replica needs tens of milliseconds for each MiB. */
-const sessionBytesMax = 2 * 1024 * 1024;
-/** Each session may send this much even if others have used up `sentBytesMax`. */
-const reservedBytes = 64 * 1024;
+/** Larger commands have queues of their own, so that the others never wait for them. */
+const smallBytesMax = 64 * 1024;
 /** Commands that arrive within this time share a deadline, since a signal for each would be slow. */
 const deadlineStepMs = 100;
+/** The part of its timeout that a command may wait. Under overload, all would otherwise be sent just before they time out. */
+const waitShare = 3 / 4;
 
-/** `commandsMax` and `bytesMax` limit the commands that one session has sent. */
+/** `commandsMax` limits the commands that one session has sent. */
 const limitsByKind = {
-  lease: { sessionsMax: 1, commandsMax: 1_024, bytesMax: reservedBytes },
-  plain: { sessionsMax: 1, commandsMax: 1_024, bytesMax: sessionBytesMax },
-  costly: { sessionsMax: costlySessionsMax, commandsMax: 256, bytesMax: sessionBytesMax },
+  lease: { sessionsMax: 1, commandsMax: 1_024 },
+  plain: { sessionsMax: 1, commandsMax: 1_024 },
+  costly: { sessionsMax: costlySessionsMax, commandsMax: 256 },
 } as const;
 
+type BySize<T> = Readonly<Record<"small" | "large", T>>;
+
 interface Pending {
-  readonly command: GatedCommand;
+  readonly connection: object;
   readonly arrivedMs: number;
-  /** Ends the wait. Set while the command waits. */
-  admit: (() => void) | null;
+}
+
+interface Deadlines {
+  readonly wait: AbortSignal;
+  readonly answer: AbortSignal;
+  readonly sharedUntilMs: number;
 }
 
 /** The commands for one session. */
-class Lane {
+class Session {
   readonly name: string;
-  readonly kind: CommandKind;
+  readonly lanes: BySize<Lane>;
   /** Waiting and sent commands, oldest first. */
   readonly pending = new Set<Pending>();
-  /** By connection, in the order of their turns. */
-  readonly waiting = new Map<object, Set<Pending>>();
   readonly #counts = new Map<object, number>();
-  sentCommands = 0;
-  sentBytes = 0;
 
-  constructor(name: string, kind: CommandKind) {
+  constructor(name: string, commandsMax: number, { small, large }: BySize<SharedQueue>) {
+    const allowance = { commands: commandsMax };
     this.name = name;
-    this.kind = kind;
+    this.lanes = { small: new Lane(small, allowance), large: new Lane(large, allowance) };
   }
 
   get oldestMs(): number {
     const [oldest] = this.pending;
     return oldest?.arrivedMs ?? Number.POSITIVE_INFINITY;
-  }
-
-  get isFull(): boolean {
-    const { commandsMax, bytesMax } = limitsByKind[this.kind];
-    return this.sentCommands >= commandsMax || this.sentBytes >= bytesMax;
   }
 
   countOf(connection: object): number {
@@ -70,60 +68,77 @@ class Lane {
 
   add(pending: Pending): void {
     this.pending.add(pending);
-    this.#counts.set(pending.command.connection, this.countOf(pending.command.connection) + 1);
+    this.#counts.set(pending.connection, this.countOf(pending.connection) + 1);
   }
 
   remove(pending: Pending): void {
-    const { connection } = pending.command;
-    const count = this.countOf(connection) - 1;
+    const count = this.countOf(pending.connection) - 1;
     this.pending.delete(pending);
-    if (count === 0) this.#counts.delete(connection);
-    else this.#counts.set(connection, count);
+    if (count === 0) this.#counts.delete(pending.connection);
+    else this.#counts.set(pending.connection, count);
   }
 
-  /** Removes a command from its queue, and moves its connection to the end of the turns. */
-  dequeue(pending: Pending): void {
-    const { connection } = pending.command;
-    const queue = this.waiting.get(connection)!;
-    queue.delete(pending);
-    this.waiting.delete(connection);
-    if (queue.size > 0) this.waiting.set(connection, queue);
+  /** Large commands come first: their bytes limit them to a part of the allowance, while small ones could take all of it. */
+  advance(nowMs: number): void {
+    const { small, large } = this.lanes;
+    large.queue.advance(large, nowMs);
+    small.queue.advance(small, nowMs);
   }
 }
 
 /**
- * A connection keeps to one lane, so that its backlog throttles no other. It leaves a shared lane only for an empty one.
- * If all are in use, a new connection takes the one with the least delay.
+ * A connection keeps to one session, so that its backlog throttles no other. It leaves a shared session only for an empty
+ * one. If all are in use, a new connection takes the one with the least delay.
  */
-const laneFor = (lanes: readonly Lane[], connection: object): Lane => {
-  if (lanes.length === 1) return lanes[0]!;
-  let used: Lane | undefined;
-  for (const lane of lanes) {
-    const count = lane.countOf(connection);
-    if (count > 0 && count === lane.pending.size) return lane;
-    if (count > 0 && (used === undefined || lane.oldestMs > used.oldestMs)) used = lane;
+const sessionFor = (sessions: readonly Session[], connection: object): Session => {
+  if (sessions.length === 1) return sessions[0]!;
+  let used: Session | undefined;
+  for (const session of sessions) {
+    const count = session.countOf(connection);
+    if (count > 0 && count === session.pending.size) return session;
+    if (count > 0 && (used === undefined || session.oldestMs > used.oldestMs)) used = session;
   }
-  const quickest = lanes.reduce((best, lane) => (lane.oldestMs > best.oldestMs ? lane : best));
+  const quickest = sessions.reduce((best, session) => (session.oldestMs > best.oldestMs ? session : best));
   return quickest.pending.size === 0 ? quickest : (used ?? quickest);
 };
 
+/** The command counts as sent when this resolves. */
+const waitIn = (lane: Lane, { connection, bytes, onCancel }: GatedCommand, deadline: AbortSignal): Promise<void> => {
+  const withdrawals: (() => void)[] = [];
+  return new Promise<void>((admit, reject) => {
+    const waiter = { connection, bytes, admit };
+    const drop = (why: "cancelled" | "timeout") => (): void => {
+      if (lane.waiting.delete(connection, waiter)) reject(new CommandError(why, "no"));
+    };
+    lane.waiting.add(connection, waiter);
+    withdrawals.push(onCancel(drop("cancelled")), onAbort(deadline, drop("timeout")));
+    lane.queue.advance(lane, performance.now());
+  }).finally(() => {
+    for (const withdraw of withdrawals) withdraw();
+  });
+};
+
+const abortedAfter = (ms: number): AbortSignal => {
+  const controller = new AbortController();
+  setTimeout(() => controller.abort(), ms).unref();
+  return controller.signal;
+};
+
+const newKind = (): { readonly queues: BySize<SharedQueue>; readonly sessions: Map<string, readonly Session[]> } => ({
+  queues: { small: new SharedQueue(), large: new SharedQueue() },
+  sessions: new Map(),
+});
+
 /**
- * Decides when, and in which session, a front end sends a command. Sent commands delay all later ones, so a
- * session gets only a bounded number of bytes. Other commands wait here, where connections take turns, and where a
- * command that is canceled or times out has certainly not been applied.
+ * Decides when, and in which session, a front end sends a command. Sent commands delay all later ones, so each kind and
+ * size of command has a budget of bytes. Other commands wait here, where sessions and their connections take turns, and
+ * where a command that is canceled or times out has certainly not been applied.
  */
 export class CommandGate {
   readonly #timeoutMs: number;
-  /** By principal, while it has pending commands of that kind. */
-  readonly #lanes: Readonly<Record<CommandKind, Map<string, readonly Lane[]>>> = {
-    lease: new Map(),
-    plain: new Map(),
-    costly: new Map(),
-  };
-  /** The lanes that wait for `sentBytesMax`, in the order of their turns. */
-  readonly #starved = new Set<Lane>();
-  #sentBytes = 0;
-  #deadline: { readonly signal: AbortSignal; readonly sharedUntilMs: number } | null = null;
+  /** `sessions` has an entry for each principal with pending commands of that kind. */
+  readonly #kinds = { lease: newKind(), plain: newKind(), costly: newKind() };
+  #deadlines: Deadlines | null = null;
 
   constructor(timeoutMs: number) {
     this.#timeoutMs = timeoutMs;
@@ -137,97 +152,54 @@ export class CommandGate {
    * @throws CommandError.
    */
   async run<T>(command: GatedCommand, send: (session: string, deadline: AbortSignal) => Promise<T>): Promise<T> {
-    const pending: Pending = { command, arrivedMs: performance.now(), admit: null };
-    const deadline = this.#deadlineAt(pending.arrivedMs);
-    const lanes = this.#lanesOf(command);
-    const lane = laneFor(lanes, command.connection);
-    let isSent = false;
-    lane.add(pending);
+    const { kind, principal, connection, bytes } = command;
+    const pending = { connection, arrivedMs: performance.now() };
+    const deadlines = this.#deadlinesAt(pending.arrivedMs);
+    const sessions = this.#sessionsOf(command);
+    const session = sessionFor(sessions, connection);
+    const lane = bytes > smallBytesMax ? session.lanes.large : session.lanes.small;
+    let stage: "waiting" | "sent" | "answered" = "waiting";
+    session.add(pending);
     try {
-      if (lane.waiting.size === 0 && !lane.isFull && this.#hasBytesFor(lane, command)) this.#count(lane, command, 1);
-      else await this.#wait(lane, pending, deadline);
-      isSent = true;
-      return await send(lane.name, deadline);
+      if (!lane.queue.trySend(lane, bytes, pending.arrivedMs)) await waitIn(lane, command, deadlines.wait);
+      stage = "sent";
+      const answer = await send(session.name, deadlines.answer);
+      if (!deadlines.answer.aborted) stage = "answered";
+      return answer;
     } catch (error) {
-      const isLate = error instanceof CommandError && error.why === "cancelled" && deadline.aborted;
+      const isLate = error instanceof CommandError && error.why === "cancelled" && deadlines.answer.aborted;
       throw isLate ? new CommandError("timeout", error.happened) : error;
     } finally {
-      lane.remove(pending);
-      if (lanes.every(({ pending }) => pending.size === 0)) this.#lanes[command.kind].delete(command.principal);
-      if (isSent) this.#count(lane, command, -1);
-      this.#admitAfter(lane);
+      const nowMs = performance.now();
+      session.remove(pending);
+      if (sessions.every(({ pending }) => pending.size === 0)) this.#kinds[kind].sessions.delete(principal);
+      if (stage !== "waiting") lane.queue.release(lane, bytes);
+      if (stage === "answered") lane.queue.budget.onCommitted(bytes, nowMs);
+      session.advance(nowMs);
     }
   }
 
-  #lanesOf({ kind, principal }: GatedCommand): readonly Lane[] {
-    let lanes = this.#lanes[kind].get(principal);
-    if (lanes === undefined) {
-      const { sessionsMax } = limitsByKind[kind];
-      lanes = Array.from({ length: sessionsMax }, (_, at) => new Lane(`${kind} ${at} ${principal}`, kind));
-      this.#lanes[kind].set(principal, lanes);
+  #sessionsOf({ kind, principal }: GatedCommand): readonly Session[] {
+    const { queues, sessions } = this.#kinds[kind];
+    let own = sessions.get(principal);
+    if (own === undefined) {
+      const { sessionsMax, commandsMax } = limitsByKind[kind];
+      own = Array.from(
+        { length: sessionsMax },
+        (_, at) => new Session(`${kind} ${at} ${principal}`, commandsMax, queues),
+      );
+      sessions.set(principal, own);
     }
-    return lanes;
+    return own;
   }
 
-  #deadlineAt(nowMs: number): AbortSignal {
-    if (this.#deadline === null || nowMs > this.#deadline.sharedUntilMs) {
-      const controller = new AbortController();
-      setTimeout(() => controller.abort(), this.#timeoutMs + deadlineStepMs).unref();
-      this.#deadline = { signal: controller.signal, sharedUntilMs: nowMs + deadlineStepMs };
-    }
-    return this.#deadline.signal;
-  }
-
-  #hasBytesFor(lane: Lane, { bytes }: GatedCommand): boolean {
-    return this.#sentBytes < sentBytesMax || lane.sentBytes + bytes <= reservedBytes;
-  }
-
-  #count(lane: Lane, { bytes }: GatedCommand, sign: 1 | -1): void {
-    lane.sentCommands += sign;
-    lane.sentBytes += sign * bytes;
-    this.#sentBytes += sign * bytes;
-  }
-
-  /** The command is counted as sent when this resolves. */
-  #wait(lane: Lane, pending: Pending, deadline: AbortSignal): Promise<void> {
-    const { connection, onCancel } = pending.command;
-    const withdrawals: (() => void)[] = [];
-    return new Promise<void>((resolve, reject) => {
-      const drop = (): void => {
-        if (pending.admit === null) return;
-        pending.admit = null;
-        lane.dequeue(pending);
-        reject(new CommandError("cancelled", "no"));
+  #deadlinesAt(nowMs: number): Deadlines {
+    if (this.#deadlines === null || nowMs > this.#deadlines.sharedUntilMs)
+      this.#deadlines = {
+        wait: abortedAfter(waitShare * this.#timeoutMs + deadlineStepMs),
+        answer: abortedAfter(this.#timeoutMs + deadlineStepMs),
+        sharedUntilMs: nowMs + deadlineStepMs,
       };
-      pending.admit = resolve;
-      lane.waiting.set(connection, (lane.waiting.get(connection) ?? new Set()).add(pending));
-      withdrawals.push(onCancel(drop), onAbort(deadline, drop));
-      this.#admit(lane);
-    }).finally(() => {
-      for (const withdraw of withdrawals) withdraw();
-    });
-  }
-
-  /** Lanes that have waited for the shared bytes come first. */
-  #admitAfter(lane: Lane): void {
-    for (const starved of this.#starved) {
-      if (this.#sentBytes >= sentBytesMax) break;
-      this.#starved.delete(starved);
-      this.#admit(starved);
-    }
-    this.#admit(lane);
-  }
-
-  #admit(lane: Lane): void {
-    while (lane.waiting.size > 0 && !lane.isFull) {
-      const [queue] = lane.waiting.values();
-      const pending = queue!.values().next().value!;
-      if (!this.#hasBytesFor(lane, pending.command)) return void this.#starved.add(lane);
-      const admit = pending.admit!;
-      pending.admit = null;
-      lane.dequeue(pending);
-      this.#count(lane, pending.command, 1);
-      admit();
-    }
+    return this.#deadlines;
   }
 }

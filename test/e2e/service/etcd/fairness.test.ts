@@ -1,4 +1,6 @@
 import { expect, it } from "vitest";
+import { frameOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
+import { codecOf } from "../../../../src/server/frontends/etcd/schema/codec.ts";
 import { EtcdClient, etcdMetricsAt, etcdUrlIn } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 
@@ -32,6 +34,27 @@ it("serves another connection of the same user before a throttled backlog, and d
   await other.call("Put", { key: large });
   await expect.poll(() => ended, { timeout: 10_000 }).toBe(1_100);
   expect((await other.call("Range", { key: last })).kvs).toEqual([]);
+});
+
+it("serves small calls beside paused uploads, and large ones beside stalled uploads", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  using stalled = EtcdClient.of(local.cluster);
+  using other = EtcdClient.of(local.cluster);
+  const metrics = () => etcdMetricsAt(etcdUrlIn(local.cluster));
+  const value = Buffer.alloc(1024 * 1024);
+  const incomplete = frameOf(codecOf("PutRequest"), { key, value }).subarray(0, -1);
+  // Their windows together are far larger than that of their connection.
+  const calls = Array.from({ length: 200 }, () => stalled.open("Put"));
+  let uploaded = 0;
+  for (const { stream } of calls) stream.write(incomplete, () => uploaded++);
+  await stalled.call("Put", { key });
+  await other.call("Put", { key, value });
+  expect(uploaded).toBeLessThan(calls.length);
+  // An upload that has lost its turn still succeeds.
+  calls[0]!.stream.end(Buffer.of(0));
+  expect(await calls[0]!.next()).toHaveProperty("header");
+  for (const call of calls) call.cancel();
+  await expect.poll(metrics).toMatchObject({ calls_pending: 1, pending_bytes: 0 });
 });
 
 it("answers more ranges at once than may wait on connections of their own", async () => {

@@ -1,9 +1,16 @@
 import { once } from "node:events";
 import { connect } from "node:net";
+import { dirname } from "node:path";
 import { text } from "node:stream/consumers";
-import { expect, it } from "vitest";
-import { prefixOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
+import { setTimeout as sleep } from "node:timers/promises";
+import { expect, it, onTestFinished } from "vitest";
+import { type CertificateFiles, issueCertificates } from "../../../../src/host/index.ts";
+import { frameOf, prefixOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
+import { codecOf } from "../../../../src/server/frontends/etcd/schema/codec.ts";
+import { configureEtcd } from "../../../../src/server/local-cluster/local-etcd.ts";
+import { readClusterFile } from "../../../../src/wire/index.ts";
 import { EtcdClient, etcdMetricsAt, etcdUrlIn } from "../../../support/etcd-client.ts";
+import { ReplicaProcesses } from "../../processes/replica-processes.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 
 const key = Buffer.from("a");
@@ -49,6 +56,53 @@ it("sends only a few large writes without a majority, and reports the others as 
   const codes = await Promise.all(puts);
   expect(codes.filter((code) => code === 14).length).toBeGreaterThanOrEqual(20);
   expect(codes.filter((code) => code !== 14 && code !== 2)).toEqual([]);
+});
+
+it("keeps leases alive while 16 callers each keep 48 writes of 1 MiB pending", async () => {
+  await using replicas = await ReplicaProcesses.start({}, 3, { later: [0, 1, 2] });
+  const { cluster } = replicas;
+  await configureEtcd(cluster, "tls");
+  const directory = dirname((readClusterFile(cluster.clusterFile).security as CertificateFiles).authorityFile);
+  const names = Array.from({ length: 16 }, (_, at) => `writer-${at}`);
+  const { clients } = await issueCertificates({ cluster: "test", directory, members: [], clients: names });
+  await Promise.all([0, 1, 2].map((id) => replicas.startOne(id)));
+  using holder = EtcdClient.of(cluster);
+  await holder.call("Put", { key });
+  const writers = names.map((name) => EtcdClient.of(cluster, 0, clients.get(name)));
+  onTestFinished(() => {
+    for (const writer of writers) writer[Symbol.dispose]();
+  });
+  // The writers share one frame. Encoding 768 of them would stall the holder, which runs in this process too.
+  const frame = frameOf(codecOf("PutRequest"), { key, value: Buffer.alloc(2 ** 20) });
+  const written = writers.map(() => 0);
+  let isOver = false;
+  const write = async (at: number): Promise<void> => {
+    while (!isOver) {
+      const call = writers[at]!.open("Put");
+      call.stream.end(frame);
+      if ((await call.next().catch(() => null)) !== null) written[at]!++;
+      call.cancel();
+    }
+  };
+  const keepAlive = async (): Promise<boolean> => {
+    const { ID } = await holder.call("LeaseGrant", { TTL: 3 });
+    const renewals = holder.open("LeaseKeepAlive");
+    for (let round = 0; round < 30; round++) {
+      await sleep(500);
+      if ((await renewals.send({ ID }).next())!.TTL.isZero()) return false;
+    }
+    return true;
+  };
+  const kept = Promise.all([keepAlive(), keepAlive(), keepAlive()]).finally(() => {
+    isOver = true;
+  });
+  const putSmall = async (): Promise<void> => {
+    while (!isOver) await Promise.all([holder.call("Put", { key }), sleep(100)]);
+  };
+  await holder.call("Put", { key });
+  for (let at = 0; at < 16 * 48; at++) void write(at % 16);
+  expect((await Promise.all([kept, putSmall()]))[0]).toEqual([true, true, true]);
+  expect(written).not.toContain(0);
 });
 
 it("ends idle connections and slow requests, but not a quiet watch", async () => {

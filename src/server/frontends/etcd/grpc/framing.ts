@@ -60,6 +60,11 @@ export class FrameReader {
     this.#bytesMax = bytesMax;
   }
 
+  /** The size of the incomplete message with its prefix, as far as `next` has seen. */
+  get neededBytes(): number {
+    return this.#neededBytes;
+  }
+
   add(chunk: Buffer): void {
     this.#chunks.push(chunk);
     this.bytes += chunk.length;

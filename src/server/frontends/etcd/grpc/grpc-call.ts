@@ -3,11 +3,12 @@ import type { Call } from "../call.ts";
 import { type CallHead, type Dispatcher, messageBytesMax } from "../dispatcher.ts";
 import { decodeRequest } from "../schema/codec.ts";
 import { codes, Status, statusOf } from "../statuses.ts";
-import { StreamInput } from "../stream-input.ts";
+import { StreamInput, streamWindowBytes } from "../stream-input.ts";
 import { StreamOutput } from "../stream-output.ts";
 import { deadlineExceeded, idleMsMax, tooSlow } from "../timeouts.ts";
 import { encodingOf, FrameReader, frameOf, prefixOf } from "./framing.ts";
 import type { Route } from "./routes.ts";
+import type { Upload, UploadTurns } from "./upload-turns.ts";
 
 const responseHeaders = { ":status": 200, "content-type": "application/grpc" };
 const withTrailers = { waitForTrailers: true, sendDate: false };
@@ -47,6 +48,11 @@ export class GrpcCall {
   readonly #dispatcher: Dispatcher;
   readonly #call: Call;
   readonly #reader = new FrameReader(messageBytesMax);
+  readonly #uploads: UploadTurns;
+  /** Set if the request needs a turn. */
+  #upload: Upload | null = null;
+  /** Aborts the call if its request is too slow. */
+  #late: NodeJS.Timeout | undefined;
   #output: StreamOutput | undefined;
   #request: object | null = null;
   /** The bytes of `#reader` that the call holds. */
@@ -56,11 +62,12 @@ export class GrpcCall {
   #isFinished = false;
 
   /** @throws Status if there are too many calls. */
-  constructor(stream: ServerHttp2Stream, route: Route, head: CallHead, dispatcher: Dispatcher) {
+  constructor(stream: ServerHttp2Stream, route: Route, head: CallHead, dispatcher: Dispatcher, uploads: UploadTurns) {
     this.#stream = stream;
     this.#route = route;
     this.#head = head;
     this.#dispatcher = dispatcher;
+    this.#uploads = uploads;
     this.#call = dispatcher.begin(stream.session ?? stream, (status) => this.#abort(status));
   }
 
@@ -69,12 +76,29 @@ export class GrpcCall {
     stream.on("close", () => this.#end());
     if (timeoutMs !== undefined) this.#call.abortAfter(timeoutMs + deadlineGraceMs, deadlineExceeded);
     if (this.#route.kind === "duplex") return this.#runStreaming(this.#requests(new StreamInput(stream, this.#call)));
-    stream.on("data", (chunk: Buffer) => this.#onData(chunk));
-    const late = this.#call.abortAfter(idleMsMax, tooSlow);
+    stream.on("data", (chunk: Buffer) => {
+      this.#onData(chunk);
+      // A smaller request arrives even on a paused stream.
+      if (this.#reader.neededBytes > streamWindowBytes && this.#upload === null) this.#awaitTurn(timeoutMs);
+    });
+    this.#late = this.#call.abortAfter(idleMsMax, tooSlow);
     stream.on("end", () => {
-      clearTimeout(late);
+      clearTimeout(this.#late);
       this.#onRequest();
     });
+  }
+
+  #awaitTurn(timeoutMs: number | undefined): void {
+    if (!this.#isOpen) return;
+    const start = (): void => {
+      this.#late = this.#call.abortAfter(idleMsMax, tooSlow);
+      this.#stream.resume();
+    };
+    clearTimeout(this.#late);
+    // After a reset without an error, Node closes a stream only when its data has been read.
+    this.#stream.pause().once("aborted", () => this.#stream.resume());
+    this.#upload = { call: this.#call, bytes: this.#reader.neededBytes, timeoutMs, start };
+    this.#uploads.add(this.#upload);
   }
 
   get #isOpen(): boolean {
@@ -123,6 +147,7 @@ export class GrpcCall {
     if (!this.#isOpen) return;
     if (request === null) return this.#finish(this.#reader.bytes > 0 ? incomplete : notOneMessage);
     if (this.#reader.bytes > 0) return this.#finish(notOneMessage);
+    if (this.#upload !== null) this.#uploads.onUploaded(this.#upload);
     if (this.#route.kind === "stream") return this.#runStreaming(request);
     this.#dispatcher
       .unary(this.#head, request, this.#call, (piece) => this.#addPiece(piece))
@@ -159,6 +184,7 @@ export class GrpcCall {
   }
 
   #answer(response: object): void {
+    if (this.#upload !== null) this.#uploads.end(this.#upload);
     if (this.#pieces !== null) this.#addPiece(response);
     if (!this.#isOpen) return;
     const stream = this.#stream;

@@ -101,6 +101,9 @@ export class GrpcClientCall<Name extends MethodName> {
   }
 }
 
+/** In megabytes. Requests that wait for their turn count, and beyond it Node resets the streams of responses. */
+const maxSessionMemory = 1_024;
+
 /** Opens an HTTP/2 connection. Its calls report its failures. */
 export const connectGrpc = (url: string, tls: ConnectionOptions = {}): ClientHttp2Session =>
-  connect(url, tls).on("error", () => undefined);
+  connect(url, { maxSessionMemory, ...tls }).on("error", () => undefined);

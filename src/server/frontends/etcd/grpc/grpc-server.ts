@@ -5,6 +5,7 @@ import { codes, Status, statusOf } from "../statuses.ts";
 import { timeoutMsOf } from "../timeouts.ts";
 import { GrpcCall, refuseStream } from "./grpc-call.ts";
 import { routes } from "./routes.ts";
+import type { UploadTurns } from "./upload-turns.ts";
 
 export const isGrpc = (headers: IncomingHttpHeaders): boolean => {
   const type = headers["content-type"];
@@ -14,6 +15,7 @@ export const isGrpc = (headers: IncomingHttpHeaders): boolean => {
 /** Serves a stream for which `isGrpc` holds. */
 export const serveGrpc = (
   dispatcher: Dispatcher,
+  uploads: UploadTurns,
   stream: ServerHttp2Stream,
   headers: IncomingHttpHeaders,
   certificate: X509Certificate | null,
@@ -25,7 +27,7 @@ export const serveGrpc = (
   const head = { method: route.method, certificate, token, requiresLeader: headers["hasleader"] === "true" };
   try {
     const timeoutMs = timeoutMsOf(headers);
-    new GrpcCall(stream, route, head, dispatcher).start(timeoutMs);
+    new GrpcCall(stream, route, head, dispatcher, uploads).start(timeoutMs);
   } catch (error) {
     refuseStream(stream, statusOf(error));
   }
