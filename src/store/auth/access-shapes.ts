@@ -37,6 +37,7 @@ export const isAccessCommand = fieldsOf<AccessCommand>({
     "revoke certificate": { serial },
     "reinstate certificate": { serial },
     "keep token": { digest },
+    "renew token": { digest },
   }),
 }) as (value: unknown) => value is AccessCommand;
 

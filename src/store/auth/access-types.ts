@@ -32,8 +32,10 @@ export type AccessChange =
   | { readonly kind: "revoke permission"; readonly role: string; readonly key: Bytes; readonly end: Bytes }
   | { readonly kind: "revoke certificate"; readonly serial: string }
   | { readonly kind: "reinstate certificate"; readonly serial: string }
-  /** Issues or renews a token for the sender, who has shown its password. The store keeps only the token's digest. */
-  | { readonly kind: "keep token"; readonly digest: string };
+  /** Issues a token for the sender, who has shown its password. The store keeps only the token's digest. */
+  | { readonly kind: "keep token"; readonly digest: string }
+  /** Its sender has shown only the token, perhaps to a replica that lags. So it is refused once the token has ended. */
+  | { readonly kind: "renew token"; readonly digest: string };
 
 export type AccessQuestion =
   | { readonly kind: "status" }

@@ -15,6 +15,15 @@ import { withToken } from "./token-table.ts";
 
 type Why = AccessRefused["why"];
 
+const liveToken = ({ rules, tokens }: Access, digest: string, nowMs: number): AccessFacts["token"]["token"] => {
+  const token = rowOf(tokens.byDigest, digest);
+  if (token === undefined || token.expiryMs <= nowMs) return null;
+  const { user, passwordId, expiryMs } = token;
+  const password = rowOf(rules.users, user)?.password ?? null;
+  if (password === null || passwordIdOf(password) !== passwordId) return null;
+  return { user, passwordId, remainingMs: expiryMs - nowMs };
+};
+
 const keepToken = ({ rules, tokens }: Access, digest: string, rights: Rights, nowMs: number): Access | Why => {
   const { refusal, credentials } = rights;
   if (!rules.isEnabled) return "not enabled";
@@ -33,7 +42,9 @@ export const changedAccess = (
   nowMs: number,
   meter?: { spent: number },
 ): Access | Why => {
-  if (change.kind === "keep token") return keepToken(access, change.digest, rights, nowMs);
+  if (change.kind === "renew token" && liveToken(access, change.digest, nowMs) === null) return "authentication failed";
+  if (change.kind === "keep token" || change.kind === "renew token")
+    return keepToken(access, change.digest, rights, nowMs);
   const before = access.rules;
   if (before.isEnabled && !rights.isRoot) return rights.refusal ?? "permission denied";
   if (change.kind === "enable" && rights.credentials.origin !== "tls") return "needs tls";
@@ -60,15 +71,6 @@ export const questionRefusal = ({ rules }: Access, question: AccessQuestion, rig
     return rights.credentials.origin === "replica" ? null : "permission denied";
   if (!rules.isEnabled || question.kind === "status") return null;
   return rights.refusal ?? (mayAsk(question, rights) ? null : "permission denied");
-};
-
-const liveToken = ({ rules, tokens }: Access, digest: string, nowMs: number): AccessFacts["token"]["token"] => {
-  const token = rowOf(tokens.byDigest, digest);
-  if (token === undefined || token.expiryMs <= nowMs) return null;
-  const { user, passwordId, expiryMs } = token;
-  const password = rowOf(rules.users, user)?.password ?? null;
-  if (password === null || passwordIdOf(password) !== passwordId) return null;
-  return { user, passwordId, remainingMs: expiryMs - nowMs };
 };
 
 const namesIn = ({ byName }: Rows<unknown>): readonly string[] => entriesOf(byName).map(([name]) => name);

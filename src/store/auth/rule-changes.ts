@@ -4,7 +4,7 @@ import { type Rules, rowOf, type User, withRows } from "./access-state.ts";
 import { type AccessChange, type ManagementRefusal, operatorRole, type Permission, root } from "./access-types.ts";
 import { entriesOf } from "./sorted-map.ts";
 
-type RuleChange = Exclude<AccessChange, { readonly kind: "keep token" }>;
+type RuleChange = Exclude<AccessChange, { readonly kind: "keep token" | "renew token" }>;
 
 /** The new rules, or the same object if nothing changes. */
 type Outcome = Rules | ManagementRefusal;

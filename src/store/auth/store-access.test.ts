@@ -50,12 +50,26 @@ it("keeps a token for its time to live after the last renewal, and while its pas
     { why: "permission denied" },
   ]);
   store.passTime(accessLimits.tokenTtlMs - 1);
-  keep(2);
+  change(store, { kind: "renew token", digest: digestOf(2) }, as("a/b", "a"));
   expect(tokenOf(store, 1)).toMatchObject({ user: "a/b", remainingMs: 1 });
   store.passTime(accessLimits.tokenTtlMs);
   expect([tokenOf(store, 1), tokenOf(store, 2)]).toMatchObject([null, { user: "a/b" }]);
   change(store, { kind: "set password", user: "a/b", password: hashWith("b") });
   expect(tokenOf(store, 2)).toBeNull();
+});
+
+it.each<[string, (store: HostedStore) => unknown]>([
+  ["has expired", (store) => store.passTime(accessLimits.tokenTtlMs)],
+  ["a restore has ended", (store) => store.machine.afterRestore!(store.state, 0)],
+  ["disabling has ended", (store) => [change(store, { kind: "disable" }), change(store, { kind: "enable" })]],
+])("does not renew a token that %s", (_how, end) => {
+  const store = secured();
+  change(store, { kind: "keep token", digest: digestOf(1) }, as("a/b", "a"));
+  const renew = (by = as("a/b", "a")) => change(store, { kind: "renew token", digest: digestOf(1) }, by);
+  expect([renew(), renew(as("root", "r"))]).toMatchObject([{ kind: "access" }, { why: "permission denied" }]);
+  end(store);
+  expect(renew()).toMatchObject({ why: "authentication failed" });
+  expect(tokenOf(store, 1)).toBeNull();
 });
 
 it("ends all tokens at a restore, and keeps the users", () => {

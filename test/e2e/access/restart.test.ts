@@ -104,3 +104,21 @@ it("still serves serializable reads and snapshots in a cluster without users", a
   using etcd = EtcdClient.of(local.cluster);
   expect((await etcd.call("MemberList", {})).members).toHaveLength(3);
 }, 120_000);
+
+it("without a majority, accepts a token for local reads only", async () => {
+  await using cluster = await SecuredCluster.start();
+  const { local } = cluster;
+  const key = Buffer.from("app/a");
+  const follower = await cluster.withRole("follower");
+  using etcd = EtcdClient.of(local.cluster, follower, cluster.filesOf("stranger"));
+  const { token } = await etcd.call("Authenticate", { name: "writer", password });
+  await etcd.call("Range", { key, serializable: true }, { token });
+  const others = [0, 1, 2].filter((id) => id !== follower);
+  for (const id of others) await local.stopOne(id);
+  await etcd.call("Range", { key, serializable: true }, { token });
+  await etcd.call("Status", {}, { token });
+  // Only the check of the token keeps this write from being sent, and its outcome from being unknown.
+  await expect(etcd.call("RoleAdd", { name: "a" }, { token, "grpc-timeout": "50m" })).rejects.toMatchObject({
+    code: 4,
+  });
+}, 120_000);

@@ -282,6 +282,7 @@ const changes: { readonly [Change in AccessChange as Change["kind"]]: readonly [
     "revoke certificate": [{ serial: "A1" }],
     "reinstate certificate": [{ serial: "A1" }],
     "keep token": [{ digest: "d".repeat(43) }],
+    "renew token": [{ digest: "e".repeat(43) }],
   };
 
 const questions: {
@@ -306,7 +307,8 @@ const accessRows: readonly Row[] = [
   ...Object.entries(changes).map(
     ([kind, [fields, etcd]]): Row => ({
       name: kind === "enable" ? "enable access control" : kind,
-      needs: [kind === "keep token" ? "password" : "root"],
+      // The renewed token was never issued, so no client may renew it.
+      needs: [kind === "keep token" ? "password" : kind === "renew token" ? "replica" : "root"],
       native: { command: { kind: "access", change: { kind, ...fields } } },
       ...(etcd && { etcd }),
     }),

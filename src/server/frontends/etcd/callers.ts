@@ -1,9 +1,11 @@
 import type { X509Certificate } from "node:crypto";
 import { serialOf, wrongLogin } from "../../../store/auth/principal.ts";
 import type { Caller } from "../../requests/caller.ts";
+import { anonymous } from "./backend/backend.ts";
+import { consistencyOfCall } from "./call-effects.ts";
 import type { MethodName } from "./schema/methods.ts";
 import { statusOfRefusal } from "./statuses.ts";
-import type { Tokens } from "./tokens.ts";
+import type { Tokens, Verdict } from "./tokens.ts";
 
 /** What a call presents. The listener has verified the certificate. */
 export interface Credentials {
@@ -11,7 +13,14 @@ export interface Credentials {
   readonly token: string | undefined;
 }
 
-const anonymous: Caller = { identity: { kind: "anonymous" }, frontEnd: "etcd" };
+/** @throws Status. */
+const withToken = (caller: Caller, verdict: Verdict, method: MethodName): Caller => {
+  if (verdict === "not needed") return caller;
+  if (verdict !== "invalid") return { ...caller, login: verdict };
+  // etcd refuses each watch instead of their stream. Go's client then fetches a new token.
+  if (method === "Watch") return { ...caller, login: wrongLogin };
+  throw statusOfRefusal({ why: "authentication failed" });
+};
 
 /** Like Go, it takes the last of several. */
 const commonNameOf = (certificate: X509Certificate): string =>
@@ -29,20 +38,13 @@ export class Callers {
   }
 
   /** A stream keeps its caller when the token expires, but not when the password changes. @throws Status. */
-  identify({ certificate, token, method }: Credentials & { readonly method: MethodName }): Caller | Promise<Caller> {
+  identify({ certificate, token }: Credentials, method: MethodName, request: object): Caller | Promise<Caller> {
     const caller = certificate === null ? anonymous : this.#holderOf(certificate);
     // Clients send their old token when they ask for a new one.
     if (token === undefined || method === "Authenticate") return caller;
-    const bare = token.replace(/^Bearer /, "");
-    const known = this.#tokens.known(bare);
-    if (known !== undefined) return { ...caller, login: known };
-    return this.#tokens.check(bare).then((login) => {
-      if (login === "not needed") return caller;
-      if (login !== "invalid") return { ...caller, login };
-      // etcd refuses each watch instead of their stream. Go's client then fetches a new token.
-      if (method === "Watch") return { ...caller, login: wrongLogin };
-      throw statusOfRefusal({ why: "authentication failed" });
-    });
+    const verdict = this.#tokens.check(token.replace(/^Bearer /, ""), consistencyOfCall(method, request));
+    if (verdict instanceof Promise) return verdict.then((found) => withToken(caller, found, method));
+    return withToken(caller, verdict, method);
   }
 
   /** Never a member, whatever else it says: its authority may not be the cluster's. */

@@ -1,6 +1,7 @@
 import type { EtcdMetrics } from "../../admin/metrics.ts";
 import type { LocalReplica } from "./backend/local-replica.ts";
 import { Call } from "./call.ts";
+import { writesUntracked } from "./call-effects.ts";
 import { CallMemory } from "./call-memory.ts";
 import type { Callers, Credentials } from "./callers.ts";
 import { RequestPacer } from "./request-pacer.ts";
@@ -15,9 +16,6 @@ const callsMax = 50_000;
 /** The rest is kept for connections with few calls. */
 const crowdedCalls = 0.8 * callsMax;
 const heldBytesMax = 512 * 1024 * 1024;
-
-/** These methods write at most one command, and `Backend` sets `mayHaveWritten` when it sends that. */
-const tracksWrites: ReadonlySet<MethodName> = new Set(["Range", "Put", "DeleteRange", "Txn"]);
 
 /** What a transport has read from the headers of a call. */
 export interface CallHead extends Credentials {
@@ -81,27 +79,27 @@ export class Dispatcher {
 
   /** Rejects with something for `statusOf`. */
   async unary(head: CallHead, request: object, call: Call, addPiece: (piece: object) => void): Promise<object> {
-    const admitted = this.#admit(head, call);
+    const admitted = this.#admit(head, request, call);
     if (admitted !== undefined) await admitted;
-    call.mayHaveWritten = !tracksWrites.has(head.method);
+    call.mayHaveWritten = writesUntracked(head.method);
     call.outlivesRemoval = head.method === "MemberRemove";
     return await (this.#service[head.method] as UnaryMethod<object, object>)(request, call, addPiece);
   }
 
   /** `input` is the request of a `stream`, or the requests of a `duplex`. */
   async streaming(head: CallHead, input: object, output: Output<object>, call: Call): Promise<void> {
-    await this.#admit(head, call);
+    await this.#admit(head, input, call);
     if (head.requiresLeader) call.onEnd(this.#replica.onLeaderless(() => call.abort(noLeader)));
     const paced = Symbol.asyncIterator in input ? this.#pacer.pace(input as AsyncIterable<object>) : input;
     await (this.#service[head.method] as StreamingMethod<object, object>)(paced, output, call);
   }
 
   /** Returns no promise if the caller is known already, as for most calls. */
-  #admit(head: CallHead, call: Call): Promise<void> | undefined {
+  #admit(head: CallHead, request: object, call: Call): Promise<void> | undefined {
     if (this.#isRemoved()) throw removed;
     if (this.#service[head.method] === undefined) throw ownStatus("unimplemented", `${head.method} is not offered`);
     if (head.requiresLeader && !this.#replica.hasLeader) throw noLeader;
-    const caller = this.#callers.identify(head);
+    const caller = this.#callers.identify(head, head.method, request);
     if (caller instanceof Promise)
       return caller.then((known) => {
         if (call.isOver) throw canceled;

@@ -81,6 +81,11 @@ export class EtcdFrontEnd {
     return this.#dispatcher.metrics;
   }
 
+  /** The replica is running. */
+  start(): void {
+    void this.#backend.catchUp();
+  }
+
   accept(socket: Socket, protocol: "h2" | "http/1.1", certificate: X509Certificate | null): void {
     if (this.#isClosed || socket.destroyed) socket.destroy();
     else if (protocol === "h2") this.#acceptHttp2(socket, certificate);

@@ -1,25 +1,33 @@
 import { createHash, randomBytes } from "node:crypto";
+import type { Consistency } from "../../../replication/index.ts";
 import { accessLimits, type Login } from "../../../store/auth/access-types.ts";
 import { replicaPrincipal } from "../../../store/auth/principal.ts";
 import type { Caller } from "../../requests/caller.ts";
 import { changeAccess } from "./backend/access.ts";
-import type { Backend } from "./backend/backend.ts";
+import { anonymous, type Backend, probe } from "./backend/backend.ts";
 import { noLeader } from "./statuses.ts";
 
-/** How long a valid token is not looked up again. That delays only its expiry: the store checks rights and password. */
+/** How long the look-up of a valid token serves further calls. The store checks rights and password for each call. */
 const knownMs = 1_000;
 
-type Verdict = Login | "invalid" | "not needed";
+export type Verdict = Login | "invalid" | "not needed";
+
+interface Check {
+  /** The verdict may be as old as this. A timer alone would not do, since a paused process runs it late. */
+  readonly startedMs: number;
+  verdict: Verdict | Promise<Verdict>;
+}
 
 const digestOf = (token: string): string => createHash("sha256").update(token).digest("base64url");
 
 /** A token is 256 random bits. The log has its digest, so it works at every replica, but can't be read from a disk. */
 export class Tokens {
   readonly #backend: Backend;
-  /** The store limits the number of valid tokens. */
-  readonly #known = new Map<string, Login>();
-  /** The dispatcher limits the number of calls that wait here. */
-  readonly #checks = new Map<string, Promise<Verdict>>();
+  /** The store limits the number of valid tokens, and the dispatcher that of the calls that wait here. */
+  readonly #checks: Readonly<Record<Consistency, Map<string, Check>>> = {
+    linearizable: new Map(),
+    serializable: new Map(),
+  };
   readonly #renewing = new Set<string>();
 
   constructor(backend: Backend) {
@@ -35,32 +43,41 @@ export class Tokens {
     };
   }
 
-  /** The user of a token that was found valid a moment ago. */
-  known(token: string): Login | undefined {
-    return this.#known.get(token);
+  /**
+   * A replica that lags may still have a token that has ended. So only a call that reads that same state may ask for
+   * `serializable`. An invalid token costs reads, but neither a log entry nor a session. @throws Status.
+   */
+  check(token: string, consistency: Consistency): Verdict | Promise<Verdict> {
+    const checks = this.#checks[consistency];
+    const nowMs = performance.now();
+    const recent = checks.get(token);
+    if (recent !== undefined && nowMs - recent.startedMs < knownMs) return recent.verdict;
+    const verdict = this.#lookUp(digestOf(token), consistency);
+    const check: Check = { startedMs: nowMs, verdict };
+    checks.set(token, check);
+    const forget = (): unknown => checks.get(token) === check && checks.delete(token);
+    verdict.then((found) => {
+      check.verdict = found;
+      if (typeof found === "string") forget();
+      else setTimeout(forget, knownMs).unref();
+    }, forget);
+    return verdict;
   }
 
-  /** An invalid token costs two reads, and neither a log entry nor a session. @throws Status. */
-  check(token: string): Promise<Verdict> {
-    const check = this.#checks.get(token) ?? this.#lookUp(token).finally(() => this.#checks.delete(token));
-    this.#checks.set(token, check);
-    return check;
-  }
-
-  async #lookUp(token: string): Promise<Verdict> {
-    const question = { kind: "token", digest: digestOf(token) } as const;
+  async #lookUp(digest: string, consistency: Consistency): Promise<Verdict> {
+    // After this read, the local state has every change that was committed before the call. It outlasts an election.
+    if (consistency === "linearizable") await this.#backend.query(probe, consistency, { caller: anonymous });
     const { questions } = this.#backend.options.handler;
-    const local = await questions.ask(question, replicaPrincipal, "serializable");
-    const isFound = local?.kind === "access" && local.token !== null;
-    // Another replica may have issued it just now.
-    const result = isFound ? local : await questions.ask(question, replicaPrincipal, "linearizable");
-    if (result === null && (local?.kind !== "access" || local.isEnabled)) throw noLeader;
-    if (result?.kind !== "access" || !result.isEnabled) return "not needed";
-    if (result.token === null) return "invalid";
+    const result = await questions.ask({ kind: "token", digest }, replicaPrincipal, "serializable");
+    if (result !== null && (result.kind !== "access" || !result.isEnabled)) return "not needed";
+    if (result?.token == null) {
+      // Another replica may have issued it just now.
+      if (consistency === "serializable") return this.#lookUp(digest, "linearizable");
+      if (result === null) throw noLeader;
+      return "invalid";
+    }
     const { remainingMs, ...login } = result.token;
-    this.#known.set(token, login);
-    setTimeout(() => this.#known.delete(token), knownMs).unref();
-    if (remainingMs < accessLimits.tokenTtlMs / 2) this.#renew(question.digest, login);
+    if (remainingMs < accessLimits.tokenTtlMs / 2) this.#renew(digest, login);
     return login;
   }
 
@@ -68,11 +85,7 @@ export class Tokens {
   #renew(digest: string, login: Login): void {
     if (this.#renewing.has(digest)) return;
     this.#renewing.add(digest);
-    changeAccess(
-      this.#backend,
-      { kind: "keep token", digest },
-      { identity: { kind: "anonymous" }, frontEnd: "etcd", login },
-    )
+    changeAccess(this.#backend, { kind: "renew token", digest }, { ...anonymous, login })
       // The next use tries again.
       .catch(() => undefined)
       .finally(() => this.#renewing.delete(digest));

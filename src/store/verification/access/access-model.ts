@@ -48,6 +48,7 @@ export const afterChange = (rules: ModelRules, change: AccessChange): ModelRules
     "reinstate certificate": { revoked: revoked.filter((other) => other !== serial) },
     "set password": {},
     "keep token": {},
+    "renew token": {},
   };
   return { ...rules, ...effects[kind] };
 };

@@ -1,4 +1,7 @@
+import Long from "long";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { LockQueue } from "../../../../src/server/frontends/etcd/services/lock-queue.ts";
+import { timedOut } from "../../../../src/server/frontends/etcd/statuses.ts";
 import { EtcdClient } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 
@@ -117,4 +120,11 @@ it("when the leader stops, its waiters fail and those at other replicas keep the
   await staying.call("Unlock", { key });
   expect(text((await kept).key)).toBe("failover/33");
   expect(local.failures).toEqual([]);
+});
+
+it("a Lock that has joined the queue and then loses the majority does not get a code that clients retry", async () => {
+  const entry = { kind: "done", revision: 2, response: { kind: "transaction", succeeded: true, responses: [] } };
+  const backend = { execute: async () => entry, query: () => Promise.reject(timedOut) };
+  const queue = new LockQueue(backend as never, {} as never, Buffer.from("name"));
+  await expect(queue.acquire(Long.ONE)).rejects.toMatchObject({ code: 2, message: timedOut.message });
 });

@@ -89,7 +89,7 @@ it("a write whose outcome is unknown does not get a code that clients retry", as
   expect(await put).toMatchObject({ code: 2, message: "etcdserver: request timed out" });
 });
 
-it("a restarted replica reports no revision below one that it has reported before", async () => {
+it("a restarted replica reports its earlier revision, or that it has no leader", async () => {
   await using cluster = await LocalReplicas.start({ etcd: "plain" });
   const put = async () => {
     using before = EtcdClient.of(cluster.cluster);
@@ -101,6 +101,21 @@ it("a restarted replica reports no revision below one that it has reported befor
   await cluster.startOne(0);
   using after = EtcdClient.of(cluster.cluster);
   await expect(after.call("Status", {}, { "grpc-timeout": "50m" })).rejects.toThrow("deadline exceeded");
+  expect((await after.call("Status", {})).errors).toEqual(["etcdserver: no leader"]);
   await cluster.startOne(1);
-  expect((await after.call("Status", {})).header!.revision).toEqual(revision);
+  await expect.poll(() => cluster.servers.get(0)!.status().leader, { timeout: 30_000 }).not.toBeNull();
+  expect(await after.call("Status", {})).toMatchObject({ errors: [], header: { revision } });
+});
+
+it("a replica whose first call comes after the loss of the majority serves local reads, and times others out as reads", async () => {
+  await using cluster = await LocalReplicas.start({ etcd: "plain" });
+  using writer = EtcdClient.of(cluster.cluster, 1);
+  for (let at = 0; at < 50; at++) await writer.call("Put", { key: bytes("a") });
+  await expect.poll(() => cluster.servers.get(0)!.status().applied).toBeGreaterThan(50);
+  for (const id of [1, 2]) await cluster.stopOne(id);
+  using alone = EtcdClient.of(cluster.cluster);
+  expect((await alone.call("Range", { key: bytes("a"), serializable: true })).kvs).toHaveLength(1);
+  for (const method of ["LeaseTimeToLive", "LeaseLeases", "Alarm", "AuthStatus", "RoleList", "Leader"] as const)
+    await expect(alone.call(method, {}, { "grpc-timeout": "20m" }), method).rejects.toMatchObject({ code: 4 });
+  await expect(alone.call("RoleAdd", { name: "a" }, { "grpc-timeout": "20m" })).rejects.toMatchObject({ code: 2 });
 });

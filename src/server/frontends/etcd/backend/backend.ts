@@ -40,7 +40,10 @@ type StoreCalls = CheckedCalls<EtcdCommand, EtcdAnswer, EtcdQuery, EtcdResult>;
 
 /** The cheapest query. No lease has this id. */
 export const probe: EtcdQuery = { dialect: "etcd", kind: "lease", lease: 0, withKeys: false };
+/** It may send a probe, for which a refusal of the store is an answer too. */
+export const anonymous: Caller = { identity: { kind: "anonymous" }, frontEnd: "etcd" };
 const probePauseMs = 25;
+const catchUpPauseMs = 1_000;
 /** Further ranges first wait for a majority on their caller's shared connection, where waiting is cheap. */
 const waitingRangesMax = 64;
 
@@ -84,6 +87,12 @@ export class Backend {
       this.#probing = null;
     });
     await this.#probing;
+  }
+
+  /** Gets ready without a call, since the majority may be gone by the first one. */
+  async catchUp(): Promise<void> {
+    while (!this.#isReady && !this.#isClosed && !this.options.isRemoved())
+      await this.ready(anonymous).catch(() => sleep(catchUpPauseMs, undefined, { ref: false }));
   }
 
   /** Executes a command at most once, whichever replica leads. If `origin` is a call, its end drops an unsent command. */

@@ -1,6 +1,5 @@
 import type { Consistency } from "../../../../replication/index.ts";
-import type { Caller } from "../../../requests/caller.ts";
-import { type Backend, probe } from "../backend/backend.ts";
+import { anonymous, type Backend, probe } from "../backend/backend.ts";
 import { LocalReads } from "../backend/local-reads.ts";
 import { alarmsOf } from "../services/alarms.ts";
 import { canceled, noLeader, notUpgraded, removed, type Status } from "../statuses.ts";
@@ -15,9 +14,6 @@ export interface Page {
 
 /** Resolves to the reason of a failure, or to null. */
 type Check = () => Promise<string | null> | string | null;
-
-/** It needs no rights: a refusal of the store is an answer too. */
-const prober: Caller = { identity: { kind: "anonymous" }, frontEnd: "etcd" };
 
 const metricsType = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -89,7 +85,7 @@ export class HealthPages {
     if (options.isRemoved()) return removed.message;
     if (consistency === "linearizable" && !replica.hasLeader) return noLeader.message;
     if (consistency === "linearizable" && !options.isUpgraded()) return notUpgraded.message;
-    const reads = new LocalReads(options.handler, prober, () => undefined);
+    const reads = new LocalReads(options.handler, anonymous, () => undefined);
     const failure = await new Promise<Status | null>((resolve) =>
       reads.add({ query: probe, consistency, onPart: () => resolve(null), onFailure: resolve }),
     );

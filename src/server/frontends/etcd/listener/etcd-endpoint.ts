@@ -49,6 +49,7 @@ export class EtcdEndpoint {
   /** Returns the address with the actual port. @throws ListenError. */
   async listen(): Promise<Address> {
     const address = await this.listener.listen(this.#etcd.address);
+    this.#frontEnd.start();
     // The replica watches the cluster's certificates itself.
     if (this.#etcd.security?.kind === "tls") {
       this.#certificates.start();

@@ -3,16 +3,15 @@ import type { EtcdAnswer, EtcdOperation, EtcdQuery } from "../../../../store/etc
 import { keyValueLimits } from "../../../../store/index.ts";
 import type { Backend } from "../backend/backend.ts";
 import type { Call } from "../call.ts";
+import { consistencyOfCall } from "../call-effects.ts";
 import { countOf } from "../schema/integers.ts";
-import type { Decoded, Encodable } from "../schema/message-types.ts";
+import type { Encodable } from "../schema/message-types.ts";
 import type { Output, Service } from "../service.ts";
 import { accepted, codes, requestTooLarge, Status, statusOfRefusal } from "../statuses.ts";
 import { deleteOf, putOf, rangeOf, transactionOf } from "./kv-requests.ts";
 import { deleteResponseOf, keyValueOf, putResponseOf, rangeResponseOf, txnResponseOf } from "./kv-responses.ts";
 
 type RangeResponse = Encodable<"RangeResponse">;
-
-const consistencyOf = (isSerializable: boolean): Consistency => (isSerializable ? "serializable" : "linearizable");
 
 /** Makes a request one of etcd's dialect, without a copy. */
 const inDialect = <Request extends object>(request: Request): Request & { readonly dialect: "etcd" } => {
@@ -56,17 +55,13 @@ const isReadOnly = (operation: EtcdOperation): boolean =>
     ? operation.success.every(isReadOnly) && operation.failure.every(isReadOnly)
     : operation.kind === "range";
 
-const isSerializable = ({ success, failure }: Decoded<"TxnRequest">): boolean =>
-  success.length + failure.length > 0 &&
-  [...success, ...failure].every((operation) => operation.request_range?.serializable === true);
-
 const unordered = new Status(codes.unimplemented, "RangeStream does not support custom sort orders");
 const filtered = new Status(codes.unimplemented, "RangeStream does not support revision filters");
 
 export const kvService = (backend: Backend): Service => ({
   async Range(request, call, send) {
     const query = inDialect(rangeOf(request));
-    const consistency = consistencyOf(request.serializable);
+    const consistency = consistencyOfCall("Range", request);
     if (query.end !== undefined) return await readRange(backend, query, consistency, call, { send });
     const { revision, response } = accepted("done", await backend.query(query, consistency, call));
     return rangeResponseOf(backend.replica.header(revision), accepted("range", response));
@@ -78,7 +73,7 @@ export const kvService = (backend: Backend): Service => ({
     if (sort !== undefined) throw unordered;
     if ((modRevisionMin ?? modRevisionMax ?? createRevisionMin ?? createRevisionMax) !== undefined) throw filtered;
     const send = (piece: RangeResponse): void => output.send({ range_response: piece });
-    send(await readRange(backend, query, consistencyOf(request.serializable), call, { send, output }));
+    send(await readRange(backend, query, consistencyOfCall("RangeStream", request), call, { send, output }));
   },
   async Put(request, call) {
     const { revision, response } = accepted("done", await write(backend, putOf(request), call));
@@ -91,7 +86,7 @@ export const kvService = (backend: Backend): Service => ({
   async Txn(request, call) {
     const transaction = transactionOf(request);
     const reply = isReadOnly(transaction)
-      ? await backend.query(inDialect(transaction), consistencyOf(isSerializable(request)), call)
+      ? await backend.query(inDialect(transaction), consistencyOfCall("Txn", request), call)
       : await write(backend, transaction, call);
     const { revision, response } = accepted("done", reply);
     return txnResponseOf(backend.replica.header(revision), revision, accepted("transaction", response));

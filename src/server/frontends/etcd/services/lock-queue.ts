@@ -19,7 +19,16 @@ import type { Backend } from "../backend/backend.ts";
 import { LocalFeed, type Subscription } from "../backend/local-feed.ts";
 import type { Call } from "../call.ts";
 import { idOf } from "../schema/integers.ts";
-import { accepted, canceled, codes, Status, statusOfRefusal, tooManyRequests } from "../statuses.ts";
+import {
+  accepted,
+  canceled,
+  codes,
+  Status,
+  statusOf,
+  statusOfRefusal,
+  tooManyRequests,
+  withoutRetry,
+} from "../statuses.ts";
 
 /** A key in a queue. A later key of the same name has another create revision. */
 export interface Place {
@@ -110,7 +119,8 @@ export class LockQueue {
     } catch (error) {
       // If this fails too, the key ends with its lease.
       if (mayLeave) await this.#leave(place).catch(() => undefined);
-      throw error;
+      // The call has written, whatever the code of a later read says.
+      throw withoutRetry(statusOf(error));
     }
   }
 

@@ -48,6 +48,16 @@ const statusResponseOf = ({ replica, options }: Backend): Encodable<"StatusRespo
   };
 };
 
+/**
+ * While a replica replays its log, its revision is lower than before its restart, and clients compact by that number.
+ * But in an outage, operators need the status most. It then lists "no leader" as an error.
+ */
+const caughtUpOrLeaderless = (backend: Backend, call: Call): Promise<void> =>
+  new Promise((resolve, reject) => {
+    call.onEnd(backend.replica.onLeaderless(resolve));
+    backend.ready(call.caller).then(resolve, reject);
+  });
+
 /** The hash of this replica's own keys. It is computed in several steps, and the last part has it. */
 const hashOf = async (backend: Backend, revision: number, call: Call): Promise<EtcdResult & { kind: "hash" }> => {
   let last!: EtcdResult;
@@ -59,8 +69,7 @@ const hashOf = async (backend: Backend, revision: number, call: Call): Promise<E
 
 export const maintenanceService = (backend: Backend): Service => ({
   async Status(_request, call) {
-    // While a replica replays its log, its revision is lower than before its restart. Clients compact by that number.
-    if (backend.options.isUpgraded()) await backend.ready(call.caller);
+    if (backend.options.isUpgraded()) await caughtUpOrLeaderless(backend, call);
     return statusResponseOf(backend);
   },
   Alarm: alarm(backend),
