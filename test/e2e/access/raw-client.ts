@@ -2,6 +2,7 @@ import type { ReplicaLink } from "../../../src/client/connection/replica-link.ts
 import { socketConnector } from "../../../src/client/connection/socket-connector.ts";
 import type { Address, Security } from "../../../src/host/index.ts";
 import { encode } from "../../../src/model/index.ts";
+import { livenessCheckMs } from "../../../src/wire/frame-socket.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: tests read any message.
 export type Message = any;
@@ -14,6 +15,7 @@ export class RawClient implements Disposable {
   readonly #inbox: Message[] = [];
   #wake: () => void = () => undefined;
   #lastId = 0;
+  #heartbeats: NodeJS.Timeout | undefined;
 
   static async open(security: Security, member: number, address: Address): Promise<RawClient> {
     const client = new RawClient();
@@ -27,6 +29,8 @@ export class RawClient implements Disposable {
       { onOpen: () => receive({ kind: "welcome" }), onMessage: receive, onEnd: () => receive({ kind: "ended" }) },
     );
     await client.next();
+    // The replica closes a connection that has begun heartbeats and then stays silent.
+    client.#heartbeats = setInterval(() => client.#link.checkLiveness(), livenessCheckMs).unref();
     client.send({ kind: "forward" });
     return client;
   }
@@ -73,6 +77,7 @@ export class RawClient implements Disposable {
   }
 
   [Symbol.dispose](): void {
+    clearInterval(this.#heartbeats);
     this.#link.destroy();
   }
 }
