@@ -33,7 +33,7 @@ it("three replicas take over from an etcd with TLS and users, whose large values
   const refused = (status: number, text: string) => ({ status, stderr: expect.stringContaining(text) });
   expect(await copy(...flags)).toMatchObject(refused(64, "permission denied"));
   expect(await copy(...flags, "--user", "root:wrong")).toMatchObject(refused(64, "authentication failed"));
-  expect(await copy("--endpoints", etcd.url)).toMatchObject(refused(75, "certificate"));
+  expect(await copy("--endpoints", etcd.url)).toMatchObject(refused(64, "check --cacert"));
   await moveIn(target, [...flags, "--user", "root:se:cret"]);
   await expectMoved(target, before);
 });
