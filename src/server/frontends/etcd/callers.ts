@@ -8,7 +8,8 @@ import { statusOfRefusal } from "./statuses.ts";
 import type { Tokens, Verdict } from "./tokens.ts";
 
 /** What a call presents. The listener has verified the certificate. */
-export interface Credentials {
+export interface CallerClaim {
+  readonly method: MethodName;
   readonly certificate: X509Certificate | null;
   readonly token: string | undefined;
 }
@@ -38,7 +39,7 @@ export class Callers {
   }
 
   /** A stream keeps its caller when the token expires, but not when the password changes. @throws Status. */
-  identify({ certificate, token }: Credentials, method: MethodName, request: object): Caller | Promise<Caller> {
+  identify({ method, certificate, token }: CallerClaim, request: object): Caller | Promise<Caller> {
     const caller = certificate === null ? anonymous : this.#holderOf(certificate);
     // Clients send their old token when they ask for a new one.
     if (token === undefined || method === "Authenticate") return caller;

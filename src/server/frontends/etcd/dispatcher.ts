@@ -3,9 +3,8 @@ import type { LocalReplica } from "./backend/local-replica.ts";
 import { Call } from "./call.ts";
 import { writesUntracked } from "./call-effects.ts";
 import { CallMemory } from "./call-memory.ts";
-import type { Callers, Credentials } from "./callers.ts";
+import type { CallerClaim, Callers } from "./callers.ts";
 import { RequestPacer } from "./request-pacer.ts";
-import type { MethodName } from "./schema/methods.ts";
 import type { Output, Service, StreamingMethod, UnaryMethod } from "./service.ts";
 import { canceled, noLeader, outcomeUnknown, ownStatus, removed, type Status, tooManyRequests } from "./statuses.ts";
 
@@ -18,8 +17,7 @@ const crowdedCalls = 0.8 * callsMax;
 const heldBytesMax = 512 * 1024 * 1024;
 
 /** What a transport has read from the headers of a call. */
-export interface CallHead extends Credentials {
-  readonly method: MethodName;
+export interface CallHead extends CallerClaim {
   /** The metadata `hasleader`: the call fails while this replica knows no leader. */
   readonly requiresLeader: boolean;
 }
@@ -99,7 +97,7 @@ export class Dispatcher {
     if (this.#isRemoved()) throw removed;
     if (this.#service[head.method] === undefined) throw ownStatus("unimplemented", `${head.method} is not offered`);
     if (head.requiresLeader && !this.#replica.hasLeader) throw noLeader;
-    const caller = this.#callers.identify(head, head.method, request);
+    const caller = this.#callers.identify(head, request);
     if (caller instanceof Promise)
       return caller.then((known) => {
         if (call.isOver) throw canceled;

@@ -1,3 +1,5 @@
+import { TurnQueue } from "../../in-process/turn-queue.ts";
+
 /** Below the replica's limit of queries, so that watches always leave room for reads. */
 const subscriptionsMax = 90_000;
 /** Bounds the memory of the large revisions that are being collected or encoded. */
@@ -16,7 +18,7 @@ export class FeedRoom {
   #subscriptions = 0;
   readonly #inTurn = new Set<TurnTaker>();
   /** Served round-robin by connection, so that a client gains nothing from many streams. */
-  readonly #waiting = new Map<object, Set<TurnTaker>>();
+  readonly #waiting = new TurnQueue<TurnTaker>();
 
   /** Returns false if there are too many subscriptions. Otherwise `leave` must follow. */
   enter(): boolean {
@@ -31,25 +33,22 @@ export class FeedRoom {
 
   /** `onTurn` is not called before this returns. */
   awaitTurn(taker: TurnTaker): void {
-    this.#waiting.set(taker.connection, (this.#waiting.get(taker.connection) ?? new Set<TurnTaker>()).add(taker));
+    this.#waiting.add(taker.connection, taker);
     this.#grant();
   }
 
   /** Gives up a turn, or the wait for it. */
   endTurn(taker: TurnTaker): void {
-    const queue = this.#waiting.get(taker.connection);
-    if (queue?.delete(taker) === true && queue.size === 0) this.#waiting.delete(taker.connection);
+    this.#waiting.delete(taker.connection, taker);
     this.#inTurn.delete(taker);
     this.#grant();
   }
 
   #grant(): void {
-    for (const [connection, queue] of this.#waiting) {
-      if (this.#inTurn.size >= turnsMax) return;
-      const taker = queue.values().next().value!;
-      queue.delete(taker);
-      this.#waiting.delete(connection);
-      if (queue.size > 0) this.#waiting.set(connection, queue);
+    while (this.#inTurn.size < turnsMax) {
+      const [taker] = this.#waiting.next ?? [];
+      if (taker === undefined) return;
+      this.#waiting.take(taker.connection, taker);
       this.#inTurn.add(taker);
       queueMicrotask(() => this.#inTurn.has(taker) && taker.onTurn());
     }
