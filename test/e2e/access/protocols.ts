@@ -18,7 +18,7 @@ export type Protocol = (typeof protocols)[number];
 export interface Login {
   readonly user: string;
   readonly password: string;
-  readonly token: string;
+  readonly token: () => string;
 }
 
 export interface Outcome {
@@ -110,7 +110,7 @@ export class Connections implements Disposable {
   }
 
   async #overGrpc([method, fields]: EtcdRequest): Promise<Outcome> {
-    const call = this.#grpc.open(method, this.#login ? { token: this.#login.token } : {}).send(fields as never);
+    const call = this.#grpc.open(method, this.#login ? { token: this.#login.token() } : {}).send(fields as never);
     if (methods[method][1] !== "duplex") call.end();
     const content = await call.next().then(textOf, ({ code, message }: GrpcError) => `${code} ${message}`);
     call.cancel();
@@ -122,7 +122,7 @@ export class Connections implements Disposable {
       part?.type === "Buffer" ? Buffer.from(part.data).toString("base64") : part,
     );
     const url = `${etcdUrlIn(this.#cluster.local.cluster, this.#member)}/v3/${methods[method].at(4)}`;
-    const { line } = await this.#fetch(url, "POST", this.#login ? { authorization: this.#login.token } : {}, body);
+    const { line } = await this.#fetch(url, "POST", this.#login ? { authorization: this.#login.token() } : {}, body);
     return etcdOutcomeOf(line);
   }
 }

@@ -12,7 +12,9 @@ interface Actor {
   readonly has: readonly Need[];
 }
 
-const actorsWith = (token: string): readonly Actor[] => [
+const forged = (): string => "forged";
+
+const actorsWith = (token: () => string): readonly Actor[] => [
   {
     name: "root",
     certificate: "root",
@@ -40,7 +42,7 @@ const actorsWith = (token: string): readonly Actor[] => [
   {
     name: "wrong password",
     certificate: "root",
-    login: { user: "writer", password: "wrong", token: "forged" },
+    login: { user: "writer", password: "wrong", token: forged },
     has: [],
   },
 ];
@@ -83,10 +85,12 @@ const stateOf = async ({ root }: SecuredCluster): Promise<string> => {
 
 const isAboutRules = ({ native }: Row): boolean => JSON.stringify(native ?? {}).includes('"change"');
 
+const endsTokens = ({ name }: Row): boolean => name === "restore" || name === "disable";
+
 /** A forged token is refused before the method is looked at, but that of a call that needs nothing. */
 const isPermitted = ({ needs, etcd }: Row, { has, login }: Actor, protocol: Protocol): boolean => {
   const checksToken = (protocol === "grpc" || protocol === "json") && etcd![0] !== "Authenticate";
-  return needs.every((need) => has.includes(need)) && !(checksToken && login?.token === "forged");
+  return needs.every((need) => has.includes(need)) && !(checksToken && login?.token === forged);
 };
 
 export interface Tally {
@@ -100,26 +104,23 @@ export const runTable = async (isChosen: (cell: number) => boolean): Promise<Tal
   await using cluster = await SecuredCluster.start();
   const members = [await cluster.withRole("leader"), await cluster.withRole("follower")];
   using client = EtcdClient.of(cluster.local.cluster);
-  const { token } = await client.call("Authenticate", { name: "writer", password });
+  let token: string;
   const reset = async (row: Row | null): Promise<string> => {
     if (row === null || isAboutRules(row))
       for (const change of initialRules) await cluster.root.execute({ kind: "access", change });
+    if (row === null || endsTokens(row)) ({ token } = await client.call("Authenticate", { name: "writer", password }));
     await resetKeys(cluster);
     return stateOf(cluster);
   };
   const tally: Tally = { permitted: 0, refused: 0, faults: [] };
-  // Disabling ends all tokens, so it comes last, and root is the last to try it.
-  const ordered = rows.toSorted((one, other) => Number(one.name === "disable") - Number(other.name === "disable"));
-  const senders = actorsWith(token)
-    .toReversed()
-    .flatMap((actor) =>
-      members.map((member) => ({
-        actor,
-        member,
-        via: new Connections(cluster, member, actor.certificate, actor.login),
-      })),
-    );
-  const cells = ordered.flatMap((row) =>
+  const senders = actorsWith(() => token).flatMap((actor) =>
+    members.map((member) => ({
+      actor,
+      member,
+      via: new Connections(cluster, member, actor.certificate, actor.login),
+    })),
+  );
+  const cells = rows.flatMap((row) =>
     senders.flatMap((sender) =>
       protocols.filter((protocol) => isOffered(row, protocol)).map((protocol) => ({ row, protocol, ...sender })),
     ),
@@ -134,6 +135,8 @@ export const runTable = async (isChosen: (cell: number) => boolean): Promise<Tal
     const mayPass = isPermitted(row, actor, protocol);
     tally[mayPass ? "permitted" : "refused"]++;
     if (isRefused === mayPass) fault(mayPass ? "refused" : "not refused");
+    // An ended token would hide whether the rights are checked.
+    if (actor.login?.token !== forged && content.includes("invalid auth token")) fault("the token has ended");
     const maySee = actor.has.includes("read secret") || row.name.startsWith("snapshot");
     if (!(maySee && mayPass) && [secret, btoa(secret), "secret/"].some((text) => content.includes(text)))
       fault("a secret was read");
