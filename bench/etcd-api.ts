@@ -99,9 +99,7 @@ const putLargeValues = async (cluster: Cluster): Promise<Result> => {
 const largePuts: Row = {
   what: `puts of 1 MiB, ${largePutsOutstanding} at a time`,
   async measure(cluster) {
-    // The row before this one has just restarted a member. Wait until each member serves, and has had time to catch up.
-    for (const endpoint of cluster.endpoints)
-      await drive([endpoint], { kind: "fill", keys: 1, outstanding: 1, valueBytes });
+    // The row before this one has just restarted a member.
     await sleep(settleMs);
     return median(() => putLargeValues(cluster));
   },

@@ -73,10 +73,12 @@ export const driveLoad = async (
   return { ...result, cpuUs: ((cpuSeconds(cluster.pids()) - before) * 1e6) / result.calls };
 };
 
-/** Kills the leader and returns the milliseconds until a put succeeds. Then restarts it. */
+/** Kills the leader and returns the milliseconds until a put succeeds. Then restarts it, and waits until it serves. */
 export const driveFailover = async (cluster: DrivenCluster): Promise<number> => {
   const leader = await leaderOf(cluster);
   const tookMs = await drive<number>(cluster.endpoints, { kind: "failover", leaderPid: cluster.pids()[leader]! });
   cluster.startAgain(leader);
+  // A start with a long log takes seconds. Until then there is no spare member, and the next kill would measure the start.
+  await drive([cluster.endpoints[leader]!], { kind: "fill", keys: 1, outstanding: 1, valueBytes });
   return tookMs;
 };
