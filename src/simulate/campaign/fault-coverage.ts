@@ -32,6 +32,18 @@ const onEveryLink = ({ setup }: Prepared, name: string): readonly Edit[] => {
 };
 
 /**
+ * Edits that lose the first message from each process to one other, which changes with the attempt. Losing the first
+ * on every link would end a rumour at its source, although the scenario makes loss rare. That is the last resort, for
+ * protocols that use few of their links.
+ */
+const lossOnFewLinks = (prepared: Prepared, attempt: number): readonly Edit[] => {
+  const { length } = prepared.setup.processes;
+  if (length < 2 || uneditedRuns + attempt === runsToCover - 1) return onEveryLink(prepared, "loss");
+  const distance = 1 + (attempt % (length - 1));
+  return Array.from({ length }, (_, from) => edit("loss", from * length + ((from + distance) % length), 0, 1));
+};
+
+/**
  * Index of the draw that follows the choice of the victim. That choice takes no draw if there is only one candidate.
  */
 const afterVictim = ({ faults, processes }: Prepared["setup"]): number =>
@@ -81,6 +93,7 @@ const editsFor = (fault: string, prepared: Prepared, totals: CampaignTotals, att
     case "partition cut":
       return partition("full", prepared);
     case "loss":
+      return lossOnFewLinks(prepared, attempt);
     case "duplicate":
       return onEveryLink(prepared, fault);
     case "forgery":

@@ -42,6 +42,15 @@ describe("a verdict from random runs", () => {
     expect(verdict.notTried).toBeUndefined();
   });
 
+  it("ten runs inject a rare loss, whichever single link carries messages", () => {
+    const setup = { n: 12, f: 0, faults: { partitions: 0 }, dials: { loss: 1e-9 } };
+    for (let to = 1; to < setup.n; to++) {
+      const scenario = talking(fairLoss, [calls(0, ["tell", to, "a"])], setup, [violatedAfter(99, 99)]);
+      const [verdict] = runCampaign(prepare(scenario), { cover: "outside", runs: 10 }).verdicts;
+      expect({ to, verdict: verdict!.verdict, notTried: verdict!.notTried }).toEqual({ to, verdict: "holds" });
+    }
+  });
+
   it("the verdict lists the faults that a single run did not inject", () => {
     const verdict = verdictOf(fairLoss, { f: 1 }, { runs: 1 });
     expect(verdict).toMatchObject({ verdict: "holds", strength: { by: "seeds", runs: 1 } });
