@@ -7,7 +7,8 @@ import type { AnyCommand, AnyQuery } from "../etcd/dialect.ts";
 import type { Bytes } from "../kv/bytes.ts";
 import { isLeaseId, leaseNumberOf } from "../leases/lease-id.ts";
 import { firstKeyOf, firstLeasedKey, type Leases } from "../leases/leases.ts";
-import { type Rights, type Spans, spanAround } from "./rights.ts";
+import type { Rights } from "./rights.ts";
+import { type Spans, spanAround } from "./span-search.ts";
 
 type Fields = { readonly [name: string]: unknown };
 type Rule = (request: Fields, rights: Rights, leases: Leases) => boolean;
@@ -82,5 +83,7 @@ export const guardedKinds: readonly string[] = Object.keys(rules);
 export const permits = (request: unknown, rights: Rights, leases: Leases): boolean => {
   if (!isObject(request)) return false;
   const { kind = "range" } = request;
+  // A get is so cheap that looking up its rule would show in its cost.
+  if (kind === "range") return rules.range(request, rights, leases);
   return typeof kind === "string" && Object.hasOwn(rules, kind) && rules[kind as "range"](request, rights, leases);
 };

@@ -1,12 +1,9 @@
 import type { AccessRefusal, Principal } from "../../replication/access-control.ts";
-import type { Bytes } from "../kv/bytes.ts";
 import { type Span, spanOf } from "../kv/span.ts";
 import { type Rules, rowOf } from "./access-state.ts";
 import { operatorRole, type Permission, root } from "./access-types.ts";
 import { type Credentials, credentialsOf, passwordIdOf } from "./principal.ts";
-
-/** Ascending, with a gap between any two. */
-export type Spans = readonly Span[];
+import type { Spans } from "./span-search.ts";
 
 /** What a principal may do once access control is enabled. */
 export interface Rights {
@@ -34,18 +31,6 @@ const merged = (permissions: readonly Permission[]): Spans => {
     else if (end === null || end > last.end) spans[spans.length - 1] = { from: last.from, end };
   }
   return spans;
-};
-
-/** The span that contains a key. */
-export const spanAround = (spans: Spans, key: Bytes): Span | undefined => {
-  let [low, high] = [0, spans.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (spans[middle]!.from <= key) low = middle + 1;
-    else high = middle;
-  }
-  const span = spans[low - 1];
-  return span !== undefined && (span.end === null || key < span.end) ? span : undefined;
 };
 
 /** Why credentials don't prove the name that they carry, or null. */
