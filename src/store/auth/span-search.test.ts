@@ -17,6 +17,6 @@ it("finds the span that a scan finds, whichever spans and keys were searched bef
             spans.find(({ from, end }) => from <= key && (end === null || key < end)),
           );
     }),
-    { seed: 1, numRuns: 200 },
+    { numRuns: 200 },
   );
 });
