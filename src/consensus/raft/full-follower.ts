@@ -31,14 +31,26 @@ const roomInReserve = (space: DiskSpace, keptBytes: number): number =>
 const roomForBacklog = ({ freeBytes, reserveBytes, floorBytes }: DiskSpace, isBehind: boolean): number =>
   ((isBehind && freeBytes === Number.POSITIVE_INFINITY ? 0 : freeBytes) + reserveBytes - floorBytes) / 2;
 
-/** Whether a command of `bytes` fits, after `takenBytes` of the same message. */
-const fits = (s: RaftState, io: RaftIO, { rules }: Settings, takenBytes: number, bytes: number): boolean => {
+/** The bytes of commands that the follower can take from one message. */
+interface Room {
+  readonly bytes: number;
+  /** On a disk with space. Otherwise a command that is larger than the reserve would never be taken. */
+  readonly lastMayExceed: boolean;
+}
+
+const unlimited: Room = { bytes: Number.POSITIVE_INFINITY, lastMayExceed: true };
+
+const roomOf = (s: RaftState, io: RaftIO, { rules }: Settings): Room => {
   const space = io.disk.files.value?.space;
-  if (s.keptBytes === undefined || space === undefined || !rules.followerChecksRoom()) return true;
-  if (space.isLow) return takenBytes + bytes <= roomInReserve(space, s.keptBytes);
-  // The last command may exceed the room, or one that is larger than the reserve would never be taken.
-  return takenBytes < roomForBacklog(space, s.lack !== undefined);
+  if (s.keptBytes === undefined || space === undefined || !rules.followerChecksRoom()) return unlimited;
+  return space.isLow
+    ? { bytes: roomInReserve(space, s.keptBytes), lastMayExceed: false }
+    : { bytes: roomForBacklog(space, s.lack !== undefined), lastMayExceed: true };
 };
+
+/** Whether a command of `bytes` fits, after `takenBytes` of the same message. */
+const fits = (room: Room, takenBytes: number, bytes: number): boolean =>
+  room.lastMayExceed ? takenBytes < room.bytes : takenBytes + bytes <= room.bytes;
 
 const setLack = (s: RaftState, io: RaftIO, lack: RaftState["lack"]): void => {
   if ((s.lack === undefined) !== (lack === undefined)) {
@@ -64,12 +76,13 @@ export const entriesThatFit = (
   entries: readonly Entry<unknown>[],
   from: number,
 ): number => {
-  if (fits(s, io, settings, Number.MAX_SAFE_INTEGER, 0)) return entries.length - from;
+  const room = roomOf(s, io, settings);
+  if (room.bytes === Number.POSITIVE_INFINITY) return entries.length - from;
   let takenBytes = 0;
   for (let at = from; at < entries.length; at++) {
     const entry = entries[at]!;
     const bytes = entry.kind === "command" ? settings.bytesOf(entry.command) + entryBytes : 0;
-    if (bytes > 0 && !fits(s, io, settings, takenBytes, bytes)) {
+    if (bytes > 0 && !fits(room, takenBytes, bytes)) {
       setLack(s, io, { term: s.currentTerm, bytes });
       return at - from;
     }
@@ -80,7 +93,10 @@ export const entriesThatFit = (
 
 /** Whether the follower still has no room for the entry that it has left out. Asking for it again would be in vain. */
 export const lacksRoom = (s: RaftState, io: RaftIO, settings: Settings): boolean =>
-  s.lack !== undefined && s.lack.term === s.currentTerm && s.lack.bytes > 0 && !fits(s, io, settings, 0, s.lack.bytes);
+  s.lack !== undefined &&
+  s.lack.term === s.currentTerm &&
+  s.lack.bytes > 0 &&
+  !fits(roomOf(s, io, settings), 0, s.lack.bytes);
 
 /** The server has all that is committed. */
 export const endLack = (s: RaftState, io: RaftIO): void => setLack(s, io, undefined);

@@ -272,7 +272,8 @@ const onRefusal = (
   const { matchIndex: refused, hintIndex, hintTerm } = reply;
   const isLate = progress.phase === "probe" ? refused !== progress.nextIndex - 1 : refused <= progress.matchIndex;
   if (isLate || progress.phase === "snapshot") return io.note("a late refusal", refused);
-  // Within a session replies arrive in order, so a follower that refuses what it has confirmed has lost it.
+  // Within a session replies arrive in order, so a follower that refuses what it has confirmed has lost it. Over links
+  // that reorder, the refusal may only be old, and then entries are sent again needlessly.
   if (refused <= progress.matchIndex && rules.resendsLost()) {
     progress.matchIndex = 0;
     if (repairs !== null) io.up.entriesLost?.(progress.node);
