@@ -13,7 +13,7 @@ export const accessWithoutTlsText =
   "access control is enabled, but the cluster has no TLS: any process that reaches a replica can pose as another replica, and read or change all keys. Give the replicas certificates: see `quorate certs`";
 
 const sourceTexts = {
-  copy: "Repaired it from a copy",
+  copy: "Repairing it from a copy",
   memory: "Writing the log again from memory",
   peers: "The other replicas will repair it",
 } as const;

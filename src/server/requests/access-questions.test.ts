@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import type { ReplicaStatus } from "../../replication/index.ts";
 import { AccessQuestions } from "./access-questions.ts";
+import { Logins } from "./logins.ts";
 import { RightsGate } from "./rights-gate.ts";
 
 it.each([
@@ -19,4 +20,26 @@ it.each([
     1,
   );
   expect(result?.kind === "access").toBe(isPermitted);
+});
+
+/** A replica without TLS that stands still. Its leader takes it for a client. */
+const loginsAtStandstill = (isEnabled: boolean): Logins => {
+  const status = () => ({ behindForSpace: true, leader: 1 }) as never;
+  const receive = (_client: unknown, { ids }: { ids: number[] }) =>
+    questions.onReply({ kind: "queries refused", ids, why: "not leader" } as never);
+  const replica = { requests: { receive }, hasAccessControl: true, hasTls: false, report: status, status };
+  const query = async (_leader: unknown, asked: unknown) =>
+    JSON.stringify(asked).includes("status")
+      ? { kind: "access", revision: 1, isEnabled }
+      : { kind: "refused", revision: 1, why: "permission denied" };
+  const questions: AccessQuestions = new AccessQuestions(replica as never, new RightsGate(status), { query });
+  return new Logins(questions, () => false);
+};
+
+it("a replica that can't learn a password's hash from the leader doesn't call the password wrong", async () => {
+  expect(await loginsAtStandstill(true).check("ann", "right")).toEqual({ kind: "unavailable", why: "no leader" });
+});
+
+it("it still serves a client that sends a needless password", async () => {
+  expect(await loginsAtStandstill(false).check("ann", "right")).toMatchObject({ isEnabled: false });
 });

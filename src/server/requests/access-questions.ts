@@ -102,9 +102,23 @@ export class AccessQuestions {
     const status = this.#replica.status();
     if (!showsStandstill(status)) return gated === "serializable" && status.applied === 0 ? "no state" : "no answer";
     if (status.leader === null) return "no answer";
-    const relayed = this.#leader.query(status.leader, query, principal, consistency);
-    const result = await Promise.race([relayed, sleep(timeoutMs, null, { ref: false })]);
-    return (result as AccessResult<Question> | null) ?? "no answer";
+    const relayed = this.#relay(status.leader, question, principal, consistency);
+    return (await Promise.race([relayed, sleep(timeoutMs, null, { ref: false })])) ?? "no answer";
+  }
+
+  async #relay<Question extends AccessQuestion>(
+    leader: NodeId,
+    question: Question,
+    principal: Principal,
+    consistency: Consistency,
+  ): Promise<AccessResult<Question> | null> {
+    const query: AccessQuery = { kind: "access", question };
+    const result = (await this.#leader.query(leader, query, principal, consistency)) as AccessResult<Question> | null;
+    if (result?.kind !== "refused" || (question.kind !== "password" && question.kind !== "token")) return result;
+    // Without TLS, the leader can't tell a replica from a client, so it discloses no password hashes or tokens. That
+    // refusal says nothing about the client's login, unless no login is needed.
+    const status = await this.#relay(leader, { kind: "status" }, principal, consistency);
+    return status?.kind === "access" && !status.isEnabled ? result : null;
   }
 
   /** Resolves to the result, or to a text that says why there is none. */
