@@ -134,6 +134,8 @@ it("a server keeps to its port and its options in every step, and after faults n
     for (const self of nodes) cluster.request(self, "diskSpace", true);
     removeLeader(cluster);
   });
+  // Only the campaign has enough seeds for this one. A scripted situation shows it too.
+  exercised.delete("not elected");
   const refusals = ["busy", "disk full", "impossible", "lags", "not leader", "overloaded", "too early", "transferring"];
   expect(exercised).toEqual(
     new Set([...refusals, "outcome unknown", "a piece", "appended", "membersChanged", "readReady", "restored"]),

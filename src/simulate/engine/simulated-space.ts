@@ -9,6 +9,15 @@ const freeBytes = 64 * floorBytes;
 /** What a log has preallocated in any case. */
 const aheadBytes = 4 * floorBytes;
 
+/** Counts only what was written. An empty log joins the image without a write, when a module first looks at it. */
+const bytesIn = (image: DiskImage): number =>
+  encode(
+    [...image.values()].flatMap(({ records, logs }) => [
+      ...records,
+      ...[...logs.values()].flatMap((log) => log.entries),
+    ]),
+  ).length;
+
 /** What a node keeps on its disk. */
 export interface SpaceSite {
   image(): DiskImage;
@@ -43,7 +52,7 @@ export class SimulatedSpace implements DiskSpace {
 
   get #logBytes(): number {
     const image = this.#site.image();
-    if (this.#measured?.image !== image) this.#measured = { image, bytes: encode(image).length };
+    if (this.#measured?.image !== image) this.#measured = { image, bytes: bytesIn(image) };
     return this.#measured.bytes;
   }
 

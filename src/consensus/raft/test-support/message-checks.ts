@@ -71,7 +71,11 @@ const expectInTerm = (server: Server, from: number, m: Message, deliver: Deliver
   }
   const [matchIndex, term] = [progress?.matchIndex ?? 0, s.currentTerm];
   deliver();
-  ensure((progress?.matchIndex ?? 0) >= matchIndex, "a match index never decreases");
+  const mayBeLost = m.kind === "AppendEntriesReply" && !m.success && m.matchIndex <= matchIndex;
+  ensure(
+    mayBeLost || (progress?.matchIndex ?? 0) >= matchIndex,
+    "a match index decreases only when the follower refuses what it has confirmed",
+  );
   if (m.kind === "TimeoutNow" && isVoter(configurationOfServer(s), io.self))
     ensureEqual(s.currentTerm, Math.max(term, m.term) + 1, "the term of a successor");
   if (m.kind !== "AppendEntries" && m.kind !== "InstallSnapshot") return;
