@@ -20,7 +20,7 @@ const notation = /^([+-]?\d+)(?:\.(\d*))?(?:[eE]([+-]?\d{1,3}))?$/;
 /** A double preserves every decimal with at most this many digits. */
 const digitsExact = 15;
 
-/** From here on, JavaScript prints integers with an exponent. */
+/** JavaScript prints integers of this size or more in exponent notation. */
 const exponentialMin = 1e21;
 
 const powerOfTen = (exponent: number): bigint => BigInt(`1${"0".repeat(exponent)}`);
@@ -84,7 +84,7 @@ export const minus = (a: Decimal, b: Decimal): Decimal => plus(a, negated(b));
 
 export const isNegative = (value: Decimal): boolean => (typeof value === "number" ? value < 0 : value.startsWith("-"));
 
-/** The most places that any of the values has. */
+/** The largest number of decimal places among the values. */
 export const placesMaxOf = (values: Iterable<Decimal>): number => {
   let places = 0;
   for (const value of values) places = Math.max(places, placesOf(value));

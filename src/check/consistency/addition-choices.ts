@@ -1,6 +1,6 @@
 import type { Deadline } from "../deadline.ts";
 
-/** Equal amounts, of which a choice takes between 0 and `count`. */
+/** `count` additions of the same amount. A choice may take any number of them, from 0 to `count`. */
 export interface Stock {
   readonly amount: bigint;
   readonly count: number;
@@ -23,7 +23,7 @@ const widened = ([least, most]: Bounds, amount: bigint): Bounds =>
  * if they have the largest amounts. It ends early if the budget runs out.
  */
 export function* choicesOf(stocks: readonly Stock[], sum: bigint, budget: Budget): Generator<readonly number[]> {
-  // What the stocks from each one on can add.
+  // `bounds[i]` holds the least and the greatest sum that the stocks from index i onwards can contribute.
   const bounds: Bounds[] = [[0n, 0n]];
   for (const { amount, count } of stocks.toReversed()) bounds.push(widened(bounds.at(-1)!, amount * BigInt(count)));
   bounds.reverse();

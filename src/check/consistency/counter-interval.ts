@@ -16,12 +16,15 @@ export type CounterOperation = Operation<ExactCounterInput, Decimal>;
 
 const greatestDivisor = (a: bigint, b: bigint): bigint => (b === 0n ? (a < 0n ? -a : a) : greatestDivisor(b, a % b));
 
-/** If the sums are too many to list, a stale read is compared with those that lack some of the latest additions. */
+/**
+ * A fallback for when the additions have too many subset sums to list. For each of these numbers n, the check tests
+ * whether a stale read can be explained by leaving out some of the latest n additions.
+ */
 const lagsTried = [4, 8, 12, 16];
-/** Limits the subsets that these comparisons list in one history. */
+/** The maximum number of subsets that the `lagsTried` fallback may enumerate in one history. */
 const lagWorkMax = 20_000_000;
 
-/** The totals of some additions' increments and of their decrements. */
+/** Adds up positive amounts (`up`) and negative amounts (`down`) separately. */
 class Totals {
   up = 0n;
   down = 0n;
@@ -32,23 +35,29 @@ class Totals {
   }
 }
 
-/** The additions of a counter history up to some moment. Amounts are multiples of their greatest common divisor. */
+/**
+ * The additions of a counter history up to some moment. Amounts are stored divided by their greatest common divisor,
+ * `#unit`.
+ */
 class Additions {
   readonly #order: EndpointOrder<ExactCounterInput, Decimal>;
   readonly #places: number;
   readonly #initial: bigint;
   readonly #unit: bigint;
   readonly #deltas: readonly bigint[];
-  /** For each operation, the totals that were acknowledged before its invocation. */
+  /** For each operation, the totals of the additions that were acknowledged before its invocation. */
   readonly #acknowledged: { readonly up: bigint; readonly down: bigint }[] = [];
-  /** For each operation, the acknowledged additions that were pending at its invocation. */
+  /** For each operation, the additions that were pending at its invocation and were acknowledged later. */
   readonly #pending: (readonly number[])[] = [];
   readonly #invoked = new Totals();
   readonly #indeterminateSums: SubsetSums;
-  /** The sums of the indeterminate and the completed additions, without those in `#unsummed`. */
+  /** The subset sums of the indeterminate and the completed additions. Amounts in `#unsummed` are not included yet. */
   readonly #staleSums: SubsetSums;
   readonly #unsummed: bigint[] = [];
-  /** The acknowledged additions that have been invoked, and their total after each one. */
+  /**
+   * The additions invoked so far, except the indeterminate ones. `#runningTotals` holds their total after each
+   * addition.
+   */
   readonly #definite: number[] = [];
   readonly #runningTotals = new Set([0n]);
   #definiteTotal = 0n;
@@ -82,8 +91,8 @@ class Additions {
   }
 
   /**
-   * Why the sum that an operation returned is impossible: false if it is possible, and undefined if that is too hard to
-   * decide. Operations must be passed in the order of their responses.
+   * Checks the sum that an operation returned. Returns the reason if the sum is impossible, false if it is possible,
+   * and undefined if that is too hard to decide. Operations must be passed in the order of their responses.
    */
   objection(at: number, isSettled: boolean): string | false | undefined {
     const { operations } = this.#order;
@@ -111,7 +120,7 @@ class Additions {
     return this.#initial + multiple * this.#unit;
   }
 
-  /** Takes in what happened before the response of an operation. */
+  /** Updates the totals and sums with all invocations and responses that precede the response of operation `at`. */
   #advance(at: number): void {
     const { invoked, returned, byReturn } = this.#order;
     for (; (invoked[this.#invokedCount] ?? never) < returned[at]!; this.#invokedCount++) {
@@ -143,7 +152,10 @@ class Additions {
     return others;
   }
 
-  /** Whether any of the invoked additions add up to `sum`. The answer of an addition includes that addition. */
+  /**
+   * Whether some subset of the additions invoked so far adds up to `sum`. If operation `at` is itself an addition, the
+   * subset must include it. Undefined if that is too hard to decide.
+   */
   #isStaleSum(at: number, sum: bigint): boolean | undefined {
     const { returned } = this.#order;
     for (const delta of this.#unsummed.splice(0)) this.#staleSums.add(delta);

@@ -1,6 +1,7 @@
 /*
- * An addition that is pending or has timed out may take effect or not. But once a read has shown it, it has taken
- * effect, and the later final reads must show it too.
+ * Checks the final reads of a counter, which are taken after the replicas have converged. An addition that is pending
+ * or has timed out may or may not take effect. But once some read has included it, all later final reads must include
+ * it too.
  */
 
 import type { Deadline } from "../deadline.ts";
@@ -12,7 +13,10 @@ import type { CounterOperation } from "./counter-interval.ts";
 import { FinalViews } from "./final-views.ts";
 import type { IntervalCulprit } from "./interval-verdict.ts";
 
-/** Without decrements, a final read must return at least what any earlier read did. */
+/**
+ * Finds a final read that returned less than an earlier read. This is a violation only if the history has no
+ * decrements.
+ */
 const findDecrease = (
   { operations, invoked, returned, byReturn }: EndpointOrder<ExactCounterInput, Decimal>,
   isFinal: (read: CounterOperation) => boolean,
@@ -34,7 +38,10 @@ const findDecrease = (
   return undefined;
 };
 
-/** A violation, or the reason why the search for one gave up. Neither is set if there is none. */
+/**
+ * The result of `findLostAddition`: a violation, or the reason why the search gave up. Neither field is set if there is
+ * no violation.
+ */
 export interface LostAddition {
   readonly culprit?: IntervalCulprit<ExactCounterInput, Decimal>;
   readonly reason?: string;

@@ -1,6 +1,7 @@
 /*
- * The view of a read is the set of additions that it includes. The view of a final read must contain the view of every
- * read that returned before it. This search chooses the views of the final reads, from the last one backwards.
+ * The view of a counter read is the set of additions that the read includes. The view of a final read must contain the
+ * view of every read that returned before it. This search chooses a view for each final read, from the last one
+ * backwards. All reads that are not final may be out of date, and are called stale reads.
  */
 
 import type { Deadline } from "../deadline.ts";
@@ -11,31 +12,46 @@ import { type Budget, choicesOf } from "./addition-choices.ts";
 import { type CounterOperation, checkCounterSums } from "./counter-interval.ts";
 import { firstWhere } from "./first-where.ts";
 
-/** The steps of the search for sums: a base, and more for each operation. */
+/**
+ * The search for subset sums may take `stepsBase` steps, plus `stepsPerOperation` for each operation of the history.
+ */
 const stepsBase = 2_000_000;
 const stepsPerOperation = 20;
-/** A choice of views may cost a pass over the earlier reads. This limits passes times operations. */
+/**
+ * Testing a choice of views may take a pass over the history. The number of passes times the number of operations is
+ * limited to this value.
+ */
 const workMax = 2_000_000;
-/** A long history still gets this many passes. */
+/** The number of passes that is allowed regardless of `workMax`. */
 const passesMin = 8;
 
 /**
- * Additions of one amount that were acknowledged between the same two final reads, or not before the last one. A view
- * takes the first ones, since an earlier one can explain every read that a later one can.
+ * Additions that have the same amount and the same `due` read. The additions that were not acknowledged before the last
+ * final read also form one group per amount. A view takes the earliest members of a group, because an earlier addition
+ * can explain every read that a later one can.
  */
 interface Group {
   readonly amount: bigint;
-  /** The first final read that must include them. */
+  /**
+   * The index of the first final read that must include these additions, because they were acknowledged before its
+   * invocation.
+   */
   readonly due: number;
   readonly members: number[];
 }
 
-/** For a final read: how many of each group it and all later ones include. A missing group has no limit. */
+/**
+ * Belongs to one final read. For each group, it counts the additions that both this read and all later final reads
+ * include. Earlier reads may not include more. A group without an entry has no limit.
+ */
 type Ceiling = ReadonlyMap<Group, number>;
 
 interface FinalRead {
   readonly at: number;
-  /** The groups that it may include or lack, largest amounts first, and what they must add up to. */
+  /**
+   * The groups that this read may include or omit, largest amounts first. The additions that it includes from them must
+   * add up to `rest`.
+   */
   readonly optional: readonly Group[];
   readonly rest: bigint;
 }
@@ -46,7 +62,7 @@ export class FinalViews {
   readonly #order: EndpointOrder<ExactCounterInput, Decimal>;
   readonly #initial: Decimal;
   readonly #finals: FinalRead[] = [];
-  /** The other operations that show a sum, in the order of their responses. */
+  /** The operations that returned a sum and are not final reads, in the order of their responses. */
   readonly #stale: readonly number[];
   readonly #ceilings: Ceiling[] = [];
   readonly #budget: Budget;
@@ -55,7 +71,7 @@ export class FinalViews {
   /** The earliest final read that the search has reached. */
   #deepest: number;
 
-  /** `finals` are the answered final reads, in the order of their invocations. There must be one. */
+  /** `finals` lists the final reads that have an answer, in invocation order. It must not be empty. */
   constructor(
     order: EndpointOrder<ExactCounterInput, Decimal>,
     initial: Decimal,
@@ -73,7 +89,7 @@ export class FinalViews {
     this.#group(finals);
   }
 
-  /** Whether some views explain all reads. Undefined if the search gave up. */
+  /** Whether the views can be chosen so that they explain all reads. Undefined if the search gave up. */
   exist(): boolean | undefined {
     const { steps } = this.#budget;
     if (steps < 0) return undefined;
@@ -98,7 +114,10 @@ export class FinalViews {
     return this.#isExhaustive && this.#budget.steps >= 0 && this.#passes >= 0 ? false : undefined;
   }
 
-  /** After a failed search: the final reads that have no views together, and the additions that they may lack. */
+  /**
+   * After a failed search: the final reads for which no consistent views exist, and the additions that were optional
+   * for those reads.
+   */
   get conflict(): { readonly reads: readonly number[]; readonly additions: readonly number[] } {
     const finals = this.#finals.slice(this.#deepest);
     const groups = new Set(finals.flatMap(({ optional }) => optional));
@@ -133,7 +152,7 @@ export class FinalViews {
       for (const { amount, due, members } of begun) if (due <= level) required += amount * BigInt(members.length);
       pending = begun.filter(({ due }) => due > level);
       const optional = pending.concat(groups.slice(next, invokedBefore(returned[at]!)));
-      // An addition that will be acknowledged is the cheaper choice, because later reads include it anyway.
+      // Among equal amounts, prefer the addition that is acknowledged sooner: later reads must include it anyway.
       optional.sort((a, b) => Number(magnitude(b) - magnitude(a)) || a.due - b.due);
       this.#finals.push({ at, optional, rest: unitsOf(operations[at]!.output!, places) - required });
       this.#spend(optional.length);
@@ -142,8 +161,9 @@ export class FinalViews {
   }
 
   /**
-   * Takes the first view of each final read, and passes over the stale reads only once. The last final read prefers the
-   * earliest additions, which explain the most reads.
+   * A quick attempt without backtracking. It takes the first possible view of each final read, and checks the stale
+   * reads only once. For the last final read it prefers the earliest additions, because they can explain the most
+   * reads.
    */
   #isGuessRight(): boolean {
     const { invoked, returned } = this.#order;
@@ -168,7 +188,9 @@ export class FinalViews {
     return !isPassNeeded || this.#explainsStaleReads(0);
   }
 
-  /** The ceiling under each view that a final read can have, given the views of the later ones. */
+  /**
+   * Yields one ceiling for each view that the final read at `level` can have, given the views of the later final reads.
+   */
   *#ceilingsOf(level: number): Generator<Ceiling, undefined> {
     const { invoked, returned } = this.#order;
     const { at, optional, rest } = this.#finals[level]!;
@@ -183,13 +205,17 @@ export class FinalViews {
       return new Map(optional.map((group, of) => [group, Math.min(counts[of]!, kept[of]!)]));
     };
     this.#spend(optional.length);
-    // If the read can include all that the later ones do, no other view is better.
+    // If this read can include every addition that the later final reads include, that view is the best, so try no
+    // other.
     const isKept = stocks.reduce((sum, { amount }, of) => sum + amount * BigInt(kept[of]!), 0n) === rest;
     for (const counts of isKept ? [kept] : choicesOf(stocks, rest, this.#budget)) yield ceilingOf(counts);
     return undefined;
   }
 
-  /** Whether a ceiling keeps an addition from a stale read, and the next ceiling does not. */
+  /**
+   * Whether the ceiling at `level` forbids an addition that the next ceiling allows and that a stale read could have
+   * seen. Only then must the stale reads be checked again.
+   */
   #withholdsMore(level: number): boolean {
     const { invoked, returned } = this.#order;
     const end = invoked[this.#finals[level]!.at]!;
@@ -203,8 +229,9 @@ export class FinalViews {
   }
 
   /**
-   * Whether the stale reads are possible under the ceilings from `level` on. To them, an addition that a final read
-   * lacks is as good as invoked with that read.
+   * Whether the stale reads are possible under the ceilings from `level` on. If a final read lacks an addition, no
+   * earlier read can have seen that addition. The check models this by delaying the addition's invocation to that of
+   * the final read.
    */
   #explainsStaleReads(level: number): boolean {
     const { operations, invoked, returned } = this.#order;

@@ -1,4 +1,7 @@
-/** Binary search: the first index at which `test` is true, or the length. It must be true from there on. */
+/**
+ * Binary search for the first index at which `test` is true. Returns the length if there is none. `test` must also be
+ * true for all later items.
+ */
 export const firstWhere = <Item>(items: ArrayLike<Item>, test: (item: Item) => boolean): number => {
   let [from, to] = [0, items.length];
   while (from < to) {

@@ -1,6 +1,7 @@
 /*
- * Checks a queue that promises no order, by matching each element's deliveries with its enqueues. Counting
- * decides if each element is enqueued once. Otherwise it finds only some violations, and a search follows.
+ * Checks a queue that promises no order, by matching each element's deliveries with its enqueues. If each element is
+ * enqueued only once, counting enqueues and deliveries is enough to decide the history. Otherwise counting finds only
+ * some violations, so a search follows (repeated-elements.ts).
  */
 
 import { describe } from "../../model/plain/plain.ts";
@@ -16,7 +17,7 @@ type Element = string | number;
 type Elements = readonly Element[];
 type Culprit = IntervalCulprit<DeliveryInput, Elements>;
 
-/** What became of the elements. */
+/** The result of `checkDelivery`. */
 export interface Delivery {
   readonly culprit?: Culprit;
   /** Set if the search reached a limit. */
@@ -30,7 +31,9 @@ export interface Delivery {
 /** Stands for the enqueue of an initial element. */
 const initially = -1;
 
-/** A counterexample from the search shows this many of the operations before the one that does not fit. */
+/**
+ * A counterexample from the search lists the operation that fits no order, and at most this many operations before it.
+ */
 const shownMax = 20;
 
 /** The operations on one element, in invocation order. */
@@ -39,7 +42,7 @@ interface Fate {
   readonly deliveries: number[];
 }
 
-/** A time in which an element was certainly in the queue, as ranks. */
+/** An interval of ranks during which an element was certainly in the queue. */
 interface Stay {
   readonly element: Element;
   readonly enqueue: number;
@@ -47,7 +50,7 @@ interface Stay {
   readonly to: number;
 }
 
-/** A time in which a call found the queue empty, as ranks. */
+/** An interval of ranks within which a call found the queue empty at some moment. */
 interface Probe {
   readonly operation: number;
   readonly from: number;
@@ -59,11 +62,11 @@ const byStart = (a: { readonly from: number }, b: { readonly from: number }): nu
 const isRepeated = ({ enqueues }: Fate): boolean => enqueues.length > 1;
 
 /**
- * Gives each enqueue in turn the first free delivery that ends after it began, and returns those that get none. `ends`
- * is ascending.
+ * Matches each enqueue, in order, with the first unmatched delivery that ends after the enqueue began. Returns the
+ * stays of the enqueues that get no delivery. `ends` holds the response ranks of the deliveries, in ascending order.
  */
 const unmatched = (stays: readonly Stay[], ends: readonly number[], invoked: Int32Array): readonly Stay[] => {
-  // For a delivery that is taken, a later one to try instead.
+  // Maps the index of a delivery that is already matched to a later index to try instead.
   const skips = new Map<number, number>();
   return stays.filter(({ enqueue }) => {
     let free = firstWhere(ends, (end) => end >= (invoked[enqueue] ?? initially));
@@ -114,7 +117,10 @@ class Deliveries {
     return undefined;
   }
 
-  /** The acknowledged enqueues that no delivery can belong to. If there is a choice, they are the latest. */
+  /**
+   * The acknowledged enqueues that cannot be matched with a delivery. If an element was enqueued several times, its
+   * latest enqueues are the ones left over.
+   */
   undelivered(): readonly Stay[] {
     const { invoked, returned } = this.#order;
     return [...this.#fates].flatMap(([element, fate]) => {
@@ -124,8 +130,9 @@ class Deliveries {
   }
 
   /**
-   * The times in which more enqueues of an element were acknowledged than deliveries had begun. A call without an answer
-   * may have taken any copy of a repeated element, so such a stay ends with the first of those calls.
+   * The intervals in which an element was certainly in the queue, because more of its enqueues had been acknowledged
+   * than deliveries had begun. A dequeue or drain without an answer may have taken any copy of a repeated element, so
+   * the stays of a repeated element end when the first such call is invoked.
    */
   stays(): readonly Stay[] {
     const { invoked } = this.#order;
@@ -138,7 +145,10 @@ class Deliveries {
     );
   }
 
-  /** The dequeues and drains that found the queue empty. With `isLastOnly`, a dequeue counts only if it is the last. */
+  /**
+   * The dequeues and drains that found the queue empty. With `isLastOnly`, a dequeue counts only if it is the last call
+   * with an answer.
+   */
   probes(isLastOnly: boolean): readonly Probe[] {
     const { operations, invoked, returned } = this.#order;
     const last = operations.findLastIndex(({ output }) => output !== undefined);
@@ -218,7 +228,9 @@ class Deliveries {
     return steps;
   }
 
-  /** A stay without an end for each acknowledged enqueue of an element. */
+  /**
+   * Creates a stay for each acknowledged enqueue of an element. Each stay starts at the acknowledgement and never ends.
+   */
   #acknowledged(element: Element, { enqueues }: Fate): readonly Stay[] {
     return enqueues
       .map((enqueue) => ({ element, enqueue, from: this.#order.returned[enqueue] ?? initially, to: never }))

@@ -7,18 +7,27 @@ import type { Operation } from "../history.ts";
 import { type CheckLimits, checkLinearizability } from "../linearizability/linearizability.ts";
 import { illegal, type Specification } from "../specifications/specification.ts";
 
-/** One step of a queue. `element` numbers the repeated elements from 1, and is 0 for one that no client received. */
+/**
+ * One step of a queue. Elements that are enqueued more than once are numbered from 1 in `element`. The number 0 stands
+ * for any other element that no client received.
+ */
 export type QueueStep =
   /** `offer` is an enqueue without an answer. It takes effect only if a delivery needs it. */
   | { readonly kind: "enqueue" | "offer" | "deliver"; readonly element: number; readonly drain?: number }
-  /** An element that is enqueued once and delivered later matters only in that the queue is not empty in between. */
+  /**
+   * Tracks an element that is enqueued once and delivered later: 1 when it enters the queue, -1 when it leaves. Its
+   * identity is irrelevant, since it only keeps the queue from being empty.
+   */
   | { readonly kind: "hold"; readonly change: 1 | -1 }
-  /** A dequeue or drain without an answer. It takes effect only if the queue is found empty. */
+  /**
+   * A dequeue or drain without an answer. It may remove up to `count` elements, but does so only when a later step
+   * needs the queue to be empty.
+   */
   | { readonly kind: "take"; readonly count: number }
-  /** A drain finds the queue empty only after its own `deliveries`. */
+  /** A call finds the queue empty. For a drain, this must come after all of the drain's own `deliveries`. */
   | { readonly kind: "empty"; readonly drain: number; readonly deliveries: number };
 
-/** A step between two ranks, and the index of the operation that it belongs to. */
+/** A step that takes effect between the ranks `from` and `to`, and the index of the operation that it belongs to. */
 export interface TimedStep {
   readonly step: QueueStep;
   readonly from: number;
@@ -26,13 +35,13 @@ export interface TimedStep {
   readonly operation: number;
 }
 
-/** A multiset, without zeros. */
+/** A multiset: the count of each item. Items with a count of 0 have no entry. */
 type Counts = { readonly [item: number]: number };
 
 interface State {
   readonly queued: Counts;
   readonly offered: Counts;
-  /** The deliveries of each unfinished drain. */
+  /** The number of deliveries that each unfinished drain has made so far. */
   readonly drained: Counts;
   readonly held: number;
   readonly takers: number;
@@ -44,7 +53,7 @@ const changed = (counts: Counts, item: number, change: number): Counts => {
 };
 
 const deliver = (state: State, element: number, drain: number | undefined): State | typeof illegal => {
-  // An offer can wait, so it is never worse to deliver a queued element first.
+  // Prefer a queued copy of the element to an offered one. This loses no solution, because an offer stays available.
   const source = (["queued", "offered"] as const).find((name) => element in state[name]);
   if (source === undefined) return illegal;
   const drained = drain === undefined ? state.drained : changed(state.drained, drain, 1);
@@ -78,7 +87,10 @@ const specification: Specification<State, QueueStep, never> = {
   },
 };
 
-/** Searches for an order of the steps. Returns the operation that fits none, or the reason for giving up. */
+/**
+ * Searches for a legal order of the steps. If there is none, `misfit` is the operation that cannot be placed. If the
+ * search gives up, `reason` says why.
+ */
 export const searchSteps = (
   steps: readonly TimedStep[],
   limits: CheckLimits,

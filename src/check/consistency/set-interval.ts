@@ -1,7 +1,10 @@
 /*
- * A read sees some of the changes that were invoked before its response. Of an element, it shows the effect of one of
- * them that no other one follows in real time. So it is enough to know the latest invoked change that a read must see:
- * the element's floor. Any change that had not completed before the floor was invoked can explain the answer.
+ * Checks each read of a set, one element at a time. A change is an add or a remove. A read sees some of the changes
+ * that were invoked before its response. For each element, it must show the effect of a change that it saw, and that no
+ * other change it saw follows in real time.
+ *
+ * The check therefore keeps only one change per element, called the floor: the most recently invoked change that a read
+ * must see. Any change that had not completed when the floor was invoked can explain the read's answer.
  */
 
 import { describe } from "../../model/plain/plain.ts";
@@ -23,7 +26,9 @@ type Culprit<V> = IntervalCulprit<SetInput<V>, SetOutput<V>>;
 /** An add or remove of an element. Changes are identified by their index in the order of invocations. */
 interface Change {
   readonly at: number;
-  /** The rank of the latest response among this change and the earlier ones of its kind. */
+  /**
+   * The latest response rank among this change and all earlier changes of the same kind (add or remove) to the element.
+   */
   readonly returnedMax: number;
 }
 
@@ -36,7 +41,7 @@ interface Element<V> {
   readonly adds: Change[];
   readonly removes: Change[];
   floor: number;
-  /** The read that showed the floor, unless the floor's own response raised it. */
+  /** The read whose answer made `floor` the floor. Undefined if the change became the floor by being acknowledged. */
   shownBy: number | undefined;
 }
 
@@ -45,9 +50,12 @@ class SetReads<V extends string | number> {
   readonly #keepsShown: boolean;
   readonly #deadline: Deadline;
   readonly #elements = new Map<V, Element<V>>();
-  /** The elements whose absence from a settled or a stale read may be wrong or show a change. The others are skipped. */
+  /**
+   * The elements to examine if a read lacks them, kept separately for settled and stale reads. Their absence may be a
+   * violation, or may reveal a change. The absence of any other element is already explained.
+   */
   readonly #expected = { settled: new Set<Element<V>>(), stale: new Set<Element<V>>() };
-  /** For each pending read, the changes that it will have shown. */
+  /** For each pending read, the changes that its answer reveals. They raise the floors when the read completes. */
   readonly #shown = new Map<number, (readonly [Element<V>, number])[]>();
 
   constructor(
@@ -70,7 +78,10 @@ class SetReads<V extends string | number> {
     }
   }
 
-  /** Raises the floors that the response of an operation raises. */
+  /**
+   * Handles the response of an operation. It raises the floor of each element that the operation changed or revealed a
+   * change of.
+   */
   complete(at: number): void {
     const { input } = this.#order.operations[at]!;
     if (input.kind === "add" || input.kind === "remove") this.#raise(this.#elementOf(input.value), at, undefined);
@@ -78,7 +89,10 @@ class SetReads<V extends string | number> {
     this.#shown.delete(at);
   }
 
-  /** Checks a read. Exactly the operations that returned before its invocation must have been completed. */
+  /**
+   * Checks a read. The caller must have called `complete` for exactly those operations that returned before the read
+   * was invoked.
+   */
   check(read: number, isSettled: boolean): Culprit<V> | undefined {
     const { input, output } = this.#order.operations[read]!;
     const members = input.kind === "contains" ? (output === true ? [input.value] : []) : (output as readonly V[]);
@@ -115,7 +129,10 @@ class SetReads<V extends string | number> {
     this.#expected.settled.add(element);
   }
 
-  /** The earliest change that explains an answer. The earliest one demands the least of later reads. */
+  /**
+   * Finds the earliest change that explains why a read shows or lacks an element. Choosing the earliest puts the
+   * weakest constraint on later reads.
+   */
   #explain(read: number, element: Element<V>, isShown: boolean, isSettled: boolean): number | undefined {
     const { invoked, returned } = this.#order;
     this.#deadline.tick();
@@ -153,8 +170,9 @@ class SetReads<V extends string | number> {
 }
 
 /**
- * `checkSetInterval`. With `keepsShown`, a settled read must also see each change that an earlier read showed, even if
- * the change has no answer. Jepsen's set-full checker calls an element lost if it does not.
+ * Implements `checkSetInterval`. With `keepsShown`, a settled read must also see each change that an earlier read
+ * showed, even if that change was never acknowledged. Jepsen's set-full checker reports an element as lost in this
+ * case.
  */
 export const checkSetReads = <V extends string | number>(
   history: History<SetInput<V>, SetOutput<V>>,

@@ -4,7 +4,10 @@ import { firstWhere } from "./first-where.ts";
 /** A range of integers, with both ends included. */
 type Range = readonly [low: bigint, high: bigint];
 
-/** Subset sum is NP-complete. With more ranges than this, or after this much merging, a set gives up. */
+/**
+ * Subset sum is NP-complete, so `SubsetSums` gives up beyond `rangesMax` ranges, or once merging ranges has taken too
+ * much work.
+ */
 const rangesMax = 1 << 16;
 const workMax = 20_000_000;
 
@@ -49,9 +52,9 @@ export class SubsetSums {
     return from < ranges.length && ranges[from]![0] <= high;
   }
 
-  /** Whether `sum` can be reached if any of `amounts` may be added too. */
+  /** Whether `sum` equals one of the stored sums plus some subset of `amounts`. */
   reaches(sum: bigint, amounts: readonly bigint[] = []): boolean | undefined {
-    // Additions mostly take effect in the order of their calls, so try that before all subsets.
+    // Additions mostly take effect in the order of their calls, so try each prefix of `amounts` before all subsets.
     let rest = sum;
     for (const amount of [0n, ...amounts]) {
       rest -= amount;

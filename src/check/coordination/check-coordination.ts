@@ -20,7 +20,10 @@ export interface CoordinationVerdict {
   readonly note?: string;
 }
 
-/** Records do not say when a watch was cancelled, so a watch that stays silent is no violation. */
+/**
+ * Describes the watches that fell behind. This is a note and not a violation, because the records do not say when a
+ * watch was cancelled.
+ */
 const noteOn = ([first, ...others]: readonly WatchBehind[]): Pick<CoordinationVerdict, "note"> => {
   if (first === undefined) return {};
   const more = others.length === 0 ? "" : `, and ${others.length} more fell behind`;

@@ -4,7 +4,10 @@ import { Reading } from "../formats/reading.ts";
 import { type Fields, isMap } from "../formats/record-fields.ts";
 import type { CoordinationRecord } from "./records.ts";
 
-/** Converts the value of a field. It returns `invalid` if the value does not fit, and adds nested unread fields. */
+/**
+ * Converts the value of a field, or returns `invalid` if the value does not fit. The names of nested fields that it
+ * does not read are added to `unread`.
+ */
 type Convert = (value: unknown, unread: Set<string>) => unknown;
 type Shape = Readonly<Record<string, Convert>>;
 
@@ -18,11 +21,13 @@ const only =
 const text = only((value) => typeof value === "string");
 const flag = only((value) => typeof value === "boolean");
 const id = only((value) => typeof value === "string" || typeof value === "number");
-/** Digits beyond the precision of a double are far below that of a clock. */
+/** Converts a timestamp. Rounding it to a double is harmless, because a double is far more precise than a clock. */
 const time: Convert = (value) =>
   typeof value === "number" ? value : typeof value === "string" && /^-?\d+\.\d+$/.test(value) ? Number(value) : invalid;
 
-/** A 64-bit integer arrives as text: from the parser, and from etcd's JSON. */
+/**
+ * Converts an integer. It accepts text too, because the JSON parser and etcd both represent 64-bit integers as strings.
+ */
 const count: Convert = (value) => {
   if (typeof value === "number") return Number.isSafeInteger(value) && value >= 0 ? value : invalid;
   if (typeof value !== "string" || !/^\d+$/.test(value)) return invalid;
@@ -78,7 +83,10 @@ const recordOf = (line: string, reading: Reading): Fields | string => {
     : record;
 };
 
-/** Whether a text starts with a coordination record. Register histories have writes too, but without `changes`. */
+/**
+ * Whether a text starts with a coordination record. A write counts only if it has `changes`, because register histories
+ * contain writes too.
+ */
 export const isCoordinationText = (content: string): boolean => {
   const first = jsonValueOf(/^\s*(\{.*)/.exec(content)?.[1] ?? "");
   return isMap(first) && shapes.has(first["kind"]) && (first["kind"] !== "write" || "changes" in first);

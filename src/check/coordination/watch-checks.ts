@@ -84,7 +84,10 @@ export interface WatchBehind {
   readonly unreached: number;
 }
 
-/** Returns a function that counts the revisions, from some index on, that change a key with a prefix. */
+/**
+ * Returns a function that, given a key prefix and a start index, counts the revisions from that index on that change a
+ * key with the prefix.
+ */
 const revisionCounter = (
   revisions: readonly Revision[],
   known: Map<Revision, Known>,
@@ -105,7 +108,10 @@ const revisionCounter = (
   };
 };
 
-/** Checks every watch against the acknowledged writes and against the other watches. Returns those that fell behind. */
+/**
+ * Checks every watch against the acknowledged writes and against the other watches. Returns the watches that fell
+ * behind.
+ */
 export const checkWatches = (
   records: readonly CoordinationRecord[],
   recordCase: RecordCase,

@@ -1,6 +1,7 @@
 /*
- * A zero, null or empty field beside an answer may be unused, as in a Go struct. It may also be the real answer, since
- * lost data reads as exactly these values. Only the name of the field and the other calls can tell.
+ * A record may have its answer in one field, and a blank (zero, null or empty) in another field that can also hold
+ * answers. The blank field may simply be unused, as in a Go struct. But it may also be the real answer, because a read
+ * of lost data returns exactly such values. The only clues are the field's name and how other calls use the field.
  */
 
 import { equalContent } from "../content-equality.ts";
@@ -27,7 +28,10 @@ interface Blank {
 /** How the calls of one function use one field. */
 interface Usage {
   holdsAnswers: boolean;
-  /** Whether the field of a read is named as an answer, and is blank beside one. */
+  /**
+   * True if the field's name is a synonym of `output`, and some query leaves it blank while another field has an
+   * answer.
+   */
   isNamedAnswer: boolean;
   readonly blanks: Blank[];
 }
@@ -36,7 +40,7 @@ interface Usage {
 export class BlankAnswers {
   readonly #usages = new Map<string, Map<string, Usage>>();
 
-  /** Returns the names of the record's blank fields, which take no part in its answer. */
+  /** Records one call. Returns the names of its blank fields, which are not used for its answer. */
   add(fields: Fields, vocabulary: Vocabulary, { event, name, argument, answer }: AnsweredCall): readonly string[] {
     const names: string[] = [];
     if (event.type !== "ok" || answer === undefined) return names;
@@ -58,7 +62,10 @@ export class BlankAnswers {
     return names;
   }
 
-  /** Makes a blank a rival answer if its field may hold answers. Call this after all files are read. */
+  /**
+   * For each field that may hold answers, marks its blanks as alternative answers (`Rival`) of their calls. Call this
+   * after all files are read.
+   */
   markRivals(): void {
     for (const [field, usage] of [...this.#usages.values()].flatMap((usages) => [...usages])) {
       if (!usage.holdsAnswers && !usage.isNamedAnswer) continue;

@@ -10,20 +10,23 @@ import type { SourceText } from "./source-text.ts";
 /** How a call ended, and with what value. */
 export type Completion = Pick<HistoryEvent, "type" | "value" | "error" | "isAbsent" | "isPresent" | "doubt" | "rival">;
 
-/** What the rest of a record says about a call. `value` is its answer. */
+/** The function, key and answer (`value`) of a call, which are needed to interpret its outcome. */
 interface Call {
   readonly name: string;
   readonly key: unknown;
   readonly value: unknown;
 }
 
-/** The key of a call: its field, or else the first part of a pair. */
+/** The key of a call: the record's key field if it has one, or else the first item of an argument that is a pair. */
 export const keyOf = (key: unknown, argument: unknown): unknown =>
   key ?? (Array.isArray(argument) && argument.length === 2 ? argument[0] : undefined);
 
 type Stated = "ok" | "fail" | "info";
 
-/** The words for outcomes. An operation that ended in an error may still have taken effect. */
+/**
+ * Maps the words that recorders use for outcomes to event types. "error" maps to `info`, because an operation that
+ * ended in an error may still have taken effect.
+ */
 const outcomes: ReadonlyMap<string, Stated> = new Map([
   ...["ok", "success", "succeeded", "committed", "true"].map((word) => [word, "ok"] as const),
   ...["fail", "failed", "aborted"].map((word) => [word, "fail"] as const),
@@ -38,20 +41,23 @@ export const isZero = (value: unknown): boolean =>
 
 export const isNullPair = (value: unknown): boolean => Array.isArray(value) && value.length === 2 && value[1] === null;
 
-/** Whether a query's value holds an answer. A pair of a key and null does not. */
+/** Whether a query's value holds an answer. Zero values and `[key, null]` pairs do not count. */
 export const isFilled = (value: unknown): boolean => !isZero(value) && !isNullPair(value);
 
-/** The reads of a transaction, each a list of a function, a key and a value. */
+/** The read micro-operations of a transaction. Each has the form `[function, key, value]`. */
 export const readsIn = (value: unknown): readonly (readonly unknown[])[] =>
   Array.isArray(value) ? value.filter((part) => Array.isArray(part) && isRead(`${part[0]}`)) : [];
 
 const lookups: ReadonlySet<string> = new Set(["delete", "remove", "contains"]);
 const attempts: ReadonlySet<string> = new Set(["cas", "acquire", "release"]);
 
-/** Whether a function answers with its success. */
+/** Whether a function returns whether it succeeded, as compare-and-set does. Such functions are called attempts. */
 export const isAttempt = (name: string): boolean => attempts.has(standardName(name));
 
-/** The answer for which an error of this function stands, if any. */
+/**
+ * Converts an error that is really an answer, such as "key not found" from a read, to that answer. Returns undefined if
+ * the error is not an answer of this function.
+ */
 const answerOf = (name: string, { kind }: ErrorMeaning): Completion | undefined => {
   const isCas = standardName(name) === "cas";
   if (kind === "mismatch") return isCas ? { type: "refused", value: null } : undefined;
@@ -71,8 +77,8 @@ const errorDoubt = (kind: ErrorMeaning["kind"]) =>
   doubtOf(`the error may mean that ${resemblances[kind]}, or that the call failed`);
 
 /**
- * Interprets a completion that has an error. `stated` is the outcome that the record gives, if it gives one. If the
- * record can be read in two ways, the result is the definite reading, with a `doubt`.
+ * Interprets a completion that has an error. `stated` is the outcome that the record states, if any. If the record
+ * could mean either an answer or an unknown outcome, the result is the answer, marked with a `doubt`.
  */
 export const withError = ({ name, key, value }: Call, stated: Stated | undefined, error: string): Completion => {
   const meaning = meaningOf(error, key);
@@ -103,7 +109,9 @@ interface Status {
   readonly error?: string;
 }
 
-/** The outcome that a status names, or else the error that it names. Undefined if it is not understood. */
+/**
+ * Parses a status field as an outcome or, failing that, as an error. Returns undefined if the status is not understood.
+ */
 const statusOf = (status: unknown): Status | undefined => {
   if (status === undefined || status === null || status === "") return {};
   const stated = outcomes.get(`${status}`.toLowerCase());
@@ -111,7 +119,8 @@ const statusOf = (status: unknown): Status | undefined => {
   // HTTP's 202 says that the request has not been executed yet.
   if (/^2\d\d\b/.test(`${status}`)) return `${status}`.startsWith("202") ? { error: `${status}` } : { stated: "ok" };
   const error = errorTextOf(status);
-  // A status of 0 is success in some systems, and false in others.
+  // A status that says "no error" means success. The exception is 0, which means success in some systems and false in
+  // others.
   if (error === undefined) return `${status}` === "0" ? undefined : { stated: "ok" };
   return meaningOf(error) !== undefined || /^[45]\d\d\b/.test(error) ? { error } : undefined;
 };
@@ -133,7 +142,9 @@ const withoutSuccess = (name: string, value: unknown): Completion => {
   return isZero(value) ? { type: "ok", value: null, isAbsent: true, doubt } : { type: "ok", value, doubt };
 };
 
-/** Interprets the answer of a call that ended well, together with its `found` flag. */
+/**
+ * Interprets a successful call that has a `found` flag (`exists`). Calls `refuse` if the flag contradicts the value.
+ */
 const withExistence = (name: string, value: unknown, exists: boolean, refuse: (what: string) => never): Completion => {
   if (standardName(name) === "contains") return { type: "ok", value: exists };
   if (!isRead(name) && !isTake(name)) return { type: "ok", value };
@@ -158,7 +169,10 @@ const withoutError = ({ name, value }: Call, stated: Stated, { exists, status }:
   return { type: "ok", ...(isQuery(name) ? { value: null, isAbsent: true } : { value: false }), doubt };
 };
 
-/** An error that says that nothing was found is doubtful if another field says that something was. */
+/**
+ * Adds a doubt to a completion that was read as "not found", if another field of the record says that a value was
+ * found.
+ */
 const unlessFound = (completion: Completion, name: string, { exists, output }: RecordFields): Completion => {
   const hasOutput = isQuery(name) && isFilled(output) && !isMap(output) && output !== completion.error;
   const isFound = usesExistence(name) && (flagOf(exists) === true || (hasOutput && !isOutcome(output)));
@@ -190,12 +204,13 @@ export const completionOf = (
     throw source.error(unknownOutcome(word, call.fields), offset);
   });
   const error = errorTextOf(record.error) ?? said.find((one) => one.error !== undefined)?.error;
-  // If the fields disagree, a failure or a timeout says more than "ok", which may only mean that the call returned.
+  // If the fields disagree, a timeout or a failure overrides "ok", because "ok" may only mean that the call returned.
   const stated = (["info", "fail", "ok"] as const).find((type) => said.some((one) => one.stated === type));
   const isDenied = success === false || record.status === false;
   const isUnknown = flagOf(record.unknown) === true;
   const errors = error === undefined ? {} : { error };
-  // Only the type of an event settles that its value is not an answer.
+  // A query with an unknown outcome may still carry a value. That value is read as a doubtful answer, unless the
+  // event's own `type` is `info` or `fail`.
   const isWithheld = record.type === "info" || record.type === "fail";
   if ((isUnknown || stated === "info") && !isWithheld && isQuery(name) && isFilled(value))
     return { type: "ok", value, ...errors, doubt: answerAndError };
@@ -220,7 +235,10 @@ export const completionOf = (
 
 const emptyError = doubtOf("the error {} may be none, or an exception that lost its text in JSON");
 
-/** Whether a record's `found` flag takes no part in its completion. Beside a failure, false is only the default. */
+/**
+ * Whether a record has a `found` flag that was not used for its completion, and so must be reported as unread. `found:
+ * false` on a failed call does not count, because false is just the field's default.
+ */
 export const ignoresExistence = (name: string, { exists }: RecordFields, { type }: Completion): boolean =>
   flagOf(exists) !== undefined && (!usesExistence(name) || (type !== "ok" && flagOf(exists) === true));
 

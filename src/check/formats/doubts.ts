@@ -1,10 +1,16 @@
-/** Why the outcome of a call may be unknown although it is read as answered, and how to record it more clearly. */
+/**
+ * Attached to a call that was read as answered, although its outcome may really be unknown. `cause` explains the
+ * ambiguity, and `remedy` tells the user how to record the call more clearly.
+ */
 export interface Doubt {
   readonly cause: string;
   readonly remedy: string;
 }
 
-/** Another answer that a record may stand for. Neither answer is the more lenient one, so both are checked. */
+/**
+ * An alternative answer (`result`) for a record that can be read in two ways. Either answer could cause a violation, so
+ * the history is checked with both.
+ */
 export interface Rival extends Doubt {
   readonly result: unknown;
 }

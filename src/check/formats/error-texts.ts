@@ -1,12 +1,12 @@
 /*
- * Clients report some answers as errors: a missing key, an empty queue, a failed comparison. Taking these for timeouts
- * would hide a lost write. Taking a timeout for one of them would invent an answer, so only a whole known phrase is
- * certain.
+ * Clients report some answers as errors: a missing key, an empty queue, a failed comparison. Treating these errors as
+ * timeouts would hide a lost write. But treating a real timeout as such an answer would invent an answer. An error
+ * therefore counts as a certain answer only if its whole text is a known phrase.
  */
 
 import { isMap } from "./record-fields.ts";
 
-/** The answer for which an error stands. It is not certain if the error only resembles a known phrase. */
+/** The answer that an error really means. `isCertain` is false if the error only resembles a known phrase. */
 export interface ErrorMeaning {
   readonly kind: "absent" | "empty" | "mismatch";
   readonly isCertain: boolean;
@@ -24,7 +24,10 @@ const infrastructure =
 
 interface Phrases {
   readonly kind: ErrorMeaning["kind"];
-  /** Phrases that name their subject. The key or the compared values may follow them. */
+  /**
+   * Phrases that say what is missing or mismatched, such as "key not found". They stay certain if the key or the
+   * compared values follow them.
+   */
   readonly specific: string;
   /** Phrases that are certain only if they stand alone. */
   readonly bare: string;
@@ -81,7 +84,10 @@ export const errorTextOf = (error: unknown): string | undefined => {
   return noError.test(text) ? undefined : text;
 };
 
-/** Longer errors are stack traces, whose words say nothing about the answer. */
+/**
+ * Only this many characters of an error are examined. Longer errors are stack traces, whose words say nothing about the
+ * answer.
+ */
 const examinedMax = 200;
 
 const wordsOf = (text: string): string =>
@@ -91,7 +97,7 @@ const wordsOf = (text: string): string =>
     .trim()
     .toLowerCase();
 
-/** The parts of an error between its colons, without labels and without the name of the key. */
+/** Splits an error at its colons, and removes the `labels` and the name of the key from each part. */
 const partsOf = (error: string, key: string): readonly string[] =>
   error
     .replace(/^rpc error: code = NotFound desc =/, "key not found:")
@@ -107,8 +113,9 @@ const comparison =
   /^(?:(?:expected|wanted|want) \S+ (?:but )?(?:had|has|got|found|was|actual) \S+|current value \S+ is not \S+|(?:expected |current )?value does not match)$/;
 
 /**
- * Undefined if the error does not look like an answer. `key` is the key of the call. Any other detail may say that the
- * call failed, so it makes the meaning uncertain.
+ * Determines which answer an error means. Returns undefined if the error does not look like an answer. The error may
+ * mention `key`, the key of the call. Any other detail makes the meaning uncertain, because it may say that the call
+ * failed.
  */
 export const meaningOf = (error: string, key: unknown = ""): ErrorMeaning | undefined => {
   const examined = error.slice(0, examinedMax);

@@ -25,7 +25,10 @@ export class EventClock {
   #firstNs: bigint | undefined;
   #largestMs = 0;
 
-  /** The largest timestamp since the last call of this method. It is not relative to the first one. */
+  /**
+   * Returns the largest timestamp read since the previous call of this method. The value is absolute, not relative to
+   * the first timestamp.
+   */
   takeLargestMs(): number {
     const largestMs = this.#largestMs;
     this.#largestMs = 0;

@@ -11,7 +11,10 @@ const synonyms: ReadonlyMap<string, string> = new Map([
   ["increment", "add"],
 ]);
 
-/** Names are cached up to this number, since a history repeats a few of them millions of times. */
+/**
+ * At most this many normalized names are cached. The cache pays off because a history repeats a few names millions of
+ * times.
+ */
 const cachedMax = 1_000;
 const cached = new Map<string, string>();
 
@@ -44,7 +47,10 @@ export const isQuery = (name: string): boolean => isRead(name) || isTake(name) |
 interface Signature {
   /** The number of arguments, without the key. A transaction has no fixed number. */
   readonly arity?: number;
-  /** `acknowledgement` says nothing about the state, and `optional` may be an acknowledgement or a value. */
+  /**
+   * What the function returns. An `acknowledgement` says nothing about the state. `optional` means that the function
+   * may return either an acknowledgement or a value.
+   */
   readonly answer: "value" | "acknowledgement" | "optional";
 }
 
@@ -66,10 +72,10 @@ const signatures: ReadonlyMap<string, Signature> = new Map(
 /** The number of arguments of a built-in function, without the key. */
 export const arityOf = (name: string): number | undefined => signatures.get(standardName(name))?.arity;
 
-/** Whether the answer of a built-in function may say nothing about the state. */
+/** Whether a built-in function may return a mere acknowledgement, which says nothing about the state. */
 export const mayOnlyAcknowledge = (name: string): boolean =>
   (signatures.get(standardName(name))?.answer ?? "value") !== "value";
 
-/** Whether a function changes a collection or a counter, and may say what it found there. */
+/** Whether a function is an update whose answer may reveal the state, such as an `add` that returns the new sum. */
 export const mayReportState = (name: string): boolean =>
   signatures.get(standardName(name))?.answer === "optional" || standardName(name) === "fetchadd";

@@ -1,10 +1,10 @@
 import type { Doubt, Rival } from "./doubts.ts";
 
-/** What a history may say about an operation besides its values. */
+/** Further information that a history may record about an operation, besides its argument and result. */
 export interface RecordDetails {
   /** Whether the history marks it as a final read, taken after the replicas converged. */
   readonly isFinal?: boolean;
-  /** Whether it moves a consumer to the beginning of its logs: Jepsen's `seek-to-beginning?`. */
+  /** Whether the operation moves a consumer to the beginning of its logs (Jepsen's `seek-to-beginning?`). */
   readonly rewinds?: boolean;
   /** The text of its error. */
   readonly error?: string;
@@ -12,19 +12,25 @@ export interface RecordDetails {
   readonly isAbsent?: boolean;
   /** Whether the answer says that the key exists, even if its value is empty. */
   readonly isPresent?: boolean;
-  /** Whether the answer is in a field for answers, such as `output`, and not in one that may repeat the argument. */
+  /**
+   * Whether the answer comes from a field that holds only answers, such as `output`. A field such as `value` may just
+   * repeat the argument.
+   */
   readonly isOutput?: boolean;
   /** Set if the record may also mean that the outcome is unknown. */
   readonly doubt?: Doubt;
   /** Set if the record may also mean another answer. */
   readonly rival?: Rival;
-  /** The name of the field that holds the argument, if that is a list and the field is `args` or a synonym. */
+  /** If the argument is a list that was recorded in `args` or a synonym, the name of that field. */
   readonly listField?: string;
-  /** The fields that were not read, and that might hold its answer. */
+  /** The names of the unread fields that might hold the operation's answer. */
   readonly unread?: readonly string[];
   /** The values of the unread fields of its invocation, except for metadata. */
   readonly callExtras?: { readonly [name: string]: unknown };
-  /** The same for the fields that its completion adds or changes. A record of a whole operation has all in both. */
+  /**
+   * The values of the unread fields that the completion adds or changes. If one record holds the whole operation, this
+   * equals `callExtras`.
+   */
   readonly answerExtras?: { readonly [name: string]: unknown };
 }
 

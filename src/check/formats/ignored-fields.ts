@@ -1,6 +1,6 @@
 import { answerFields, callFields, type Fields, isMap, plainName, type Vocabulary } from "./record-fields.ts";
 
-/** The option that ignores fields, as a shell needs it. */
+/** Formats the `--ignore-fields` option for the given fields, quoted for a shell if necessary. */
 export const ignoreOption = (...names: readonly string[]): string => {
   const list = names.join(",");
   return `--ignore-fields ${/^[\w.,-]+$/.test(list) ? list : `'${list.replaceAll("'", "'\\''")}'`}`;

@@ -41,7 +41,10 @@ const columnsOf = (
 const plainError = (text: string): string =>
   text.replace(/^(\[:[^\s\]]+) /, "$1: ").replace(/[[\]"]|(?<![^\s[]):/g, "");
 
-/** What a damaged event still has: two of its process, type and function. Maps in a log have keywords too. */
+/**
+ * Patterns that recognize a damaged event: a line that still has two of an event's process, type and function. Keywords
+ * inside a map must not match, since ordinary log lines contain maps.
+ */
 const eventParts = [
   /(?:^|\s)\d+[ \t]+:(?:invoke|ok|fail|info)(?:\s|$)/,
   /^[^{]*(?:^|\s)\d+[ \t]+(?::[\w-]+|invoke|ok|fail|info)[ \t]+:[\w-]+(?:\s|$)/,

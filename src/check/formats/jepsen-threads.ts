@@ -29,9 +29,9 @@ export const threadsOf = (
   const begins = new Map<number, number>();
   for (let at = 0; at < events.length; at++) {
     if (!begins.has(processes[at]!)) begins.set(processes[at]!, at);
-    // If a client goes on under its number after a timeout, the numbers are not Jepsen's.
+    // Jepsen never reuses a process number after a timeout. If this history does, it is not numbered like Jepsen's.
     if (events[crashes.get(processes[at]!) ?? -1]?.type === "info") return (process) => process;
-    // An error that was read as an answer may have been recorded as `info`.
+    // A doubtful answer counts as a possible crash too, because the event may have been recorded as `info`.
     if (events[at]!.type === "info" || events[at]!.doubt !== undefined) crashes.set(processes[at]!, at);
     else crashes.delete(processes[at]!);
   }

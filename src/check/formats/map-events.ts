@@ -33,7 +33,7 @@ const typeOf = (source: SourceText, fields: Fields, { type, status }: RecordFiel
   throw source.error(`expected the type of this event to be invoke, ok, fail or info, found ${found}`, offset);
 };
 
-/** Marks the fields of a record that hold something, although they do not apply to it. */
+/** Marks the `unused` fields of a record as unread, unless they are empty. */
 const leaveOut = (fields: Fields, record: RecordFields, ...unused: readonly Field[]): void => {
   for (const field of unused) if (!isZero(record[field])) leaveUnread(record, eventFields.nameOf(fields, field)!);
 };
@@ -111,8 +111,9 @@ class EventReader {
     const { value, output, input } = record;
     const call = this.#calls.get(event.client);
     const name = event.name ?? call?.name ?? "txn";
-    // Beside an output, the value usually repeats the argument. If it does not, or if the output of an update is a map,
-    // the output is the client library's raw response.
+    // If a completion has both `value` and `output`, `value` usually repeats the argument and `output` is the answer.
+    // But if `value` differs from the argument, or an update's `output` is a map, then `value` is the answer and
+    // `output` is the client library's raw response.
     const isEcho = (): boolean => equalContent(value, call?.value) && (isQuery(name) || !isMap(output));
     event.value = output === undefined ? (value ?? null) : (value ?? null) === null || isEcho() ? output : value;
     if (event.type === "ok" && contradicts(output, event.value)) {
@@ -131,7 +132,8 @@ class EventReader {
 
   #readDetails(event: Draft, name: string, fields: Fields, record: RecordFields): void {
     const call = this.#calls.get(event.client);
-    // The type has already said how the call ended, so a status in unknown words need not stop the check.
+    // The event's type already says how the call ended. An unrecognized status is therefore left unread, and is not an
+    // error.
     for (const field of ["status", "success"] as const) {
       if (isStatus(record[field]) || (field === "success" && flagOf(record.success) !== undefined)) continue;
       leaveOut(fields, record, field);

@@ -18,7 +18,8 @@ export const unpackInput = (source: SourceText, record: RecordFields, offset: nu
   const nested = record[field];
   if (!isMap(nested)) return;
   const call = callFields.read(nested, `${field}.`);
-  // If the record names its function, only an input with the key is a struct. Any other map is the argument.
+  // If the record already names its function, a map is treated as a struct only if it is in `input` and supplies the
+  // key. Any other map is the call's argument.
   const hasKey = field === "input" && record.key === undefined && call.key !== undefined && call.unread === undefined;
   if (record.f !== undefined && !hasKey) return;
   if (!isZero(call.key) && !equalContent(record.key ?? call.key, call.key))
@@ -51,23 +52,26 @@ type StructField = (typeof structFields)[number];
 
 const labelOf = (field: StructField): string => `output.${field === "success" ? "ok" : field}`;
 
-/** What all records together show about the fields of one function's struct. */
+/** How the calls of one function use the fields of their output struct, over the whole history. */
 interface Usage {
-  /** The fields that some call sets. The zero value of any other may mean nothing. */
+  /** The fields that are nonzero in at least one call. All other fields may simply be unused. */
   readonly set: Set<StructField>;
   /** Whether some call has `Ok: false` without an error. */
   isDenied: boolean;
 }
 
-/** What a history shows about all of its structs. */
+/** Facts about the whole history that help to interpret any of its structs. */
 interface Context {
-  /** A struct that serves a compare-and-set has `Ok` for that purpose. */
+  /**
+   * Whether the history has a compare-and-set or another attempt. If so, `Ok` may exist only for those calls, and be
+   * unused in the others.
+   */
   readonly hasAttempts: boolean;
-  /** The zero values that clients write. */
+  /** The zero values, such as 0 or "", that some client writes. */
   readonly writtenZeros: ReadonlySet<unknown>;
 }
 
-/** The field that is read as the answer, if there is one, and another answer that the struct may stand for. */
+/** The field of a struct that is taken as the answer, if any, and an alternative answer if the struct is ambiguous. */
 interface Answer {
   readonly field?: StructField | undefined;
   readonly rival?: Rival;
@@ -77,16 +81,17 @@ const unusedRemedy = "leave out the fields that a function does not use";
 
 const rivalOf = (cause: string, result: unknown): Rival => ({ cause, remedy: unusedRemedy, result });
 
-/** The answer of a function that returns true or false. Up to three fields can hold it. */
+/** Chooses the answer of a function that returns true or false. The answer may be in `Ok`, `Value` or `Exists`. */
 const flagAnswerOf = (name: string, struct: RecordFields, { set, isDenied }: Usage): Answer => {
   const isFlag = (field: StructField): boolean =>
-    // A number from a compare-and-set is the value that it saw.
+    // If a compare-and-set returns a number, that is the value it saw, and not a flag.
     field === "value" && isAttempt(name) ? typeof struct.value === "boolean" : flagOf(struct[field]) !== undefined;
   const order = isAttempt(name) ? (["success", "value"] as const) : (["exists", "value", "success"] as const);
   const flags = order.filter(isFlag);
   const field = flags.find((one) => set.has(one)) ?? flags.find((one) => one !== "exists") ?? flags[0];
   if (field === undefined) return { field: (struct.value ?? null) === null ? undefined : "value" };
-  // An `Ok` that is always true, or that has a boolean beside it, may only say that the call returned.
+  // Whether another field could be the answer instead. `Ok` may only mean that the call returned, if it is always true
+  // or if the struct has another boolean. That other field is then a candidate even if it is never set.
   const mayAnswerToo = (one: StructField): boolean =>
     set.has(one) || (field === "success" && (!isDenied || typeof struct[one] === "boolean"));
   const other = flags.find(
@@ -101,7 +106,8 @@ const answerOf = (name: string, struct: RecordFields, usage: Usage): Answer => {
   if (isAttempt(name) || name === "contains") return flagAnswerOf(name, struct, usage);
   if (updates.has(name)) return {};
   if (usage.set.has("value")) return { field: "value" };
-  // These zeros are likely answers. Those of other updates are not: all of them would have changed nothing.
+  // `Value` is zero in every call, so it may be unused. It is still the likely answer if it is 0 from `fetchadd`, or
+  // false from `remove` or `broadcast`. For other updates, it would imply that none of the calls changed anything.
   const isLikely =
     name === "fetchadd" ? struct.value === 0 : mayAnswer.has(name) && name !== "add" && struct.value === false;
   if (isLikely) return { field: "value", rival: rivalOf("output.value is never set, and may be unused", null) };
@@ -121,14 +127,18 @@ const readUnsetFlag = (record: RecordFields, field: "success" | "exists", usage:
   } else if (isQuery(name) && usesExistence(name) && isZero(record.output)) {
     const cause = "exists is never true, so it may be unused and the zero may be a value";
     record.exists ??= false;
-    // Some of these zeros may be values, and others missing keys.
+    // If clients also write this zero value, it may be a real value in some reads and a missing key in others.
     if (context.writtenZeros.has(record.output)) record.doubt ??= doubtOf(cause, unusedRemedy);
-    // Other calls have a value beside the same flag. The zero may still be how the program records a missing key.
+    // Other calls return a value although their flag is false too, so the flag looks unused. But the program may still
+    // record a missing key as zero, so check both readings.
     else if (usage.set.has("value")) record.rival = rivalOf(cause, record.output);
   } else if (usesExistence(name)) leaveUnread(record, labelOf(field));
 };
 
-/** Moves the fields of a struct into its record. Any field that could say something and is not moved counts as unread. */
+/**
+ * Moves the fields of an output struct into its record. A field that may carry information but is not moved is marked
+ * as unread.
+ */
 const unpackOutput = (record: RecordFields, struct: RecordFields, usage: Usage, context: Context): void => {
   const name = standardName(record.f as string);
   const { field: answer, rival } = answerOf(name, struct, usage);
@@ -168,7 +178,7 @@ const usagesOf = (
 
 /** Moves the fields of nested outputs into their records. Each record's `f` must be a name. */
 export const unpackOutputs = (records: readonly RecordFields[]): void => {
-  // If clients write maps as values, a map in a result is such a value.
+  // If clients write maps as values, a map in an output is a stored value and not a struct.
   if (records.some(({ value }) => isMap(value))) return;
   const structs = records.map(structOf);
   const usages = usagesOf(records, structs);

@@ -62,7 +62,10 @@ const hasNoEnd = ({ start, end = null }: RecordFields): boolean =>
   Number(end) >= int64Max ||
   ((end === 0 || end === -1) && Number(start) > end);
 
-/** Throws if the names of the start and the end give different units, since the two are compared as they are. */
+/**
+ * Throws if the names of the start and end fields indicate different units, because the two times are compared without
+ * conversion.
+ */
 const assertOneUnit = (source: SourceText, fields: Fields, offset: number): void => {
   const names = (["start", "end"] as const).map((field) => operationFields.nameOf(fields, field) ?? "");
   const [first, second] = names.map((name) => /(?:ns|us|ms)$/.exec(plainName(name).replace("nanos", "ns"))?.[0]);
@@ -70,7 +73,10 @@ const assertOneUnit = (source: SourceText, fields: Fields, offset: number): void
   throw source.error(`expected ${names.join(" and ")} in the same unit`, offset);
 };
 
-/** Whether a query has an answer both in its value and in its output. Its value may also repeat the key. */
+/**
+ * Whether a query has two different answers, one in `value` and one in `output`. A `value` that repeats the key is not
+ * an answer.
+ */
 const hasTwoAnswers = ({ key, value, output = null }: RecordFields): boolean =>
   isFilled(value) && output !== null && !isMap(output) && !equalContent(value, output) && !equalContent(value, key);
 
@@ -105,14 +111,20 @@ const recordOf = (source: SourceText, form: Form, reading: Reading): RecordField
   return record;
 };
 
-/** Whether a record without an end has an answer. A zero may be the default of its field, and an echo says nothing. */
+/**
+ * Whether a record without an end time nevertheless has an answer. A zero output does not count, because it may be the
+ * field's default. Neither does an output that repeats an update's argument.
+ */
 const hasAnswer = ({ f, value, output, exists }: RecordFields, completion: Completion): boolean => {
   if (completion.type === "info") return false;
   if (completion.error !== undefined || (flagOf(exists) === true && usesExistence(f as string))) return true;
   return !isZero(output) && (isQuery(f as string) || !equalContent(output, value));
 };
 
-/** An update that has an error may have been executed all the same, if it also has an answer. */
+/**
+ * If an update has an answer although its outcome was read as unknown, it may have been executed. It is then read as
+ * successful, with a doubt.
+ */
 const withAnswerOfUpdate = ({ f, type, value, output }: RecordFields, completion: Completion): Completion => {
   const isSum = typeof output === "number" && standardName(f as string).endsWith("add");
   const isAnswer =
@@ -127,7 +139,10 @@ const invalidTime = (time: unknown, what: string): string => {
   return `expected the ${what} to be ${expected}, found ${JSON.stringify(time) ?? "none"}${remedy}`;
 };
 
-/** Without an output, a completion repeats the argument. A query's list of arguments must not pass for its answer. */
+/**
+ * The value of the completion: the output if there is one, and otherwise the argument. A query's argument list is
+ * replaced by null, so that it is not mistaken for the answer.
+ */
 const completionValueOf = ({ f, input, value = null, output }: RecordFields): unknown => {
   if (output !== undefined) return output;
   return isQuery(f as string) && Array.isArray(input) && input.length <= 1 ? null : value;
@@ -171,7 +186,7 @@ const eventsOf = (source: SourceText, reading: Reading, record: RecordFields, fo
   };
   if (completion.type === "info" || hasNoEnd(record)) {
     if (completion.type === "fail") return [call, { ...event, atMs: call.atMs }];
-    // The answer was given at some time, so the operation stays pending until the history ends.
+    // The call was answered at an unknown time, so put its response at the very end of the history.
     if (hasAnswer(record, completion))
       return [call, { ...event, atMs: Number.POSITIVE_INFINITY, doubt: doubtOf("it has an answer without an end") }];
     const { error } = completion;

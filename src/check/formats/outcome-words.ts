@@ -1,5 +1,6 @@
 /*
- * Some recorders put a word such as "ok" or "timeout" where others put the answer, most often in `result`.
+ * Some recorders put an outcome word, such as "ok" or "timeout", in a field that other recorders use for the answer.
+ * Most often that field is `result`.
  */
 
 import { isNullPair, isOutcome } from "./completions.ts";
@@ -20,7 +21,10 @@ const isOutcomeWord = (value: unknown): value is string =>
 
 const textsIn = (value: unknown): readonly unknown[] => [value].flat(2).filter((part) => typeof part === "string");
 
-/** The synonym of `output` that has a word for an outcome, if another field of the record has the answer. */
+/**
+ * Finds a field that is a synonym of `output` but holds an outcome word, while another field of the record holds the
+ * answer. Returns the name of the first field.
+ */
 const wordBesideAnswer = (fields: Fields, vocabulary: Vocabulary): string | undefined => {
   for (const name in fields) {
     if (vocabulary.fieldOf(name) !== "output" || typeof fields[name] !== "string") continue;
@@ -35,8 +39,9 @@ const wordBesideAnswer = (fields: Fields, vocabulary: Vocabulary): string | unde
 };
 
 /**
- * Renames a synonym of `output` to a status in all records, if it is one: some query has its answer in another field,
- * and every query has a word for an outcome in this one, which no client writes.
+ * Detects a field that is a synonym of `output` but really holds a status, and renames it in all records. Three
+ * conditions must hold: some query has its answer in another field, all queries have only outcome words in this field,
+ * and no client writes one of those words as a value.
  */
 export const withStatusField = (
   source: SourceText,
@@ -67,7 +72,7 @@ export const withStatusField = (
   });
 };
 
-/** Marks the queries whose answer is a word for an outcome that no client has written. */
+/** Adds a doubt to each query whose answer is an outcome word, unless some client wrote that word as a value. */
 export const doubtOutcomeWords = (operations: readonly RecordedOperation[]): void => {
   const suspects = operations.filter(
     ({ name = "", outcome, result }) => outcome === "ok" && typeof result === "string" && isQuery(name),

@@ -138,7 +138,7 @@ class Pairing {
     if (event.hasNoValue === true) operation.hasNoResult = true;
     const asked = operation.unread;
     if (called !== undefined) takeDetails(operation, event);
-    // A field that the invocation has too does not hold the answer.
+    // An unread field that was already in the invocation cannot hold a query's answer.
     if (asked !== undefined && called !== undefined && event.call === undefined && isQuery(operation.name ?? "read")) {
       const added = event.unread?.filter((field) => !asked.includes(field)) ?? [];
       if (added.length > 0 || event.hasNoValue !== true) operation.unread = added;

@@ -1,6 +1,7 @@
 /*
- * A proxy or a decorator records the arguments of a call as a list: put("a", 1) has `["a", 1]`. A list may also be one
- * value. The lengths of the lists, and the values that the answers show, tell the two apart.
+ * A proxy or a decorator records the arguments of a call as a list: put("a", 1) becomes `["a", 1]`. But a list may also
+ * be a single argument. This file tells the two cases apart by the lengths of the lists, and by the values that reads
+ * return.
  */
 
 import { equalContent } from "../content-equality.ts";
@@ -14,12 +15,15 @@ const nameOf = ({ name = "txn" }: RecordedOperation): string => standardName(nam
 const listOf = ({ argument }: RecordedOperation): readonly unknown[] => argument as readonly unknown[];
 const argumentCount = (call: RecordedOperation): number => (isIncrement(call.name) ? 0 : arityOf(nameOf(call))!);
 
-/** The number of arguments before those of the function. */
+/** The number of list items beyond those that the function takes. One extra item, at the front, may be the key. */
 const surplusOf = (call: RecordedOperation): number => listOf(call).length - argumentCount(call);
 
 const collectors: ReadonlySet<string> = new Set(["add", "broadcast", "append"]);
 
-/** The stored values that calls show or expect, as text. A read of a collection shows each of its elements. */
+/**
+ * The stored values that reads return or compare-and-sets expect, as text. For a read of a collection, each element
+ * counts separately.
+ */
 const shownValues = (operations: readonly RecordedOperation[]): ReadonlySet<string> => {
   const isCollection = operations.some((one) => collectors.has(nameOf(one)));
   const values = operations.flatMap((one): readonly unknown[] => {
@@ -32,10 +36,13 @@ const shownValues = (operations: readonly RecordedOperation[]): ReadonlySet<stri
   return new Set(values.filter((value) => value !== null).map(contentText));
 };
 
-/** Whether each list has the arguments of its function, either all with the key before them or all without it. */
+/**
+ * Whether the lists can be argument lists: either each holds exactly its function's arguments, or each holds the key
+ * followed by those arguments.
+ */
 const fitsPositions = (calls: readonly RecordedOperation[]): boolean => {
   const surplus = surplusOf(calls[0]!);
-  // The argument of a lock may be its name or its owner.
+  // The first item of a lock call is not assumed to be the key, because it may be either the lock's name or its owner.
   const startsWithKey = (call: RecordedOperation): boolean =>
     call.key === undefined
       ? !["acquire", "release"].includes(nameOf(call)) && listOf(call)[0] !== null
@@ -49,7 +56,8 @@ const meaningOf = (
   calls: readonly RecordedOperation[],
   operations: readonly RecordedOperation[],
 ): "values" | "positions" | "ambiguous" => {
-  // A function without an argument has a list only if all arguments are lists. A pair is Jepsen's `[key nil]`.
+  // If a function without arguments has a list, the recorder must wrap all arguments in lists. Lists of two items are
+  // no such evidence, because they may be Jepsen's `[key nil]`.
   const bare = calls.filter((call) => argumentCount(call) === 0 && listOf(call).length <= 1);
   const isNamedArgs = calls.every(({ listField }) => listField?.toLowerCase() === "args");
   if (bare.length === 0 && !isNamedArgs) return "values";

@@ -4,7 +4,7 @@ import { isZero, readsIn } from "./completions.ts";
 import { isQuery } from "./function-names.ts";
 import type { RecordedOperation } from "./recorded-operation.ts";
 
-/** Counts remarks on calls, so that each appears once. */
+/** Collects notes on calls. Each note is reported once per function, with the number of calls that it applies to. */
 export class CallNotes {
   readonly #counts = new Map<string, Map<string, number>>();
 

@@ -12,7 +12,7 @@ export interface UnreadField {
   readonly count: number;
 }
 
-/** Names that say which call a record is, where it ran, how long it took, or what a person remarked. */
+/** Patterns for the names of metadata fields, such as a call's id, host, duration or comment. */
 const metadata = [
   /^(?:op|req|request|trace|span|correlation|msg|message)?(?:index|id)$|^seq$/,
   /^(?:node|host|server|replica|endpoint|region|zone)(?:id|name)?$/,
@@ -20,7 +20,7 @@ const metadata = [
   /^(?:comments?|notes?|description|debug|rebalancelog)$/,
 ];
 
-/** Whether a field describes its record, and so cannot hold a misplaced answer or outcome. */
+/** Whether a field is metadata, and so cannot hold the call's answer or outcome. */
 export const isMetadata = (name: string): boolean => metadata.some((pattern) => pattern.test(plainName(name)));
 
 /** The value of a field. The name of a nested field starts with the standard name of its struct, as in `input.Table`. */
@@ -32,12 +32,15 @@ const fieldValueOf = (fields: Fields, name: string): unknown => {
     .find((struct) => Object.hasOwn(struct, inner))?.[inner];
 };
 
-/** What the readers of one history share: its clock, the names of its functions, and what they left out. */
+/**
+ * The state that is shared while reading all files of one history: the clock, the renamed functions and the unread
+ * fields.
+ */
 export class Reading {
   readonly clock: EventClock = new EventClock();
   readonly notes: Set<string> = new Set();
   readonly blankAnswers: BlankAnswers = new BlankAnswers();
-  /** The names that increments have after renaming. */
+  /** The function names that stand for an increment, after renaming. */
   readonly increments: Set<string> = new Set();
   readonly #functions: ReadonlyMap<string, string>;
   readonly #unread = new Map<string, { count: number; readonly isMetadata: boolean }>();
@@ -54,7 +57,10 @@ export class Reading {
     return [...this.#unread].map(([name, { count }]) => ({ name, count }));
   }
 
-  /** Counts the unread fields of one record. Returns those that may hold an answer, if there are any. */
+  /**
+   * Counts the unread fields of one record. Returns the names of those that may hold an answer, or undefined if there
+   * are none.
+   */
   countUnread(names: readonly string[] = []): readonly string[] | undefined {
     let others: string[] | undefined;
     for (const name of names) {
@@ -80,7 +86,7 @@ export class Reading {
     });
   }
 
-  /** Counts the blank fields beside an answer as unread, unless they are among the `counted` ones. */
+  /** Counts a call's blank fields (see `BlankAnswers`) as unread. Fields in `counted` have been counted already. */
   countBlanks(fields: Fields, vocabulary: Vocabulary, call: AnsweredCall, counted: readonly string[] = []): void {
     const blanks = this.blankAnswers.add(fields, vocabulary, call);
     if (blanks.length > 0) this.countUnread(blanks.filter((name) => !counted.includes(name)));
@@ -90,7 +96,7 @@ export class Reading {
   extrasOf(fields: Fields, names: readonly string[] = []): Fields | undefined {
     let extras: Fields | undefined;
     for (const name of names) {
-      // A plain `id` may be that of the call or that of the object.
+      // Metadata is skipped, except for a field named just `id`, which may identify the object rather than the call.
       if (this.#ignored.has(name) || (this.#unread.get(name)?.isMetadata === true && !/^id$/i.test(name))) continue;
       const value = fieldValueOf(fields, name) ?? "";
       if (value !== "") extras = { ...extras, [name]: value };
@@ -98,7 +104,7 @@ export class Reading {
     return extras;
   }
 
-  /** Notes on the entries of the options that matched nothing. They may be misspelled. */
+  /** One note for each entry of `--functions` or `--ignore-fields` that matched nothing, and so may be misspelled. */
   get unusedOptions(): readonly string[] {
     const functions = [...this.#functions].filter(([recorded]) => !this.#renamed.has(recorded));
     const fields = [...this.#ignored].filter((name) => !this.#unread.has(name));

@@ -85,11 +85,11 @@ export type Field =
 
 /** The fields of a record, under their standard names. */
 export type RecordFields = { [Name in Field]?: unknown } & {
-  /** The recorded names of the other fields. */
+  /** The names of the fields that were not read, as they were recorded. */
   unread?: string[];
-  /** Set if its outcome may also be unknown. */
+  /** Set if the call's outcome may really be unknown. */
   doubt?: Doubt;
-  /** Set if another field may hold its answer. */
+  /** Set if the call's answer may really be in another field. */
   rival?: Rival;
 };
 
@@ -100,11 +100,15 @@ interface Meaning {
 
 const flagFields: ReadonlySet<Field> = new Set(["exists", "unknown", "final", "rewinds"]);
 
-/** Whether a field can hold a value. A flag that is neither true nor false cannot be read. */
+/**
+ * Whether `value` is acceptable for `field`. A flag field accepts only a boolean in some spelling, or an empty value.
+ */
 const fits = (field: Field, value: unknown): boolean =>
   !flagFields.has(field) || value === null || value === "" || flagOf(value) !== undefined;
 
-/** Spellings are cached up to this number, since a history repeats a few names millions of times. */
+/**
+ * At most this many spellings are cached. The cache pays off because a history repeats a few names millions of times.
+ */
 const spellingsMax = 1_000;
 
 export const plainName = (name: string): string => name.replace(/[_\s?()-]/g, "").toLowerCase();
@@ -124,7 +128,10 @@ export class Vocabulary {
     return this.#meaningOf(name)?.field;
   }
 
-  /** The recorded name from which a field is read. A null value, or an empty error, gives way to any other. */
+  /**
+   * The name under which a record holds `field`. If the record has several synonyms, one with a null value or an empty
+   * error is chosen last.
+   */
   nameOf(fields: Fields, field: Field): string | undefined {
     const isBlank = (name: string): boolean => fields[name] === null || (field === "error" && !fields[name]);
     const rankOf = (name: string): number => this.#meaningOf(name)!.rank + (isBlank(name) ? spellingsMax : 0);

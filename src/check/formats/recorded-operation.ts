@@ -25,7 +25,10 @@ export interface RecordedOperation extends RecordDetails {
   readonly thread?: number;
   /** Set if the history has no field for the argument. */
   readonly hasNoArgument?: boolean;
-  /** The key and the argument as they were recorded, if a list of arguments was read by position. */
+  /**
+   * If an argument list was unpacked into a key and arguments, the key and the argument as they were originally
+   * recorded.
+   */
   readonly asRecorded?: { readonly key: unknown; readonly argument: unknown };
   /** Set if the function is an addition whose amount is 1 by default. It stays set if the function is renamed. */
   readonly isIncrement?: boolean;

@@ -16,7 +16,10 @@ export const rivalsError = (source: SourceText, first: string, second: string, o
     offset,
   );
 
-/** Whether a value that is not read contradicts the answer. A map may be a raw response; for zeros, see `BlankAnswers`. */
+/**
+ * Whether the value of an unread field contradicts the answer. Maps do not count, since they may be a client library's
+ * raw response. Zero values are left to `BlankAnswers`.
+ */
 export const contradicts = (other: unknown, answer: unknown): boolean =>
   !isZero(other) && !isMap(other) && !isOutcome(other) && !equalContent(other, answer);
 
@@ -33,7 +36,10 @@ const disagreements: { readonly [Name in Field]?: (other: unknown, read: unknown
   status: differInMeaning(statedBy),
 };
 
-/** Throws if a field that lost to a synonym disagrees with it about the answer or the outcome. */
+/**
+ * Throws if a record has two synonyms of one field, and the unread one disagrees with the other about the answer or the
+ * outcome.
+ */
 export const assertOneAnswer = (
   source: SourceText,
   vocabulary: Vocabulary,

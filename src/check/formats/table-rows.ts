@@ -9,13 +9,19 @@ import { jsonValueOf } from "./json-reader.ts";
 import { eventFields, operationFields } from "./record-fields.ts";
 import type { SourceText } from "./source-text.ts";
 
-/** The cells of one row. A cell is null if it is empty, and "" if the table tells the empty text apart from that. */
+/**
+ * The cells of one row. An empty cell is null. A cell is "" only if the table format can distinguish an empty string
+ * from an empty cell.
+ */
 export interface TableRow {
   readonly cells: readonly (string | null)[];
   readonly offset: number;
 }
 
-/** Whether cells name the columns of a history: at least a function, and a start or the type of an event. */
+/**
+ * Whether a row is the header of a history. It needs a column for the function, and one for the start time or the event
+ * type.
+ */
 export const isHistoryHeader = (cells: readonly string[]): boolean => {
   const fields = new Set(cells.map((cell) => operationFields.fieldOf(cell)));
   return fields.has("start")
@@ -40,7 +46,10 @@ const cellValueOf = (cell: string): unknown => {
   return /^(?:[[{"]|-?\d[\d.eE+-]*$)/.test(cell) ? (jsonValueOf(cell) ?? cell) : cell;
 };
 
-/** Whether the values are texts that grow by appends. "1" and "2" must then give "12", and not be numbers. */
+/**
+ * Whether the history appends to strings. Cells must then be read as text and not as numbers, so that appending "2" to
+ * "1" gives "12".
+ */
 const appendsText = (
   names: readonly string[],
   rows: readonly TableRow[],

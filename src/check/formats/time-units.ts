@@ -10,10 +10,16 @@ const factors = [
   [1e9, "1,000,000,000"],
 ] as const;
 
-/** Files of one run end at similar times, so their ratio is within this factor of the ratio of their units. */
+/**
+ * The files of one run end at similar times. The ratio of their largest timestamps is therefore the ratio of their
+ * units, to within this factor.
+ */
 const tolerance = 2;
 
-/** Says if the timestamps of two files seem to have different units. Merging by time would put one after the other. */
+/**
+ * Returns a warning if two files seem to use different time units. Merging them by timestamp would put one file
+ * entirely after the other.
+ */
 export const timeUnitsDoubt = (files: readonly FileTime[]): string | undefined => {
   const [latest, ...others] = files.toSorted((a, b) => b.largestMs - a.largestMs);
   for (const { name, largestMs } of others) {

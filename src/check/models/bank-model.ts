@@ -72,7 +72,10 @@ const initialAccounts = (initial: unknown): Accounts | undefined => {
   throw new InitialValueError("bank", 'the balance of each account such as {"0": 10}', initial);
 };
 
-/** Money can only appear in an account, or leave it altogether, if some transfer names the account. */
+/**
+ * Finds a read in which an account with a nonzero balance has appeared or vanished, although no transfer names that
+ * account.
+ */
 const findStrangeAccount: NonNullable<HistoryModel<unknown, BankInput, ReadResult>["findViolation"]> = (
   operations,
   given,
@@ -107,8 +110,9 @@ const movesMoney = (operation: RecordedOperation): boolean => {
 };
 
 /**
- * Without initial balances, the first read supplies them. So a lost transfer can only show between two reads. In a
- * history that holds, reads that differ have shown a transfer.
+ * Says why a history could not have revealed a lost transfer. If no initial balances are given, the first read supplies
+ * them, so a lost transfer is visible only between two reads. If two reads differ and the history holds, some transfer
+ * has been observed, which is enough.
  */
 const whyUndecided = (operations: readonly RecordedOperation[], initial: unknown): string | undefined => {
   const answered = operations.filter(({ outcome, isAbsent }) => outcome === "ok" && isAbsent !== true);
@@ -125,7 +129,8 @@ const whyUndecided = (operations: readonly RecordedOperation[], initial: unknown
   const firstEnd = reads.reduce((end, { returnEvent }) => Math.min(end, returnEvent!), Number.POSITIVE_INFINITY);
   const lastStart = reads.reduce((start, { invokeEvent }) => Math.max(start, invokeEvent), Number.NEGATIVE_INFINITY);
   const between = answered.filter(({ invokeEvent, returnEvent }) => firstEnd < invokeEvent && returnEvent! < lastStart);
-  // If no transfer can be lost, the reads can still show that a refused one took effect.
+  // If no acknowledged transfer moves money, a refused one will do: the reads would show if it had wrongly taken
+  // effect.
   const isTelling = answered.some(movesMoney) ? movesMoney : isRefusal;
   return between.some(isTelling)
     ? undefined
@@ -149,7 +154,10 @@ export const noOverdraftModel: HistoryModel<BankState, BankInput, ReadResult> = 
   specification: (initial) => specification(initialAccounts(initial), false),
 };
 
-/** Checks only the accounts and their total, as Jepsen does. The state is that total, or null until the first read. */
+/**
+ * Checks only the set of accounts and their total balance, as Jepsen does. The state is that total, or null until the
+ * first read.
+ */
 export const bankTotalModel: HistoryModel<Decimal | null, BankInput, ReadResult> = {
   ...bankModel,
   name: "bank-total",

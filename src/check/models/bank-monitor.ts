@@ -44,8 +44,8 @@ export const checkTotals = (
 const noMove: Move = { from: 0, to: 0, amount: 0 };
 
 /**
- * Converts a history to multiples of its smallest decimal place, counted from its first balances. Returns `undefined`
- * if the changes are too large for exact sums.
+ * Converts a history to integers. Amounts become multiples of the smallest decimal place, and balances become relative
+ * to the first known balances. Returns `undefined` if the numbers are too large for exact sums.
  */
 const problemOf = (
   { inputs, outputs, invoked, returned }: ObservedOperations<BankInput, Accounts>,
@@ -77,7 +77,7 @@ const problemOf = (
     const [from, to, amount] = [numbers.get(input.from)!, numbers.get(input.to)!, unitsOf(input.amount)];
     return amount < 0 ? { from: to, to: from, amount: -amount } : { from, to, amount };
   });
-  // A floor that is too large to be exact is also out of reach.
+  // A very large floor may be rounded. That is harmless, because the transfers are then too small to reach it.
   const floors = mayOverdraw ? undefined : base.map((balance) => numberOfUnits(negated(balance), places));
   const problem = { moves, reads: outputs.map(vectorOf), initial: vectorOf(initial), floors, invoked, returned };
   const reach = moves.reduce((sum, { amount }) => sum + amount, 2 * largest);

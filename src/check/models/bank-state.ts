@@ -16,8 +16,8 @@ export type BankInput =
   | { readonly kind: "transfer"; readonly from: string; readonly to: string; readonly amount: Decimal };
 
 /**
- * Until the first read, the balances are unknown. The state then has the net change of each account, and if overdrafts
- * are forbidden, the lowest that this change has been.
+ * Until the first read, the balances are unknown. The state then tracks each account's net change so far. If overdrafts
+ * are forbidden, it also tracks the lowest value that each net change has reached.
  */
 export type BankState =
   | { readonly balances: Accounts }
@@ -55,7 +55,9 @@ const lowered = ({ lowest = {} }: Unknown, change: Accounts): Accounts => ({
   ),
 });
 
-/** The first read implies all earlier balances. Whether none of them was negative. */
+/**
+ * Whether no account was overdrawn before the first read. The earlier balances are computed backwards from that read.
+ */
 const wasFunded = ({ change, lowest = {} }: Unknown, read: Accounts): boolean =>
   Object.entries(change).every(
     ([account, net]) => !isNegative(plus(minus(balanceOf(read, account), net), balanceOf(lowest, account))),

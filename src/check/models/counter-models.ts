@@ -19,7 +19,10 @@ const step = (sum: Decimal, input: ExactCounterInput, output: Decimal | undefine
 const describeCall = (input: ExactCounterInput, output: Decimal | undefined): string =>
   `${input.kind === "read" ? "read" : `add(${input.delta})`}${output === undefined ? "" : ` → ${output}`}`;
 
-/** Runs the monitor for integers on multiples of the smallest decimal place, counted from the initial value. */
+/**
+ * Adapts the integer counter monitor to decimals. Amounts become multiples of the smallest decimal place, and sums
+ * become relative to the initial value.
+ */
 const exactMonitor = (initial: Decimal): Monitor<ExactCounterInput, Decimal> => ({
   decide: (observed, deadline) => {
     const deltas = observed.inputs.map((input) => (input.kind === "add" ? input.delta : 0));
@@ -47,7 +50,10 @@ const exactMonitor = (initial: Decimal): Monitor<ExactCounterInput, Decimal> => 
   },
 });
 
-/** Whether a call is an increment by 1. Throws if its record may have another amount, or a sum in place of one. */
+/**
+ * Whether a call is an increment with the default amount of 1. Throws if the record is ambiguous: an unread field may
+ * hold the amount, or the value may be either the amount or the new sum.
+ */
 const addsOne = ({ operation, argument }: RecordedCall): boolean => {
   const { name, isOutput, hasNoResult, callExtras = {} } = operation;
   if (operation.isIncrement !== true) return false;
@@ -83,7 +89,7 @@ const add: Translate<ExactCounterInput, Decimal> = (call) => {
   return output === undefined ? update(call, input) : { input, output };
 };
 
-/** An addition that returns the sum before it. */
+/** An addition that returns the counter's previous value. */
 const fetchAdd: Translate<ExactCounterInput, Decimal> = (call) => {
   const { input, output, parts } = add(call);
   if (parts !== undefined) return { input, output, parts };
@@ -95,7 +101,10 @@ const read: Translate<ExactCounterInput, Decimal> = (call) => ({ input: { kind: 
 export const isAddition = ({ name = "", outcome, hasNoResult }: RecordedOperation): boolean =>
   outcome === "ok" && hasNoResult !== true && standardName(name) === "add";
 
-/** Whether some addition returns a number other than its argument. Then all of them return sums. */
+/**
+ * Whether some addition returns a number other than its argument. If so, the results of all additions are treated as
+ * sums.
+ */
 export const returnsSums = (operations: readonly RecordedOperation[]): boolean =>
   operations.some((operation) => {
     const { argument, result } = operation;
@@ -104,7 +113,10 @@ export const returnsSums = (operations: readonly RecordedOperation[]): boolean =
     return sum !== undefined && sum !== delta;
   });
 
-/** The additions that return their argument, if no addition returns another number. */
+/**
+ * The additions whose result only repeats their argument. Empty if the history's additions return sums (see
+ * `returnsSums`).
+ */
 export const echoesOf = (operations: readonly RecordedOperation[]): readonly RecordedOperation[] => {
   const isNumber = (value: unknown): boolean => decimalOf(Array.isArray(value) ? value[1] : value) !== undefined;
   return returnsSums(operations) ? [] : operations.filter((one) => isAddition(one) && isNumber(one.result));
@@ -118,7 +130,10 @@ export const withoutAnswers = (
   return operations.map((one) => (dropped.has(one) ? { ...one, result: null } : one));
 };
 
-/** In Jepsen, the value of a completion repeats the argument. A separate output is taken for a sum all the same. */
+/**
+ * Like `echoesOf`, but only for results in the completion's value, where Jepsen repeats the argument. A result in a
+ * separate output field is treated as a sum even if it equals the argument.
+ */
 export const plainEchoesOf = (operations: readonly RecordedOperation[]): readonly RecordedOperation[] =>
   echoesOf(operations).filter(({ isOutput }) => isOutput !== true);
 

@@ -67,7 +67,7 @@ export const guessModel = (history: RecordedHistory): string => {
       Array.isArray(keying === "pairs" && Array.isArray(result) && result.length === 2 ? result[1] : result),
   );
   if (has("append")) return returnsLists ? "list-append" : "kv";
-  // A test marks final reads because the earlier ones may be stale.
+  // If a test marks final reads, its earlier reads may be stale, so choose the eventually consistent ("g-") model.
   if (has("add"))
     return `${operations.some(({ isFinal }) => isFinal === true) ? "g-" : ""}${returnsLists ? "set" : "counter"}`;
   if (names.size === 1 && has("read") && operations.some(({ result }) => isBalances(result))) return "bank";

@@ -10,12 +10,15 @@ export interface Translated<Input, Output> {
   readonly output: Output | undefined;
   /**
    * Set if one recorded operation expands to several, such as a queue drain to its dequeues. `input` and `output` are
-   * then those of the first part. It is empty if the call was refused, and so had no effect.
+   * then those of the first part. The list is empty if the call was refused, and so had no effect.
    */
   readonly parts?: readonly Translated<Input, Output>[];
 }
 
-/** An update without an answer of its own. If the completion refuses it, it expands to no operation. */
+/**
+ * Translates an update that has no output to check. If the update was refused, the result has no `parts`, so it is left
+ * out of the history.
+ */
 export const update = <Input>(call: RecordedCall, input: Input): Translated<Input, never> =>
   call.isRefused ? { input, output: undefined, parts: [] } : { input, output: undefined };
 

@@ -2,7 +2,10 @@ import { describe } from "../../model/plain/plain.ts";
 import type { Specification } from "../specifications/specification.ts";
 import { type HistoryModel, InitialValueError, type Translate } from "./history-model.ts";
 
-/** The arguments of the only operation of a transaction, if it has the name of its call: `[["send", key, value]]`. */
+/**
+ * Unwraps a call that is recorded as a transaction with one micro-operation of the same name. For a `send` with the
+ * value `[["send", key, value]]`, it returns `[key, value]`.
+ */
 const onlyPart = (name: string, value: unknown): readonly unknown[] | undefined =>
   Array.isArray(value) && value.length === 1 && Array.isArray(value[0]) && value[0][0] === name
     ? value[0].slice(1)

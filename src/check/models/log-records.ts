@@ -29,7 +29,7 @@ type Part = readonly unknown[];
 
 const isPair = (value: unknown): value is readonly [unknown, unknown] => Array.isArray(value) && value.length === 2;
 
-/** The same text for a key as a value and as the name of a field. */
+/** Converts a log's key to a string, so that the key 1 matches the field name "1" in a map. */
 export const logKeyOf = (key: unknown): string => (typeof key === "string" ? key : contentText(key));
 
 const offsetOf = (value: unknown): bigint | undefined =>
@@ -68,7 +68,7 @@ class LogReader {
     });
   }
 
-  /** Call it after `polled` has seen all operations. */
+  /** The records that an operation sent. Call this only after `polled` has been called for all operations. */
   sent(operation: RecordedOperation): readonly LogRecord[] {
     const called = this.#parts(operation, false);
     const completed = operation.outcome === "ok" ? this.#parts(operation, true) : called;
@@ -83,13 +83,17 @@ class LogReader {
     );
   }
 
-  /** A completion has `[offset value]`, or just the value if the offset is unknown. */
+  /**
+   * Reads the offset and value of a send. Its completion holds `[offset value]`, or just the value if the offset is
+   * unknown.
+   */
   #placed(operation: RecordedOperation, called: unknown, completed: unknown): Pick<LogRecord, "offset" | "value"> {
     const value = contentText(called);
     const isRepeated = equalContent(called, completed);
     const offset = isPair(completed) ? offsetOf(completed[0]) : undefined;
     const isPlaced = isPair(completed) && (offset !== undefined || completed[0] === null);
-    // If the call was not recorded apart from its completion, it has the offset too.
+    // If one record holds both the call and its completion, the argument is `[offset value]` too. So a completion that
+    // repeats the argument may still give an offset, unless polls show that the whole pair is the value.
     if (isRepeated && (!isPlaced || operation.outcome !== "ok" || this.#polledPairs.has(value)))
       return { offset: undefined, value };
     if (isPlaced && (isRepeated || equalContent(called, completed[1])))

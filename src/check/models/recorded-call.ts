@@ -136,7 +136,10 @@ export class RecordedCall {
     return acknowledgements.has(result) || equalContent(result, this.argument);
   }
 
-  /** Whether an update that has no answer of its own was refused with `false`. Throws for any other answer. */
+  /**
+   * For an update that returns no value: whether it was refused, that is, answered with `false`. Throws if the answer
+   * is neither a refusal nor an acknowledgement.
+   */
   get isRefused(): boolean {
     return !this.isAcknowledged && !(replyFlagOf(this.result) ?? this.#unexpected("an acknowledgement or false"));
   }

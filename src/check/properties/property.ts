@@ -152,12 +152,15 @@ export interface Property<S = unknown> {
    */
   readonly lasting?: boolean;
   /**
-   * Set for an invariant that only warns early of a fault that other properties report later. A state-space search
-   * skips it, and says so: the search tries every continuation anyway, and the invariant's memory would multiply the
-   * states.
+   * Set for an invariant that only gives early warning of a bug that other properties would report later. The explorer
+   * skips such an invariant, and says so. It tries every continuation anyway, and the invariant's own state would
+   * multiply the number of states to visit.
    */
   readonly auxiliary?: boolean;
-  /** The name of a story of the scenario that violates the property, if random runs rarely do. A campaign runs it too. */
+  /**
+   * The name of one of the scenario's stories (scripted runs) that violates the property. Set it if random runs rarely
+   * find the violation. A campaign then runs that story too.
+   */
   readonly refutedBy?: string;
   /** Called at the end of every run, fair or not, to check safety over the whole history (such as linearizability). */
   end?(s: S, prospect: Prospect, report: Report): void;

@@ -35,7 +35,7 @@ export interface Verdict {
   readonly adversaryIn?: string;
   /** For a violation: the string that replays the run. */
   readonly replay?: string;
-  /** For a violation that no random run showed: the name of the scenario's story that does. */
+  /** The name of the scenario's story (scripted run) that violates the property, if no random run did. */
   readonly story?: string;
 }
 

@@ -4,8 +4,8 @@ import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import { isTransaction, keyingOf } from "../models/keying.ts";
 
 /**
- * In Porcupine's key-value histories, every key starts as "". A Jepsen history can have the same format, and is
- * recognized by reads that return nil. Other Go programs record "" for a missing key too.
+ * Whether the history records a missing key as "". Porcupine's key-value histories do, and so do those of other Go
+ * programs. A Jepsen history can have the same format as Porcupine's, but its reads of a missing key return nil.
  */
 export const startsAsEmptyText = ({ format, operations }: RecordedHistory): boolean => {
   if (format !== "porcupine-kv" && format !== "operations") return false;
@@ -23,7 +23,10 @@ export const startsAsEmptyText = ({ format, operations }: RecordedHistory): bool
   );
 };
 
-/** If the initial value is "" or 0, it stands for a missing key. The answer "not found" is then that value. */
+/**
+ * If the initial value is "" or 0, that value stands for a missing key. Reads that answered "not found" are then
+ * changed to return it.
+ */
 export const withAbsentAs = (history: RecordedHistory, initial: unknown): RecordedHistory => {
   if ((initial !== "" && initial !== 0) || !history.operations.some(({ isAbsent }) => isAbsent === true))
     return history;
@@ -45,7 +48,7 @@ const isPrintedNull = (value: unknown): value is string => typeof value === "str
 const isCas = ({ name = "", argument }: RecordedOperation): boolean =>
   standardName(name) === "cas" && Array.isArray(argument);
 
-/** What an operation may store. A compare-and-set stores only the last part of its argument. */
+/** The values that an operation may store. For a compare-and-set, this is only the last part of its argument. */
 export const storedBy = (operation: RecordedOperation): readonly unknown[] => {
   const { name = "", argument } = operation;
   if (isQuery(name)) return [];
@@ -55,7 +58,10 @@ export const storedBy = (operation: RecordedOperation): readonly unknown[] => {
   return [argument].flat(2);
 };
 
-/** Replaces by null each text that is read or compared, looks like a printed null, and is never written. */
+/**
+ * Replaces strings that look like a printed null, such as "None", with null wherever a call reads or compares them. A
+ * string that some client writes is left unchanged.
+ */
 export const withPrintedNulls = (
   recorded: readonly RecordedOperation[],
 ): { readonly operations: readonly RecordedOperation[]; readonly texts: readonly string[] } => {

@@ -23,17 +23,26 @@ type IsSettled = (read: Operation<unknown, unknown>) => boolean;
 
 const clientOf = ({ thread, process }: RecordedOperation): number => thread ?? process;
 
-/** What a read asks. A later `contains(1)` supersedes `contains(1)`, but not `contains(2)`. */
+/**
+ * Identifies the question that a read asks: the element for `contains`, and "" for a full read. A later read supersedes
+ * an earlier one only if both ask the same question.
+ */
 const questionOf = ({ name = "", argument }: RecordedOperation): string =>
   standardName(name) === "contains" ? contentText(argument) : "";
 
-/** The final reads of a history. `last` has each client's last one of each question, with or without an answer. */
+/**
+ * The final reads of a history. `last` holds the last final read for each client and question (see `questionOf`),
+ * whether or not it was answered.
+ */
 interface Finals {
   readonly all: ReadonlySet<RecordedOperation>;
   readonly last: readonly RecordedOperation[];
 }
 
-/** Without marks, a read is final if it is its client's last and comes after all updates. */
+/**
+ * Finds the final reads. If the history marks none as final, a read counts as final if it comes after all updates and
+ * is its client's last read of that question.
+ */
 const finalsOf = ({ operations }: RecordedHistory): Finals => {
   const reads = operations.filter(isQueryCall);
   const marked = reads.filter(({ isFinal }) => isFinal === true);
@@ -105,7 +114,10 @@ const checkCounter = (
 
 type SetOperation = Operation<SetInput<Element>, SetOutput<Element>>;
 
-/** The `contains` that the answer of an add or a remove implies. */
+/**
+ * Converts the answer of an add or a remove to the equivalent `contains`. For example, an add that returns false found
+ * the element present.
+ */
 const impliedBy = (operation: SetOperation): SetOperation | undefined => {
   const { input, output } = operation;
   if ((input.kind !== "add" && input.kind !== "remove") || output === undefined) return undefined;

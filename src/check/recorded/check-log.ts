@@ -71,20 +71,21 @@ interface Flow {
   readonly key: string;
 }
 
-/** For each log, the senders of the records whose sender is not certain. */
+/** For each log, a guess at which send produced each record whose sender is ambiguous. */
 type Guesses = ReadonlyMap<string, Senders>;
 
 const flowsOf = (accesses: readonly LogAccess[], logs: Logs, guesses?: Guesses): readonly Flow[] =>
   accesses.flatMap(({ operation: to, polled }) =>
     polled.flatMap((record) => {
       const from = (logs.of(record.key).senderOf(record) ?? guesses?.get(record.key)?.get(record.offset!))?.operation;
-      // Other flows cannot be part of a cycle, and tell nothing new about their sender.
+      // Keep only flows from another transaction with several micro-operations. No other flow can be part of a cycle,
+      // or prove that further records of its sender were committed.
       const isTelling = from !== undefined && from !== to && (from.argument as readonly unknown[]).length > 1;
       return isTelling ? { from, to, key: record.key } : [];
     }),
   );
 
-/** Finds transactions that each poll what the one before sent, in a circle: Adya's G1c. */
+/** Finds a cycle of transactions in which each polls a record that the previous one sent (Adya's G1c). */
 const findCycle = (flows: readonly Flow[], logs: Logs): LogViolation | undefined => {
   const cycle = cycleAmong(flows);
   if (cycle === undefined) return undefined;
@@ -92,7 +93,10 @@ const findCycle = (flows: readonly Flow[], logs: Logs): LogViolation | undefined
   return logs.of(cycle[0]!.key).violation(what, ...cycle.map(({ from }) => from));
 };
 
-/** The result if the senders are as guessed, or undefined if they cannot be. The guesses must keep the order of sends. */
+/**
+ * Checks the history under the guessed senders. Returns undefined if the guesses are impossible. The caller must ensure
+ * that they keep each client's sends in order.
+ */
 const resultWith = (accesses: readonly LogAccess[], logs: Logs, guesses: Guesses): LogResult | undefined => {
   logs.deadline.spend(accesses.length);
   const isEarlyEnough = accesses.every(({ operation, polled }) =>
@@ -118,10 +122,16 @@ const resultWith = (accesses: readonly LogAccess[], logs: Logs, guesses: Guesses
   return { reason: `no poll shows ${total} of ${where}, which may be lost: poll each log to its end` };
 };
 
-/** Each choice of senders costs a pass over the history. This limits choices times operations and records. */
+/**
+ * Testing one choice of senders takes a pass over the history. The number of choices times the number of operations and
+ * records is limited to this value.
+ */
 const workMax = 200_000;
 
-/** Looks for senders under which the history holds: first by a guess, then by trying all if they are few. */
+/**
+ * Looks for an assignment of senders to the ambiguous records under which the history holds. It tries a heuristic guess
+ * first, and then every assignment if there are few enough.
+ */
 const searchSenders = (accesses: readonly LogAccess[], logs: Logs): LogResult => {
   const guessed = [...logs].map(([key, log]) => [key, log.guessSenders()] as const);
   const misfit = guessed.find(([, senders]) => senders === undefined)?.[0];

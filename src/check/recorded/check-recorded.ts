@@ -46,7 +46,10 @@ const requireReadsAndWrites = (
   }
 };
 
-/** Some consistency models belong to certain objects, which support no other. */
+/**
+ * Throws if the model and the consistency model do not go together. For example, `log` consistency requires the kafka
+ * model, which supports no other consistency model.
+ */
 const requireFit = (history: RecordedHistory, model: HistoryModel, consistency: ObjectConsistency): void => {
   if (isIntervalCheck(consistency)) requireIntervalModel(history, model, consistency);
   for (const [own, models] of [
@@ -96,7 +99,9 @@ const notesMax = 3;
 const firstNotes = (notes: readonly string[]): readonly string[] =>
   notes.length > notesMax ? [...notes.slice(0, notesMax), `and ${notes.length - notesMax} more notes on keys`] : notes;
 
-/** One check of a history, which keeps track of what it has seen and what it has left out. */
+/**
+ * One check of a history. It records which keys the answers observed, and which parts of the calls were left unchecked.
+ */
 class ObjectCheck {
   readonly #model: HistoryModel;
   readonly #check: RecordedCheck;
@@ -150,8 +155,8 @@ class ObjectCheck {
 }
 
 /**
- * The keys that could not have revealed a violation, according to `model.whyUndecided`. A key that is only read says
- * nothing about the updates of the others, so it counts only if no key has an update.
+ * Finds the keys that could not have revealed a violation, according to `model.whyUndecided`. Keys without updates are
+ * ignored unless no key has an update, because reading them says nothing about the updates of other keys.
  */
 const blindKeys = (
   history: RecordedHistory,
@@ -170,8 +175,9 @@ const blindKeys = (
 };
 
 /**
- * Under most checks, a history that holds with an answer also holds without it. Final reads and drains are different:
- * they must be answered to show that nothing was lost.
+ * Says why a history that holds is undecided because of its doubtful answers, which may really be timeouts. For most
+ * checks, turning an answer into a timeout cannot change `holds`. The checks of final reads and drains are different,
+ * because they need those answers to show that nothing was lost.
  */
 const whyDoubtful = (history: RecordedHistory, { consistency }: RecordedCheck, run: Check): string | undefined => {
   const other = ["final-interval", "delivery"].includes(consistency) ? doubtsAsTimeouts(history) : undefined;
@@ -180,7 +186,7 @@ const whyDoubtful = (history: RecordedHistory, { consistency }: RecordedCheck, r
   return `if the calls with a doubtful answer timed out, ${lenient.reason ?? lenient.culprit?.sentence}`;
 };
 
-/** Says which answers a model takes for less than they may mean. */
+/** Notes on answers that the model checks only in part, because they are ambiguous. */
 const answerNotes = ({ operations }: RecordedHistory, model: HistoryModel, initial: unknown): readonly string[] => {
   const notes = new CallNotes();
   for (const echo of "fetchadd" in model.functions ? plainEchoesOf(operations) : [])
@@ -220,7 +226,7 @@ export const checkRecorded = (history: RecordedHistory, model: HistoryModel, che
     roles: () => ({
       isObserved: first.keys.hasObservation,
       hasSums: "fetchadd" in model.functions || model.other !== undefined,
-      // A log check says itself what its polls have not shown.
+      // The log check reports unpolled records by itself, so sends need not count as updates here.
       isUpdate: (one) => model.usual !== "log" && !isQueryCall(one),
       readsOnlyNull: returnsNull,
     }),

@@ -1,5 +1,5 @@
 /*
- * What a reader needs to tell a violation from a mistake in the recording. None of it changes a verdict.
+ * Hints that help the user to tell a real violation from a mistake in the recording. They never change a verdict.
  */
 
 import type { RecordedHistory } from "../formats/recorded-history.ts";
@@ -24,7 +24,10 @@ export const withUnreadValues = (history: RecordedHistory, culprit: ToldCulprit)
   return { ...culprit, operations };
 };
 
-/** Files whose times lie apart may have different clocks. */
+/**
+ * Warns if all calls of one file come before or after those of the other files, because the files may have different
+ * clocks.
+ */
 export const clockNote = ({ operations, source }: RecordedHistory): readonly string[] => {
   const fileOf = ({ invokeOffset }: RecordedOperation): string | undefined => source.position(invokeOffset).file;
   if (operations.length === 0 || fileOf(operations[0]!) === undefined) return [];

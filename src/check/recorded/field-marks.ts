@@ -1,5 +1,6 @@
 /*
- * An unread field marks a call if the call has an unusual value in it. Such a field may hold an outcome or an answer.
+ * Finds the calls that have an unusual value in an unread field. The field is then said to mark those calls, and it may
+ * hold their real outcome or answer.
  */
 
 import { isFilled } from "../formats/completions.ts";
@@ -12,13 +13,16 @@ import type { RecordedOperation } from "../formats/recorded-operation.ts";
 type Operations = readonly RecordedOperation[];
 type Part = "callExtras" | "answerExtras";
 
-/** An unread field, followed by the names that lead to a part of it if it is an object. */
+/** The name of an unread field. If the field holds an object, further names may select a property nested in it. */
 export type FieldPath = readonly [string, ...string[]];
 
-/** An object with more parts than this is a collection of data, not a struct. */
+/**
+ * At most this many nested properties of a field are examined. An object with more is a collection of data, not a
+ * struct.
+ */
 const partsMax = 32;
 
-/** The unread fields of some calls, and the parts of those that are objects. */
+/** The paths of all unread fields of the given calls, and of the properties nested in those fields. */
 export const fieldsIn = (operations: Operations, ...parts: readonly Part[]): readonly FieldPath[] => {
   const fields = new Map<string, Map<string, FieldPath>>();
   const addParts = (paths: Map<string, FieldPath>, path: FieldPath, value: unknown): void => {
@@ -57,13 +61,16 @@ export const textOf = (value: unknown): string => {
   return typeof value === "object" ? contentText(value) : JSON.stringify(value);
 };
 
-/** Messages such as "ok in 812 ms" differ only in their numbers. */
+/** Like `textOf`, but masks the numbers in a string, so that "ok in 812 ms" equals "ok in 90 ms". */
 const wordsOf = (value: unknown): string => textOf(typeof value === "string" ? value.replace(/[\d.]+/g, "0") : value);
 
-/** In this few calls, the values of a field show no pattern. */
+/** With at most this many calls, a field's values are too few to show a pattern. */
 export const fewCallsMax = 3;
 
-/** No value, if some calls lack the field. Otherwise the value that at least half of the calls share. */
+/**
+ * The usual value of a field: `absent` if some call lacks the field, and otherwise the value that at least half of the
+ * calls share, if there is one.
+ */
 const usualOf = (texts: readonly string[]): string | undefined => {
   const counts = new Map<string, number>();
   for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1);
@@ -81,13 +88,17 @@ const byFunction = (operations: Operations): readonly Operations[] => {
   return [...groups.values()];
 };
 
-/** A number beside a value that was read is a version or a size: a call that timed out has neither. */
+/**
+ * Whether an unread value is a number on a query that returned data. Such a number is a version or a size. It cannot
+ * signal a timeout, because a call that timed out returns no data.
+ */
 const describesValue = ({ name = "", result }: RecordedOperation, value: unknown): boolean =>
   typeof value === "number" && isQuery(name) && isFilled(result);
 
 /**
- * The calls whose value is not the usual one of their function. The usual value of the whole history counts too, if the
- * function has it or has few calls. If a flag varies, either value may be the unusual one.
+ * The calls whose value at `path` differs from the usual value among the calls of their function. A call is also
+ * compared with the usual value of the whole history, if that value occurs in its function or the function has few
+ * calls. If the field is a boolean and both values occur, either may be the unusual one, so both mark their calls.
  */
 export const markedBy = (path: FieldPath, answered: Operations): Operations => {
   const groups = byFunction(answered).map((calls) => ({ calls, values: calls.map((one) => valueAt(one, path)) }));

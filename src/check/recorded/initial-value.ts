@@ -13,7 +13,10 @@ import type { TransactionPart, TransactionWorkload } from "./transaction-history
  */
 const impossible = "nothing, though there is an initial value";
 
-/** The initial value of one key. A map gives each key its own, and null to those that it lacks. */
+/**
+ * The initial value of one key. If `initial` is a map, each key has its own entry, and keys without an entry start as
+ * null.
+ */
 export const initialOfKey = (initial: unknown, key: Key): unknown =>
   (isMap(initial) ? (Object.hasOwn(initial, key) ? initial[key] : null) : initial) ?? null;
 

@@ -1,5 +1,6 @@
 /*
- * Where the consumers of Kafka-style logs are, and which records their polls without an answer may have taken.
+ * Tracks the position of each consumer in Kafka-style logs, and the records that its unanswered polls may have
+ * consumed.
  */
 
 import { firstWhere } from "../consistency/first-where.ts";
@@ -17,7 +18,7 @@ interface Reach {
   readonly after: ReadonlyMap<string, bigint>;
 }
 
-/** Where one client is in each log. */
+/** The position of one client in each log. */
 export class Consumer {
   readonly positions: Map<string, Position> = new Map();
   /** After `subscribe`, a rebalance may move the client to any offset between two polls. */
@@ -31,7 +32,10 @@ export class Consumer {
     this.#mayHideRewinds = mayHideRewinds;
   }
 
-  /** Call it before `begin`, which forgets the positions if the poll has no answer. */
+  /**
+   * The records that a poll of this client could return. Call this before `begin`, which forgets the positions if the
+   * poll has no answer.
+   */
   reachOf({ rewinds }: RecordedOperation): Reach {
     const known = this.#isSubscribed || rewinds === true ? [] : [...this.positions];
     const after = known.flatMap(([key, { last, mayRewind }]) =>
@@ -40,7 +44,7 @@ export class Consumer {
     return { keys: this.#assigned, after: new Map(after) };
   }
 
-  /** Forgets the positions that an operation may change. A failed one changes none. */
+  /** Forgets the positions that an operation may change. A failed operation changes none. */
   begin({ name, operation: { outcome, argument, rewinds } }: LogAccess): void {
     if (name === "subscribe" && outcome !== "fail") this.#isSubscribed = true;
     if (name === "assign" && outcome === "ok") this.#isSubscribed = false;
@@ -68,12 +72,16 @@ const hasPoll = ({ name, operation: { argument } }: LogAccess): boolean =>
   (name === "txn" && (argument as readonly (readonly unknown[])[]).some(([kind]) => kind === "poll"));
 
 /**
- * The polls without an answer. Such a poll may have taken a record for its whole group, so another client may go on
- * behind that record. Histories do not name groups, so the polls of all clients count.
+ * The polls without an answer. Such a poll may have consumed a record on behalf of its whole consumer group, so that
+ * another client of the group never sees the record. Histories do not name the groups, so the polls of all clients
+ * count.
  */
 export class UnansweredPolls {
   readonly #polls: (Reach & { readonly invokeEvent: number; readonly receipts: Receipts })[] = [];
-  /** By Jepsen thread if possible, because a client's process number changes after a timeout. */
+  /**
+   * The receipts of each client. They are keyed by Jepsen thread if possible, because a client's process number changes
+   * after a timeout.
+   */
   readonly #receipts = new Map<number, Receipts>();
   readonly #deadline: Deadline;
 
@@ -81,7 +89,7 @@ export class UnansweredPolls {
     this.#deadline = deadline;
   }
 
-  /** Pass all accesses in invocation order, each before its consumer begins it. */
+  /** Records one access. Call this for all accesses in invocation order, each time before `consumer.begin`. */
   add(access: LogAccess, consumer: Consumer): void {
     const { operation, polled } = access;
     const { process, thread = process, outcome, invokeEvent } = operation;
@@ -93,7 +101,10 @@ export class UnansweredPolls {
       if (receipts.get(key)?.push(operation) === undefined) receipts.set(key, [operation]);
   }
 
-  /** A poll can take a record within its reach until its client next receives a record of that log. */
+  /**
+   * Whether some unanswered poll may have consumed a record. The record must be within the poll's `Reach`, and must
+   * have been sent before the poll's client next received a record from that log.
+   */
   mayHaveTaken({ record: { key, offset }, operation: send }: Observation): boolean {
     return this.#polls.some(({ keys, after, invokeEvent, receipts }) => {
       this.#deadline.tick();

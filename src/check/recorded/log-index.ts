@@ -40,10 +40,13 @@ const listAt = (lists: Map<string, Observation[]>, value: string): Observation[]
 export class LogIndex {
   readonly #key: string;
   readonly #deadline: Deadline;
-  /** The sends that did not fail, in invocation order, and the same by value. */
+  /** The sends that did not fail, in invocation order. `#sendsOf` groups them by value. */
   readonly #sends: Observation[] = [];
   readonly #sendsOf = new Map<string, Observation[]>();
-  /** The sends by the offset that their acknowledgement names, and the other sends by value. */
+  /**
+   * `#named` indexes by offset the sends whose acknowledgement gives an offset. `#unnamedOf` groups the other sends by
+   * value.
+   */
   readonly #named = new Map<bigint, Observation>();
   readonly #unnamedOf = new Map<string, Observation[]>();
   readonly #failed = new Map<string, Observation>();
@@ -111,7 +114,7 @@ export class LogIndex {
     return undefined;
   }
 
-  /** The values of which it is not certain which send produced which polled record. */
+  /** The values for which it is ambiguous which send produced which polled record, each with its sends and records. */
   ambiguous(): readonly Candidates[] {
     return [...this.#unnamedOf]
       .filter(([, sends]) => sends.length > 1)
@@ -126,8 +129,9 @@ export class LogIndex {
   }
 
   /**
-   * Guesses the senders that are not certain, so that each client's sends keep their order. If these sends all timed
-   * out and are no transactions, the first guess is right. Call it after `reordered` has found nothing.
+   * Guesses the sender of each ambiguous record, so that each client's sends keep their order. If the candidate sends
+   * all timed out and none is a transaction, `matchByFloor` is sure to find a valid assignment. Call this only after
+   * `reordered` has found no violation.
    */
   guessSenders(): Senders | undefined {
     const ambiguous = this.ambiguous();
@@ -193,7 +197,7 @@ export class LogIndex {
     return this.violation(what, last.operation, operation, ...polls);
   }
 
-  /** The first poll of each record of a value whose offset no acknowledgement names. */
+  /** Finds the records with this value at offsets that no acknowledgement gives. Returns the first poll of each. */
   #unnamedRecords(value: string): readonly Observation[] {
     const offsets = (this.#byValue.get(value) ?? []).map(({ record }) => record.offset!);
     return offsets.filter((offset) => !this.#named.has(offset)).map((offset) => this.#polled.get(offset)!);
@@ -219,7 +223,7 @@ export class LogIndex {
       if (failed === undefined) return this.violation(`a poll shows ${value}, which no client sent`, operation);
       return this.violation(`a poll shows ${value}, whose send failed`, failed.operation, operation);
     }
-    // Of several possible senders, `reordered` finds one that is early enough.
+    // If there are several possible senders, `reordered` checks that one of them is early enough.
     const isAmbiguous = this.senderOf(record) === undefined;
     return isAmbiguous || precedes(send, { record, operation })
       ? undefined
@@ -232,7 +236,8 @@ export class LogIndex {
     if (offset === undefined) return undefined;
     const existing = this.#byOffset.get(offset);
     if (existing !== undefined) {
-      // All sends are added before the first poll.
+      // Seeing the same record again is fine for a poll, but not for a send. All sends are added before the first poll,
+      // so `observation` is a send if it is the last entry of `#sends`.
       if (existing.record.value === value && this.#sends.at(-1) !== observation) return undefined;
       const what = `offset ${offset} holds ${existing.record.value} and ${value}`;
       return this.violation(what, existing.operation, observation.operation);

@@ -1,5 +1,6 @@
 /*
- * Which send produced which record of one log. That is open if a value was sent more than once without a known offset.
+ * Works out which send produced which record of one log. This is ambiguous if a value was sent more than once and the
+ * offsets of those sends are unknown.
  */
 
 import { firstWhere } from "../consistency/first-where.ts";
@@ -12,13 +13,16 @@ export interface Observation {
   readonly operation: RecordedOperation;
 }
 
-/** The highest offset among the sends that a send must follow in the log. */
+/** A lower bound on the offset of a send: the highest offset among the sends that must come before it in the log. */
 export interface Floor {
   readonly offset: bigint;
   readonly operation: RecordedOperation;
 }
 
-/** The sends of one value without a known offset, in invocation order, and the first polls of its unclaimed records. */
+/**
+ * The two sides of an ambiguous matching for one value. `sends` holds the sends without a known offset, in invocation
+ * order. `records` holds the first poll of each record that has no known sender.
+ */
 export interface Candidates {
   readonly sends: readonly Observation[];
   readonly records: readonly Observation[];
@@ -41,8 +45,9 @@ const higher = (a: Floor | undefined, b: Floor | undefined): Floor | undefined =
   a === undefined || (b !== undefined && b.offset > a.offset) ? b : a;
 
 /**
- * A send follows those that were acknowledged to its client before, and the earlier ones of its transaction. A send
- * without an answer may arrive late, so other operations need not follow it.
+ * Computes the floor of each send. A send must come after the sends that were acknowledged to its client before it
+ * began, and after the earlier sends of its own transaction. An unanswered send may arrive late, so it sets no floor
+ * for other operations.
  */
 export const floorsOf = (sends: readonly Observation[], offsets: Offsets): Floors => {
   const floors = new Map<Observation, Floor>();
@@ -68,7 +73,7 @@ export const floorsOf = (sends: readonly Observation[], offsets: Offsets): Floor
   return floors;
 };
 
-/** Finds a send that is not above its floor. */
+/** Finds a send whose offset is not greater than its floor. */
 export const findReordered = (offsets: Offsets, floors: Floors): Observation | undefined => {
   for (const [send, floor] of floors) if (offsets.has(send) && offsets.get(send)! <= floor.offset) return send;
   return undefined;
@@ -76,15 +81,21 @@ export const findReordered = (offsets: Offsets, floors: Floors): Observation | u
 
 interface Matching {
   readonly senders: Senders;
-  /** A record that is left without a send, and a send that is early enough for it, but must have a higher offset. */
+  /**
+   * If the matching fails, `unmatched` is the record that got no send. `spare` is a send that was early enough for that
+   * record, but whose floor is too high.
+   */
   readonly unmatched?: Observation;
   readonly spare?: Observation | undefined;
 }
 
 /**
- * Gives each record a send of its own that is both early enough and has a lower floor, if that is possible. Records
- * choose in the order of their polls, so the sends that are early enough for one are so for the rest. Each takes the
- * highest floor that fits, which is the least useful to the others.
+ * Matches each record with a different send, if possible. The send must have begun before the record's poll returned,
+ * and its floor must be below the record's offset.
+ *
+ * Records are matched in the order of their polls, so a send that is early enough for one record is early enough for
+ * all remaining ones. Each record takes the send with the highest floor that fits, because that send fits the fewest
+ * other records.
  */
 export const matchByFloor = (
   sends: readonly Observation[],
@@ -110,12 +121,13 @@ export const matchByFloor = (
   return { senders };
 };
 
-/** `matchInTurn` considers this many acknowledged sends for a record, and as many others. */
+/** For each record, `matchInTurn` considers at most this many acknowledged sends and this many unacknowledged ones. */
 const triesMax = 32;
 
 /**
- * A guess for acknowledged sends, which also limit the offsets of their client's other sends. It goes through the log,
- * and prefers the send that its client's next known offset makes most urgent, and then the earliest acknowledged one.
+ * A heuristic matching for histories with acknowledged sends, which also constrain the offsets of their client's other
+ * sends. It matches the records in offset order. For each record it prefers the send with the lowest upper bound, which
+ * is the next known offset of the same client. Ties go to the earliest acknowledged send.
  */
 export const matchInTurn = (
   all: readonly Observation[],
@@ -154,11 +166,11 @@ export const matchInTurn = (
   return senders;
 };
 
-/** The number of ways to give each record a send of its own. */
+/** The number of ways to match each record with a different send. */
 export const matchingCountOf = (ambiguous: readonly Candidates[]): number =>
   ambiguous.reduce((all, { sends, records }) => records.reduce((count, _, at) => count * (sends.length - at), all), 1);
 
-/** Every way to give each record a send of its own, as pairs of record and send. */
+/** All ways to match each record with a different send. Each is a map from record to send. */
 export const matchingsOf = (ambiguous: readonly Candidates[]): readonly ReadonlyMap<Observation, Observation>[] => {
   let matchings = [new Map<Observation, Observation>()];
   for (const { sends, records } of ambiguous) {

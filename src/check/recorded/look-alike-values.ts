@@ -16,7 +16,10 @@ export interface LookAlike {
   readonly writer: RecordedOperation;
 }
 
-/** A value without what printing adds: quotes, Python's `b`, white space, case, and the spelling of a number. */
+/**
+ * Normalizes a value for a loose comparison that ignores quotes, Python's `b` prefix, white space, case and the
+ * notation of numbers.
+ */
 const looseText = (value: unknown): string => {
   const text = (typeof value === "string" ? value : contentText(value)).trim().replace(/^b?(["'])(.*)\1$/s, "$2");
   const isNumber = /^-?\d{1,15}\.0*$/.test(text);
@@ -39,7 +42,7 @@ const withReadValues = (call: RecordedOperation, replace: (value: unknown) => un
   return { ...call, result: (result as unknown[][]).map(inRead) };
 };
 
-/** Replaces each value that is read, and that no client writes, by a written value that looks like it. */
+/** If a call reads a value that no client wrote, replaces it with a written value that looks the same. */
 export const withLookAlikes = (
   recorded: readonly RecordedOperation[],
 ): { readonly operations: readonly RecordedOperation[]; readonly first: LookAlike | undefined } => {

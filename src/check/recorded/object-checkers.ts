@@ -101,7 +101,10 @@ const linearizable: Checker = (operations, specification, reporter, limits) => {
   };
 };
 
-/** The parts of one call, such as the dequeues of a drain, share its interval. In program order they follow each other. */
+/**
+ * The parts of one call, such as the dequeues of a drain, share the call's time interval. Program order needs them to
+ * be sequential, so this shrinks all parts but the last to the instant of the invocation.
+ */
 const withPartsInTurn = (operations: Operations): Operations =>
   operations.map((operation, at) =>
     operation.returnedAt !== undefined && operation.record === operations[at + 1]?.record

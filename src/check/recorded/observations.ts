@@ -18,10 +18,10 @@ import { misplaced, misplacedKeys, misplacedOutcomes, misplacedResults } from ".
 export interface Roles {
   /** Whether some answer shows the state of the object. */
   readonly isObserved: boolean;
-  /** Whether a number that `add` returns is a sum. From a set it can only repeat the element. */
+  /** Whether a number that `add` returns is a sum. For a set it is not: the number can only repeat the element. */
   readonly hasSums?: boolean;
   isUpdate(operation: RecordedOperation): boolean;
-  /** Whether all that an operation read is null; undefined if it does not read. */
+  /** Whether every value that an operation read is null. Undefined if the operation does not read. */
   readsOnlyNull(operation: RecordedOperation): boolean | undefined;
 }
 
@@ -37,7 +37,7 @@ export const returnsNull = (operation: RecordedOperation): boolean | undefined =
   );
 };
 
-/** Detects answers that were taken for null, but that may be in a field that was not read. */
+/** Detects reads whose answer was read as null, although the real answer may be in an unread field. */
 const misplacedAnswers = (
   { operations }: RecordedHistory,
   { readsOnlyNull }: Roles,
@@ -50,7 +50,7 @@ const misplacedAnswers = (
     reads.filter((one) => one.hasNoResult === true && one.unread !== undefined && readsOnlyNull(one)),
   );
   const suspects = new Set([...blank].flatMap(({ unread = [] }) => unread));
-  // A field that other records have too is not the answer, unless there is no answer at all.
+  // A field that other records also have is not suspected of holding the answer, unless no read has an answer at all.
   for (const one of suspects.size === 0 ? [] : operations)
     if (!blank.has(one)) for (const name of one.unread ?? []) suspects.delete(name);
   const names =
@@ -61,7 +61,7 @@ const misplacedAnswers = (
   return misplaced("the answers", names, 'record each answer as "value" or "output", also if it is null');
 };
 
-/** Detects calls that were taken for timeouts, but whose end may be in a field that was not read. */
+/** Detects calls that were treated as timeouts, although their end time may be in an unread field. */
 const misplacedEnds = ({ format, operations }: RecordedHistory): string | undefined => {
   const names = operations
     .filter(({ outcome, error }) => format === "operations" && outcome === "info" && error === undefined)
@@ -89,13 +89,17 @@ const isBlind = (operation: RecordedOperation, { isUpdate, readsOnlyNull, hasSum
 const takesNothing = ({ name = "", result }: RecordedOperation): boolean =>
   isTake(name) && (result === null || (Array.isArray(result) && result.length === 0));
 
-/** Whether an answer about the key of some update may follow that update. */
+/**
+ * Whether at least one update could have been observed: an answer about the update's key returned after the update was
+ * invoked.
+ */
 const isAnyObserved = (
   history: RecordedHistory,
   updates: readonly RecordedOperation[],
   observations: readonly RecordedOperation[],
 ): boolean => {
-  // A custom model may also reject an update that merely succeeded.
+  // If no answer shows the state, the model is a custom one. It may reject an update just for succeeding, so any update
+  // counts as observed.
   if (observations.length === 0) return updates.length > 0;
   const keying = updates.some(({ argument }) => isTransaction(argument)) ? "field" : keyingOf(history);
   const names = new KeyNames();
@@ -109,8 +113,9 @@ const isAnyObserved = (
 };
 
 /**
- * An update is checked if it was acknowledged and an answer that shows the state may follow it, or if some answer
- * depends on it. Returns a reason if there are updates, but none is checked.
+ * Says why the history tested none of its updates. Returns undefined if it tested at least one, or has no updates. An
+ * update counts as tested if it was acknowledged and an answer that shows the state may follow it, or if some answer
+ * depends on it.
  */
 const whyNoEffect = (history: RecordedHistory, roles: Roles, check: Check): string | undefined => {
   const { operations } = history;
@@ -123,7 +128,8 @@ const whyNoEffect = (history: RecordedHistory, roles: Roles, check: Check): stri
       ? "never exercised: no update is known to have taken effect"
       : "never exercised: no answer shows the state after an update: read after the updates";
   if (acknowledged.length === 0 && !updates.some(isUncertain)) return reason;
-  // Without real-time order, an answer may also depend on a later update.
+  // Test whether some answer depends on an update, by checking the history as if the updates had failed. This includes
+  // updates after the last answer, because a model without real-time order may place them earlier.
   const late = new Set(acknowledged);
   const failed = operations.map((one) =>
     isUncertain(one) || late.has(one) ? { ...one, outcome: "fail" as const } : one,

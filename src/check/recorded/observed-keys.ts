@@ -14,7 +14,7 @@ import type { TransactionPart } from "./transaction-history.ts";
 export const unobservedNote = (keys: number, observed: number): readonly string[] =>
   observed < keys ? [`no answer shows the state of ${grouped(keys - observed)} of ${grouped(keys)} keys`] : [];
 
-/** From these functions, `true` may be a mere acknowledgement. */
+/** The functions whose answer `true` may be a mere acknowledgement. */
 const acknowledging: ReadonlySet<string> = new Set(["add", "remove", "delete", "broadcast"]);
 
 const observes = ({ output, record: { name = "", doubt, outcome } }: SourcedOperation): boolean =>
@@ -25,7 +25,10 @@ const observes = ({ output, record: { name = "", doubt, outcome } }: SourcedOper
 
 type Custom = Pick<Specification<unknown, unknown, unknown>, "readOnly">;
 
-/** The functions of a custom model are unknown. One shows the state if it only reads, or if it answers with news. */
+/**
+ * Whether an operation of a custom model shows the state. The model's functions are unknown, so an operation counts if
+ * it is read-only, or if its output is neither null nor a copy of its argument.
+ */
 const observesCustom = ({ input, output, record }: SourcedOperation, specification: Custom): boolean =>
   isQueryCall(record) ||
   specification.readOnly?.(input, output) === true ||
@@ -36,7 +39,7 @@ const hasAnswersToAll = ({ operations }: RecordedHistory): boolean => {
   return operations.every(({ name }) => answered.has(name));
 };
 
-/** The keys of single objects, and those whose state an answer shows. */
+/** Collects the keys of a non-transactional history, and tracks for which of them some answer shows the state. */
 export class ObservedKeys {
   readonly #all = new Set<unknown>();
   readonly #observed = new Set<unknown>();
@@ -49,9 +52,13 @@ export class ObservedKeys {
     return unobservedNote(this.#all.size, this.#observed.size);
   }
 
-  /** Adds the operations of a history, or of one of its keys. `custom` is the specification if it is the user's. */
+  /**
+   * Adds the operations of a history, or of one of its keys. `custom` is the user's specification, or undefined for a
+   * built-in model.
+   */
   add(history: RecordedHistory, operations: readonly SourcedOperation[], custom: Custom | undefined): void {
-    // A custom model may also reject a call that merely succeeded, as a lock does.
+    // A custom model may reject a call just for succeeding, as a lock does with a second acquire. So any answer counts
+    // as an observation, provided that every function has an answered call and not all calls are plain updates.
     const isComplete = custom !== undefined && hasAnswersToAll(history) && !history.operations.every(isPlainUpdate);
     for (const operation of operations) {
       const recorded = (operation.input as { readonly key?: unknown }).key ?? history;
@@ -72,7 +79,7 @@ export class TransactionKeys {
   /** The keys that a committed transaction read. */
   readonly read: Set<Key> = new Set();
   readonly writers: Set<number> = new Set();
-  /** For each committed transaction that reads, whether all that it read is null. */
+  /** For each committed transaction that reads, whether every value that it read is null. */
   readonly readsOnlyNull: Map<number, boolean> = new Map();
 
   add(records: readonly RecordedOperation[], transactions: readonly Transaction<TransactionPart>[]): void {

@@ -1,7 +1,7 @@
 /*
- * Some histories can be read in two ways. The check takes the stricter reading first. A violation that disappears under
- * the other reading is reported as undecided, with the assumption on which it depends. If neither reading is the
- * stricter one, both must give the same verdict.
+ * Some histories can be interpreted in two ways, called readings. The check uses the stricter reading first. If a
+ * violation disappears under the more lenient reading, the verdict is undecided, and names the assumption on which the
+ * violation depends. If neither reading is stricter than the other, both must give the same verdict.
  */
 
 import { standardName } from "../formats/function-names.ts";
@@ -39,7 +39,10 @@ const withMissingCalls = (history: RecordedHistory, check: Check): RecordedVerdi
   return { verdict: "unknown", reason: "the verdict depends on the times of calls that were not recorded" };
 };
 
-/** A more lenient reading of a history, and what to say if only the strict one is violated. */
+/**
+ * Returns a more lenient reading of a history, or undefined if it does not apply. `reason` is reported if only the
+ * strict reading is violated.
+ */
 export type OtherReading = (
   history: RecordedHistory,
 ) => { readonly operations: readonly RecordedOperation[]; readonly reason: string } | undefined;
@@ -120,7 +123,7 @@ const sumsAsEarlier: OtherReading = ({ operations }) =>
       }
     : undefined;
 
-/** Sums of doubles go wrong from about the fifteenth digit on. */
+/** Rounds away floating-point errors, which appear in sums of doubles from about the fifteenth digit on. */
 const rounded = (value: unknown): unknown => {
   if (typeof value === "number")
     return /\.\d{9}|e-/.test(`${value}`) ? Number(Number(value.toFixed(9)).toPrecision(13)) + 0 : value;
@@ -142,7 +145,7 @@ const sumsAsFloats: OtherReading = ({ operations }) => {
   };
 };
 
-/** The other readings of a counter's answers, and of a bank's. */
+/** The additional readings that apply to a counter or a bank. `functions` identifies the model. */
 export const readingsOfSums = (functions: object): readonly OtherReading[] => {
   if ("fetchadd" in functions) return [sumsAsEchoes, sumsAsFloats, sumsAsEarlier];
   return "transfer" in functions ? [sumsAsFloats] : [];
@@ -158,17 +161,17 @@ const underLenientReadings = (
   for (const reading of [doubtsAsTimeouts, textsAsMissing, lookAlikesAsEqual, ...more]) {
     const other = verdict.verdict === "violated" ? reading(certain) : undefined;
     if (other === undefined) continue;
-    // Each reading builds on those before it, so that two doubts cannot hide each other.
+    // Apply each reading on top of the previous ones, in case the violation disappears only when they are combined.
     certain = { ...history, operations: other.operations };
     const lenient = check(certain);
     if (lenient.verdict !== "violated") return { verdict: "unknown", reason: other.reason };
-    // A counterexample should not rest on a doubtful answer.
+    // Report the counterexample of the lenient reading, because it does not depend on a doubtful answer.
     if (reading !== sumsAsFloats && reading !== sumsAsEarlier) verdict = lenient;
   }
   return verdict;
 };
 
-/** Every choice of some of the items, except the empty one. */
+/** All non-empty subsets of the items. */
 const choicesOf = <Item>(items: readonly Item[]): readonly (readonly Item[])[] =>
   items.flatMap((item, at) => [[item], ...choicesOf(items.slice(at + 1)).map((rest) => [item, ...rest])]);
 
@@ -181,7 +184,8 @@ export const underAllReadings = (
   const verdict = underLenientReadings(history, check, more);
   const disputed = history.operations.filter(({ rival }) => rival !== undefined);
   if (verdict.verdict === "unknown") return verdict;
-  // A recorder treats all calls of a function alike. Only a few built-in functions can have rival answers.
+  // A recorder treats all calls of a function alike, so switch to the rival answers for whole functions at a time.
+  // Trying every subset is cheap, because only a few built-in functions can have rival answers.
   const functionOf = ({ name = "" }: RecordedOperation): string => standardName(name);
   for (const names of choicesOf([...new Set(disputed.map(functionOf))])) {
     const changed = new Set(disputed.filter((one) => names.includes(functionOf(one))));

@@ -1,6 +1,7 @@
 /*
- * The one path from a checker's verdict to the reported one. Each guess about an unread field is checked under all
- * readings of the fields that were read, so a violation is confirmed only if it survives all doubts together.
+ * Turns a checker's verdict into the reported verdict. All checks of recorded histories go through this file. It
+ * combines each guess about an unread field (unread-fields.ts) with every reading of the other fields
+ * (other-readings.ts). A violation is confirmed only if it remains under all of these combinations.
  */
 
 import type { RecordedHistory } from "../formats/recorded-history.ts";
@@ -13,18 +14,21 @@ import { misplacedFailures } from "./unread-fields.ts";
 
 /** How to check a history and its other readings. */
 export interface Checking {
-  /** Is called with the history as it was read first. */
+  /** Checks one reading of the history. The first call receives the history as it was parsed. */
   readonly run: Check;
-  /** Is called after the first run. */
+  /** Called only after the first call of `run`. */
   roles(): Roles;
   readonly expired?: (() => boolean) | undefined;
-  /** The readings that only this model has. */
+  /** Additional readings that are specific to this model. */
   readonly readings?: readonly OtherReading[];
-  /** The model's own reason why a history that holds is undecided. */
+  /** A model-specific reason to report a history that holds as undecided. */
   whyUndecided?(check: Check): string | undefined;
 }
 
-/** A check that the deadline cuts short shows nothing about the doubt that it tests, so `onCut` learns of it. */
+/**
+ * Wraps `run` so that it calls `onCut` if the time limit stops a check. The reading that was being checked has then not
+ * been ruled out.
+ */
 const beforeDeadline =
   ({ run, expired }: Checking, onCut: () => void): Check =>
   (history) => {
@@ -38,7 +42,10 @@ const outOfTime = ({ verdict }: RecordedVerdict): RecordedVerdict =>
     `the history ${verdict === "holds" ? "holds" : "is violated"} as it was read, but the time limit ended before its other readings were checked: raise --seconds, or list irrelevant fields in --ignore-fields`,
   );
 
-/** Returns the verdict after all doubts, and the last one before it that was definite. */
+/**
+ * Checks the history under all readings and guesses. `verdict` is the final result. `asRead` is the verdict before any
+ * doubt made it undecided.
+ */
 const afterDoubts = (
   history: RecordedHistory,
   checking: Checking,
@@ -66,8 +73,9 @@ const afterDoubts = (
 };
 
 /**
- * Checks a history, and makes the verdict undecided if the history does not support it. A counterexample is kept even
- * then. The notes of the result are those on the counterexample.
+ * Checks a history, and changes the verdict to undecided if it depends on an ambiguity or if nothing was tested. A
+ * counterexample is then still returned, as `culpritAsRead`. The result's `notes` contain only notes on the
+ * counterexample.
  */
 export const supportedVerdict = (history: RecordedHistory, checking: Checking): RecordedVerdict => {
   const { verdict: found, asRead } = afterDoubts(history, checking);

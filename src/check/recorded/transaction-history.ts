@@ -56,7 +56,10 @@ class TransactionReader {
     };
   }
 
-  /** The micro-operations of a committed transaction. Only one without reads may be completed by an acknowledgement. */
+  /**
+   * The micro-operations of a committed transaction. If the transaction has no reads, its completion may be a plain
+   * acknowledgement.
+   */
   #completed(operation: RecordedOperation, called: readonly TransactionPart[]): readonly TransactionPart[] {
     const { result, isAbsent, invokeOffset, returnOffset = invokeOffset } = operation;
     const reads = called.filter(({ kind }) => kind === "read");

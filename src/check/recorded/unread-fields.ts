@@ -1,6 +1,7 @@
 /*
- * A verdict is about the fields that were read. These heuristics guess what an unread field may be (a key, an answer or
- * an outcome), and check the history again under each guess. They can miss; they only ever make a verdict undecided.
+ * A verdict rests only on the fields that the parser understood. These heuristics guess what an unread field may hold
+ * (a key, an answer or an outcome), and check the history again under each guess. They may overlook such a field. They
+ * can only change a verdict to undecided.
  */
 
 import { isAttempt } from "../formats/completions.ts";
@@ -29,7 +30,9 @@ const ignoring = (fields: readonly string[]): string => {
   return `if the ${names.length === 1 ? "field is" : "fields are"} irrelevant, give ${ignoreOption(...names)}`;
 };
 
-/** Says that something may be in fields that were not read, and gives both remedies. */
+/**
+ * Builds the message that `what` may be in unread fields. It offers two remedies: `remedy`, and ignoring the fields.
+ */
 export const misplaced = (what: string, fields: Iterable<string>, remedy: string): string => {
   const names = [...new Set(fields)];
   return `${claimOf(what, names, remedy)}; ${ignoring(names)}`;
@@ -39,7 +42,10 @@ export const misplaced = (what: string, fields: Iterable<string>, remedy: string
 interface Guess {
   readonly field: string;
   readonly claim: string;
-  /** Changes a call, to which other guesses may have been applied. `recorded` is the call as it was read. */
+  /**
+   * Rewrites a call according to this guess. `call` may already reflect other guesses, whereas `recorded` is the
+   * original call.
+   */
   apply(call: RecordedOperation, recorded: RecordedOperation): RecordedOperation;
 }
 
@@ -59,7 +65,7 @@ const keyAt = (call: RecordedOperation, path: FieldPath): unknown =>
 const mayBeKey = (path: FieldPath, operations: Operations, isPart: boolean): boolean => {
   const values = operations.map((one) => keyAt(one, path));
   if (!values.every((one) => typeof one === "string" || typeof one === "object" || Number.isInteger(one))) return false;
-  // Beside a key, a number is far more often a version or a count.
+  // If the history already has keys, a numeric field is far more often a version or a count than a part of the key.
   if (isPart && values.some((one) => typeof one !== "string")) return false;
   // A key does not change between a call and its answer.
   const changes = (one: RecordedOperation, at: number): boolean =>
@@ -71,7 +77,8 @@ const mayBeKey = (path: FieldPath, operations: Operations, isPart: boolean): boo
 const keyGuesses = (history: RecordedHistory, verdict: Outcome): readonly Guess[] => {
   const { operations } = history;
   const keying = keyingOf(history);
-  // A history with keys that holds is not split further: any field that varies would overturn it.
+  // If a history has keys and holds, do not split its keys further. Splitting by any field that varies would produce a
+  // false violation.
   if (keying === "pairs" || (keying === "field" && verdict === "holds")) return [];
   const isPart = keying === "field" || operations.some(({ argument }) => isTransaction(argument));
   const [what, remedy] =
@@ -83,7 +90,10 @@ const keyGuesses = (history: RecordedHistory, verdict: Outcome): readonly Guess[
 
 const isQueryCall = ({ name = "" }: RecordedOperation): boolean => isQuery(name);
 
-/** A field of reads alone may be their answer, if they have no other, or if it holds nothing but written values. */
+/**
+ * Guesses that an unread field is the answer of the reads. The field must occur only in reads. In addition, either all
+ * reads have null answers, or the field holds only values that were written.
+ */
 const answerGuesses = ({ operations }: RecordedHistory): readonly Guess[] => {
   const answered = operations.filter(isAnswered);
   const reads = answered.filter(isQueryCall);
@@ -116,13 +126,19 @@ const outcomeGuess = (
   return [guessOf(what, path, 'record it as "error" or "status"', (call, one) => (marked.has(one) ? end(call) : call))];
 };
 
-/** A timeout allows both a success and a failure, so these guesses can only remove violations. */
+/**
+ * Guesses that the calls marked by an unread field timed out. A timeout allows both success and failure, so these
+ * guesses can only remove violations.
+ */
 const timeoutGuesses = (history: RecordedHistory): readonly Guess[] => {
   const answered = history.operations.filter(isAnswered);
   return answerFieldsIn(answered).flatMap((path) => outcomeGuess(history, path, markedBy(path, answered), unanswered));
 };
 
-/** Only flags are tried as failures. Any field that marks a write which is read, such as a retry count, would match. */
+/**
+ * Guesses that the updates marked by an unread field failed. Only boolean fields are tried. Otherwise any field that
+ * happens to mark an observed write, such as a retry count, would overturn the verdict.
+ */
 const failureGuesses = (history: RecordedHistory): readonly Guess[] => {
   const answered = history.operations.filter(isAnswered);
   const failed = (call: RecordedOperation): RecordedOperation => ({ ...call, outcome: "fail" });
@@ -135,7 +151,10 @@ const failureGuesses = (history: RecordedHistory): readonly Guess[] => {
     });
 };
 
-/** Says why a verdict is undecided, if one of the combinations of guesses changes it. Names only the guesses needed. */
+/**
+ * Checks the history under each combination of guesses. If one changes the verdict, returns a message that names only
+ * the guesses needed for that change.
+ */
 const whyOverturned = (
   history: RecordedHistory,
   verdict: Outcome,
@@ -157,7 +176,8 @@ const whyOverturned = (
   for (const combination of combinations) {
     let [needed, other] = [combination, otherVerdict(combination)];
     if (other === undefined) continue;
-    // Timeouts come last and explain almost anything, so they are dropped first.
+    // Drop the unneeded guesses in reverse order. Timeouts are listed last and can explain almost anything, so a more
+    // specific guess is kept in preference to them.
     for (const guess of [...combination].reverse()) {
       const rest = needed.filter((one) => one !== guess);
       const without = otherVerdict(rest);
@@ -169,7 +189,10 @@ const whyOverturned = (
   return undefined;
 };
 
-/** A violation must remain with each of the keys, combined with each possible answer and with all timeouts. */
+/**
+ * Says why a violation may not be real. It tries each guess about the key, combined with each guess about the answers
+ * and with all guesses about timeouts.
+ */
 const whyNoViolation = (
   history: RecordedHistory,
   keys: readonly (readonly Guess[])[],
@@ -194,7 +217,7 @@ export const misplacedKeys = (
   return whyNoViolation(history, guesses.length > 1 ? [...keys, guesses] : keys, check);
 };
 
-/** Detects a violation that disappears with the key as it was read, if unread fields hold outcomes or answers. */
+/** Detects a violation that disappears if unread fields hold outcomes or answers. It makes no guesses about the key. */
 export const misplacedOutcomes = (history: RecordedHistory, check: Check): string | undefined =>
   whyNoViolation(history, [[]], check);
 
@@ -217,18 +240,19 @@ const lacksAnswer = ({ outcome, result, argument, isAbsent, hasNoResult }: Recor
 const isRefusal = ({ outcome, error, result }: RecordedOperation): boolean =>
   outcome === "refused" || result === false || (outcome === "fail" && error === undefined);
 
-/** Detects updates that were taken for acknowledged, but whose answer may be in a field that was not read. */
+/** Detects updates that were treated as merely acknowledged, although their answer may be in an unread field. */
 export const misplacedResults = ({ operations }: RecordedHistory, isViolated: boolean): string | undefined => {
   const fields = answerFieldsIn(operations);
   if (fields.length === 0) return undefined;
-  // Only an attempt is assumed to have succeeded. The answer of another update can only add a violation.
+  // Only attempts, such as a compare-and-set, are assumed to have succeeded, so only their missing answers can cause a
+  // false violation. The missing answer of another update can only hide a violation.
   const blank = operations.filter(
     (one) => mayAnswer(one) && lacksAnswer(one) && (!isViolated || isAttempt(one.name ?? "")),
   );
   if (blank.length === 0) return undefined;
   const answered = operations.filter(isAnswered);
   const others = answered.filter((one) => !mayAnswer(one));
-  // If a refusal was read, the recorder has a way to say it that is understood.
+  // If a function has a recognized refusal somewhere in the history, its refusals are not hidden in an unread field.
   const refusing = new Set(operations.filter(isRefusal).map(({ name }) => name));
   const assumed = new Set(blank.filter(({ name }) => isAttempt(name ?? "") && !refusing.has(name)));
   const holdsAnswer = (path: FieldPath): boolean => {
@@ -237,7 +261,7 @@ export const misplacedResults = ({ operations }: RecordedHistory, isViolated: bo
     if (blank.some((one) => typeof valueAt(one, path) === "boolean")) return texts.some((text) => text !== "true");
     if (assumed.size > 0 && markedBy(path, answered).some((one) => assumed.has(one))) return true;
     if (others.length === 0 && (new Set(texts).size === 1 || identifiesCalls(path, texts))) return false;
-    // A field that varies among the other calls too describes every call.
+    // If the field also varies among calls that have no answer to give, it is general information and not an answer.
     const usual = new Set(others.map(textAt));
     return usual.size <= 1 && blank.some((one) => valueAt(one, path) !== undefined && !usual.has(textAt(one)));
   };

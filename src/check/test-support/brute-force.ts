@@ -12,7 +12,7 @@ export const inRealTime: Before = (first, second) => {
     : first.returnedAt < second.invokedAt;
 };
 
-/** Program order. An indeterminate operation precedes nothing. */
+/** Program order. No operation has to come after an indeterminate one. */
 export const inProgramOrder: Before = (first, second) =>
   first.returnedAt !== undefined && first.process === second.process && first.invokedAt < second.invokedAt;
 

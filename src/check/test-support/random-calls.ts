@@ -1,7 +1,7 @@
 import type { Below } from "../../../test/support/drawing.ts";
 import type { Lines } from "./recorded-lines.ts";
 
-/** When a call happened. Unless its outcome is `ok`, it has no answer. */
+/** The time span and outcome of a call. The call has an answer only if its outcome is `ok`. */
 export interface Span {
   readonly process: number;
   readonly outcome: "ok" | "fail" | "info" | "pending";

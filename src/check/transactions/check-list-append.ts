@@ -85,7 +85,8 @@ const check = (
   };
   return checkDependencies(workload, consistency, (found) => {
     if (index.ambiguity !== undefined) return { reason: index.ambiguity };
-    // Only read uncommitted gets here with this anomaly. Its one rule needs the order of the appends.
+    // Every model except read uncommitted has already rejected this anomaly. Read uncommitted forbids write cycles
+    // (G0), which cannot be ruled out without knowing the order of the appends.
     const conflict = anomalies.found.get("incompatible-order");
     if (conflict !== undefined) return { reason: `dirty writes cannot be ruled out, because ${conflict.sentence}` };
     const { graph, components, allowsRwCycles } = found;

@@ -39,8 +39,8 @@ const impliedBy = (consistency: ConsistencyModel): VersionImplications => {
 };
 
 /**
- * Describes transactions that each read a write of the one before and then overwrite it, in a circle. One of them made a
- * dirty write. That does not prove G0, because the versions may have been installed in another order.
+ * Describes a cycle of transactions in which each reads and then overwrites a write of the previous one. One of them
+ * must have made a dirty write. This does not prove G0, because the versions may have been installed in another order.
  */
 const mutualOverwrites = (index: RegisterIndex): string | undefined => {
   const cycle = cycleAmong(

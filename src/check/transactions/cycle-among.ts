@@ -8,7 +8,8 @@ export const cycleAmong = <Edge extends { readonly from: unknown; readonly to: u
     if (list.push(edge) === 1) untried.set(edge.from, list);
   }
   for (const start of untried.keys()) {
-    // A depth-first search. A vertex that was left has no untried edge, so it is not explored again.
+    // A depth-first search. Once the search has backtracked from a vertex, that vertex has no untried edges, so it is
+    // not explored again.
     const path: Edge[] = [];
     const depths = new Map<unknown, number>([[start, 0]]);
     while (depths.size > 0) {

@@ -184,9 +184,9 @@ export class ListAppendDependencies {
   }
 
   /**
-   * Returns the length of a list that a transaction read, not counting the transaction's own appends. Reports an
-   * `own-write` anomaly if the list does not end with exactly those appends. That is also an `internal` one, as is a
-   * length that differs from that of the transaction's previous read.
+   * Returns the length of a list that a transaction read, not counting the transaction's own appends. If the list does
+   * not end with exactly those appends, it reports both an `own-write` and an `internal` anomaly. It also reports
+   * `internal` if the length differs from that of the transaction's previous read.
    */
   #externalLength(transaction: number, key: ListKey, list: readonly TransactionValue[], use: OwnAccesses): number {
     const { writer, previousOwn } = this.#index;

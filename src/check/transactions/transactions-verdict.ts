@@ -128,7 +128,7 @@ const culpritOf = (
   const forbidden = [...anomaliesForbiddenBy(model)];
   const rank = ({ kind, transactions, steps }: TransactionAnomaly): number =>
     (2 * transactions.length + (steps === undefined ? 1 : 0)) * forbidden.length + forbidden.indexOf(kind);
-  // `own-write` is a case of `internal`, which is the name that Elle reports.
+  // An `own-write` anomaly is also an `internal` one. Prefer the name `internal`, which Elle reports.
   const isCandidate = (kind: AnomalyKind): boolean =>
     forbidden.includes(kind) && (kind !== "own-write" || !forbidden.includes("internal"));
   return anomalies.filter(({ kind }) => isCandidate(kind)).sort((a, b) => rank(a) - rank(b))[0];

@@ -20,7 +20,7 @@ export interface BankProblem {
   readonly returned: Int32Array;
 }
 
-/** Applies a transfer to balances. With the sign -1, it takes the transfer back. */
+/** Applies a transfer to the balances. If `sign` is -1, it undoes the transfer instead. */
 export const applyMove = (balances: number[], { from, to, amount }: Move, sign: 1 | -1): void => {
   balances[from]! -= sign * amount;
   balances[to]! += sign * amount;

@@ -1,8 +1,11 @@
 /*
- * A search for the linearization of a bank. The general search tries every subset of the indeterminate transfers. This
- * one moves from read to read, and solves for the transfers that account for the difference between them. It continues
- * from the position that has used the fewest indeterminate transfers for its progress. No position is discarded, so if
- * none is left, there is no linearization.
+ * A specialized search for a linearization of a bank history. The general search tries every subset of the
+ * indeterminate transfers. This search instead moves from one read to the next, and looks for transfers that explain
+ * the difference between their balances.
+ *
+ * It is a best-first search: it always extends the position that has used the fewest indeterminate transfers relative
+ * to the number of reads placed. Positions are postponed rather than discarded, so running out of positions proves that
+ * there is no linearization.
  *
  * Benchmark: the rows "bank" of `npm run bench -- histories`.
  */
@@ -14,13 +17,18 @@ import { applyMove, type BankProblem, Effort } from "./bank-problem.ts";
 import { fundedOrder } from "./funded-order.ts";
 import { contradictingNeighbour, poolMax, TransferPool } from "./transfer-pool.ts";
 
-/** `impossible` names the read that fits nowhere, and a read next to it. */
+/**
+ * For `impossible`, `read` is the read that cannot be linearized, and `neighbour` is a read shortly before or after it.
+ */
 export type BankResult =
   | { readonly kind: "found"; readonly order: readonly number[] }
   | { readonly kind: "impossible"; readonly read: number; readonly neighbour: number | undefined }
   | { readonly kind: "undecided" };
 
-/** A list of the indeterminate transfers in an order. Positions share its tail. */
+/**
+ * The indeterminate transfers used so far, as a linked list from the latest backwards. Positions share the tails of
+ * their lists.
+ */
 interface Used {
   readonly transfer: number;
   readonly count: number;
@@ -35,10 +43,13 @@ interface Position {
   /** The number of reads placed. */
   readonly depth: number;
   readonly balances: readonly number[] | undefined;
-  /** Operations with a lower index were invoked before `horizon`, the response of the next read. */
+  /**
+   * The number of operations that were invoked before `horizon`. `horizon` is the rank of the earliest response among
+   * the reads that are not placed yet.
+   */
   readonly called: number;
   readonly horizon: number;
-  /** Those of them that completed but are not placed yet, by response. */
+  /** The operations among the first `called` that have a response but are not placed yet, sorted by response. */
   readonly open: readonly number[];
   readonly used: Used | undefined;
   /** The index of the next entry of `stages` to try. */
@@ -57,7 +68,10 @@ const stages: readonly { readonly countMax: number; readonly kindsMax: number; r
   { countMax: Number.POSITIVE_INFINITY, kindsMax: Number.POSITIVE_INFINITY, cost: 16 },
 ];
 
-/** After this many steps without progress, the blocked read is compared with its neighbours alone. */
+/**
+ * After this many steps without progress, the search tests whether the read at which it is stuck directly contradicts a
+ * nearby read.
+ */
 const stepsBeforeComparing = 100_000;
 const stepsWithoutProgressMax = 30_000_000;
 const positionsPerReadMax = 4;
@@ -65,7 +79,7 @@ const positionsExtraMax = 500_000;
 
 const countOf = (used: Used | undefined): number => used?.count ?? 0;
 
-/** The transfers that only the first list has, and those that only the second has, apart from their order. */
+/** Follows two lists back to their shared tail, and returns the transfers that each has in front of that tail. */
 const ownParts = (first: Used | undefined, second: Used | undefined): readonly [number[], number[]] => {
   const parts: [number[], number[]] = [[], []];
   const lists = [first, second];
@@ -80,7 +94,10 @@ const ownParts = (first: Used | undefined, second: Used | undefined): readonly [
 const isSame = (a: readonly number[] = [], b: readonly number[] = []): boolean =>
   a.length === b.length && a.every((item, at) => item === b[at]);
 
-/** Whether `known` can do all that `position` can: it placed the same, except for some indeterminate transfers. */
+/**
+ * Whether `known` makes `position` redundant: it has placed the same completed operations and has the same balances,
+ * but has used only a subset of the indeterminate transfers.
+ */
 const dominates = (known: Position, position: Position): boolean => {
   if (known.called !== position.called || countOf(known.used) > countOf(position.used)) return false;
   if (!isSame(known.open, position.open) || !isSame(known.balances, position.balances)) return false;
@@ -94,15 +111,18 @@ class BankSearch {
   readonly #effort: Effort;
   readonly #pool: TransferPool;
   readonly #readCount: number;
-  /** What placing a read is worth, in indeterminate transfers. It exceeds what a correct history needs on average. */
+  /**
+   * When positions are ranked, each placed read offsets this many indeterminate transfers. The value is more than a
+   * correct history needs per read on average.
+   */
   readonly #credit: number;
   readonly #positions: Position[] = [];
   readonly #ranks: number[] = [];
   readonly #queue = new RankQueue(this.#ranks);
   readonly #seen = new Map<number, Position[]>();
-  /** The list that the pool's counts reflect. */
+  /** The transfers that are currently marked as used in `#pool`. */
   #used: Used | undefined;
-  /** False once a position was left out that might lead to a linearization. */
+  /** Becomes false once the search skips a position that might have led to a linearization. */
   #isExhaustive = true;
 
   constructor(problem: BankProblem, deadline: Deadline) {
@@ -202,12 +222,16 @@ class BankSearch {
     this.#queue.push(index);
   }
 
-  /** Adds the positions one read further that the position's next stage allows. */
+  /**
+   * Places one more read after `position`, in every way that the position's current stage allows, and queues the
+   * resulting positions.
+   */
   #extend(position: Position, index: number): undefined {
     const { reads, invoked, returned } = this.#problem;
     const { open, balances, horizon, used } = position;
     const candidates = this.#openReads(position);
-    // A read of the current balances that waits for no transfer can only gain from going first.
+    // If a read shows the current balances and no unplaced operation must precede it, placing it first loses no
+    // solution.
     const free = candidates.find((at) => isSame(reads[at], balances) && invoked[at]! < returned[open[0]!]!);
     if (free !== undefined) return void this.#add(position, [free], used);
     const unused = this.#pool.countBefore(horizon) - countOf(used);
@@ -219,7 +243,10 @@ class BankSearch {
     return undefined;
   }
 
-  /** Tries every set of the completed transfers that may precede a read, and asks the pool for the rest. */
+  /**
+   * Tries to place `read` next. For each set of completed transfers that may precede the read, it asks the pool for
+   * indeterminate transfers that explain the remaining difference.
+   */
   #reach(position: Position, read: number, countMax: number, kinds: ReturnType<TransferPool["latest"]>): void {
     const { moves, reads, invoked, returned } = this.#problem;
     const { balances, open, horizon } = position;
@@ -229,7 +256,8 @@ class BankSearch {
     const optional = transfers.slice(chosen.length).sort((a, b) => lowerOf(a) - lowerOf(b));
     const change = reads[read]!.map((balance, account) => balance - (balances?.[account] ?? 0));
     for (const at of chosen) applyMove(change, moves[at]!, -1);
-    // The index of the last optional transfer of each account. After it, only the pool can settle the account.
+    // For each account, the index of the last transfer in `optional` that touches it. Beyond that index, only the pool
+    // can make up a difference in the account.
     const lastOf = change.map(() => -1);
     for (const [index, at] of optional.entries()) lastOf[moves[at]!.from] = lastOf[moves[at]!.to] = index;
     const visit = (taken: readonly number[]): boolean => {
@@ -272,7 +300,9 @@ class BankSearch {
     else this.#add(position, [...order, read], used);
   }
 
-  /** The whole order, if the transfers after the last read can be ordered too. */
+  /**
+   * Orders the transfers that follow the last read, and returns the complete order. Returns undefined if that fails.
+   */
   #finish(last: Position): readonly number[] | undefined {
     const { balances, open } = last;
     const spare = this.#pool.latest(never, poolMax / 4).map(({ members, used }) => members[used]!);
@@ -295,7 +325,8 @@ class BankSearch {
 export const searchBank = (problem: BankProblem, deadline: Deadline): BankResult => {
   const result = new BankSearch(problem, deadline).run();
   if (result.kind !== "undecided" || problem.floors === undefined) return result;
-  // With floors, the search may miss an order. If there is none even with overdrafts, that settles it.
+  // If overdrafts are forbidden, the search may miss an order. But if no order exists even with overdrafts allowed, the
+  // history is certainly violated.
   const lenient = new BankSearch({ ...problem, floors: undefined }, deadline).run();
   return lenient.kind === "impossible" ? lenient : result;
 };

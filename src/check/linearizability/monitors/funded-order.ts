@@ -1,6 +1,9 @@
 import { applyMove, type BankProblem, type Effort } from "./bank-problem.ts";
 
-/** The search recurses once per transfer, so this protects the call stack. */
+/**
+ * The maximum number of transfers to order. The search recurses once per transfer, so more could overflow the call
+ * stack.
+ */
 const transfersMax = 2_000;
 const detoursMax = 2_000;
 

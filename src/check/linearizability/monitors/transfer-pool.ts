@@ -1,10 +1,13 @@
 import { applyMove, type BankProblem, type Effort, type Move } from "./bank-problem.ts";
 
-/** Equal transfers. They are interchangeable, so the earliest unused one is always taken. */
+/**
+ * A group of transfers with the same accounts and amount. They are interchangeable, so the search always takes the
+ * earliest unused one.
+ */
 interface Kind extends Move {
   readonly members: number[];
   used: number;
-  /** Set while the search explores the choices without another transfer of this kind. */
+  /** Set while the search tries the sets that contain no further transfer of this kind. */
   isExcluded: boolean;
 }
 
@@ -13,7 +16,10 @@ export interface Choice {
   readonly countMax: number;
   /** Only transfers that were invoked before this rank may be taken. */
   readonly before: number;
-  /** The kinds to try, from `latest`. The last transfer of a set may be of any kind. */
+  /**
+   * The kinds to try, as returned by `TransferPool.latest`. The last transfer of a set is not restricted to these
+   * kinds.
+   */
   readonly kinds: readonly Kind[];
   /** Receives each set. It returns true to end the search. */
   readonly visit: (transfers: readonly number[]) => boolean;
@@ -21,7 +27,7 @@ export interface Choice {
 
 const keyOf = ({ from, to, amount }: Move): string => `${from} ${to} ${amount}`;
 
-/** Transfers that may or may not have taken effect. It finds sets of them that account for a change of balances. */
+/** Holds transfers that may or may not have taken effect, and finds sets of them that explain a change of balances. */
 export class TransferPool {
   readonly #problem: BankProblem;
   readonly #effort: Effort;
@@ -43,7 +49,7 @@ export class TransferPool {
     }
   }
 
-  /** Marks a transfer as used, or with -1 as unused again. */
+  /** Marks a transfer as used if `change` is 1, or as unused if it is -1. */
   use(transfer: number, change: 1 | -1): void {
     this.#kindOf.get(transfer)!.used += change;
   }
@@ -59,7 +65,10 @@ export class TransferPool {
     return low;
   }
 
-  /** At most `countMax` kinds with an unused transfer that was invoked before a rank, the most recent first. */
+  /**
+   * The kinds that have an unused transfer invoked before the rank `before`. Returns at most `countMax` kinds, the most
+   * recent first.
+   */
   latest(before: number, countMax: number): readonly Kind[] {
     const kinds = new Set<Kind>();
     for (let at = this.countBefore(before) - 1; at >= 0 && kinds.size < countMax && this.#effort.spend(); at--) {
@@ -70,8 +79,8 @@ export class TransferPool {
   }
 
   /**
-   * Visits sets of unused transfers whose sum is `change`. Without a limit on the count, every set with that sum
-   * contains a visited one. Returns true if the search was ended.
+   * Calls `choice.visit` for sets of unused transfers whose net effect is `change`. If `countMax` is infinite, every
+   * such set is visited, or has a subset that is. Returns true if `visit` or the step limit ended the search.
    */
   explain(change: number[], choice: Choice, taken: number[] = []): boolean {
     if (!this.#effort.spend()) return true;
@@ -107,7 +116,10 @@ export class TransferPool {
     return kind === undefined ? [] : [kind];
   }
 
-  /** Each changed account needs a transfer in the right direction. Returns those of the account that has the fewest. */
+  /**
+   * Chooses the kinds to try next. Each account with a nonzero change needs a transfer in the direction of that change.
+   * This returns the suitable kinds for the account that has the fewest.
+   */
   #needed(change: readonly number[], { kinds, before, countMax }: Choice): readonly Kind[] {
     this.#effort.spend(kinds.length >> 2);
     const counts = change.map(() => 0);
@@ -129,7 +141,10 @@ export class TransferPool {
   }
 }
 
-/** A read and a neighbour between which the balances cannot change as they did, whichever transfers took effect. */
+/**
+ * Finds a read near `read` that contradicts it: no choice of transfers explains the difference between the two reads'
+ * balances.
+ */
 export const contradictingNeighbour = (problem: BankProblem, read: number, effort: Effort): number | undefined => {
   const { reads, moves, invoked, returned } = problem;
   const all = [...reads.keys()].filter((at) => reads[at] !== undefined);
@@ -156,5 +171,8 @@ export const contradictingNeighbour = (problem: BankProblem, read: number, effor
 
 const neighboursMax = 4;
 const stepsPerNeighbourMax = 500_000;
-/** `explain` recurses once per transfer, so this protects the call stack. */
+/**
+ * The maximum number of transfers to choose from. `explain` recurses once per transfer, so more could overflow the call
+ * stack.
+ */
 export const poolMax = 2_000;

@@ -25,7 +25,7 @@ export interface HistoryPage {
   readonly notes?: readonly string[];
   /** How the calls of each function ended. */
   readonly calls?: readonly CallCounts[];
-  /** Sentences on its errors and unread fields. */
+  /** Sentences about the history's errors and unread fields. */
   readonly remarks?: readonly string[];
 }
 
