@@ -49,7 +49,8 @@ const programsOf = ({ setup }: Prepared, channels: ChannelTable): readonly Progr
 };
 
 /**
- * The safety properties. A safety search leaves the others out, because their state would only enlarge the state space.
+ * The safety properties, except `auxiliary` ones. A safety search does not monitor the other properties, because their
+ * state would only enlarge the state space.
  */
 export const safetyOf = (properties: readonly AnyProperty[]): readonly AnyProperty[] =>
   properties.filter(({ kind, auxiliary }) => kind === "safety" && auxiliary !== true);

@@ -4,16 +4,20 @@ import type { NetworkKind } from "./steps/network-draft.ts";
 
 /** Limits on the analysis that prepares a reduction. */
 export interface ReductionEffort {
-  /** Local steps to enumerate before any search. Default: the scenario's value, else 15,000. 0 skips this analysis. */
+  /**
+   * The maximum number of local steps (steps of one process) to enumerate before any search. Default: the scenario's
+   * value, else 15,000. 0 skips this analysis.
+   */
   readonly stepsMax?: number;
   /**
-   * If `stepsMax` is not enough, two trial searches sample the local steps. This is the state limit of each. Default
-   * 20,000. 0 disables sampling.
+   * If there are more than `stepsMax` local steps, two trial searches collect a sample of them instead. This is the
+   * state limit of each trial search. Default 20,000. 0 disables sampling.
    */
   readonly triedMax?: number;
   /**
-   * Reduced searches to try on the sampled steps. A round that takes an unpredicted step is abandoned at a state limit,
-   * which doubles each round. If every round fails, the search runs without reduction. Default 8.
+   * The maximum number of reduced searches (rounds) to try with the sampled steps. A round fails if it takes a step
+   * that is not in the sample. It then continues only up to a state limit, which doubles each round. If every round
+   * fails, the search runs without reduction. Default 8.
    */
   readonly roundsMax?: number;
 }
@@ -21,9 +25,10 @@ export interface ReductionEffort {
 /** The bounds and the fault model of a search. Defaults come from the scenario's system model. */
 export interface ExploreOptions {
   /**
-   * Breadth-first finds the shortest counterexamples. Depth-first needs less memory for its frontier. "few
-   * interruptions first" starts with the runs in which a process handles all its messages before another one moves. It
-   * finds deep bugs early, counts a state once per process that may have moved last, and excludes symmetry.
+   * The search order. Breadth-first finds the shortest counterexamples. Depth-first needs less memory for its frontier.
+   * "few interruptions first" starts with the runs in which a process handles all its messages before another process
+   * takes a step. This order finds deep bugs early, but cannot be combined with symmetry. It also counts a state once
+   * for each process that may have taken the last step.
    */
   readonly order?: "breadth-first" | "depth-first" | "few interruptions first";
   /** Default: `multiset` for reliable links, else `set`, which covers loss, duplication and reordering. */
@@ -66,13 +71,13 @@ export interface ExploreOptions {
    */
   readonly settles?: "at once" | "later";
   /**
-   * `free`: any armed timer may fire, whatever its delay. `by delay`: a timer fires before another timer of the same
-   * process if it was set no later and its longest delay is at most the other's shortest. Elapsed time and other
-   * processes' clocks are ignored, so the search covers every order that real clocks allow, and some more. Default:
-   * `free` in an asynchronous model, else `by delay`.
+   * The order in which timers may fire. `free`: any armed timer may fire, whatever its delay. `by delay`: if a process
+   * sets timer A no later than timer B, and A's longest delay is at most B's shortest, then A fires first. Elapsed time
+   * and other processes' clocks are ignored, so the search covers every order that real clocks allow, and some more.
+   * Default: `free` in an asynchronous model, else `by delay`.
    */
   readonly timers?: "free" | "by delay";
-  /** A delivery that changes nothing and sends nothing is not a step. Default true. */
+  /** Whether to skip deliveries that change nothing and send nothing. Default true. */
   readonly prunesNoOps?: boolean;
   /**
    * Symmetry reduction: visit one state per orbit of interchangeable processes. `true` groups the processes that run
@@ -103,8 +108,9 @@ export interface ExploreOptions {
   /** Returns true when the analysis for `reduction` should stop and leave the remaining time to the search. */
   readonly hurries?: () => boolean;
   /**
-   * Returns true once the given fraction (0 to 1) of the time has passed. With `liveness`, safety then gets three
-   * quarters of the time and the liveness properties share the rest. Without it, each search may use all the time.
+   * Returns true once the given fraction (0 to 1) of the time has passed. It lets a check with `liveness` divide its
+   * time: safety gets three quarters, and the liveness properties share the rest. Without this function, each search
+   * may use all the time.
    */
   readonly isPast?: (part: number) => boolean;
   /** Called periodically with the numbers of distinct, generated and unexpanded states. */
@@ -114,7 +120,10 @@ export interface ExploreOptions {
    * again without a reduction may report a property again.
    */
   readonly onViolation?: (property: string, clause: string) => void;
-  /** Stop when this property is violated, or any property if `true`. Default: stop when all safety properties are. */
+  /**
+   * Stop when this property is violated, or when any property is if `true`. By default the search stops early only when
+   * all safety properties are violated.
+   */
   readonly first?: string | true;
   /** Continue past violations, so that every state is counted. Only the first violation of each property is kept. */
   readonly goesOn?: boolean;

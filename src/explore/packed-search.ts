@@ -172,7 +172,8 @@ class PackedSearch {
       pending[end + 2] = number;
       if (toLow === low && toHigh === high) continue;
       const slot = (Math.imul(toLow ^ Math.imul(toHigh, 0x85ebca6b), 0x9e3779b1) >>> (32 - recentBits)) << 1;
-      // Advance only if the successor is not in the cache. A branch here would often be mispredicted.
+      // Keep the successor (by advancing `end`) only if it is not in the cache. Arithmetic replaces a branch, which
+      // would often be mispredicted.
       end += 3 * +(((toLow ^ recent[slot]!) | (toHigh ^ recent[slot + 1]!)) !== 0);
       recent[slot] = toLow;
       recent[slot + 1] = toHigh;

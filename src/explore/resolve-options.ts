@@ -64,7 +64,10 @@ const traitorsOf = ({ setup, model, scenario }: Prepared, { traitors }: ExploreO
   return count;
 };
 
-/** Crashes per run if the scenario sets no number, so that a model with crashes is never checked without one. */
+/**
+ * The number of crashes per run if the scenario sets none. It is not 0, so that a model that allows crashes is always
+ * checked with at least one.
+ */
 const crashesDefault = 1;
 
 const crashesOf = ({ setup, model }: Prepared, { crashesMax }: ExploreOptions): number =>

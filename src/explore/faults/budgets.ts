@@ -50,7 +50,10 @@ export class BudgetTable {
     return this.#of({ ...budgets, cut: 0, traitors });
   }
 
-  /** The budgets after spending one fault of `kind`, or 0 if none is left. Kind 0 is free. */
+  /**
+   * The budget atom after spending one fault of `kind` from the budget atom `left`. Returns 0 if no such fault is left.
+   * Kind 0 costs nothing.
+   */
   after(left: number, kind: number): number {
     if (kind === 0) return left;
     let row = this.#after.get(left);
@@ -106,7 +109,10 @@ export class BudgetTable {
     return traitors;
   }
 
-  /** The budgets after starting a partition, or 0 if none is left. Healing (partition 0) is free. */
+  /**
+   * The budget atom after starting the partition `cut`, or 0 if the budget allows no more partitions. Healing
+   * (partition 0) costs nothing.
+   */
   withPartition(left: number, cut: number): number {
     const budgets = this.#atoms.valueOf(left) as BudgetState;
     if (cut === 0) return this.#of({ ...budgets, cut });

@@ -44,8 +44,9 @@ export class Environment {
   }
 
   /**
-   * Whether its steps are known before the search, as partial-order reduction requires: there are no partitions, and
-   * traitors send from a fixed set of messages. Forgeries do not qualify, because they can equal genuine messages.
+   * Whether the environment's steps are known before the search, as partial-order reduction requires. This is so if
+   * there are no partitions, and traitors send from a fixed set of messages. A forging network is never predictable,
+   * because its messages can equal genuine ones.
    */
   get isPredictable(): boolean {
     return this.#partitions === null && this.#injector?.isPredictable === true;

@@ -31,9 +31,10 @@ const holdsProof = (value: unknown): boolean => {
 
 /**
  * Generates the messages of traitors and of a forging network. A traitor may send any message of the scenario's
- * vocabulary to any correct process at any time. It cannot forge signatures, but it may replay those that it has
- * received. It needs no state for that: messages to a traitor are never removed from the network, so they represent its
- * knowledge. If the scenario has no vocabulary, only messages that were seen are replayed.
+ * vocabulary to any correct process at any time. It cannot forge signatures, but it may replay the signatures that it
+ * has received. The traitor needs no state to remember them: messages to a traitor are never removed from the network,
+ * so those messages represent its knowledge. If the scenario has no vocabulary, only messages that were seen are
+ * replayed.
  *
  * Source: Dolev, Yao 1983; Lamport, Shostak, Pease 1982, on what a traitor may do.
  */

@@ -4,7 +4,8 @@ import type { Atoms } from "../states/atoms.ts";
 import type { BudgetTable } from "./budgets.ts";
 
 /**
- * A partition between two groups: in both directions, from left to right only, or with a bridge node in both groups.
+ * A partition between two groups. Depending on `form`, it cuts the links in both directions, cuts only those from left
+ * to right, or has a bridge node that belongs to both groups.
  */
 export interface Partition {
   readonly form: PartitionForm;
@@ -17,7 +18,10 @@ export type PartitionChange =
   | { readonly kind: "cut"; readonly links: Partition }
   | { readonly kind: "mend"; readonly links: Partition };
 
-/** With more nodes than this, only single nodes are isolated: the number of splits doubles with each node. */
+/**
+ * With more nodes than this, a partition only isolates a single node, because the number of possible splits doubles
+ * with each node.
+ */
 const nodesMax = 6;
 
 /** Every split of the nodes into two non-empty groups, without mirror images. */

@@ -12,8 +12,8 @@ export interface FairGraph {
   readonly enabledFirst: Int32Array;
   readonly enabled: Int32Array;
   /**
-   * Whether an action is only masked at a vertex, because its process must handle something else first. For weak
-   * fairness a masked action counts as enabled.
+   * Whether an action is masked at a vertex: it is disabled only because its process must handle something else first.
+   * For weak fairness, a masked action counts as enabled.
    */
   readonly masks: ((vertex: number, action: number) => boolean) | null;
   /**
@@ -34,7 +34,10 @@ export interface FairComponent {
   readonly has: (vertex: number, edge: number) => boolean;
 }
 
-/** The actions that a run takes, causes and has enabled if it takes every edge of a component infinitely often. */
+/**
+ * For a run that takes every edge of a component infinitely often: the actions that it takes, those that it causes, and
+ * those that are enabled along the way.
+ */
 class ComponentActions {
   readonly taken = new Set<number>();
   readonly caused = new Set<number>();
@@ -119,7 +122,8 @@ const prune = (graph: FairGraph, component: FairComponent, alive: Uint8Array, ke
   const actions = new ComponentActions(graph, component);
   const starved = actions.starvedIn(graph, vertices);
   if (starved !== null) {
-    // A run that stays in this component and keeps visiting a vertex where the action is enabled starves it.
+    // A run that keeps visiting a vertex where this action is enabled would starve the action, so remove those
+    // vertices. Only the vertices where the action is masked remain.
     for (const vertex of vertices) if (graph.masks?.(vertex, starved) !== true) kept[vertex] = 0;
     return true;
   }

@@ -14,7 +14,10 @@ export type SearchStep = readonly [event: number, choice: number];
 interface ProcessFairness {
   /** Its enabled local events that are subject to weak fairness. */
   readonly enabled: readonly number[];
-  /** Whether a durability notice is queued. It masks the other local events. */
+  /**
+   * Whether a durability notice is queued. The process must handle that notice before its other local events, which are
+   * therefore masked (see `FairGraph.masks`).
+   */
   readonly isBusy: boolean;
   readonly isDown: boolean;
   /** Messages to a traitor stay in the network, so fairness does not require their delivery. */
@@ -22,8 +25,8 @@ interface ProcessFairness {
 }
 
 /**
- * The action of an injected message. It differs from the action of a genuine delivery, because a traitor need not send
- * anything and may repeat a message without a cause.
+ * The action that labels the delivery of an injected message. It differs from the action of a genuine delivery, because
+ * fairness does not apply to it: a traitor need not send anything, and may repeat a message at will.
  */
 const injectedActionOf = (event: number): number => -1 - event;
 
@@ -34,7 +37,7 @@ export const isWeaklyFair = ({ kind }: NodeEvent): boolean => !lifeEvents.includ
 
 /** Records the complete state graph of a breadth-first search, with the fairness constraints of each state and edge. */
 export class LassoGraph {
-  /** By vertex: the monitor state, and in `down` the number of processes that are not up. */
+  /** By vertex: `monitor` holds the monitor state, and `down` the number of processes that are not up. */
   readonly monitor: IntBuffer = new IntBuffer();
   readonly down: IntBuffer = new IntBuffer();
   readonly #local: LocalTransitions;

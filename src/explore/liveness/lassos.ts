@@ -4,7 +4,10 @@ import type { LassoGraph } from "./lasso-graph.ts";
 import { type LivenessFinding, type LivenessSearch, undecided, violatedBy } from "./liveness-finding.ts";
 import { downMaxOf } from "./quiescence-search.ts";
 
-/** Limits on the components whose cycles are compared, and on the obligations that are examined one by one. */
+/**
+ * At most `componentsMax` fair components are compared to find the shortest lasso. At most `clausesMax` distinct
+ * obligations are examined one by one.
+ */
 const componentsMax = 20;
 const clausesMax = 500;
 
@@ -42,8 +45,8 @@ const stateGraphOf = (searched: LivenessSearch, lasso: LassoGraph, isExpired: ()
 };
 
 /**
- * The shortest lasso among the first `componentsMax` components. Each is entered at its first vertex with an
- * obligation.
+ * The shortest lasso among the first `componentsMax` components. A lasso enters its component at the first vertex that
+ * has a pending obligation.
  */
 const shortestIn = (
   { graph, search, obligations, isExpired }: StateGraph,
@@ -85,8 +88,9 @@ const withOneObligation = (
  * end up in a fair strongly connected component of the states that have this obligation. The counterexample is a lasso:
  * a shortest path to that component, followed by a fair cycle in it.
  *
- * An "eventually always" property (`lasting`) is violated if an obligation is pending infinitely often. Any other
- * property is violated only if the same obligation stays pending: two that alternate are each met.
+ * An "eventually always" property (`lasting`) is violated if some obligation is pending infinitely often. Any other
+ * property is violated only if a single obligation stays pending throughout. If two obligations alternate, each of them
+ * is met again and again, which is not a violation.
  *
  * Source: Lichtenstein, Pnueli 1985, Checking that finite state concurrent programs satisfy their linear specification.
  *
@@ -126,7 +130,10 @@ export const decideByLassos = (
   );
 };
 
-/** Fairness delivers every message of a reliable network. Random runs also lose those of a crashed sender. */
+/**
+ * A caveat on the verdict "holds". The search assumes that a reliable network delivers every message, whereas random
+ * runs may also lose the messages of a crashed sender.
+ */
 export const lostWithSenderText = "messages that are lost because their sender crashes";
 
 const provenIn = (searched: LivenessSearch): LivenessFinding => {
@@ -144,7 +151,8 @@ const provenIn = (searched: LivenessSearch): LivenessFinding => {
 const reportLasso = (stateGraph: StateGraph, { entry, tour }: Lasso): LivenessFinding => {
   const { exploration, lasso, obligations, clauses } = stateGraph;
   const stays = tour.length === 0 && exploration.resolved.network !== "set";
-  // Bounded delays may rule out an infinite run, but not a run that ends in a quiescent state.
+  // If delays are bounded, this infinite run may break the timing assumptions, so it proves nothing. A run that ends in
+  // a quiescent state is a counterexample under any timing.
   if (exploration.prepared.model.timing !== "asynchronous" && !stays) {
     const clause = `${clauses[obligations[entry]! - 1]} in a run that is fair, but may violate the timing assumptions`;
     return undecided(stateGraph, clause);

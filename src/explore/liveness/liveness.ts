@@ -38,9 +38,10 @@ const obstacleOf = ({ resolved, workloads, prepared }: Exploration): string | nu
 /**
  * Decides a liveness property: is there a fair run in which an obligation stays pending forever?
  *
- * There are two kinds of counterexample. A quiescent state with a pending obligation is reported as soon as a search
- * finds it, in any search order. A lasso needs the complete state graph. If the graph is incomplete, or the options
- * bound something that a fair run does not, only the first kind is found and the verdict is never "holds".
+ * There are two kinds of counterexample. The first is a quiescent state with a pending obligation, which is reported as
+ * soon as a search finds it, in any search order. The second is a lasso (a path into a fair cycle), which needs the
+ * complete state graph. If the graph is incomplete, or the options impose a limit that fair runs do not have, only the
+ * first kind can be found and the verdict is never "holds".
  *
  * Symmetry and partial-order reduction are not used, because they do not preserve per-process fairness.
  */

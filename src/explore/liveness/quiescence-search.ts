@@ -30,7 +30,8 @@ export const searchForQuiescence = (
   const { local, steps, monitor, budgets, resolved, prepared } = exploration;
   const { network } = resolved;
   const quiescence = new Quiescence({ local, steps, monitor, network, budgets, downMax: downMaxOf(exploration) });
-  // With bounded delays, a lossy network may not drop messages forever, so such a state proves nothing.
+  // On a lossy network, quiescence assumes that all messages in transit are lost. With bounded delays the network may
+  // not drop messages forever, so a quiescent state would prove nothing.
   const mayQuiesce = prepared.model.timing === "asynchronous" || network !== "set";
   const endsAt = mayQuiesce ? (state: Int32Array): boolean => quiescence.look(state) : null;
   const search = new Search({ ...inputOf(exploration, options), ...more, endsAt });

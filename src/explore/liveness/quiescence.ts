@@ -91,14 +91,15 @@ export class Quiescence {
     return status;
   }
 
-  /** The deliveries of the messages in transit if none has an effect, else null. */
+  /** The steps that deliver all messages in transit. Returns null if one of these messages would have an effect. */
   #closing(state: Int32Array): readonly SearchStep[] | null {
     const { local, network, steps } = this.#in;
     // A lossy network may drop every message that is not sent again.
     if (network === "set") return [];
     const first = atNodes + steps.nodes.length + 1;
     const items = state.subarray(first, first + state[first - 1]!);
-    // Queues are not examined. The search drains them by ordinary steps.
+    // On an ordered network, only a state with empty queues counts. The search reaches that state by ordinary
+    // deliveries.
     if (network === "ordered") return items.length === 0 ? [] : null;
     const closing: SearchStep[] = [];
     for (const message of items) {

@@ -39,7 +39,10 @@ interface Monitored {
   exercised: number;
   readsTime: boolean;
   over: boolean;
-  /** Cached arguments for the property: creating an object with getters costs more than most handlers do. */
+  /**
+   * Caches the event objects that are passed to the property, because creating an object with getters costs more than
+   * most handlers do.
+   */
   readonly events: Map<string, PropertyEvent>;
   readonly prospects: Map<string, Prospect>;
 }
@@ -315,7 +318,7 @@ export class Monitor {
     const isBroken = (): boolean => violations.some(({ property: broken }) => broken === at);
     const after = this.#intern(property, value);
     if (property.end === undefined || isBroken()) return after;
-    // Many transitions lead to the same state, which needs only one check.
+    // Many transitions lead to the same property state, so run the `end` check only once per state.
     if (down.length === 0 && this.#passed.get(after, at) !== 0) return after;
     this.#guard(at, () => property.end!(value, this.#prospect(at, down, false), report));
     if (down.length === 0 && !isBroken()) this.#passed.set(after, at, 1);

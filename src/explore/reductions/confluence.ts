@@ -11,7 +11,7 @@ export const isDead = 1;
 /** Row flag: this step alone is an ample set, so the search may skip all other steps of the state. */
 export const isAmple = 2;
 
-/** Row flag: the step was predicted. */
+/** Row flag: the step is part of the `Prediction`, the set of local steps that were analysed. */
 const isPredicted = 4;
 
 /** The maximum number of pairs of steps to test for commutativity. */
@@ -106,8 +106,9 @@ export class Confluence {
   }
 
   /**
-   * Keeps a step ample only if all its permuted images are. This preserves the cycle proviso under symmetry: a path of
-   * ample steps between two states of one orbit could otherwise form a cycle in the reduced state space.
+   * Keeps a step ample only if its images under all permutations are ample too. This preserves the cycle proviso under
+   * symmetry. Otherwise a path of ample steps between two states of one orbit could form a cycle in the reduced state
+   * space.
    */
   keepSymmetric(symmetry: Symmetry): void {
     const local = this.#local;
@@ -150,7 +151,10 @@ export class Confluence {
     }
   }
 
-  /** Collects the messages that are predicted after an ample step but not before it. They must be tested there too. */
+  /**
+   * Adds to `lifted` the messages that are predicted after an ample step but not before it. They could also arrive
+   * before the step, so the step must be tested for commuting with them.
+   */
   #lift({ states, events, own }: ProcessGraph, place: number, to: number, event: number): void {
     for (const other of events[to]!.keys()) {
       if (other === event || events[place]!.has(other)) continue;
@@ -164,12 +168,18 @@ export class Confluence {
     return placeOf.get(this.#quotient.of(this.#local.to.at(outcome)));
   }
 
-  /** Whether a self-loop consumes a message and sends none. It cannot repeat forever, because the network is finite. */
+  /**
+   * Whether a self-loop consumes a message and sends none. Such a step cannot repeat forever, because only finitely
+   * many messages are in transit.
+   */
   #onlyVanishes({ messages }: ProcessGraph, event: number, row: number): boolean {
     return !this.#isSet && messages.has(event) && this.#local.sendsCount.at(this.#local.rowFirst.at(row)) === 0;
   }
 
-  /** The cycle proviso: ample steps on a cycle could postpone other steps forever, so they are not flagged. */
+  /**
+   * Flags the ample steps that lie on no cycle of ample steps. This is the cycle proviso: going round such a cycle
+   * could postpone the other steps forever.
+   */
   #keepAcyclic({ states }: ProcessGraph, ample: readonly AmpleEdge[]): void {
     const sorted = ample.toSorted((a, b) => a.from - b.from);
     const first = new Int32Array(states.length + 1);
@@ -189,7 +199,10 @@ export class Confluence {
     this.flags.data[row]! |= flag;
   }
 
-  /** A greatest fixed point: the places where `holdsAt` is true and stays true after any events other than `event`. */
+  /**
+   * The places at which `holdsAt` is true, and stays true after any sequence of events other than `event`. This is
+   * computed as a greatest fixed point.
+   */
   #greatestFixedPoint(graph: ProcessGraph, event: number, holdsAt: (place: number) => boolean): readonly number[] {
     const holds = new Map<number, boolean>();
     const open: number[] = [];
@@ -275,7 +288,8 @@ export class Confluence {
   }
 
   /**
-   * Whether the diamond closes: "candidate, then `late`" and "`early`, then candidate" give the same state and sends.
+   * Whether the candidate and another event commute, so that both orders give the same state and the same sends.
+   * `early` is the other event's outcome if it runs before the candidate, and `late` is its outcome if it runs after.
    */
   #closesDiamond(graph: ProcessGraph, { result, event }: Candidate, early: number, late: number): boolean {
     const local = this.#local;

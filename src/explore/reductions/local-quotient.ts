@@ -110,7 +110,8 @@ export class LocalQuotient {
     while (this.#labelLow.length < this.#local.to.length) this.#label(this.#labelLow.length);
     for (const state of states) this.#set(this.#classes, state, 1);
     for (let classes = 1, signatures = 0; ; signatures += stateRows.length) {
-      // A long counter needs one round per value. If that exceeds the limit, nothing is merged.
+      // Refinement can take many rounds, such as one for each value of a counter. If it exceeds the limit, no states of
+      // this process are merged.
       if (signatures > signaturesMax) {
         this.after += states.length;
         return;

@@ -4,9 +4,9 @@ import type { SampledSteps } from "./sampled-steps.ts";
 import type { Symmetry } from "./symmetry.ts";
 
 /**
- * Checks the symmetry on every predicted step, before local states are merged. The reduced search skips steps, so it
- * cannot check them itself. A failure sets `symmetry.refusal`. If `sample` is given, the permuted images of each step
- * are added to it.
+ * Checks the symmetry on every predicted step, before local states are merged. The reduced search cannot do this check
+ * itself, because it skips steps. A failure sets `symmetry.refusal`. If `sample` is given, the permuted images of each
+ * step are added to the sample.
  *
  * Source: Emerson, Jha, Peled 1997, Combining partial order and symmetry reductions.
  */

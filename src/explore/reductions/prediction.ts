@@ -6,7 +6,10 @@ export interface ReachOfNode {
   readonly messages: number[];
 }
 
-/** The local steps that may occur. A reduction is sound if its prediction includes every step of every run. */
+/**
+ * A prediction is the set of local steps that are expected to occur in a search. The reduction analyses only these
+ * steps, so it is sound if the prediction includes every step of every run.
+ */
 export interface Prediction {
   /** By process. */
   readonly reach: readonly ReachOfNode[];
@@ -14,6 +17,9 @@ export interface Prediction {
   readonly messagesIn: (state: number) => readonly number[];
   /** The local events of a local state that the fault budgets of a run allow. */
   readonly ownOf: (state: number) => readonly number[];
-  /** Whether an event is predicted in a local state. Other steps may be in the table only for comparison. */
+  /**
+   * Whether an event is predicted in a local state. The transition table may also hold unpredicted steps, which were
+   * computed only for comparison.
+   */
   readonly has: (state: number, event: number) => boolean;
 }

@@ -13,7 +13,10 @@ import { SampledSteps } from "./sampled-steps.ts";
 const stepsMaxDefault = 15_000;
 const triedMaxDefault = 20_000;
 const roundsMaxDefault = 8;
-/** How often the prediction is extended by `lifted` steps. After that, ample steps are disabled. */
+/**
+ * The maximum number of times that the prediction is extended with `Confluence.lifted` steps. If more are needed, ample
+ * steps are disabled.
+ */
 const liftsMax = 30;
 
 const analysisExpiredText = "the analysis took too long";
@@ -22,9 +25,12 @@ const violationText = "it could hide the shortest counterexample";
 
 /** Receives the violations of trial searches. */
 export interface EarlyViolations {
-  /** Called at once, with the reduction of the search, if any. */
+  /** Called as soon as a search finds violations. `reduction` is the reduction that this search uses, if any. */
   readonly announce: (found: readonly Violation[], reduction: Reduction | null) => void;
-  /** Called with the first violation of a search that has ended, if its run also exists in the full state space. */
+  /**
+   * Called after a search has ended, with its first violation, provided that the violating run also exists without the
+   * reduction.
+   */
   readonly keep: (search: Search, violation: Parameters<SearchInput["onViolation"]>) => void;
 }
 
@@ -123,7 +129,8 @@ class Rounds {
       const reduction = this.#reduction(hasMessageFaults);
       if (typeof reduction === "string") return reduction;
       const hasUnpredicted = (): boolean => reduction.unpredicted.size > 0;
-      // After an unpredicted step this round must be repeated, so it only continues up to `cap` states.
+      // Once this round takes an unpredicted step, it will have to be repeated. It then continues only up to `cap`
+      // states.
       let distinct = 0;
       const input: SearchInput = {
         ...this.#input(reduction),
@@ -139,7 +146,7 @@ class Rounds {
         this.#early.keep(search, this.#violation);
       // The search ran out of time. It is incomplete, so no "holds" verdict depends on it.
       if (this.#isExpired()) return { search, reduction, isRun: true };
-      // Only a round with a complete prediction counts: otherwise the violation may not exist in any real run.
+      // A violation counts only if the round took no unpredicted step. Otherwise it may not exist in any real run.
       if (this.#hasViolation && !hasUnpredicted()) return this.#end(reduction, violationText);
       if (!hasUnpredicted()) {
         if (search.cut === "asymmetry") return this.#end(reduction, asymmetryText);
@@ -199,7 +206,8 @@ class Rounds {
   }
 
   #search(input: SearchInput, reduction: Reduction | null): Search {
-    // An earlier round with an incomplete prediction may have shown the properties impossible events.
+    // Reset the properties: an earlier round with an incomplete prediction may have passed them events that no real run
+    // has.
     resetMonitor(this.#exploration);
     const search = new Search(input);
     addInitialStates(search, this.#exploration, this.#origins, reduction);

@@ -9,7 +9,10 @@ import type { Symmetry } from "./symmetry.ts";
 
 /** What the partial-order reduction saved. */
 export interface ReductionReport {
-  /** The predicted local states of all processes. `localStatesLeft` remain after merging bisimilar ones. */
+  /**
+   * The number of predicted local states of all processes. `localStatesLeft` is the number that remain after bisimilar
+   * states are merged.
+   */
   readonly localStates: number;
   readonly localStatesLeft: number;
   /** Global states in which only one step was taken, because it commutes with everything that can precede it. */
@@ -61,7 +64,7 @@ export class StepRecorder implements ReductionHooks {
 export class Reduction implements ReductionHooks {
   single = 0;
   vanished = 0;
-  /** The unpredicted rows that the search took. If there are any, the search proves nothing. */
+  /** The rows that the search took although they were not predicted. If there are any, the search proves nothing. */
   readonly unpredicted: Set<number> = new Set();
   readonly #local: LocalTransitions;
   readonly #quotient: LocalQuotient;

@@ -4,8 +4,8 @@ import type { Prediction, ReachOfNode } from "./prediction.ts";
 import type { Reduction } from "./reduction.ts";
 
 /**
- * A prediction sampled from searches: the events that were seen in each local state. It may be incomplete. It is
- * confirmed once a reduced search that relies on it takes no other step.
+ * A prediction that is sampled from searches: it lists the events that were seen in each local state. The sample may be
+ * incomplete. It is known to be complete once a reduced search that relies on it takes no step outside it.
  */
 export class SampledSteps implements Prediction {
   readonly reach: readonly ReachOfNode[];

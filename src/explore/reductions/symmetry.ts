@@ -31,7 +31,10 @@ export const groupPermutationsOf = (nodes: number, groups: readonly (readonly No
     [Array.from({ length: nodes }, (_, node) => node)],
   );
 
-/** The images inferred so far, and the steps that have already been checked. */
+/**
+ * What has been inferred so far: the images of atoms (what each atom becomes under each permutation), and the steps
+ * that have already been checked.
+ */
 interface Learned {
   /** By permutation and atom: 1 + the image of the atom, or 0 if it is not known. */
   readonly images: readonly IntBuffer[];
@@ -42,13 +45,15 @@ interface Learned {
 }
 
 /**
- * Symmetry reduction, with the symmetry inferred and checked during the search. Protocols do not declare how to permute
- * their states, so the images of atoms are inferred from steps: if `s` on event `e` moves to `t` and sends `m`, then
- * the image of `s` on the image of `e` must move to the image of `t` and send the image of `m`. Monitor transitions are
- * checked in the same way. A contradiction refutes the symmetry. Otherwise each permutation maps runs to runs and
- * violations to violations, so one state per orbit is enough.
+ * Symmetry reduction, with the symmetry inferred and checked during the search. The *image* of an atom is what the atom
+ * becomes when the processes are permuted. Protocols do not declare how to permute their states, so images are inferred
+ * from steps: if `s` on event `e` moves to `t` and sends `m`, then the image of `s` on the image of `e` must move to
+ * the image of `t` and send the image of `m`. Monitor transitions are checked in the same way. A contradiction refutes
+ * the symmetry. Otherwise each permutation maps runs to runs and violations to violations, so one state per orbit is
+ * enough.
  *
- * A process's inputs are permuted with it: it makes no difference which of two proposers has the value "v1".
+ * A process's inputs are permuted along with the process. For example, it makes no difference which of two proposers
+ * has the value "v1".
  */
 export class Symmetry {
   low = 0;
@@ -57,8 +62,8 @@ export class Symmetry {
   orbit = 1;
   readonly #permutations: readonly Permutation[];
   /**
-   * The images of unmerged local states. While a reduction is active, `#learned` is a separate copy for
-   * representatives.
+   * The images of the original local states, before any were merged. `#learned` is normally the same object. While a
+   * reduction is active, it is a separate copy that holds the images of representatives.
    */
   readonly #exact: Learned;
   #learned: Learned;
@@ -264,7 +269,10 @@ export class Symmetry {
     this.#linkSends(between, sendsAt.at(from), sendsAt.at(to), sendsCount.at(from));
   }
 
-  /** Pairs each send with the first unpaired send to the permuted receiver. */
+  /**
+   * Matches the messages that a step sends with those of its permuted counterpart. Each message is paired with the
+   * first unpaired message to the permuted receiver.
+   */
   #linkSends(between: number, from: number, to: number, count: number): void {
     const { sends, receiver } = this.#local;
     const permutation = this.#permutations[between]!;

@@ -37,7 +37,10 @@ export class Findings {
       .map(({ property }) => (property < 0 ? thrownId : safetyOf(prepared.setup.properties)[property]!.id));
   }
 
-  /** Passes new violations to `onViolation`, unless a reduction has gone wrong: then no real run may have them. */
+  /**
+   * Passes new violations to `onViolation`. It does nothing if the partial-order or symmetry reduction has turned out
+   * to be invalid, because the violations may then not exist in any real run.
+   */
   announce(found: readonly Violation[], reduction: Reduction | null): void {
     const { onViolation } = this.#options;
     if (onViolation === undefined || (reduction?.unpredicted.size ?? 0) > 0) return;

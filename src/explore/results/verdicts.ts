@@ -67,7 +67,10 @@ const verdictOn = (
   return { property: id, kind, text, verdict: "holds", strength, exercised };
 };
 
-/** The search refuses a protocol that reads a clock, and lets timers fire at any time. */
+/**
+ * Clock faults always count as tried. They cannot affect a search, which rejects protocols that read a clock and lets
+ * timers fire at any time.
+ */
 const clockFaults = ["clock-step", "clock-drift", "leap-second"];
 
 /** Names a fault that the scenario allows but the search did not inject, or null. */
@@ -76,7 +79,8 @@ export const untriedIn = (prepared: Prepared, resolved: ResolvedOptions): string
   const loses = network !== "ordered" || lossesMax + partitionsMax > 0;
   const tried = [
     ...clockFaults,
-    // How often a message may arrive is the choice of `network`, which the result names among its bounds.
+    // Duplication always counts as tried. The `network` option decides whether messages are duplicated, and the result
+    // already lists that option among its bounds.
     "duplicate",
     ...(loses ? ["loss", "severed", "queue full", "deaf for good"] : []),
     ...(crashesMax > 0 ? ["crash", ...(recovers ? ["recovery"] : [])] : []),

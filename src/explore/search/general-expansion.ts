@@ -97,7 +97,10 @@ export class GeneralExpansion {
     }
   }
 
-  /** Delivers the next message of an item. Also duplicates and loses it, unless the process sent it to itself. */
+  /**
+   * Takes the step that delivers the next message of an item. Also takes the steps that duplicate and lose that
+   * message, unless the process sent it to itself.
+   */
   #deliveries(item: number): void {
     const { local, budgets, loses, duplicates, network, environment } = this.#in;
     const message = network === "ordered" ? this.#messageOf(item) : item;

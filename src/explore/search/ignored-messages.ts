@@ -1,7 +1,9 @@
 import { IntBuffer } from "../states/int-buffer.ts";
 
 const wordsPerState = 4;
-/** Bit 0 is never set. It is used for messages that have no bit of their own. */
+/**
+ * The number of messages per process that can have a bit. Bit 0 is reserved for all other messages, and is never set.
+ */
 const bitsMax = 32 * wordsPerState - 1;
 
 const cover = (column: IntBuffer, length: number): void => {

@@ -3,10 +3,10 @@ import { atBudget, atNodes } from "../states/state-layout.ts";
 import type { SearchInput } from "./search-input.ts";
 
 /**
- * Detects preemptions for the order "few interruptions first". A step is a preemption if the process that took the
- * previous step is a different one and still has a message that would have an effect. The frontier defers the
- * successors of such steps, so runs are explored in order of their number of preemptions. Most bugs need only a few, so
- * deep bugs are found early. No state is skipped.
+ * Detects preemptions for the order "few interruptions first". A step is a preemption if it switches away from a
+ * process that still has a message to handle, and that message would have an effect. The frontier defers the successors
+ * of such steps, so runs are explored in order of their number of preemptions. Most bugs need only a few preemptions,
+ * so deep bugs are found early. No state is skipped.
  *
  * Source: Qadeer, Rehof 2005, Context-bounded model checking of concurrent software; Musuvathi, Qadeer 2007, Iterative
  * context bounding. A process corresponds to a thread, and an empty inbox to a blocked thread.

@@ -56,8 +56,8 @@ export const inputOf = (exploration: Exploration, options: ExploreOptions): Sear
 };
 
 /**
- * Discards what the properties saw in trial searches. The boot events are evaluated again, since later searches skip
- * them.
+ * Discards what the properties saw in trial searches. It then passes the boot events to the properties again, because
+ * later searches start after the boots.
  */
 export const resetMonitor = (exploration: Exploration): void => {
   exploration.monitor.forget();

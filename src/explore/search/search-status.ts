@@ -7,7 +7,7 @@ export class SearchStatus {
   generated = 0;
   /** Steps that were skipped because they change nothing. */
   noOps = 0;
-  /** States that no longer wait for expansion. */
+  /** The number of states that were expanded, or that a hook excluded from the frontier. */
   expanded = 0;
   /** With symmetry, the numbers of distinct and of generated states that a search without it would count. */
   standsFor = 0;

@@ -12,7 +12,10 @@ import { SuccessorNetwork } from "./successor-network.ts";
 
 /** The limits are checked after this many expansions. */
 const expansionsPerCheck = 512;
-/** They are also checked after this many runs of protocol or property code, which are much slower than lookups. */
+/**
+ * The limits are also checked after this many calls of protocol or property code, which are much slower than table
+ * lookups.
+ */
 const callsPerCheck = 64;
 
 /**
@@ -124,7 +127,8 @@ export class Search {
   /** The record of the last state taken from the frontier, or null if no state was expanded. */
   lastRecord(): Int32Array | null {
     if (this.#status.expanded === 0) return null;
-    // A queue still holds the record. A stack has overwritten it, so use the copy.
+    // In breadth-first order, the record is still in the frontier's queue. A stack may have overwritten it, so use the
+    // copy.
     const isQueue = this.#in.order === "breadth-first";
     const data = isQueue ? this.#store.frontier.taken : this.#successors.state;
     const at = isQueue ? this.#lastAt : 0;

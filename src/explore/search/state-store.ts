@@ -87,7 +87,7 @@ export class StateStore {
 
   /**
    * Adds a state to the visited set and returns true if it is new. With symmetry, it adds the canonical fingerprint of
-   * the orbit instead, which needs the state's network in the draft.
+   * the state's orbit instead. The `NetworkDraft` must then hold the state's network.
    */
   markVisited(
     locals: Int32Array,
@@ -116,8 +116,8 @@ export class StateStore {
   }
 
   /**
-   * Adds a new successor of `state` to the frontier. Its network is the draft, and process `node` (-1 for none) has
-   * moved to `to`.
+   * Adds a new successor of `state` to the frontier. In the successor, process `node` (-1 for none) has the local state
+   * `to`, and the network is the one in the `NetworkDraft`.
    */
   enqueue(
     state: Int32Array,

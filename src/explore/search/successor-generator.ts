@@ -81,7 +81,8 @@ export class SuccessorGenerator {
         continue;
       }
       const stops = local.stopped.data[to] === 1;
-      // In the simple case the fingerprint follows from the table, so the network is built only for a new state.
+      // In the simple case, the transition table gives the change of the fingerprint. The successor's network is then
+      // built only if the successor turns out to be new.
       const isIncremental = isSimple && !stops;
       let low: number;
       let high: number;
@@ -121,7 +122,8 @@ export class SuccessorGenerator {
 
   /**
    * Completes a successor: applies the budgets and the monitor to its fingerprint, and stores it if it is new. If
-   * `deferredOutcome` is not -1, the draft does not hold its network yet.
+   * `deferredOutcome` is not -1, the successor's network has not been built yet, and is built from that outcome when
+   * needed.
    */
   #arrive(
     node: number,

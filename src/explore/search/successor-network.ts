@@ -39,8 +39,8 @@ export class SuccessorNetwork {
   }
 
   /**
-   * The simple case: a multiset network, where every send is kept. It is only needed once the successor is known to be
-   * new.
+   * The simple case: a multiset network, where no sent message is dropped. This needs to be called only once the
+   * successor is known to be new.
    */
   simpleStep(state: Int32Array, outcome: number, item: number): void {
     const { local } = this.#in;

@@ -14,7 +14,7 @@ export class Frontier {
   /** The deferred records. `#isDeferred` says whether the record being written is one of them. */
   #deferred = new IntBuffer();
   #isDeferred = false;
-  /** How often the deferred records have become the current stack. */
+  /** The number of times that the stack ran empty and was replaced by the deferred records. */
   turns = 0;
   #cursor = 0;
 
@@ -51,7 +51,10 @@ export class Frontier {
     return this.#written().data;
   }
 
-  /** This is a method because, in Node 20, each use of a private getter calls into the runtime. */
+  /**
+   * The buffer that the current record is written to. This is a method and not a getter because, in Node 20, each use
+   * of a private getter calls into the runtime.
+   */
   #written(): IntBuffer {
     return this.#isDeferred ? this.#deferred : this.#next;
   }

@@ -70,7 +70,7 @@ export const initialStates = (exploration: Exploration): readonly InitialState[]
     }
     firstScript += scripts.length;
   }
-  // A stack pops in reverse, so this keeps the order of exploration.
+  // A stack returns its items in reverse, so reverse the list to explore the states in the same order as a queue would.
   const all = deduplicate(origins);
   return resolved.order === "breadth-first" ? all : all.toReversed();
 };

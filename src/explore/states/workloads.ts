@@ -10,10 +10,10 @@ export interface Workloads {
 
 /** The maximum number of draw sequences to enumerate. */
 const drawsMax = 20_000;
-/** How many alternatives of a draw are probed to see whether it affects the calls. */
+/** The number of alternatives that are tried for one draw, to see whether the draw affects the calls. */
 const alternativesTried = 16;
 
-/** One draw of the workload generator. `digit` is the alternative that it received. */
+/** One random draw of the workload generator. `digit` is the index of the alternative that the draw returned. */
 interface Drawn {
   readonly name: string;
   readonly alternatives: number;

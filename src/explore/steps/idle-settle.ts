@@ -2,7 +2,7 @@ import { type Choices, clone, equal } from "../../model/index.ts";
 import type { NodeImage } from "../states/node-image.ts";
 import { NodeStep, type StepOptions } from "./node-step.ts";
 
-/** Aborts the trial step at its first random draw, because such a step is not idle. */
+/** Choices that throw on any random draw. This aborts the trial `settle` step, since a step that draws is not idle. */
 const noDraws = {
   below: () => {
     throw new Error("the step makes a random draw");
@@ -14,8 +14,8 @@ const settlingOf = ({ volatile }: NodeImage): readonly string[] =>
 
 /**
  * Clears a process's pending `settle` event if that event would do nothing, and otherwise returns the image unchanged.
- * What a module does on `settle` depends only on its state and disk, and any handler that changes them requests it
- * again. An idle `settle` would therefore stay idle, and keeping it would only double the number of states.
+ * This is safe because a module's reaction to `settle` depends only on its state and disk, and any handler that changes
+ * those requests a new `settle`. Keeping the idle event would only double the number of states.
  */
 export const withoutIdleSettle = (options: StepOptions, image: NodeImage): NodeImage => {
   if (settlingOf(image).length === 0) return image;

@@ -2,7 +2,8 @@ import type { ArmedTimer, NodeEvent, NodeImage } from "../states/node-image.ts";
 import type { StepOptions, Volatile } from "./node-step.ts";
 
 /**
- * The timers that may fire next. A timer is blocked by an earlier one whose longest delay is at most its own shortest.
+ * The timers that may fire next. If `orders` is set, a timer B must wait for any timer A that was set earlier and whose
+ * longest delay is at most B's shortest.
  */
 const firable = (timers: readonly ArmedTimer[], orders: boolean): readonly ArmedTimer[] =>
   orders ? timers.filter(({ from }, at) => !timers.slice(0, at).some((earlier) => earlier.to <= from)) : timers;

@@ -104,7 +104,7 @@ export class LocalTransitions {
   readonly errors: string[] = [];
   /** The outcome columns again, interleaved for cache locality in `FastExpansion`. See `outcomeTo` for the layout. */
   readonly packed: IntBuffer = new IntBuffer();
-  /** By message: 1 + the id of its sender, and likewise of its receiver. */
+  /** By message: `sender` holds 1 + the id of its sender, and `receiver` holds 1 + the id of its receiver. */
   readonly sender: IntBuffer = new IntBuffer();
   readonly receiver: IntBuffer = new IntBuffer();
   /** By event: 1 + the id of the process for a local event, or 0 for a message. */

@@ -197,7 +197,7 @@ export class NodeStep {
 
   #after(machine: NodeMachine): NodeImage {
     const timers = [...this.#timers];
-    // If delays are ignored, the order of arming must not distinguish states.
+    // If delays are ignored, sort the timers, so that states that differ only in the order of arming are equal.
     if (!this.#options.ordersTimers) timers.sort(byKey);
     return {
       node: machine.self,
@@ -279,7 +279,7 @@ export class NodeStep {
       incarnation,
       life: recovers ? "down" : "stopped",
       volatile: null,
-      // The disk of a node that never recovers must not distinguish states.
+      // Drop the disk of a node that never recovers, so that states that differ only in that disk are equal.
       durable: recovers ? this.#durable : new Map(),
       frames: [],
       held: [],
@@ -365,8 +365,8 @@ export interface Volatile {
 }
 
 /**
- * Makes write positions relative to the durable position. All durable positions become 0, since they hold back no
- * output.
+ * Makes write positions relative to the durable position. Positions that are already durable all become 0, because no
+ * output waits for them.
  */
 const relative = (volatile: Volatile, synced: number): Volatile => ({
   ...volatile,

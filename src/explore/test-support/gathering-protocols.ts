@@ -12,7 +12,10 @@ interface Gathering {
   /** The processes that it sends to on reaching its quorum. It then indicates `shows`, unless that is 0. */
   readonly tells: readonly number[];
   readonly shows: number;
-  /** Alternative receivers. `favours` says whether the sender of the first or the last message selects them. */
+  /**
+   * The receivers that replace `tells` if the favoured sender has an odd id. `favours` says whether that is the sender
+   * of the first or of the last message.
+   */
   readonly alsoTells: readonly number[];
   readonly favours: "none" | "first" | "last";
   /** Whether it stores the messages in arrival order, which never affects its behaviour. */

@@ -64,8 +64,9 @@ class AdversaryRun {
   }
 
   /**
-   * Detects a cycle. Returns the step at which the run had the same configuration up to increased counters, provided
-   * that the steps since then can repeat fairly forever. Otherwise returns null.
+   * Detects a cycle: an earlier configuration that equals the current one, except that some counters have increased
+   * since. The steps in between must be able to repeat forever in a fair run. Returns the index of the cycle's first
+   * step, or null.
    */
   repeats(): number | null {
     const { here, steps } = this;

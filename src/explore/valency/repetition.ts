@@ -46,8 +46,9 @@ class Comparison {
   }
 
   /**
-   * Records the increase of a counter. Unchanged values of at most 0 are exempt: a negative number means "none", such
-   * as the ballot of a process that has not proposed, and 0 is a counter that is not in use.
+   * Records by how much a number increased. All numbers with the same name must increase equally. Numbers that stay at
+   * 0 or below are exempt: a negative number means "none", such as the ballot of a process that has not proposed, and 0
+   * is a counter that is not in use.
    */
   #note(name: string, before: number, by: number): void {
     if (before <= 0 && by === 0) return;

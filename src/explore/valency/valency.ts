@@ -1,7 +1,10 @@
 import type { NodeId } from "../../model/index.ts";
 import type { Configuration, Configurations } from "./configuration.ts";
 
-/** A simple scheduling policy: deliver messages first, then take the leader's events. The silent process is ignored. */
+/**
+ * A simple policy for continuing a run: deliver messages first, then take the calls and timers of `leader`. The
+ * `silent` process takes no steps, and its messages are not delivered.
+ */
 interface Continuation {
   readonly leader: NodeId;
   readonly silent: NodeId | null;
@@ -26,7 +29,7 @@ const distinct = ({ decisions }: Configuration): readonly string[] => [
  */
 export class Valency {
   readonly #all: Configurations;
-  /** Ordered so that those that last proved bivalence are tried first. */
+  /** The continuations to try. Those that most recently proved bivalence come first. */
   #continuations: readonly Continuation[];
   readonly #known = new Map<string, readonly string[]>();
   /** Whether the protocol has made a random draw. */
