@@ -14,11 +14,13 @@ export interface CampaignOptions extends RunOptions {
   /** Returns true when the time budget is used up. The simulator has no access to a real clock. */
   readonly expired?: () => boolean;
   /**
-   * Like `expired`, but for the shrinking that follows the runs. `share` is the part of that time which may be used up
-   * by now, from 0 to 1: the rest is for other violations. Default: `expired`.
+   * Like `expired`, but for the shrinking that follows the runs. It returns true once the fraction `share` (0 to 1) of
+   * the shrinking time has passed, which lets several violations divide that time. Default: `expired`.
    */
   readonly shrinkExpired?: (share: number) => boolean;
-  /** Called after each run of shrinking, with the length of the property's shortest counterexample so far. */
+  /**
+   * Called after each run that the shrinker tries, with the length of the property's shortest counterexample so far.
+   */
   readonly shrinkProgress?: (property: string, events: number) => void;
   /**
    * Called after each run with the number of runs, the number of violated properties, and the violating runs by
@@ -32,7 +34,7 @@ export interface CampaignOptions extends RunOptions {
    * every property is violated.
    */
   readonly first?: string;
-  /** The result of run number `at`, from 0, if another thread has computed it already. */
+  /** Returns the result of run number `at` (counted from 0), if another thread has computed it already. */
   readonly computed?: (at: number) => RunResult | undefined;
 }
 

@@ -79,7 +79,8 @@ export class CampaignTotals {
 
   #addViolation(property: string, start: ViolatingRun): void {
     const [first, ...others] = this.violatingRuns.get(property) ?? [];
-    // Always keep the first run: it is the only one whose liveness violation was confirmed by an extended run.
+    // Always keep the first violating run. For a liveness property, it is the only run whose violation was confirmed by
+    // extending the run.
     const more = first === undefined ? [] : [...others, start].sort((a, b) => a.events - b.events);
     this.violatingRuns.set(property, [first ?? start, ...more].slice(0, violatingRunsMax));
   }

@@ -133,7 +133,10 @@ type Caveats = Pick<Verdict, "notTried" | "adversaryIn">;
 
 const noTraitorText = "random lies: the simulator ran no traitor";
 
-/** In a Byzantine model, a bare "holds" would be taken to cover lies, although `f` or the budget may rule them out. */
+/**
+ * Adds a caveat if the model is Byzantine, but `f` or the fault budget allows no traitor. A plain "holds" would wrongly
+ * suggest that lies were tested.
+ */
 const withTraitorCaveat = (prepared: Prepared, caveats: Caveats): Caveats => {
   if (prepared.model.nodes !== "byzantine") return caveats;
   if (declaredFaults(prepared).some((fault) => fault === "byzantine" || fault.startsWith("traitor "))) return caveats;

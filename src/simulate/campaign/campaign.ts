@@ -88,15 +88,18 @@ const runSeeds = (
 export const runCampaign = (prepared: Prepared, options: CampaignOptions = {}): Required<CampaignResult> =>
   runCampaignUntil(prepared, options, undefined);
 
-/** Until a violation is shrunk, its verdict has the clause of its first run, and no length. */
+/**
+ * The interim verdict on a violation that has not been shrunk yet. It takes its description from the first violating
+ * run, and states no counterexample length.
+ */
 const asUnshrunk = (verdict: Verdict, { violatingRuns }: CampaignTotals): Verdict => {
   const first = violatingRuns.get(verdict.property)?.[0];
   return first === undefined ? verdict : { ...verdict, strength: { by: "counterexample" }, clause: first.clause };
 };
 
 /**
- * A campaign that also ends by a rule of the caller. If a property is violated, `onInterim` receives the result before
- * shrinking, and again with each better counterexample.
+ * Like `runCampaign`, but the caller can also end the campaign with a `StopRule`. If a property is violated,
+ * `onInterim` receives the result before shrinking, and again whenever a shorter counterexample is found.
  */
 export const runCampaignUntil = (
   prepared: Prepared,
@@ -112,8 +115,8 @@ export const runCampaignUntil = (
   const runOptions: CampaignOptions = {
     ...options,
     stopAtViolation: stopCondition(options),
-    // Skip the costly extension for a property that is already violated. `shrink` rechecks each run that it starts
-    // from.
+    // If a property is already violated, do not extend later runs to confirm their violations, which is costly.
+    // `shrink` rechecks each run that it starts from.
     whenOwed: (property) => (totals.violatingRuns.has(property) ? "broken" : "wait"),
   };
   const isDone = (): boolean => canStop(prepared, options.first, until, totals);

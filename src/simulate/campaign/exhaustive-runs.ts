@@ -39,7 +39,7 @@ const messageFaults = ["loss", "duplicate", "forgery"];
 const messageFaultsOf = ({ struck }: RunResult): number =>
   messageFaults.reduce((sum, fault) => sum + (struck.get(fault) ?? 0), 0);
 
-/** The faults that an exhaustive search has tried. A level that it has only begun does not count. */
+/** The faults that an exhaustive search has tried. Only the fault levels that were searched completely count. */
 export const faultsTriedBy = ({ searched }: Enumeration, totals: CampaignTotals): ReadonlySet<string> => {
   const ofLevels = new Map([
     ["crash", searched.crashes > 0],

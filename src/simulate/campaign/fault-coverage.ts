@@ -32,9 +32,10 @@ const onEveryLink = ({ setup }: Prepared, name: string): readonly Edit[] => {
 };
 
 /**
- * Edits that lose the first message from each process to one other, which changes with the attempt. Losing the first
- * on every link would end a rumour at its source, although the scenario makes loss rare. That is the last resort, for
- * protocols that use few of their links.
+ * Edits that make each process lose its first message to one other process. The receiver changes with each attempt.
+ *
+ * Losing the first message on every link could stop a gossip protocol at its source, even in a scenario that makes loss
+ * rare. So only the last attempt does that, as a fallback for protocols that use few of their links.
  */
 const lossOnFewLinks = (prepared: Prepared, attempt: number): readonly Edit[] => {
   const { length } = prepared.setup.processes;
@@ -44,7 +45,8 @@ const lossOnFewLinks = (prepared: Prepared, attempt: number): readonly Edit[] =>
 };
 
 /**
- * Index of the draw that follows the choice of the victim. That choice takes no draw if there is only one candidate.
+ * The index of the draw that follows the choice of a fault's victim. If there is only one candidate, choosing the
+ * victim takes no draw.
  */
 const afterVictim = ({ faults, processes }: Prepared["setup"]): number =>
   (faults?.candidates ?? processes).length > 1 ? 3 : 2;

@@ -7,8 +7,9 @@ import type { AnyScenario } from "../scenario/scenario.ts";
 import { UsageError } from "../scenario/usage-error.ts";
 
 /**
- * Corrects a verdict of "holds" on a property that a story is known to break. The story is a counterexample only for
- * its own model and parameters. With others it may be an unfair run, so the verdict is then "unknown".
+ * Corrects the verdict on a property that the campaign did not violate, but that a story is known to violate
+ * (`Property.refutedBy`). If the campaign has the story's model and parameters, the verdict becomes "violated".
+ * Otherwise it becomes "unknown", because the story may be an unfair run under those settings.
  */
 export const withKnownCounterexample = (prepared: Prepared, verdict: Verdict): Verdict => {
   const { scenario, setup, model, parameters, mutant } = prepared;

@@ -1,6 +1,6 @@
 /**
- * Tries all changes at once, then the rejected ones in halves, quarters and so on. `works` applies a chunk that it
- * accepts.
+ * Tries all changes at once, and then retries the rejected ones in halves, quarters and so on. `works` tests a chunk of
+ * changes. If it accepts the chunk, it must also apply it.
  */
 export const removeChunks = <T>(
   changes: readonly T[],

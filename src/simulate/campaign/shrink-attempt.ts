@@ -77,7 +77,10 @@ export const attempt = (
 
 type Identity = Pick<Decision, "name" | "which" | "count">;
 
-/** Returns a test for whether a decision is among these. A long run has too many to compare them in pairs. */
+/**
+ * Returns a function that tests whether a decision is in `decisions`. It uses an index, because a long run has too many
+ * decisions for a linear search.
+ */
 export const isAmong = (decisions: readonly Identity[]): ((decision: Identity) => boolean) => {
   const keyOf = ({ name, which, count }: Identity): string => `${which} ${count} ${name}`;
   const keys = new Set(decisions.map(keyOf));

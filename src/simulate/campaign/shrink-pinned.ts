@@ -19,16 +19,19 @@ import {
 } from "./shrink-attempt.ts";
 
 /*
- * Shrinks a harsh run. Editing its choices rarely works: its faults are aimed at the nth vote or write, so any removal
- * moves all later ones. Instead the run is pinned, and steps are removed by delta debugging. Each remaining step keeps
- * its time, and takes the pending message or timer that is most like the one it had, even if terms or sequence numbers
- * have changed. Steps that find none are dropped, so one removal takes its consequences with it.
+ * Shrinks a harsh run. Editing its choices rarely works: its faults are aimed at the nth vote or write, so removing
+ * anything moves all later faults. Instead the run is pinned, that is, rewritten as an explicit list of steps, and
+ * delta debugging removes steps from that list.
+ *
+ * Each remaining step keeps its time. It takes the pending message or timer that most resembles its original one, even
+ * if terms or sequence numbers have changed. A step that finds no such input is dropped, so removing a step also
+ * removes its consequences.
  */
 
 type SeedSource = Extract<RunSource, { readonly kind: "seed" }>;
 
 interface Step extends PinnedStep {
-  /** Its position in the first schedule, which identifies it while others are removed. */
+  /** The step's position in the original schedule. It identifies the step even after other steps are removed. */
   readonly serial: number;
 }
 
@@ -44,11 +47,19 @@ interface Shrunk extends Candidate {
 
 /** One way to remove steps. */
 interface Pass {
-  /** Steps with the same key are removed together, and those without one stay. */
+  /**
+   * Steps with the same key form a group, which is removed as a whole. The pass does not remove steps without a key.
+   */
   readonly keyOf: (step: Step) => string | number | undefined;
-  /** Whether neighbouring groups are tried together first, since they belong to the same period of the run. */
+  /**
+   * Whether to try removing several neighbouring groups together before single groups. Such groups belong to the same
+   * period of the run.
+   */
   readonly bisects: boolean;
-  /** Stops the bisection at this many parts. Finer ones are cheaper after the other passes. */
+  /**
+   * The maximum number of parts into which bisection divides the steps. Smaller parts are cheaper to try after the
+   * other passes have shortened the run.
+   */
   readonly partsMax?: number;
 }
 
@@ -62,7 +73,10 @@ const typeOf: Pass["keyOf"] = ({ like }) => {
   return like?.kind === "timer" ? like.box.name : undefined;
 };
 
-/** From coarse to fine, because a run costs time in proportion to its steps. */
+/**
+ * The passes, from coarse to fine. Large removals come first, because the time to test a candidate is proportional to
+ * its number of steps.
+ */
 const passes: readonly Pass[] = [
   { keyOf: each("delay sync"), bisects: true, partsMax: 8 },
   { keyOf: each("call"), bisects: true },
@@ -72,7 +86,10 @@ const passes: readonly Pass[] = [
   { keyOf: ({ serial }) => serial, bisects: true },
 ];
 
-/** The groups of a pass, the latest first: once an effect is gone, its cause can go in the same pass. */
+/**
+ * The groups of steps that a pass tries to remove, the latest first. Once an effect is removed, the same pass can then
+ * remove its cause.
+ */
 const groupsOf = (steps: readonly Step[], { keyOf, partsMax = steps.length }: Pass): readonly (readonly Step[])[] => {
   const byKey = new Map<string | number, Step[]>();
   for (const step of steps) {
@@ -88,7 +105,10 @@ const groupsOf = (steps: readonly Step[], { keyOf, partsMax = steps.length }: Pa
   );
 };
 
-/** Takes removed calls out of their scripts. Otherwise a client's later steps would make them. */
+/**
+ * Edits that remove the calls of the `removed` steps from their clients' scripts. Otherwise a client's next remaining
+ * step would make the removed call.
+ */
 const omissionsOf = (removed: readonly Step[], kept: readonly Step[]): readonly Edit[] =>
   removed.flatMap(({ id, like, serial }) =>
     like?.kind === "call" && kept.some((step) => step.kind === "call" && step.id === id && step.serial > serial)
@@ -96,7 +116,7 @@ const omissionsOf = (removed: readonly Step[], kept: readonly Step[]): readonly 
       : [],
   );
 
-/** The steps up to each node's last event in the counterexample. */
+/** For each node, keeps only the steps up to its last event in the counterexample. */
 const stepsInSlice = ({ steps, counterexample: { result, slice } }: Shrunk): readonly Step[] => {
   const lastMs = new Map<NodeId | undefined, number>();
   for (const { id, node, kind, at } of result.trace!.events) if (slice.has(id) && kind !== "drop") lastMs.set(node, at);
@@ -106,7 +126,10 @@ const stepsInSlice = ({ steps, counterexample: { result, slice } }: Shrunk): rea
 const isReplacedBySchedule = (edit: Edit): boolean =>
   isHarshEdit(edit) || edit.name.endsWith("never") || isScheduleEdit(edit);
 
-/** One run writes the steps down, one follows them, and one replays the result. */
+/**
+ * The runs that pinning costs in addition to shrinking: one records the steps, one follows them, and one replays the
+ * final result.
+ */
 const pinningRuns = 3;
 
 class PinnedShrinker {
@@ -140,7 +163,8 @@ class PinnedShrinker {
       before = this.#best.steps.length;
       for (const pass of passes) this.#apply(pass);
     }
-    // The candidates matched by likeness, so only a replay by numbers proves the result.
+    // The candidates matched steps to inputs by similarity (`Likeness`), but a replay string identifies inputs by
+    // number. Confirm the result by replaying it that way.
     const { steps, edits } = this.#best;
     const source = { ...this.#source, edits: [...edits, ...editsOf({ windowUs: this.#windowUs, steps })] };
     const replayed = attempt(this.#prepared, source, this.#start.violation.property, this.#options);

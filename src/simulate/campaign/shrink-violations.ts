@@ -9,8 +9,8 @@ import { kindOf } from "./shrink-attempt.ts";
 const shrinkRunsDefault = 2_000;
 
 /**
- * Shrinks several runs that violate a property, and yields each better result. Half of the property's budget goes to
- * all starting runs, and the other half to the best result.
+ * Shrinks several runs that violate a property, and yields each improved result. The starting runs share the first half
+ * of the property's budget. The second half is spent on shrinking the best result further.
  */
 function* shrinkBest(
   prepared: Prepared,
@@ -29,11 +29,12 @@ function* shrinkBest(
     const budget = { runsMax: Math.ceil(shrinkRunsMax * runsShare), expired: () => isPast(timeShare), progress };
     return shrink(prepared, source, property, budget, options);
   };
-  // Of the runs that violate a liveness property, only the first is confirmed, so it stays first.
+  // Try the shortest runs first. For a liveness property keep the original order, because only the first run's
+  // violation is confirmed.
   const inOrder = kindOf(prepared, property) === "safety" ? starts.toSorted((a, b) => a.events - b.events) : starts;
   let best: { readonly reached: Counterexample; readonly at: number } | undefined;
   for (const start of inOrder) {
-    // Even without a budget, a start costs a traced run.
+    // Stop when the time is up, because each start costs a traced run even if its budget is 0.
     if (best !== undefined && isPast(0.5)) break;
     const reached = attempt(start, 0.5 / starts.length, 0.5);
     if (reached === undefined) continue;
@@ -46,7 +47,10 @@ function* shrinkBest(
   if (last !== undefined) yield last;
 }
 
-/** Safety before liveness, then the shortest run first: those are most likely to become short enough to read. */
+/**
+ * Orders the violated properties for shrinking: safety before liveness, and then by shortest violating run. The earlier
+ * ones are the most likely to become short enough to read.
+ */
 const mostPromisingFirst = (
   prepared: Prepared,
   violatingRuns: ReadonlyMap<string, readonly ViolatingRun[]>,
@@ -59,8 +63,8 @@ const mostPromisingFirst = (
 };
 
 /**
- * The shortest counterexample of each violated property. Time that one property leaves goes to the next. `onBetter`
- * receives all counterexamples whenever one of them is replaced.
+ * Shrinks the violations of each property, and returns the shortest counterexample of each. Time that one property does
+ * not use goes to the next. Whenever a counterexample improves, `onBetter` receives the current ones of all properties.
  */
 export const shrinkViolations = (
   prepared: Prepared,

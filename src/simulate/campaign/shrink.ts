@@ -9,7 +9,10 @@ import { shrinkPinned } from "./shrink-pinned.ts";
 
 export type { Counterexample, ShrinkBudget };
 
-/** Up to this length, other choices often lead to another, shorter run. Removing steps cannot find that one. */
+/**
+ * A harsh counterexample of at most this many events is shrunk by editing its choices before it is pinned. For short
+ * runs, different choices often lead to an entirely different, shorter run, which removing steps cannot find.
+ */
 const shortEventsMax = 40;
 
 const shorterOf = (one: Counterexample, other: Counterexample | undefined): Counterexample =>

@@ -1,16 +1,21 @@
 import type { Prepared } from "../scenario/prepare.ts";
 import { type CampaignTotals, violatingRunsMax } from "./campaign-totals.ts";
 
-/** Ends a campaign soon after it has found a violation of a wanted property. */
+/** Ends a campaign soon after it violates a property for which `isWanted` is true. */
 export interface StopRule {
   readonly isWanted: (property: string) => boolean;
-  /** Runs after that violation. A later violation may shrink to a shorter counterexample. */
+  /**
+   * The number of runs to continue after the first violation. A later violation may shrink to a shorter counterexample.
+   */
   readonly runsAfter: number;
-  /** Ends it earlier, once this many runs have violated the property. At most `violatingRunsMax`. */
+  /**
+   * Ends the campaign before `runsAfter`, once this many runs have violated the property. It must not exceed
+   * `violatingRunsMax`.
+   */
   readonly enoughViolations?: number;
 }
 
-/** The rule of the option `first`. */
+/** The stop rule that implements `CampaignOptions.first`. */
 const untilViolated = (first: string): StopRule => ({
   isWanted: (property) => property === first,
   runsAfter: 400,
@@ -23,7 +28,10 @@ const isMet = ({ isWanted, runsAfter, enoughViolations }: StopRule, { violatingR
       isWanted(property) && (runs >= found[0]!.run + runsAfter || found.length === enoughViolations),
   );
 
-/** Whether a campaign can end early. Unless it searches for one property, it also ends once all are violated. */
+/**
+ * Whether a campaign can end early: a stop rule is met, or all properties are violated. The second condition does not
+ * apply if `first` is set.
+ */
 export const canStop = (
   { setup }: Prepared,
   first: string | undefined,

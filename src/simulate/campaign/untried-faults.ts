@@ -30,7 +30,10 @@ export const neverInjectedText = (faults: readonly string[]): string | null =>
 const isCoveredImplicitly = (fault: string): boolean =>
   /partition$|^partition cut$|^pause$|^slow|^unsynced write lost$|^step torn apart$/.test(fault);
 
-/** Whether the model allows crashes that no traitor covers by staying silent. */
+/**
+ * Whether a search must try crashes. In a Byzantine model it normally need not, because a silent traitor behaves like a
+ * crashed process.
+ */
 const mayCrash = ({ model, setup }: Prepared): boolean => {
   if (setup.faults?.crashes !== undefined) return setup.faults.crashes > 0;
   return crashesRecover(model, setup.faults) || (model.nodes === "crash-stop" && setup.f !== 0);
@@ -52,11 +55,13 @@ const untriedInModel = (prepared: Prepared, tried: ReadonlySet<string>): string 
 };
 
 /**
- * Says which fault of the scenario an exhaustive search has left out, or returns null. If there is one, no verdict is
- * "holds". `tried` has the faults that the search allowed at every step, named as in `declaredFaults`.
+ * Describes a fault that the scenario allows but an exhaustive search did not try, or returns null. If there is such a
+ * fault, no verdict can be "holds". `tried` lists the faults that the search allowed at every step, named as in
+ * `declaredFaults`.
  */
 export const untriedExhaustively = (prepared: Prepared, tried: ReadonlySet<string>): string | null => {
-  // Traitors with a vocabulary can behave in every way, and a silent one covers a crash.
+  // `untriedInModel` handles crashes and traitors. A traitor with a vocabulary covers every traitor behaviour, and a
+  // silent traitor covers a crash.
   const isLeftOut = (fault: string): boolean =>
     !tried.has(fault) && !isCoveredImplicitly(fault) && fault !== "crash" && !fault.startsWith("traitor ");
   return untriedInModel(prepared, tried) ?? neverInjectedText(declaredFaults(prepared).filter(isLeftOut));

@@ -16,7 +16,7 @@ export interface SyncItem {
   readonly kind: "sync";
   readonly node: NodeId;
   readonly incarnation: number;
-  /** How many of the latest frames it does not cover, even if they are due. Default: 0. */
+  /** The number of most recent frames that this sync leaves unsynced, even if they are due. Default: 0. */
   readonly framesLeft?: number;
 }
 

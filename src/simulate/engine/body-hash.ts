@@ -41,7 +41,10 @@ type Fields = { readonly [key: string]: unknown };
  * safe because sent values must not be mutated, and `forget` clears the memo before every step.
  */
 export class BodyHash {
-  /** The object hashed last directly inside an envelope, and the one hashed last one level deeper. */
+  /**
+   * `#outerMemo` is the last object that was hashed directly inside an envelope. `#innerMemo` is the last object
+   * one level deeper.
+   */
   #outerMemo: object | null = null;
   #outerMemoHash = 0;
   #innerMemo: object | null = null;
@@ -88,7 +91,7 @@ export class BodyHash {
     // Fast path for arrays: `Object.getPrototypeOf` calls into the engine's runtime.
     if (Array.isArray(value) && value.constructor === Array) return this.#array(hash, value, depth);
     const own: unknown = Object.getPrototypeOf(value);
-    // Objects without a prototype go to `hashPlain`: hashes of recorded runs depend on that.
+    // Objects without a prototype must go to `hashPlain`. Hashing them here would change the hashes of recorded runs.
     const prototype = own === Object.prototype || own === null ? own : prototypeOf(value);
     if (prototype === Object.prototype) return this.#object(hash, value as Fields, depth);
     if (prototype === Array.prototype) return this.#array(hash, value as readonly unknown[], depth);

@@ -14,7 +14,7 @@ export class CallScheduler {
   /** The clients that are held back, each with the time at which its script would make the call. */
   readonly #held = new Map<ClientState, number>();
 
-  /** @param holdUs How much later than in its script a client makes its next call, unless it is released. */
+  /** @param holdUs The delay to add to a client's next call. `release` can end the delay early. */
   constructor(workload: Workload, agenda: Agenda, holdUs: (client: ClientState) => number) {
     this.#workload = workload;
     this.#agenda = agenda;
@@ -32,7 +32,10 @@ export class CallScheduler {
     for (const client of this.#workload.scripts) this.scheduleNext(client);
   }
 
-  /** Whether a scheduled call should still be made. A restart or a release can schedule it twice, and a crash can end the client. */
+  /**
+   * Whether a scheduled call should still be made. A restart or a `release` may have scheduled the call twice, or a
+   * crash may have ended the client.
+   */
   isDue(client: ClientState, index: number): boolean {
     return client.next === index && this.#workload.peek(client) !== undefined;
   }

@@ -2,7 +2,8 @@
 const initialCapacity = 64;
 
 /**
- * The heap position with the earlier event. It uses arithmetic because a branch here is mispredicted half of the time.
+ * Of two heap positions, returns the one with the earlier event. It uses arithmetic because a branch here is
+ * mispredicted half of the time.
  */
 const earlier = (times: Float64Array, orders: Float64Array, a: number, b: number): number =>
   a + (b - a) * (times[a] === times[b] ? +(orders[b]! < orders[a]!) : +(times[b]! < times[a]!));

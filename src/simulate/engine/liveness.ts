@@ -36,9 +36,11 @@ export const prospectOf = ({ nodes, input, agenda, healed }: World): Prospect =>
 };
 
 /**
- * Extends the run and returns the obligations that are never met. Returns none if the extension is inconclusive: the
- * run is exhaustive, so its schedule need not be fair; the event budget runs out; or clients keep making calls, so that
- * some call is always outstanding.
+ * Extends the run and returns the obligations that are never met. Returns an empty list if the extension is
+ * inconclusive, which happens in three cases:
+ * - The run is exhaustive, so its schedule need not be fair.
+ * - The event budget runs out.
+ * - Clients keep making calls, so that some call is always outstanding.
  */
 const neverMet = (
   world: World,

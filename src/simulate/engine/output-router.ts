@@ -68,7 +68,10 @@ export class OutputRouter {
     else this.#network.transmit(node, message);
   }
 
-  /** It doesn't throw, because a message that waited for the disk leaves outside any handler. */
+  /**
+   * Records a violation for a message to a process that does not exist. It does not throw, because a message that
+   * waited for a disk sync is sent outside any protocol handler.
+   */
   #reportUnknownReceiver({ name, behaviour }: SimulatedNode, { to }: Message): void {
     const { nodes, recorder } = this.#world;
     if (behaviour === null)

@@ -78,7 +78,7 @@ const cachedHash = (text: string): number => {
 const deliverHash = cachedHash("deliver");
 const sendHash = cachedHash("send");
 
-/** Hashes states and calls between modules. It caches only strings, so all runs can share it. */
+/** Hashes states and calls between modules. It caches only strings, so all runs can share this one instance. */
 const insideHash = new BodyHash();
 
 /**
@@ -225,8 +225,8 @@ export class Recorder {
   }
 
   /**
-   * Hashes a delivery and returns its event id. The send has hashed the body; `order` identifies the message on its
-   * link.
+   * Hashes a delivery and returns its event id. The body was already hashed when it was sent, so this hashes only
+   * `order`, the message's sequence number on its link.
    */
   delivery(node: NodeId, at: number, peer: number, order: number): number {
     this.#processed++;
@@ -356,7 +356,8 @@ export class Recorder {
   }
 
   /**
-   * The obligations that are still pending. Those of a `lasting` property are kept until the end, since they can recur.
+   * Filters `owed` down to the obligations that are still pending. Obligations of a `lasting` property can recur, so
+   * they are kept until `atTheEnd` is true.
    */
   stillOwed(owed: readonly Owed[], prospect: Prospect, atTheEnd: boolean): readonly Owed[] {
     return owed.filter(({ property: id }) => {

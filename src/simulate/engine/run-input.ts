@@ -83,8 +83,8 @@ export type AfterStep = (event: EventId, node: NodeId, contents: ProcessContents
 export interface RunResult {
   readonly violations: readonly Violation[];
   /**
-   * Properties without a verdict from this run: they completed after the liveness timeout, the extended run was
-   * inconclusive, or their check gave up. These are not violations.
+   * The properties for which this run gives no verdict. Either their obligations were met only after the liveness
+   * timeout, or the extended run was inconclusive, or their check gave up. These are not violations.
    */
   readonly overdue: readonly Owed[];
   /** Rolling hash over all events. */

@@ -39,7 +39,7 @@ const lawsDefault: Laws = { rebuild: false, freeze: true };
 /** Default maximum number of events in one run. */
 export const eventsMaxDefault = 200_000;
 
-/** The input of a run, without the schedule that its source may have. */
+/** Builds the input of a run. If the source has a pinned schedule, that schedule is not applied yet. */
 export const runInputOf = (prepared: Prepared, source: RunSource, choices: Choices, options: RunOptions): RunInput => {
   const { scenario, setup, model, parameters, dials } = prepared;
   const isHarsh = dials.knobs === "harsh" && choices.forced(harshDecision, 0, 0) === 1;

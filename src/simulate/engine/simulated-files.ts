@@ -5,7 +5,7 @@ import type { SimulatedSpace } from "./simulated-space.ts";
 /** Files by name. */
 export type FilesImage = ReadonlyMap<string, GrowingBytes>;
 
-/** The node that has the files, and its run. */
+/** What `SimulatedFiles` needs from its node and from the run. */
 export interface FilesSite {
   readonly defects: { readonly diskFull: boolean; readonly diskSlowdown: number; readonly hasBadReads: boolean };
   readonly space?: SimulatedSpace | undefined;
@@ -15,7 +15,7 @@ export interface FilesSite {
   strike(fault: string): void;
   /** Reports a violation by the protocol. */
   blame(predicate: string): void;
-  /** The node crashes at the end of this step, which writes and sends nothing. */
+  /** Crashes the node at the end of the current step. The step's writes and messages are discarded. */
   halt(): void;
 }
 
@@ -26,17 +26,21 @@ interface Sync {
   readonly durationUs: number;
 }
 
-/** Files are synced less often than the log, and take longer. */
+/**
+ * The longest sync of files, as a multiple of the longest sync of the log. Files are synced less often, and take
+ * longer.
+ */
 const syncFactor = 4;
 
 const whole = (bytes: Uint8Array): GrowingBytes => ({ bytes, length: bytes.length });
 
 /**
- * The files of a simulated node. A crash decides for each file that has changed since the last sync whether it is as it
- * was then, as it is now, or torn: cut anywhere in between, and perhaps followed by garbage.
+ * The files of a simulated node. In a crash, each file that has changed since the last sync ends up in one of three
+ * states: as it was at that sync, fully up to date, or torn. A torn file is cut somewhere between those two versions,
+ * and may end with garbage.
  */
 export class SimulatedFiles implements FileStore {
-  /** Small, so that short runs cross many blocks. */
+  /** The block size is small, so that even short runs cross many block boundaries. */
   readonly blockBytes = 16;
   readonly #site: FilesSite;
   #seen = new Map<string, GrowingBytes>();
@@ -45,7 +49,7 @@ export class SimulatedFiles implements FileStore {
   #synced = 0;
   #syncs = 0;
   #draws = 0;
-  /** The files that a fault has damaged, and where. */
+  /** For each file that a fault has damaged, the offset of the damage. */
   readonly #spoiled = new Map<string, number>();
   damage: FileDamage | null = null;
 
@@ -109,7 +113,7 @@ export class SimulatedFiles implements FileStore {
     this.#forgetDamage(name, 0);
   }
 
-  /** Whether damage by a fault is left. */
+  /** Whether some file still has damage from an injected fault. */
   get isSpoiled(): boolean {
     return this.#spoiled.size > 0;
   }
@@ -119,13 +123,14 @@ export class SimulatedFiles implements FileStore {
     const versions = [this.#seen, this.#durable, ...this.#pending.map(({ image }) => image)].map((image) =>
       image.get(name),
     );
-    // Versions of a file may share their bytes.
+    // Compute the new byte once and assign it. Versions of a file may share a buffer, so flipping the bit in each
+    // version could flip it back.
     const flipped = this.#seen.get(name)!.bytes[offset]! ^ 1;
     for (const version of versions)
       if (version !== undefined && offset < version.length) version.bytes[offset] = flipped;
   }
 
-  /** Cuts or removes a file. The node must be down. */
+  /** Truncates a file or, if `isRemoved` is set, deletes it. The node must be down. */
   shorten(isRemoved: boolean): void {
     if (this.#seen.size === 0) return;
     const [name, offset] = this.#drawPlace(isRemoved ? "lost file" : "cut file");
@@ -134,7 +139,9 @@ export class SimulatedFiles implements FileStore {
     this.restore(left);
   }
 
-  /** Finds a flipped bit that no read has met, as a background scan would. Returns whether there is one. */
+  /**
+   * Looks for a flipped bit that no read has detected yet, as a background scan would. Returns whether it found one.
+   */
   scan(): boolean {
     const found = [...this.#spoiled].find(([name, offset]) => offset < this.lengthOf(name));
     if (found === undefined || this.damage !== null) return false;
@@ -148,7 +155,10 @@ export class SimulatedFiles implements FileStore {
     return this.#syncs;
   }
 
-  /** Without a fault, only the protocol can have lost the bytes. */
+  /**
+   * Called when the protocol finds a file damaged. If no injected fault explains the damage, the protocol itself has
+   * lost the bytes, which is reported as a violation.
+   */
   damaged(name: string, offset: number): never {
     if (this.#spoiled.has(name)) this.damage = { name, offset, isRepeated: this.damage !== null };
     else if (!this.#site.defects.hasBadReads)
@@ -168,7 +178,7 @@ export class SimulatedFiles implements FileStore {
 
   /** Replaces the contents. The node must be down. */
   restore(image: FilesImage): void {
-    // Without their room, which other versions may share.
+    // Leave out each buffer's spare capacity, because other versions of the file may share it.
     this.#seen = new Map([...image].map(([name, content]) => [name, whole(sliceOfBytes(content, 0, content.length))]));
     this.#durable = new Map(this.#seen);
     this.#pending = [];

@@ -70,11 +70,11 @@ export class SimulatedNode {
   slowdown = 1;
   diskSlowdown = 1;
   diskFull = false;
-  /** Only in scenarios whose disks may stay full. */
+  /** The node's disk space. Null unless the scenario's disks may stay full (`lastingFullDisks`). */
   space: SimulatedSpace | null = null;
-  /** A write has found no space, so it and all later ones are pending. */
+  /** True if a write did not fit on the full disk. That write and all later ones wait for space. */
   awaitsSpace = false;
-  /** Created when a module first asks for it. */
+  /** The node's files, created when a module first asks for them. */
   files: SimulatedFiles | null = null;
   /** Reads of its files fail, or return a flipped bit. */
   hasBadReads = false;

@@ -1,15 +1,18 @@
 import type { DiskSpace } from "../../model/files/disk-space.ts";
 import { type DiskImage, encode } from "../../model/index.ts";
 
-/** Small, so that short runs use up a reserve. */
+/** `DiskSpace.floorBytes` in the simulator. It is small, so that even short runs can use up a reserve. */
 const floorBytes = 512;
 const baseBytes = 16 * floorBytes;
-/** What a disk has free before the fault: limited, so that protocols prepare for it. */
+/** The free space that a disk reports before it fills. It is finite, so that protocols prepare for a full disk. */
 const freeBytes = 64 * floorBytes;
-/** What a log has preallocated in any case. */
+/** The space that a log always has preallocated, even without a reserve. */
 const aheadBytes = 4 * floorBytes;
 
-/** Counts only what was written. An empty log joins the image without a write, when a module first looks at it. */
+/**
+ * The encoded size of the records and log entries in an image. Empty logs take no space, because a module adds one to
+ * the image just by looking at it, without any write.
+ */
 const bytesIn = (image: DiskImage): number =>
   encode(
     [...image.values()].flatMap(({ records, logs }) => [
@@ -18,13 +21,13 @@ const bytesIn = (image: DiskImage): number =>
     ]),
   ).length;
 
-/** What a node keeps on its disk. */
+/** Access to what a node has stored: its disk image and the size of its files. */
 export interface SpaceSite {
   image(): DiskImage;
   filesBytes(): number;
 }
 
-/** What a disk held when it filled, and the reserve that it had. */
+/** The sizes of the log, the files and the reserve at the moment when the disk filled. */
 interface Filled {
   readonly logBytes: number;
   readonly filesBytes: number;
@@ -33,7 +36,8 @@ interface Filled {
 
 /**
  * The space on the disk of a simulated node. While the disk is full, its records, logs and synced files together may
- * grow by the reserve, and what they free returns to it. A write beyond that waits until the disk has space again.
+ * grow only by the size of the reserve. Space that they free goes back to the reserve. A write that does not fit waits
+ * until the disk has space again.
  */
 export class SimulatedSpace implements DiskSpace {
   readonly floorBytes: number = floorBytes;
@@ -41,9 +45,9 @@ export class SimulatedSpace implements DiskSpace {
   readonly #site: SpaceSite;
   #targetBytes = 0;
   #filled: Filled | null = null;
-  /** The bytes of files that have space on the full disk. */
+  /** The number of file bytes that have been stored on the full disk. The remaining bytes wait in memory. */
   #writtenBytes = 0;
-  /** The size of the image, until a write changes it or a crash replaces it. */
+  /** Caches the size of the disk image. A write clears the cache, and a crash invalidates it by replacing the image. */
   #measured: { readonly image: DiskImage; readonly bytes: number } | null = null;
 
   constructor(site: SpaceSite) {
@@ -84,10 +88,13 @@ export class SimulatedSpace implements DiskSpace {
   }
 
   compactLog(): void {
-    // Discarded entries take no space here.
+    // There is nothing to do: in the simulator, discarded log entries free their space at once.
   }
 
-  /** Another program takes the free space. Without `hasReserve`, it was first. */
+  /**
+   * Fills the disk, as if another program took all free space. If `hasReserve` is false, that happened before the node
+   * could allocate its reserve.
+   */
   fill(hasReserve: boolean): void {
     this.#writtenBytes = this.#site.filesBytes();
     this.#filled = {
@@ -101,14 +108,14 @@ export class SimulatedSpace implements DiskSpace {
     this.#filled = null;
   }
 
-  /** Counts a frame that is already in the image. Returns whether it has found space. */
+  /** Accounts for a frame that has just been applied to the image. Returns whether the disk has room for it. */
   write(frame: unknown): boolean {
     this.#measured = null;
     this.loggedBytes += encode(frame).length;
     return this.reserveBytes >= 0;
   }
 
-  /** Returns whether the files have found space, as a sync needs. */
+  /** Takes space for the unwritten bytes of the files, which a sync requires. Returns false if they do not fit. */
   writeFiles(): boolean {
     if (this.unwrittenBytes > Math.max(0, this.reserveBytes)) return false;
     this.#writtenBytes = this.#site.filesBytes();

@@ -93,7 +93,10 @@ export class Simulation {
     return { ...result, ended: recorder.violations.length > 0 ? "violated" : ended, overdue };
   }
 
-  /** The obligations that are pending now, if no further fault occurs. They are no violations: a script may end early. */
+  /**
+   * The obligations that are pending now, assuming that no further fault occurs. They are not violations, because a
+   * scripted run may simply end early.
+   */
   outstanding(correct: Prospect["correct"] = prospectOf(this.#world).correct): readonly Owed[] {
     return this.#world.recorder.pending({ ...prospectOf(this.#world), correct, healed: true });
   }
@@ -117,7 +120,8 @@ export class Simulation {
     for (;;) {
       if (recorder.violations.length > 0 && recorder.stops(stopAtViolation)) return "violated";
       if (recorder.processed > eventsMax) return "budget";
-      // An exhaustive run may reach the timeout while it holds back a message. That is unfair, so it gives no verdict.
+      // An exhaustive run may reach the liveness timeout while it still holds back a message. Such a run is unfair, so
+      // it gives no verdict on liveness.
       if (agenda.nextTime > endUs) return agenda.size === 0 ? "quiet" : agenda.isIdle ? "patience" : "budget";
       // A protocol that retransmits forever never empties the agenda, so stop as soon as no work is pending.
       if (this.#world.healed && agenda.now - polledAtUs > livenessPollUs) {

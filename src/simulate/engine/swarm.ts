@@ -9,7 +9,10 @@ import type { RunInput } from "./run-input.ts";
 const userSettings = ({ parameters }: RunInput): { readonly [name: string]: unknown } =>
   Object.fromEntries(dialNames.flatMap((name) => (name in parameters ? [[name, parameters[name]]] : [])));
 
-/** Applies the user's window. Otherwise the window grows to a `gstMs` that the user set, which it would cut short. */
+/**
+ * Sets the length of the fault window. The user's `windowMs` takes precedence. Otherwise, if the user set `gstMs`, the
+ * window is extended to that time, because a shorter window would cut short the period before GST.
+ */
 const withWindow = (input: RunInput): RunInput => {
   const { setup, dials, model, parameters } = input;
   const { windowMs = 0 } = dials;
@@ -35,7 +38,8 @@ export const drawSwarmVariant = (input: RunInput): RunInput => {
   if (schedule !== "timed") return input;
   const drawn = setup.swarm?.(drawFrom(choices, "swarm"));
   if (drawn === undefined) return withWindow({ ...input, dials: dialsOfRun(input.dials, choices) });
-  // A scenario may have a parameter of its own that is named `windowMs`.
+  // Take `windowMs` from the dials. `userSettings` could return a scenario parameter that happens to have the same
+  // name.
   const dials = dialsOf(input.dials as never, drawn.dials, userSettings(input), { windowMs: input.dials.windowMs });
   return withWindow({
     ...input,

@@ -9,7 +9,7 @@ import { Recorder } from "./recorder.ts";
 import type { RunInput } from "./run-input.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
 
-/** Is told of the actions of nodes as they happen. */
+/** Observes the actions of nodes as they happen, and may delay messages and client calls. */
 export interface ActionWatcher {
   wrote(node: NodeId, frame: Frame): void;
   answered(node: NodeId, indication: string): void;
@@ -33,7 +33,7 @@ export interface World {
   cause: number;
   /** Whether the fault window has ended, after which progress is required. Exhaustive runs have no such window. */
   healed: boolean;
-  /** Sees what the nodes do, and aims faults at it. Null unless the run is harsh. */
+  /** Watches the nodes' actions and injects faults in response. Null unless the run is harsh. */
   nemesis: ActionWatcher | null;
 }
 

@@ -38,7 +38,7 @@ export const declaredFaults = (prepared: Prepared): readonly string[] => {
   const restarts = crashesRecover(model, budget) && allowed.crash > 0;
   const onlyIf = (declared: boolean, ...names: readonly string[]): readonly string[] => (declared ? names : []);
   const drawn = [
-    // The network leaves alone what a process sends to itself.
+    // Network faults need at least two processes, because they do not affect a process's messages to itself.
     ...onlyIf(sends && nodes.length > 1, ...networkFaults(prepared)),
     ...onlyIf(
       allowed.byzantine > 0,

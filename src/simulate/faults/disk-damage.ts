@@ -9,20 +9,23 @@ type Damage = Extract<Fault, { readonly kind: "damaged-disk" }>;
 /** Crashes a node if it is up, changes its disk, and restarts it if it was up. */
 export type WhileDown = (node: SimulatedNode, change: () => void) => void;
 
-/** For a node without files, each form of damage to them has a counterpart in the log. */
+/** If a node has no files, each form of file damage is replaced by the corresponding damage to its log. */
 const formWithoutFiles: Partial<Record<DamageForm, DamageForm>> = {
   "flipped bit": "last write",
   "cut file": "cut log",
   "lost file": "lost log",
 };
 
-/** Damages disks, at most `f` at a time, and does for them what a real host does at its start. */
+/**
+ * Damages disks, at most `f` at a time. It also simulates the recovery that a real host performs at startup: restoring
+ * the records that are kept twice, and recording that data was or may have been lost.
+ */
 export class DiskDamage {
   readonly #world: World;
   readonly #whileDown: WhileDown;
   /** The disks as they were when each fault began. */
   readonly #copies = new Map<Damage, DiskImage>();
-  /** The nodes whose logs have really lost writes, as opposed to those with a torn one. */
+  /** The nodes whose logs have really lost synced writes. A node that only had a torn write is not included. */
   readonly #losers = new Set<NodeId>();
 
   constructor(world: World, whileDown: WhileDown) {
@@ -30,7 +33,10 @@ export class DiskDamage {
     this.#whileDown = whileDown;
   }
 
-  /** Whether any node has a loss to repair or to rule out. That may need all other nodes. */
+  /**
+   * Whether any node has yet to repair lost data, or to confirm that it lost none. To do so, it may need all other
+   * nodes to be up.
+   */
   get isRepairing(): boolean {
     return this.#world.nodes.some((node) => this.#hasLoss(node) || node.files?.isSpoiled === true);
   }
@@ -56,7 +62,10 @@ export class DiskDamage {
     }
   }
 
-  /** A crash has lost unsynced writes. If it has left a part of one, the host can't rule out damage. */
+  /**
+   * Called when a crash has lost unsynced writes. With probability 1/2 it leaves a torn write. The host cannot tell a
+   * torn write from damage, so the node is notified of a possible loss.
+   */
   mayTear(node: SimulatedNode): void {
     if (!this.#world.input.choices.chance("write torn", node.id, node.incarnation, 0.5)) return;
     if (!this.#hasLoss(node)) this.#losers.delete(node.id);
@@ -68,7 +77,8 @@ export class DiskDamage {
     this.#losers.add(node.id);
     this.#startFrom(node, form === "lost log" ? new Map() : copy, form === "last write" ? "possible" : "certain");
     if (form === "lost log") node.files?.restore(new Map());
-    // No disk gets back what it has lost.
+    // Update the copies that other faults hold of this disk. Otherwise restoring such a copy would bring the lost
+    // writes back.
     for (const fault of this.#copies.keys())
       if (fault.node === node.id) this.#copies.set(fault, copyImage(node.disk.durable));
   }

@@ -47,7 +47,10 @@ export class FaultInjector {
     agenda.push(fault.at * microseconds, { kind: "begin", fault });
   }
 
-  /** Takes the place of `begin` for a crash that a real process carries out. `crash` records it afterwards. */
+  /**
+   * Call this instead of `begin` if the caller carries out a planned crash on a real process. The caller records the
+   * crash afterwards, with `crash`.
+   */
   delegate(): void {
     this.#unfinished--;
   }
@@ -56,7 +59,7 @@ export class FaultInjector {
     const { agenda, nodes, recorder, reporter, input } = this.#world;
     this.#unfinished--;
     const node = "node" in fault ? nodes[fault.node] : undefined;
-    // These two count only if they take effect.
+    // Crashes and disk damage are counted elsewhere, and only if they take effect.
     if (fault.kind !== "crash" && fault.kind !== "damaged-disk")
       recorder.strike(fault.kind === "partition" ? `${fault.form} partition` : fault.kind);
     if (fault.kind !== "crash") reporter.fault(fault, "begin");
@@ -188,7 +191,7 @@ export class FaultInjector {
     recorder.strike("crash");
     if (node.diskFull || node.hasBadReads) this.#crashedOnBadDisk.add(node.id);
     this.#halt(node, "");
-    // A replica that has met damage restarts by itself.
+    // A replica that crashed because it detected damage in its files restarts by itself.
     if (node.hasStorageFailed && node.files?.isSpoiled === true)
       agenda.push(agenda.now, { kind: "recover", node: node.id });
     if (!crashesRecover(input.model, input.setup.faults)) this.#stop(node);

@@ -27,7 +27,10 @@ export const stallFactor = 1_000_000;
 
 /** The default of `FaultBudget.clockStepMsMax`. */
 export const clockStepMsMaxDefault = 2_000;
-/** The default of `FaultBudget.behaviours`. `fabricate` includes the simpler ones, and gets half of the runs. */
+/**
+ * The default of `FaultBudget.behaviours`. `fabricate` subsumes the simpler behaviours, and is used in half of the
+ * runs.
+ */
 export const behavioursDefault: readonly Behaviour[] = ["fabricate", "arbitrary", "twins", "fabricate"];
 /** Every behaviour that a budget may name. */
 export const allBehaviours: readonly Behaviour[] = [
@@ -207,7 +210,10 @@ export const faultKinds: readonly Fault["kind"][] = [
   "disk-stays-full",
 ];
 
-/** Lies are the point of a Byzantine model, so few of its runs go without them. */
+/**
+ * The share of runs that have traitors in a Byzantine model. It is high, because lies are what that model is meant to
+ * test.
+ */
 const traitorShare = 0.9;
 
 /** Draws a random fault plan within the budget, sorted by time. */

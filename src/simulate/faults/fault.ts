@@ -19,11 +19,13 @@ export type PartitionForm = "full" | "one-way" | "bridge";
 
 /**
  * What a damaged disk loses.
- *
- * - `cut log`: the writes since the fault began. `lost log`: everything. `last write`: like `cut log`, but the host can't tell
- *   it from a torn write.
- * - `flipped bit`: in a file of the state machine, until a read or the scan at the fault's end finds it.
- * - `cut file`, `lost file`: the end of such a file, or all of it.
+ * - `cut log`: the writes since the fault began.
+ * - `lost log`: everything.
+ * - `last write`: like `cut log`, but the host can't tell the loss from a torn write.
+ * - `flipped bit`: one bit in a file of the state machine. It goes unnoticed until a read finds it, or the scan at the
+ *   end of the fault does.
+ * - `cut file`: the end of a file of the state machine.
+ * - `lost file`: a whole file of the state machine.
  */
 export type DamageForm = "cut log" | "lost log" | "last write" | "flipped bit" | "cut file" | "lost file";
 
@@ -103,8 +105,10 @@ export type FaultKind = Fault["kind"];
 
 /**
  * Limits on the faults of one run. Each run picks a random subset of the kinds, then their number and times. The system
- * model takes precedence: crash-stop processes never recover, and synchronous processes are never paused. A harsh run
- * also aims faults at moments: 0 rules a kind out there too, but of the other numbers only `crashes` limits those.
+ * model takes precedence: crash-stop processes never recover, and synchronous processes are never paused.
+ *
+ * A harsh run also injects faults in reaction to the protocol's actions. A limit of 0 rules out a kind for these aimed
+ * faults too. Positive limits do not apply to them, except for `crashes`.
  */
 export interface FaultBudget {
   /** Maximum number of crashes. In a crash-stop model, each hits a different node. Default: the scenario's `f`. */
@@ -119,20 +123,25 @@ export interface FaultBudget {
   readonly slowNodes?: number;
   readonly slowDisks?: number;
   readonly fullDisks?: number;
-  /** Maximum number of disks that stay full, half of them for good. Only with this do nodes know their disk space. */
+  /**
+   * Maximum number of disks that fill up while their node keeps running. Half of them stay full permanently. Nodes can
+   * query their disk space only if this is set.
+   */
   readonly lastingFullDisks?: number;
   /** Maximum number of periods in which a node's files can't be read. */
   readonly badReads?: number;
   /**
-   * Maximum number of times that a disk loses synced data, for stacks with a module that declares `keptTwice`. With it, a
-   * crash may also leave a torn write, which the node must take for a possible loss.
+   * Maximum number of times that a disk loses synced data. It applies only to stacks with a module that declares
+   * `keptTwice`. If it is set, a crash may also leave a torn write, which the node must treat as a possible loss of
+   * data.
    */
   readonly damagedDisks?: number;
   /** Maximum number of restores. A restore resets the disks of all candidates to an earlier moment of the run. */
   readonly setBacks?: number;
   /**
-   * Models the operator's step in a restore. After its disk was restored, a process receives this request at every
-   * start, with the times of the copy and of the restore in microseconds. Without it, a restore looks like a crash.
+   * The name of a request that models the operator's part in a restore. After its disk was restored, a process receives
+   * this request at every start, with the times of the copy and of the restore in microseconds. Without such a request,
+   * a restore looks like a crash.
    */
   readonly setBackRequest?: string;
   readonly clockSteps?: number;
@@ -145,8 +154,8 @@ export interface FaultBudget {
   /** The behaviours to draw from. Default: `fabricate` and `twins`, and with a vocabulary also `arbitrary`. */
   readonly behaviours?: readonly Behaviour[];
   /**
-   * For a Byzantine model, if the protocol keeps its promises on disk: correct processes crash and recover, as in the
-   * crash-recovery model. A process that recovers does not count towards `f`.
+   * In a Byzantine model, lets correct processes crash and recover, as in the crash-recovery model. Use it if the
+   * protocol persists the state that it needs after a restart. A process that recovers does not count towards `f`.
    */
   readonly restarts?: boolean;
   /**

@@ -10,8 +10,8 @@ export const isHarshEdit = ({ name }: Edit): boolean => name === harshDecision;
 const plainEvery = 4;
 
 /**
- * The source of the run that a random search performs for a seed. Harshness is recorded as an edit beside the seed, and
- * is not drawn from the seed. So a seed without edits always names the run that the scenario describes, also in links
+ * The source of the run that a random search performs for a seed. Whether the run is harsh is recorded as a separate
+ * edit, and is not drawn from the seed. A seed without edits therefore always gives the plain run, including in links
  * and replay strings.
  */
 export const searchedSource = (seed: number): RunSource => ({

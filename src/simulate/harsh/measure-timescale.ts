@@ -12,7 +12,7 @@ import type { Timescale } from "./timescale.ts";
 
 const pilotSeeds = [1, 2, 3];
 const pilotEventsMax = 5_000;
-/** A harsh run extends its fault window only as far as about this many events are expected to take. */
+/** A harsh run extends its fault window only up to the length in which about this many events are expected. */
 const windowEventsMax = 20_000;
 
 /** Records the first nonzero delay of each timer at each process. Later delays may have grown by backoff. */

@@ -79,8 +79,8 @@ export const drawCut = (draw: Draw, shape: BlockShape, target: Target): Pick<Blo
 };
 
 /**
- * The active blocks. At the limit, a new block replaces the oldest, so that the network changes shape instead of only
- * getting worse. For example, the old leader becomes reachable just as the new leader is cut off.
+ * The active blocks. When their number reaches the limit, a new block replaces the oldest, so that the network changes
+ * shape instead of only getting worse. For example, the old leader becomes reachable just as the new leader is cut off.
  */
 export class MessageBlocks {
   /** The time by which every message that a block delays has been released. */

@@ -8,7 +8,10 @@ export interface Aim {
   readonly unitMs: number;
   /** How many of the protocol's actions are watched. */
   readonly actionsWatched: number;
-  /** The probability of an attack on a watched action, if the action is new at its node and if it is routine there. */
+  /**
+   * The probability of an attack on a watched action: `newRate` if the action is new at its node, and `routineRate`
+   * otherwise.
+   */
   readonly newRate: number;
   readonly routineRate: number;
 }
@@ -55,8 +58,9 @@ export class Moments {
   }
 
   /**
-   * Records an action, and returns a moment if the action is to be attacked. Later moments of the same action and node
-   * return `bookmark` in `earlier`. The nemesis passes the number of messages sent to the node so far.
+   * Records an action, and returns a moment if the action is to be attacked. `bookmark` is stored, and appears in
+   * `Moment.earlier` when the same node takes the same action again. The nemesis uses the number of messages sent to
+   * the node so far as the bookmark.
    */
   hit(node: NodeId, action: number, nowMs: number, bookmark: number): Moment | undefined {
     const which = (action & 0xfffff) * 64 + (node & 63);

@@ -125,8 +125,9 @@ export const drawTactics = ({ input, unitMs, style }: HarshVariant): Tactics => 
 };
 
 /**
- * The faults of the random plan that a harsh run keeps beside its aimed faults. If the run aims crashes, the planned
- * crashes are removed, because both together would exceed the budget. Faults in the scenario's own `plan` always stay.
+ * The faults of the random plan that a harsh run keeps in addition to its aimed faults. If the nemesis may crash nodes,
+ * the planned crashes are removed, because both together would exceed the budget. Faults in the scenario's own `plan`
+ * always stay.
  */
 export const planBeside = (tactics: Tactics | undefined, plan: readonly Fault[], setup: Setup): Fault[] => {
   if (tactics === undefined) return [...plan];

@@ -186,7 +186,7 @@ export class Carrier {
     const gstUs = this.#stabilisationUs();
     if (now >= gstUs) return usual;
     const unstable = this.#minUs + Math.floor(this.#dials.chaosDelayMsMax * microseconds * spans);
-    // A message sent before the global stabilisation time arrives at most one delay bound after it.
+    // A message sent before the global stabilisation time (GST) arrives no later than GST plus the delay bound.
     return Math.min(unstable, gstUs - now + this.#minUs + this.#spanUs);
   }
 

@@ -13,13 +13,19 @@ export interface SetTimer {
   readonly box: TimerBox;
 }
 
-/** An input that a step can take. */
+/** A pending input (a message, timer, call or sync) that matches a step of the schedule. */
 export interface Match {
-  /** The protocol's timeouts, the shortest delay and the client's script allow no earlier time. */
+  /**
+   * The earliest time at which the input can happen, given the timer's duration, the shortest message delay or the
+   * client's script.
+   */
   readonly earliestUs: number;
-  /** What the step becomes if it takes this input. */
+  /** The fields to update in the step, so that it identifies exactly this input. */
   readonly exact: Partial<Pick<PinnedStep, "id" | "like">>;
-  /** Consumes the input. Returns null if the step is not an event. */
+  /**
+   * Consumes the input, and returns the item to put on the agenda. Returns null if the step causes no event, like
+   * `delay sync`.
+   */
   readonly take: (atUs: number) => Item | SetTimer | null;
 }
 
@@ -41,17 +47,23 @@ interface Inbox {
   readonly timers: Map<TimerBox, Waiting<SetTimer>>;
   /** By client. */
   readonly calls: Map<number, Waiting<CallItem>>;
-  /** Null unless syncs are delayed. */
+  /** The syncs that wait for a `sync` step. Null unless a `delay sync` step is in effect. */
   syncs: { readonly item: SyncItem; readonly earliestUs: number }[] | null;
   timersSet: number;
   incarnation: number;
   isCrashed: boolean;
 }
 
-/** Steps move by a few microseconds to keep their order, so times this close count as equal. */
+/**
+ * Two times at most this far apart count as equal, because pinning moves steps by a few microseconds to keep their
+ * order.
+ */
 const toleranceUs = 50;
 
-/** Prefers an input that arose at the expected time, then one with the expected content, then the nearest in time. */
+/**
+ * Chooses the pending input that best matches a step. It prefers an input that was created at the expected time, then
+ * one with the expected content, and then the one nearest in time.
+ */
 const closest = <W extends Waiting<unknown>>(all: readonly W[], atUs: number, isSame: (one: W) => boolean) => {
   if (all.length < 2) return all[0];
   const ranked = all.map((one) => {
@@ -121,7 +133,10 @@ const atAnyTime = (take: Match["take"]): Match => ({ earliestUs: -1, exact: {}, 
 
 const begin = (fault: Fault): Item => ({ kind: "begin", fault });
 
-/** The fault names its recovery, although a step starts that, because a run saved as steps needs it. */
+/**
+ * Converts a crash step to a fault. A later `recover` step performs the recovery, but the fault still includes
+ * `recoverAt`, because `saveRun` needs it.
+ */
 const crashOf = (crash: PinnedStep, atUs: number, steps: readonly PinnedStep[]): Fault => {
   const { node, id: outputs } = crash;
   const recovery = steps.slice(steps.indexOf(crash)).find((step) => step.kind === "recover" && step.node === node);
@@ -152,12 +167,13 @@ export class PendingInputs {
     }));
   }
 
-  /** Holds an item if only a step may start it. Returns whether it did. */
+  /** Holds an item back if it may happen only when a step takes it. Returns whether the item was held. */
   holds(item: Item, sinceUs: number, earliestUs: number): boolean {
     switch (item.kind) {
       case "message": {
         const { messages } = this.#inboxes[item.to]!;
-        // A second item for one message is a duplicate that an edit asked for.
+        // Messages from a node to itself are not held. Neither is a second item for the same message, which is a
+        // duplicate that an edit requested.
         if (item.from === item.to || messages.at(-1)?.item === item) return false;
         const id = item.order * this.#inboxes.length + item.from;
         messages.push({ item, id, sinceUs, earliestUs, kind: kindOf(item), deliveries: 0 });
@@ -177,7 +193,7 @@ export class PendingInputs {
     }
   }
 
-  /** Holds a timer, in place of its earlier expiry. */
+  /** Holds a timer back until a step takes it. This replaces any earlier expiry of the same timer. */
   holdTimer(item: SetTimer, sinceUs: number, earliestUs: number): void {
     const inbox = this.#inboxes[item.node]!;
     inbox.incarnation = item.incarnation;

@@ -17,7 +17,7 @@ interface Sync {
 }
 
 const syncsOf = ({ events, header }: Trace): Sync[] => {
-  /** By node, the position of its last frame. */
+  /** For each node, the position of the last frame that it wrote. */
   const written = header.nodes.map(() => 0);
   const syncs: Sync[] = [];
   for (const { kind, name, node, at, data } of events) {
@@ -29,21 +29,27 @@ const syncsOf = ({ events, header }: Trace): Sync[] => {
   return syncs;
 };
 
-/** Writes down the inputs of a run as steps. */
+/** An agenda that records the inputs of a run as pinned steps. */
 class StepLog extends TimedAgenda {
   readonly steps: PinnedStep[] = [];
   windowUs: number | undefined;
   readonly #scripted: readonly Fault[];
-  /** The syncs that are still to come, the next one last. */
+  /** The remaining syncs of the traced run, in reverse order, so that `pop` returns the next one. */
   readonly #syncs: Sync[];
   readonly #sinceUs = new WeakMap<Item | TimerBox, number>();
   readonly #booted = new Set<NodeId>();
   readonly #delivered = new WeakSet<Message>();
-  /** The item in progress. It becomes a step only if its node handles it, and is not down or paused. */
+  /**
+   * The candidate step for the item that was popped last. It is recorded only if the node handles the item, which a
+   * node that is down or paused does not.
+   */
   #offered: Untimed | "restarts" | undefined;
-  /** The time of the last step, as long as nothing else has happened since. */
+  /**
+   * The time of the last recorded step, or undefined if a node has handled something else since. Steps at this same
+   * time join its batch.
+   */
   #batchUs: number | undefined;
-  /** Whether the item in progress had no delay. */
+  /** Whether the item that was popped last had been scheduled with no delay. */
   #isAtOnce = false;
 
   constructor(scripted: readonly Fault[], trace: Trace) {
@@ -127,8 +133,9 @@ class StepLog extends TimedAgenda {
 }
 
 /**
- * Writes down the inputs of a run. The steps name their inputs only by likeness, and a pinned run of them is close to
- * this run but not identical, so check that it still does what you need.
+ * Records the inputs of a run as a pinned schedule. The steps identify their inputs only by `Likeness`. A run that
+ * follows them is close to the original but not identical, so the caller must check that it still shows the behaviour
+ * of interest.
  */
 export const pinRun = (prepared: Prepared, source: RunSource, trace: Trace, options: RunOptions): PinnedSchedule => {
   const log = new StepLog(prepared.setup.plan ?? [], trace);

@@ -7,11 +7,15 @@ import { type Match, PendingInputs } from "./pending-inputs.ts";
 import type { PinnedStep } from "./pinned-schedule.ts";
 
 /**
- * Passes inputs to another agenda when their steps come up, and skips steps that find no input. A step may be later
- * than its input is due, never earlier. Everything else, such as flushes and scripted faults, takes its usual course.
+ * An agenda that follows a pinned schedule. It holds each input back until the input's step comes up, and then passes
+ * it to an inner agenda. Steps that match no pending input are skipped. A step may delay its input, but never makes it
+ * happen before it is due. All other items, such as flushes and scripted faults, go directly to the inner agenda.
  */
 export class PinnedAgenda implements Agenda {
-  /** The steps that found an input, with its number and their actual time, by their position in the schedule. */
+  /**
+   * The steps that matched an input, keyed by their position in the schedule. Each is updated with the input's id and
+   * the actual time.
+   */
   readonly taken: Map<number, PinnedStep> = new Map();
   /** Inputs are held back and the fault window never ends, so the run cannot decide liveness. */
   readonly isIdle = false;
@@ -27,7 +31,7 @@ export class PinnedAgenda implements Agenda {
     this.#input = input;
     this.#inner = input.agenda ?? new TimedAgenda();
     this.#pending = new PendingInputs(input.setup.processes.length, steps);
-    // The nodes boot before the first item is popped.
+    // Apply the initial `delay sync` steps now, because the nodes boot before the first item is popped.
     while (steps[this.#next]?.kind === "delay sync" && steps[this.#next]!.atUs === 0)
       this.#take(this.#pending.match(steps[this.#next]!)!, 0);
   }
@@ -51,7 +55,7 @@ export class PinnedAgenda implements Agenda {
   }
 
   arm(time: number, _until: number, node: NodeId, incarnation: number, box: TimerBox): void {
-    // Cancels an expiry that has been passed on already.
+    // Cancel any earlier expiry of this timer that was already passed to the inner agenda.
     box.generation++;
     box.comesUp = -1;
     this.#pending.holdTimer({ kind: "timer", node, incarnation, box }, this.now, time);
@@ -80,7 +84,9 @@ export class PinnedAgenda implements Agenda {
     return this.#inner.pop();
   }
 
-  /** Takes the next step, and those after it that have the same time and are possible now. */
+  /**
+   * Takes the next step. It also takes the following steps that have the same time, as long as their inputs are due.
+   */
   #takeBatch(first: Match, atUs: number): void {
     const batchUs = this.#steps[this.#next]!.atUs;
     for (let match: Match | undefined = first; match !== undefined && match.earliestUs <= atUs; ) {
@@ -90,7 +96,10 @@ export class PinnedAgenda implements Agenda {
     }
   }
 
-  /** Lets an input without any delay keep its place before the flush of the step that caused it. */
+  /**
+   * Takes the next step immediately if its input was just created with no delay. The input then keeps its original
+   * place, before the flush of the step that created it.
+   */
   #takeAtOnce(): void {
     const step = this.#steps[this.#next];
     if (step === undefined || step.atUs > this.now || this.#lastStepUs > this.now) return;

@@ -9,7 +9,10 @@ import { UsageError } from "../scenario/usage-error.ts";
 import { PinnedAgenda } from "./pinned-agenda.ts";
 import type { PinnedSchedule } from "./pinned-schedule.ts";
 
-/** These faults are steps, or they only make steps late. */
+/**
+ * The kinds of fault that a pinned run does not draw. Crashes and clock steps are explicit steps of the schedule. The
+ * other kinds only delay inputs, which the times of the steps already reflect.
+ */
 const replacedFaults: readonly FaultKind[] = ["crash", "clock-step", "partition", "pause", "slow", "slow-disk"];
 const durations: ReadonlySet<string> = new Set(["delay", "gst", "bound", "timer", "sync"]);
 const mishaps: ReadonlySet<string> = new Set(["loss", "duplicate", "severed", "lost with its sender"]);
@@ -19,7 +22,10 @@ const isReplaced = (name: string, which: number): boolean =>
     ? replacedFaults.includes(faultKinds[which]!)
     : mishaps.has(name) || name.startsWith("loss of packet");
 
-/** Makes every input due as early as possible, so that its step decides when it happens. */
+/**
+ * Wraps `choices` so that all random delays take their minimum, and the replaced faults never occur. Each input is then
+ * due as early as possible, so its step alone decides when it happens.
+ */
 const withoutTimingDraws = (choices: Choices): Choices => ({
   below: (name, which, count, alternatives) =>
     durations.has(name) ? 0 : choices.below(name, which, count, alternatives),
@@ -28,7 +34,10 @@ const withoutTimingDraws = (choices: Choices): Choices => ({
   forced: (name, which, count) => choices.forced(name, which, count),
 });
 
-/** A pinned run draws its variant of the setup once, here, so that `swarm` cannot override what is pinned. */
+/**
+ * The setup of a pinned run. `pinnedInput` has already drawn the swarm variant, so `swarm` is removed here. Drawing it
+ * again would override the pinned settings.
+ */
 const pinnedSetup = ({ swarm: _drawn, workload, ...setup }: Setup, windowUs: number): Setup => ({
   ...setup,
   windowMs: windowUs / microseconds,
@@ -49,7 +58,7 @@ export const pinnedInput = (
     throw new UsageError(
       "this run has steps of more processes than the scenario has; search again with these settings",
     );
-  // The faults that `swarm` planned were written down like the random ones.
+  // Faults that `swarm` added to the plan were recorded as steps, like the random faults, so remove them from the plan.
   const plan = input.setup.plan?.filter(
     (fault) => given.setup.plan?.includes(fault) || !replacedFaults.includes(fault.kind),
   );

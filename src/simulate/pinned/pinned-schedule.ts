@@ -3,18 +3,24 @@ import type { RunSource } from "../engine/run-input.ts";
 import { UsageError } from "../scenario/usage-error.ts";
 
 /*
- * A pinned run lists its inputs: every delivery, timeout, call and crash, with its time. Other messages and timers are
- * postponed beyond its end. So no step depends on a draw or on a count of earlier events, and each can be removed alone.
+ * A pinned run lists its inputs as steps: every delivery, timeout, call and crash, with its time. Messages and timers
+ * that no step takes are postponed beyond the end of the run. No step depends on a random draw or on a count of earlier
+ * events, so each step can be removed without moving the others.
  */
 
 /**
- * Replay strings contain the positions, so append new kinds. Writes are synced as soon as possible, but after `delay sync`
- * only by steps, until a `sync` covers them all or the node recovers.
+ * The kinds of step. Replay strings store indices into this list, so add new kinds at the end.
+ *
+ * A node's writes are normally synced as soon as possible. After a `delay sync` step, only `sync` steps sync them. This
+ * lasts until a `sync` step covers all pending writes, or the node recovers from a crash.
  */
 const stepKinds = ["deliver", "timer", "call", "crash", "recover", "clock step", "delay sync", "sync"] as const;
 const kindsMax = 16;
 
-/** What a step took in an earlier run. Numbers change when steps are removed, so the shrinker matches by this. */
+/**
+ * Describes the input that a step took in an earlier run. The ids of inputs change when steps are removed, so the
+ * shrinker matches steps to inputs by this description instead.
+ */
 export type Likeness =
   | { readonly kind: "deliver"; readonly message: Message; readonly sentUs: number; readonly isCopy: boolean }
   | { readonly kind: "timer"; readonly box: TimerBox; readonly setUs: number }
@@ -25,8 +31,11 @@ export interface PinnedStep {
   readonly kind: (typeof stepKinds)[number];
   readonly node: NodeId;
   /**
-   * The number of the message, timer or client; the outputs before a crash; the milliseconds of a clock step; the
-   * frames that a sync leaves unsynced.
+   * The meaning depends on `kind`:
+   * - `deliver`, `timer`, `call`: the number of the message, timer or client.
+   * - `crash`: the number of outputs that the node emits before it crashes.
+   * - `clock step`: the size of the step in milliseconds.
+   * - `sync`: the number of frames that stay unsynced.
    */
   readonly id: number;
   readonly atUs: number;
@@ -35,19 +44,22 @@ export interface PinnedStep {
 
 /** The steps of a pinned run. */
 export interface PinnedSchedule {
-  /** The window in which the faults that are not steps are drawn, such as full disks. */
+  /** The length of the fault window. Faults that are not steps, such as full disks, are still drawn within it. */
   readonly windowUs: number;
   readonly steps: readonly PinnedStep[];
 }
 
-/** Replay strings contain these names. */
+/** The names of the edits that encode a schedule. Replay strings contain them, so they must not change. */
 const windowEdit = "pinned";
 const stepEdit = "step";
 
 /** Whether an edit is part of a schedule. */
 export const isScheduleEdit = ({ name }: Edit): boolean => name === windowEdit || name === stepEdit;
 
-/** A schedule as edits, so that it travels wherever a source does. Their order matters. */
+/**
+ * Encodes a schedule as edits, so that it can be stored in any `RunSource` or replay string. The order of the edits
+ * matters.
+ */
 export const editsOf = ({ windowUs, steps }: PinnedSchedule): readonly Edit[] => [
   { name: windowEdit, which: 0, count: 0, value: windowUs },
   ...steps.map(({ kind, node, id, atUs }) => ({

@@ -77,7 +77,8 @@ export const saveRun = (prepared: Prepared, source: RunSource, property: string)
   const run = (recorded: RecordedSteps, skips: boolean) =>
     runSteps(prepared, recorded, skips, { stopAtViolation: property });
   const drawn = stepsOf(prepared, source, property);
-  // A harsh run may have had a faster disk than the steps get. Without their draws, syncs are ready in time.
+  // A harsh run may have had a faster disk than the replay of its steps has, so a sync may not be ready for its step.
+  // As a fallback, drop the decisions on sync times, which gives every sync its shortest duration.
   const quickSyncs = { ...drawn, decisions: drawn.decisions.filter(({ name }) => name !== "sync") };
   const all = [drawn, quickSyncs].find((recorded) => violationOf(run(recorded, true).result) !== undefined);
   if (all === undefined)
@@ -131,7 +132,8 @@ export const runSaved = (
   const decisions = fromJson(saved.decisions, "decisions") as readonly Edit[];
   const prepared = withFormatNames(prepare(scenario, saved.parameters, saved.model), saved.format);
   const early = runSteps(prepared, { steps, decisions }, skips).result.violations;
-  // An invariant may stop the run before the saved property is violated.
+  // A violation of another property may have stopped the run early. If there is any violation, run again and stop only
+  // when the saved property is violated.
   const violations =
     early.length === 0
       ? early

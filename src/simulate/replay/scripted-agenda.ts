@@ -94,7 +94,8 @@ export const recordingSteps = (
     },
     isDue(timer) {
       const isDue = agenda.isDue(timer);
-      // Skip a timer from before a crash. It has no effect, but its step would fire the new timer of the same name.
+      // Do not record a timer that was set before a crash. It has no effect here, but in a replay its step would fire
+      // the new timer of the same name.
       if (isDue && timer.incarnation === incarnations.get(timer.node)) keep(timer);
       return isDue;
     },
@@ -135,7 +136,8 @@ const isAtSameTime = ({ timeUs }: Scheduled, { ms }: SavedStep): boolean => time
 /**
  * An agenda that follows a list of steps. For each step it picks the pending item that matches best: an equal item at
  * the same time, else an equal item at any time, else a message of the same kind on the same link. Items that no step
- * selects never happen, so such messages are lost. Where the network duplicates, a message may be selected again.
+ * selects never happen, so such messages are lost. If the network may duplicate messages, a step may also select a
+ * message that was already delivered.
  */
 export class ScriptedAgenda implements Agenda {
   /** The steps executed so far. */

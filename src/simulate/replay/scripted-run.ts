@@ -22,7 +22,10 @@ import { type Caller, ScriptedAgenda, type StepNames } from "./scripted-agenda.t
 export interface RecordedSteps {
   readonly steps: readonly SavedStep[];
   readonly decisions: readonly Edit[];
-  /** Known only while a run is being saved. With it, a client's call is possible only once its previous one has ended. */
+  /**
+   * The client behind each call step. It is known only while a run is being saved. If it is given, each client must
+   * wait for its previous call to complete before it makes the next one.
+   */
   readonly callers?: ReadonlyMap<SavedStep, Caller>;
 }
 
@@ -59,12 +62,15 @@ const scripted = (prepared: Prepared, recorded: RecordedSteps): Prepared => {
   return { ...prepared, setup: { ...setup, ...drawn, workload, plan, patienceMs } };
 };
 
-/** A run that followed steps, and what was left when they ended. */
+/** The result of following a list of steps, and what was still pending after the last step. */
 export interface FollowedSteps {
   readonly result: RunResult;
   readonly taken: readonly SavedStep[];
   pending(): ScriptedAgenda["pending"];
-  /** The pending obligations, if these processes count as correct. Default: those that are. */
+  /**
+   * The obligations that are pending, assuming that the given processes are the correct ones. By default it uses the
+   * processes that are actually correct.
+   */
   outstanding(correct?: readonly NodeId[]): readonly Owed[];
   /** The decisions that the run has drawn. */
   readonly drawn: readonly Decision[];

@@ -75,8 +75,9 @@ const checkLabels = ({ id, labels = {} }: Scenario): void => {
 };
 
 /**
- * If the user raises the delays, the liveness timeout grows in proportion. `usual` is the setup without the user's
- * settings: a scenario that derives its timeout from them has grown it already.
+ * If the user raises the message delays, scales the liveness timeout in proportion. It scales the timeout of `usual`,
+ * which is the setup without the user's settings. This avoids scaling twice if the scenario already derives its timeout
+ * from those settings.
  */
 const withTimeForDelays = (setup: Setup, usual: Setup, { delayMsMax }: Dials): Setup => {
   const slowdown = Math.ceil(delayMsMax / (dialsOf(usual.dials).delayMsMax || dialDefinitions.delayMsMax.default));

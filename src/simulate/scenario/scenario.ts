@@ -140,7 +140,10 @@ export interface SearchBounds {
    * Whether a process flushes its batches after every input (`at once`) or at any later point (`later`, the default).
    */
   readonly settles?: "at once" | "later";
-  /** Maximum number of process steps that partial-order reduction may look ahead. Default: the search's own limit. */
+  /**
+   * Maximum number of single-process steps that partial-order reduction may enumerate before the search. Default: the
+   * search's own limit.
+   */
   readonly foreseenMax?: number;
 }
 
@@ -301,7 +304,10 @@ export interface ScenarioDefinition<D extends ParameterDefinitions = ParameterDe
   readonly views?: (snapshot: Snapshot) => readonly StateView[];
   /** The weakest system model in which the properties are claimed to hold. */
   readonly model: SystemModel;
-  /** Other weakest models that are incomparable with `model`, such as the other form of partial synchrony. */
+  /**
+   * Further system models in which the properties hold, and that are neither weaker nor stronger than `model`. An
+   * example is the other form of partial synchrony.
+   */
   readonly alsoModels?: readonly SystemModel[];
   /** Properties that the protocol does not guarantee. They are listed next to those that it does. */
   readonly notClaimed?: readonly NotClaimed[];

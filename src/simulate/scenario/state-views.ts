@@ -17,7 +17,7 @@ export interface Cell {
   readonly detail?: string;
 }
 
-/** Values by row and column. Cells that have changed are filled. */
+/** A table of values. Cells that have changed are drawn filled. */
 export interface TableView {
   readonly kind: "table";
   readonly title: string;
@@ -43,7 +43,7 @@ export interface QuorumsView {
   readonly title: string;
   readonly members: readonly string[];
   readonly sets: readonly { readonly name: string; readonly tone: Tone; readonly members: readonly number[] }[];
-  /** The members to frame, each with a word. Default: those that are in all sets. */
+  /** The members to draw a frame around, each with a label. Default: the members that are in all sets. */
   readonly framed?: readonly (Cell & { readonly member: number })[];
   /** A sentence under the rows, such as "no overlap". */
   readonly note?: Cell;
@@ -77,7 +77,10 @@ export interface LinesView {
   readonly lines: readonly Cell[];
 }
 
-/** Intervals on a common axis, such as operations. One without `to` has not ended. `point` marks a moment in it. */
+/**
+ * Intervals on a common axis, such as operations. An interval without `to` has not ended yet. `point` marks one moment
+ * within an interval.
+ */
 export interface IntervalsView {
   readonly kind: "intervals";
   readonly title: string;
@@ -107,14 +110,16 @@ export type StateView =
 /** A timer that is running. Times are virtual milliseconds. */
 export interface RunningTimer {
   readonly node: NodeId;
-  /** With the path of its module: `log.election`. */
+  /** The timer's name, prefixed with the path of its module: `log.election`. */
   readonly name: string;
   readonly args: readonly unknown[];
   readonly setAtMs: number;
   readonly dueAtMs: number;
 }
 
-/** A run up to some moment. A process that is down has the state that it had last. */
+/**
+ * The state of a run at some moment. For a process that is down, it holds the last state before the process went down.
+ */
 export interface Snapshot {
   /** The names of the processes, by id. */
   readonly names: readonly string[];

@@ -107,8 +107,9 @@ export class Workload {
   }
 
   /**
-   * Returns an error message if a call's `until` looks misspelt: its indication never occurred, but one with a similar
-   * name did and no call waits for that. Only a run can detect this, because indications are declared only as types.
+   * Returns an error message if a name in a call's `until` looks misspelt. That is the case if the indication never
+   * occurred, while another with a similar name did occur and no call waits for it. Only a run can detect this, because
+   * indications are declared only as types.
    */
   findMisspelling(): string | undefined {
     const awaited = new Set(this.#clients.flatMap(({ script }) => script.calls.flatMap(({ until = [] }) => until)));

@@ -33,7 +33,8 @@ const stances: readonly Stance[] = [
 ];
 
 /**
- * The alternatives for the sweep that precedes the first message of each shape, whatever the stance. Null: no sweep.
+ * The alternatives for a run's sweep (see near-misses.ts); null means no sweep. A sweep precedes the first message of
+ * each shape, whatever the stance.
  */
 const sweeps: readonly (Sweep | null)[] = [null, null, "lists", "lists", "lists", "values"];
 
@@ -47,7 +48,10 @@ const nearMissesOfMessageMax = 24;
 const heldMax = 32;
 const substitutionsMax = 8;
 const variantsMax = 16;
-/** The chance of a lie falls after this many messages of a kind, so that heartbeats don't use up the limits. */
+/**
+ * After this many messages of one kind, lies about that kind become less likely, so that heartbeats don't use up the
+ * limits on lies.
+ */
 const eagerFor = 8;
 const silentAfterSteps: readonly number[] = [0, 10, 40, 160];
 const seeds = 4_096;
@@ -138,8 +142,8 @@ export class Fabricator {
     const word = broadcast[0]!;
     const sweep = sweeps[this.#tactic("sweep", sweeps.length)];
     if (sweep == null || this.#nearMissesLeft <= 0) return said;
-    // The shape includes the number of places: once a list has items, they reach checks that no earlier message
-    // reached.
+    // Messages with a different number of places count as different shapes. For example, the items of a list that was
+    // empty before reach checks that no earlier message reached.
     const shape = `sweep ${kindOf(word)} ${placesOf(word.body).length}`;
     if (this.#swept.has(shape)) return said;
     this.#swept.add(shape);
@@ -280,7 +284,10 @@ export class Fabricator {
     return value;
   }
 
-  /** Decides whether to misbehave now. Returns the dice for the lie, or null. Each subject counts its own occasions. */
+  /**
+   * Decides whether to misbehave now. Returns the random generator for the lie, or null to stay honest. The decisions
+   * are numbered separately for each `subject`.
+   */
   #occasion(subject: string, chance: number, isSteady: boolean): Dice | null {
     const count = this.#occasions.get(subject) ?? 0;
     this.#occasions.set(subject, count + 1);
@@ -291,5 +298,5 @@ export class Fabricator {
   }
 }
 
-/** Draws are identified by small numbers, which replay strings store. */
+/** Maps a subject to the small number that identifies its draws in replay strings. */
 const idOf = (subject: string): number => 1_000 + (hashText(0, subject) >>> 12);

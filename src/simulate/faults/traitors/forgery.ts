@@ -9,7 +9,10 @@ import { digestOf, type Means, mutated } from "./mutations.ts";
  * again, if the traitors can obtain the signature.
  */
 
-/** Replaces `from` by `to`: a string anywhere in a message, and any other scalar only in fields called `name`. */
+/**
+ * Replaces `from` by `to`. A string is replaced anywhere in a message. Any other scalar is replaced only in fields
+ * called `name`.
+ */
 export interface Substitution {
   readonly name: string;
   readonly from: unknown;
@@ -83,8 +86,8 @@ const drawPart = (message: unknown, { dice }: Means): Part => {
 };
 
 /**
- * Rebuilds the message that contains `place`, with `other` as the value there. At most `levelsMax` levels of enclosing
- * values are made consistent with the change.
+ * Rebuilds the message that contains `place`, with the value `other` at that place. At most `levelsMax` levels of
+ * enclosing values are made consistent with the change.
  */
 export const forgeAt = (place: Part, other: unknown, means: Means, levelsMax: number = Infinity): Forgery => {
   const { dice } = means;

@@ -8,7 +8,10 @@ import { childrenOf, type Fields, isRecord, isSigned, type Part, rootOf, shapeOf
  */
 const valuesMax = 24;
 const firstKept = 4;
-/** Bounds the sorts, because a record that is used as a dictionary has a new shape for each set of keys. */
+/**
+ * The maximum number of sorts. A limit is needed because a record that is used as a dictionary has a new shape for each
+ * set of keys.
+ */
 const sortsMax = 512;
 const signedBodiesMax = 1_024;
 const proofForged = new Uint8Array([]);

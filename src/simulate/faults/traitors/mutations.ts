@@ -35,7 +35,8 @@ const mutateNumber = (value: number, part: Part, means: Means): unknown => {
     () => value + 1,
     () => value + 1,
     () => value - 1,
-    // Leadership rotates among the n processes, so one of these shifts gives a later view with the same leader.
+    // Leadership rotates among the n processes, so one of these offsets turns a view number into a later view with the
+    // same leader.
     () => value + 2 + dice.below(n),
     () => Math.max(0, value - 2 - dice.below(n)),
     () => highest() + dice.below(2),
@@ -56,7 +57,7 @@ const mutateSignature = (signed: Signed<unknown> & Fields, part: Part, means: Me
   const { dice, knowledge, n } = means;
   const signedBy = (signer: NodeId, body: unknown): unknown =>
     knowledge.sign(signer, body) ?? forged({ ...signed, signer, body });
-  // A body often names its signer, so those fields change with the signer.
+  // A signed body often contains the id of its signer, so change those fields to the new signer too.
   const claimedBy = (signer: NodeId): unknown => {
     if (!isRecord(signed.body)) return signedBy(signer, signed.body);
     const fields = Object.entries(signed.body).map(([name, value]) => [name, value === signed.signer ? signer : value]);
