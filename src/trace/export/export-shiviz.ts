@@ -33,7 +33,7 @@ const peerText = ({ kind, peer }: TraceEvent, view: TraceView): string => {
   return ` ${kind === "send" ? "to" : "from"} ${oneLine(view.nameOf(peer))}`;
 };
 
-/** Kinds whose text does not reveal the kind, and so gets it as a prefix. */
+/** The kinds of event whose text does not show the kind. The export puts the kind in front of their text. */
 const kindsNamed: ReadonlySet<TraceKind> = new Set([
   "send",
   "deliver",

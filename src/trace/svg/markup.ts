@@ -1,4 +1,7 @@
-/** An SVG element as plain data, so that a page and a file get the same drawing. Its texts are escaped when it is written. */
+/**
+ * An SVG element as plain data, so that a web page and a file can render the same drawing. Its texts are not escaped
+ * until the element is serialized.
+ */
 export interface Shape {
   readonly tag: string;
   readonly attributes: Attributes;

@@ -19,9 +19,9 @@ const GAP_MAX = 160;
 /** Minimum horizontal extent of an arrow, which leaves room for its label: a base plus an amount per lane crossed. */
 const ARROW_WIDTH_MIN = 46;
 const ARROW_WIDTH_PER_LANE = 40;
-/** How much longer than its label an arrow is, so that the label can avoid a crossing. */
+/** How much longer an arrow is than its label, so that the label can move away from where arrows cross. */
 const ARROW_SLACK = 170;
-/** The part of its way that the arrow of a lost message covers. */
+/** The arrow of a lost message covers this fraction of the distance to the receiver. */
 export const LOST_SHARE = 0.6;
 const STEP_GAP = 30;
 export const CHARACTER_WIDTH = 6.2;

@@ -47,7 +47,7 @@ const SHORT_NAME_WIDTH = 9;
 const TEXT_WIDTH_MIN = 24;
 const TEXT_WIDTH_WANTED = 46;
 const TEXT_LINES_MAX = 5;
-/** A description gets the lines for this many characters: a full label, and the names of its receivers. */
+/** A description may wrap over enough lines for this many characters: a full label plus the names of its receivers. */
 const TEXT_LENGTH_WANTED = 2 * LABEL_WIDTH;
 const TIME_WIDTH_MAX = 7;
 const WIDTH_MIN = 40;

@@ -3,8 +3,8 @@
  */
 
 /**
- * Double-width characters, approximated by Unicode blocks. Small errors are harmless, since descriptions end their
- * line.
+ * Double-width characters, approximated by Unicode blocks. A small error misaligns nothing, because a description is
+ * the last thing on its line.
  */
 const WIDE =
   /[\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]|\p{Emoji_Presentation}|[\u{20000}-\u{3fffd}]/u;

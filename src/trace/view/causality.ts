@@ -14,8 +14,8 @@ import { type TraceView, viewOf } from "./trace-view.ts";
 export const VECTOR_ENTRIES_MAX: number = 134_217_728;
 
 /**
- * One edge of a causal chain: to a later event of the same process, from a send to its delivery or loss, or to another
- * effect.
+ * One edge of a causal chain. It leads to a later event of the same process, from a send to its delivery or loss, or
+ * from any other cause to its effect.
  */
 export interface ChainLink {
   readonly from: EventId;

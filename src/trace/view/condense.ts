@@ -69,7 +69,9 @@ const repetitionText = (stretch: readonly TraceEvent[], view: TraceView): string
   return `repeated: ${[...parts, ...(others > 0 ? [`${others} others`] : [])].join(", ")}`;
 };
 
-/** The deliveries that come after that of a different message which was sent later on the same link. */
+/**
+ * Finds the deliveries of overtaken messages: a different message was sent later on the same link, but arrived first.
+ */
 const lateIn = (steps: readonly TraceEvent[], view: TraceView): ReadonlySet<TraceEvent> => {
   const newest = new Map<string, { readonly sent: EventId; readonly text: string }>();
   const late = new Set<TraceEvent>();

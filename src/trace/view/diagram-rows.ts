@@ -113,8 +113,8 @@ const broadcastsOf = (drawn: readonly TraceEvent[]): readonly (readonly TraceEve
 
 /**
  * Finds the sends that can be folded into the rows of their deliveries. It walks the trace backwards and keeps a bound
- * for each node: the earliest row at which one of the node's later steps or delivered sends is drawn. A broadcast is
- * folded, as a whole, if its messages land in order and by that bound.
+ * for each node: the earliest row that shows a later step of the node, or a later send that is delivered. A broadcast
+ * is folded, as a whole, if its messages arrive in order and none is delivered or lost after that bound.
  */
 const foldedSends = (
   groups: readonly (readonly TraceEvent[])[],
@@ -182,7 +182,10 @@ class RowBuilder {
     if (shown.length > 0) this.#addSends(shown, folded ? undefined : this.#nextLabel());
   }
 
-  /** Whether to draw a send whose delivery or loss is not shown. A partial diagram does so only if it is marked. */
+  /**
+   * Whether to draw a send whose delivery or loss is not shown. A partial diagram draws such a send only if it is
+   * marked.
+   */
   #showsUnlanded(send: TraceEvent): boolean {
     return this.#selection.only === undefined || this.#selection.marked.has(send.id);
   }

@@ -18,13 +18,16 @@ const contextOf = ({ wall }: TraceEvent, { header: { nodes, labels } }: TraceVie
   wall,
 });
 
-/** Trailing arguments that are undefined were not given. */
+/** The arguments of a call. Trailing `undefined` values are dropped, because the caller did not pass them. */
 const argumentsOf = (data: unknown): readonly unknown[] => {
   const all: readonly unknown[] = Array.isArray(data) ? data : [data];
   return all.slice(0, all.findLastIndex((value) => value !== undefined) + 1);
 };
 
-/** The events of the textbook's links, broadcasts and detectors whose first argument is a process. */
+/**
+ * Whether the first argument of an event is a process, as in some events of the textbook's links, broadcasts and
+ * detectors.
+ */
 const startsWithProcess = (key: string, count: number): boolean =>
   /^(?:request send|indication deliver)$/.test(key)
     ? count > 1
@@ -60,7 +63,10 @@ const nameWithData = (name: string, data: unknown, limit: number, context: Label
     return writer.declared(`note ${name}`, values) ?? `${name} ${listed()}`.trim();
   });
 
-/** Notes of the library's links and of Raft whose first detail is a process. They appear in users' stacks too. */
+/**
+ * The notes whose first detail is a process. The library's links and Raft write them, so they also appear in users'
+ * stacks.
+ */
 const notesAboutProcess: ReadonlySet<string> = new Set([
   "no open session with",
   "session ended with",

@@ -9,7 +9,10 @@ import { fieldsOf, unwrapped } from "./envelopes.ts";
 
 const TEMPLATE_LENGTH_MAX = 200;
 const PLACEHOLDER = /\{(\w+(?:\.\w+)*)(?::(process|id|text|[^{}/?]*\/[^{}/?]*))?(\?)?\}/g;
-/** Stands for an empty optional value until its argument is removed. Values cannot contain it: they are escaped. */
+/**
+ * A placeholder for an empty optional value, until the whole argument is removed from the label. No real value contains
+ * this character, because values are escaped.
+ */
 const OMITTED = "\u0000";
 const OMITTED_ARGUMENT = new RegExp(`, [^,()]*${OMITTED}[^,()]*|[^,()]*${OMITTED}[^,()]*(?:, )?`, "g");
 
@@ -35,10 +38,16 @@ const fieldAt = (value: unknown, name: string, isInList = false): unknown => {
   return fields?.[name];
 };
 
-/** Shorter names, such as `t1` and `t2`, are too similar to tell a misspelling. */
+/**
+ * Minimum length of a field name that is suggested as a correction. Shorter names, such as `t1` and `t2`, are similar
+ * without being misspelt.
+ */
 const NAME_LENGTH_MIN = 4;
 
-/** If a missing name of a path is almost that of a field which the template does not use: a remark that says so. */
+/**
+ * Returns a hint if `path` names a missing field, and the subject has a field of almost that name which the template
+ * does not use.
+ */
 const misspellingIn = (template: string, path: string, subject: unknown): string | undefined => {
   let owner = subject;
   for (const name of path.split(".")) {
@@ -50,7 +59,7 @@ const misspellingIn = (template: string, path: string, subject: unknown): string
     const fields = Object.keys({ ...fieldsOf(owner), ...fieldsOf(unwrapped(owner)) });
     const isMeant = (field: string): boolean =>
       field.length >= NAME_LENGTH_MIN &&
-      // A message about several keys may share its template with one about a single key.
+      // A plural is not a misspelling: a message about several keys may share a template with a message about one key.
       field !== `${name}s` &&
       Math.abs(field.length - name.length) <= 1 &&
       editDistance(field.toLowerCase(), name.toLowerCase()) <= (field.length > 5 ? 2 : 1) &&

@@ -6,7 +6,10 @@ import type { TraceView } from "./trace-view.ts";
 export const isTreason = ({ kind, name, node }: TraceEvent): boolean =>
   kind === "fault" && name === "byzantine begin" && node !== undefined;
 
-/** The sends of traitors that their protocol did not request. A trace without the requests between layers has none. */
+/**
+ * Finds the lies: the messages that traitors sent although their protocol did not request it. The result is empty if
+ * the trace does not record the requests between layers.
+ */
 export const liesOf = ({ events }: TraceView): ReadonlySet<EventId> => {
   const lies = new Set<EventId>();
   const traitors = new Set<NodeId | undefined>(events.filter(isTreason).map(({ node }) => node));

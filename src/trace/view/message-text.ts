@@ -1,6 +1,6 @@
 /*
- * Formats messages and arguments for people: `prepare(3)`, `vote yes`, `deliver(p1, "m1")`. A scenario's label is used
- * where it has one, and the general rule everywhere else.
+ * Formats messages and arguments for people: `prepare(3)`, `vote yes`, `deliver(p1, "m1")`. If the scenario declares a
+ * label for a message, that label is used. Otherwise the message gets a generic format.
  */
 
 import { describe, type NodeId, type TraceHeader } from "../../model/index.ts";
@@ -21,18 +21,24 @@ export const LABEL_WIDTH: number = 56;
 const DEPTH_MAX = 8;
 /** Bounds the work for one label, whatever the size of the message and of the templates. */
 const VALUES_MAX = 400;
-/** The number of items that a list shows, in the order of the attempts to fit a label. */
+/** How many items a list shows in each successive attempt to make a label fit. */
 const ITEMS_SHOWN = [20, 3, 2, 1, 0] as const;
-/** A list of up to this many numbers may be a vector clock, which means nothing in part. */
+/**
+ * A list of up to this many numbers is never shortened. It may be a vector clock, and part of a vector clock means
+ * nothing.
+ */
 const VECTOR_LENGTH_MAX = 8;
 /** A field is named like its message if this many first letters match: `decide {decision: "commit"}`. */
 const STEM_LENGTH = 4;
 
-/** Fields that hold a process, or a list of them. `from`, `to` and `owner` are as often ranges or accounts. */
+/**
+ * Names of fields that hold a process, or a list of processes. `from`, `to` and `owner` are left out, because they just
+ * as often hold the ends of a range or an account.
+ */
 const processField =
   /^(?:node|process(?:es)?|peer|origin|sender|receiver|leader|candidate|votedFor|writer|signer|proposer|acceptor|coordinator|participant|primary|backup|server|replica|member|voter|learner)(?:Id)?$/;
 
-/** The format of a field without one in a template. For `log[]`, see `#item`. */
+/** The default format of a field, used if no template gives one. For formats such as `log[]`, see `#item`. */
 const formatOf = (name: string, value: unknown): string =>
   processField.test(Array.isArray(value) || value instanceof Set ? name.replace(/s$/, "") : name)
     ? "process"
@@ -48,7 +54,9 @@ const countOf = (value: unknown): number | undefined => {
   return hasLength ? content.length : undefined;
 };
 
-/** `yes/no` for a boolean; `entry/entries` counts a list. */
+/**
+ * Applies a format of two words: `yes/no` picks a word for a boolean, and `entry/entries` gives the length of a list.
+ */
 const wordFor = (value: unknown, format: string): string => {
   const [one = "", other = ""] = format.split("/");
   const count = countOf(value);
@@ -59,7 +67,7 @@ const wordFor = (value: unknown, format: string): string => {
 class LabelWriter {
   /** Whether any of the text is from a scenario's label. */
   isDeclared = false;
-  /** Whether the text has a list that another attempt could shorten. */
+  /** Whether the text contains a list that a further attempt could shorten. */
   hasList = false;
   readonly #context: LabelContext;
   readonly #limit: number;
@@ -91,7 +99,7 @@ class LabelWriter {
     return `${isEncoded ? `${content.length} bytes: ` : ""}${this.value(content)}`;
   }
 
-  /** A value inside a label, in a format of the templates. */
+  /** Formats a value inside a label. `format` is one of the formats that a template can name. */
   value(value: unknown, format?: string): string {
     if (this.#depth === DEPTH_MAX || this.#values++ >= VALUES_MAX) return "…";
     this.#depth++;
@@ -120,7 +128,9 @@ class LabelWriter {
     return fields === undefined ? describe(value, this.#limit) : this.#record(fields, true);
   }
 
-  /** Tuples have no field names, so their template has the name of their list: `gossip[]`. */
+  /**
+   * Formats an item of a list. A tuple has no field names, so its template is named after the list, as in `gossip[]`.
+   */
   #item(item: unknown, format: string | undefined): string {
     if (!format?.endsWith("[]")) return this.value(item, format);
     return (typeof item === "object" ? this.declared(format, item) : undefined) ?? this.value(item);
@@ -170,15 +180,16 @@ class LabelWriter {
   }
 }
 
-/** Arguments in parentheses. A single object has its own already. */
+/** Puts arguments in parentheses, unless the only argument is an object, which already has its own. */
 export const inParentheses = (texts: readonly string[]): string => {
   const text = texts.join(", ");
   return texts.length === 1 && /^\(.*[)…]$/.test(text) ? text : `(${text})`;
 };
 
 /**
- * Writes a label with at most `limit` characters for each value. While the whole is longer than that, or than
- * `LABEL_WIDTH` if it is declared, its lists show fewer items.
+ * Writes a label with at most `limit` characters for each value. If the whole label is too long, it is written again
+ * with fewer items in its lists. The whole label should fit into `limit`, and also into `LABEL_WIDTH` if the scenario
+ * declares it.
  */
 export const writeLabel = (context: LabelContext, limit: number, write: (writer: LabelWriter) => string): string => {
   let shortest: string | undefined;

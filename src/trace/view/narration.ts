@@ -5,13 +5,16 @@ import { oneLine } from "./event-text.ts";
 /** What a story says about its run. */
 export interface Narration {
   readonly title: string;
-  /** Each with its last event. */
+  /** Each caption, with the last event that it describes. */
   readonly captions: readonly { readonly text: string; readonly last: EventId }[];
-  /** The events that the captions speak of, and the others in words. Default: all. */
+  /**
+   * The events to draw, which the captions describe, and a text that sums up the omitted events. Default: all events
+   * are drawn.
+   */
   readonly excerpt?: { readonly events: ReadonlySet<EventId>; readonly omitted: string };
 }
 
-/** Diagrams of this trace have its captions. Trace files don't keep them. */
+/** A trace with captions, which its diagrams show. Trace files don't store the captions. */
 export interface NarratedTrace extends Trace {
   readonly narration?: Narration;
 }
@@ -21,7 +24,7 @@ const LINES_MAX = 12;
 /** The events of a story that a diagram draws. */
 export const narratedPart = ({ header, events, narration }: NarratedTrace): Trace => {
   const shown = narration?.excerpt?.events;
-  // Requests between layers are not drawn, but they tell a lie from an honest message.
+  // Keep the requests between layers. They are not drawn, but are needed to tell a lie from an honest message.
   const kept = events.filter(({ id, kind }) => shown === undefined || shown.has(id) || kind === "request");
   return { header, events: kept };
 };

@@ -1,7 +1,10 @@
 import { type EventId, hashPlain, type TraceEvent } from "../../model/index.ts";
 import type { TraceView } from "./trace-view.ts";
 
-/** A detector starts afresh after a restart, and may reach its old opinion without a log. */
+/**
+ * Indications of detectors, which never count as restored. A detector starts afresh after a restart, so it may repeat
+ * an indication without having read it from a log.
+ */
 const opinions = /^(?:suspect|restore|crash|trust|leader|restored)$/;
 
 const known = new WeakMap<readonly TraceEvent[], ReadonlySet<EventId>>();
@@ -18,7 +21,10 @@ const restoredIn = ({ events, indexOf }: TraceView): ReadonlySet<EventId> => {
   return restored;
 };
 
-/** Whether a restart repeats an earlier indication of its process. Unmarked, that looks like a second execution. */
+/**
+ * Whether an event is an indication that a process repeats when it restarts. Diagrams mark such an event, because it
+ * would otherwise look like a second execution.
+ */
 export const isRestored = ({ id, cause = -1 }: TraceEvent, view: TraceView): boolean => {
   if (view.events[view.indexOf(cause)]?.kind !== "recover") return false;
   if (!known.has(view.events)) known.set(view.events, restoredIn(view));

@@ -24,7 +24,10 @@ const joined = (...parts: readonly string[]): string => parts.filter((part) => p
 
 const lengthOf = ({ events }: Trace): number => events.filter(({ kind }) => kind !== "send").length;
 
-/** The causal past of the first responses. Their number is halved until the excerpt fits or only one is left. */
+/**
+ * Selects the causal past of the first responses. The number of responses is halved until the excerpt fits or only one
+ * response is left.
+ */
 const summaryOfResponses = (trace: Trace): RunSummary => {
   const answers = trace.events.flatMap(({ id, kind }) => (kind === "answer" ? [id] : []));
   for (let count = answers.length; ; count = Math.ceil(count / 2)) {

@@ -1,7 +1,10 @@
 import { describe } from "../../model/index.ts";
 
 const DAY_MS = 86_400_000;
-/** A wall clock below this (the year 2001) counts from the start of a run, so its readings are short already. */
+/**
+ * A wall clock that reads less than this (the year 2001) counts from the start of the run. Its readings are short, so
+ * they stay plain numbers.
+ */
 const CALENDAR_MS_MIN = 1e12;
 const CALENDAR_MS_MAX = 1e13;
 const PADDING_MIN = 16;
@@ -12,7 +15,10 @@ const timeOfDay = (ms: number): string => {
   return `${part(3_600_000, 24)}:${part(60_000, 60)}:${part(1_000, 60)}.${`${ms % 1_000}`.padStart(3, "0")}`;
 };
 
-/** A number without the noise of floating point. One within a day of the wall clock `wall` is a time of day in UTC. */
+/**
+ * Formats a number without floating-point noise. A number within a day of the wall clock reading `wall` is shown as a
+ * time of day in UTC.
+ */
 export const numberText = (value: number, wall = 0): string => {
   if (wall > CALENDAR_MS_MIN && wall < CALENDAR_MS_MAX && Math.abs(value - wall) < DAY_MS)
     return timeOfDay(Math.round(value));
@@ -20,7 +26,9 @@ export const numberText = (value: number, wall = 0): string => {
   return `${Number(Math.abs(value) < 1 ? value.toPrecision(3) : value.toFixed(2))}`;
 };
 
-/** A quoted string. Padding, which only gives a message its size, is counted: `"m1" padded to 40`. */
+/**
+ * Quotes a string. Padding only gives a message its size, so it is replaced by the total length: `"m1" padded to 40`.
+ */
 export const stringText = (value: string, limit: number): string => {
   let [start, end] = [0, value.length];
   while (start < value.length && value[start] === value[0]) start++;
