@@ -60,7 +60,7 @@ export const scenarios: readonly AnyScenario[] = [
   ...convergenceScenarios,
 ];
 
-/** Known bugs of all families, and a few changes that are none. */
+/** The known bugs of all protocol families, and a few harmless changes. */
 export const mutants: readonly Mutant[] = [
   ...linksMutants,
   ...rpcMutants,
@@ -87,9 +87,12 @@ export const mutants: readonly Mutant[] = [
   ...convergenceMutants,
 ];
 
-/** More scenarios of Raft, each for one thing: lessons of a course, and a picture of logs to be reached. */
+/**
+ * Further Raft scenarios, each with a single purpose: the lessons of a course, and a search for a run that ends in
+ * given logs.
+ */
 export const raftExercises: readonly AnyScenario[] = [...raftCourse, couldTheseLogsBe];
 
-/** The scenario of an id, of the lab or of Raft's exercises, or undefined. */
+/** Finds a scenario by its id, in the lab or among the Raft exercises. Returns undefined if there is none. */
 export const findScenario = (id: string): AnyScenario | undefined =>
   [...scenarios, ...raftExercises].find((scenario) => scenario.id === id);

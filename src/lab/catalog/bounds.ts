@@ -1,17 +1,19 @@
 import type { SystemModel } from "../../model/index.ts";
 
-/** A kind of system, and the protocol that shows how many processes it takes there to tolerate f faulty ones. */
+/** A kind of system, and the scenario that shows how many processes such a system needs to tolerate f faulty ones. */
 export interface BoundedSystem {
   readonly faults: "crash" | "lie";
   readonly signatures: boolean;
   readonly scenario: string;
   readonly model: SystemModel;
-  /** What the theorem says: `3f + 1`. */
+  /** The number of processes that the theorem requires, as a formula: `3f + 1`. */
   readonly needs: string;
   readonly fewest: (f: number) => number;
-  /** With fewer processes there are too few correct ones to disagree. */
+  /** The smallest n worth searching. With fewer processes, too few are correct for any two to disagree. */
   readonly smallest: (f: number) => number;
-  /** Whether all lies of the traitors can be tried, and the parameters with which they can. */
+  /**
+   * Present if a search can try all lies of the traitors: the largest such n, and the parameters that the search needs.
+   */
   readonly exhaustive?: { readonly nMax: number; readonly set: { readonly [name: string]: string } };
 }
 
@@ -89,7 +91,7 @@ const commandOf = ({ scenario, model }: BoundedSystem, set: BoundsCell["set"], e
   return `run ${scenario}${nodes}${timing}${settings.join("")}${exhaustive ? " --exhaustive" : ""}`;
 };
 
-/** The cells of the table that have something to agree on. */
+/** The cells of the table, except those with too few correct processes to disagree. */
 export const boundsCells = (ns: readonly number[], fs: readonly number[]): readonly BoundsCell[] =>
   fs.flatMap((f) =>
     boundedSystems.flatMap((system) =>

@@ -6,26 +6,26 @@ import changedRules from "./changed-rules.json" with { type: "json" };
 
 /** A piece of this package's own source code. */
 export interface SourceText {
-  /** From the root of the repository. */
+  /** The path from the root of the repository. */
   readonly file: string;
-  /** Filled in by the build: an edit above it moves it. */
+  /** The line number. The build fills it in, because any edit further up in the file changes it. */
   readonly line?: number;
   readonly text: string;
-  /** Stands on its line, where the text itself does not. */
+  /** The text that the build searches for to find the line, if `text` does not occur literally in the file. */
   readonly anchor?: string;
 }
 
-/** One rule of a protocol as it is correct, and what a known bug makes of it. */
+/** One rule of a protocol in its correct form, and in the form that a known bug gives it. */
 export interface ChangedRule {
   /** What the rule is for. */
   readonly about?: string;
   readonly correct: SourceText;
   readonly wrong: string;
-  /** Where the protocol asks for the rule, if the rule itself is only a yes or a no. */
+  /** The line at which the protocol uses the rule. Present only if the rule itself is just `true` or `false`. */
   readonly asked?: SourceText;
 }
 
-/** A known bug with a name to ask for it, and the lines that it changes. */
+/** A known bug, with the name that selects it and the lines that it changes. */
 export interface KnownBug extends Mutant {
   /** Unique among the bugs of its scenario: `commits-earlier-terms`. */
   readonly name: string;
@@ -50,7 +50,7 @@ const ofCounterexample = (scenario: string, counterexample: ExpectedCounterexamp
   return [{ id, name, scenario, change, rules, violates: [violates], changes: changesOf(id), ...setting }];
 };
 
-/** The known bugs of a scenario: those of the list of mutants first, then its own counterexamples that change a rule. */
+/** The known bugs of a scenario: first its entries in `mutants`, then its own counterexamples that change a rule. */
 export const bugsOf = ({ id, counterexamples = [] }: AnyScenario): readonly KnownBug[] => {
   const listed = mutants.filter(({ scenario }) => scenario === id).map(ofMutant);
   const names = new Set(listed.map(({ name }) => name));

@@ -7,7 +7,7 @@ export const counterexampleCommand = (
   id: string,
   { name, model = {}, parameters = {}, rules, search, seed }: Omit<ExpectedCounterexample, "change" | "violates">,
 ): string => {
-  // The bug brings its model and its parameters.
+  // `--bug` also selects the bug's model and parameters, so the command need not list them.
   if (rules !== undefined) return `run ${id} --bug ${name ?? ""}`.trimEnd();
   return [
     `run ${id}`,

@@ -7,9 +7,12 @@ type Settings = { readonly [name: string]: string };
 export interface Problem {
   readonly name: string;
   readonly scenario: string;
-  /** For the asynchronous model: the protocol, or the broadcast that it waits for, with a scheduling adversary. */
+  /**
+   * The scenario to search in the asynchronous model. It runs the protocol, or the broadcast that the protocol depends
+   * on, against an adversarial scheduler.
+   */
   readonly againstAdversary?: string;
-  /** The model to start from, where it isn't reliable links and crash-stop processes. */
+  /** The model to start from. Default: reliable links and crash-stop processes. */
   readonly model?: Partial<SystemModel>;
   /** The settings with which f processes may stay down, if the scenario has no parameter `f`. */
   readonly settings?: (f: number) => Settings;
@@ -37,7 +40,7 @@ export interface ModelStep {
   readonly problem: Problem;
   /** What this step adds to the model before it. */
   readonly kind: "crashes" | "asynchrony" | "forgery";
-  /** Processes that may stay down, of three. */
+  /** How many of the three processes may stay down. */
   readonly f: number;
   readonly scenario: string;
   readonly model: SystemModel;
@@ -49,7 +52,9 @@ export interface SearchedStep extends ModelStep {
   readonly verdict: Outcome;
 }
 
-/** Steps of one problem: two numbers of crashes, asynchrony, forgery. */
+/**
+ * A problem takes at most four steps: two with different numbers of crashes, one with asynchrony and one with forgery.
+ */
 export const stepsMax = 4;
 
 const stepOf = (problem: Problem, kind: ModelStep["kind"], f: number): ModelStep => {
@@ -66,13 +71,17 @@ const stepOf = (problem: Problem, kind: ModelStep["kind"], f: number): ModelStep
   return { ...step, scenario: problem.scenario, set: problem.settings?.(f) ?? { f: String(f) } };
 };
 
-/** The weakest model in which a problem was solved. Undefined while a verdict is unknown: a weaker one might do. */
+/**
+ * The step with the weakest model in which the problem was solved. Undefined if any verdict is unknown, because the
+ * problem might then be solvable in a weaker model.
+ */
 export const weakestOf = <S extends SearchedStep>(steps: readonly S[]): S | undefined =>
   steps.some(({ verdict }) => verdict === "unknown") ? undefined : steps.findLast(({ verdict }) => verdict === "holds");
 
 /**
- * What to search next, or undefined at the end. First the most crashes that the protocol tolerates under partial
- * synchrony, then no bound on delays. If neither breaks it, the network forges messages.
+ * The next search, or undefined if none is left. The first two steps find the most crashes that the protocol tolerates
+ * under partial synchrony. The third removes the bound on delays. If no step has broken the protocol, the fourth lets
+ * the network forge messages.
  */
 export const nextStep = (problem: Problem, steps: readonly SearchedStep[]): ModelStep | undefined => {
   const [first] = steps;

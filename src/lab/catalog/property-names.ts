@@ -1,5 +1,5 @@
 /**
- * Names of the lab's properties. Those of the abstractions in Cachin, Guerraoui, Rodrigues 2011 are the book's.
+ * Names of the lab's properties. For the abstractions in Cachin, Guerraoui, Rodrigues 2011, the names are the book's.
  */
 export const propertyNames: { readonly [id: string]: string } = {
   AC1: "Agreement",

@@ -9,11 +9,11 @@ import seeds from "./refutations.json" with { type: "json" };
 import { expectationOf } from "./theory.ts";
 import type { WantedRun } from "./theory-exceptions.ts";
 
-/** A cell that must have a stored run. */
+/** A cell of the matrix in which theory expects a violation, so a violating run must be stored for it. */
 export interface Refutation extends WantedRun {
   readonly key: string;
   readonly prepared: Prepared;
-  /** The run is the one that a search makes of this seed. Undefined until the script has found one. */
+  /** The seed from which a search derives the run. Undefined until `npm run refutations` has found such a seed. */
   readonly seed: number | undefined;
 }
 
@@ -31,7 +31,10 @@ export const refutations = (): readonly Refutation[] =>
     modelsAround(scenario, false).flatMap((model) => refutationOf(scenario, model) ?? []),
   );
 
-/** The wanted property if the run of a seed violates it; if none is wanted, the first that it violates. */
+/**
+ * Runs a seed, and returns the property `violates` if the run violates it. If `violates` is not set, returns the first
+ * violated property.
+ */
 export const violatedAt = ({ prepared, violates }: Refutation, seed: number): string | undefined => {
   const options = {
     cover: "outside",

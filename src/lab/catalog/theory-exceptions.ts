@@ -3,14 +3,14 @@
 import type { Parameters } from "../../check/index.ts";
 import type { SystemModel } from "../../model/index.ts";
 
-/** The position of the one dial that is weaker than claimed. */
+/** The value of the one dimension (network, nodes or timing) in which a model is weaker than the claimed model. */
 export type Weakening = SystemModel[keyof SystemModel];
 
 /** What the stored run of a violation must be like. */
 export interface WantedRun {
-  /** Settings that the violation needs, or without which it is too rare. */
+  /** Settings without which the violation is impossible or too rare. */
   readonly set: Parameters;
-  /** The property that teaches the lesson, where a search would meet another one first. */
+  /** The property that the run must violate. Set it if a search would first find a less instructive violation. */
   readonly violates?: string;
 }
 
@@ -18,7 +18,7 @@ export type TheoryException =
   /** The scenario's properties need not break, although the protocol doesn't promise them. */
   | { readonly kind: "no claim"; readonly reason: string }
   | ({ readonly kind: "run" } & WantedRun)
-  /** Theory expects a violation, but it takes faults that never end, and those of a simulated run do. */
+  /** Theory expects a violation, but only with faults that never end. In a simulated run, the faults always end. */
   | { readonly kind: "endless"; readonly reason: string };
 
 const noClaim = (reason: string): TheoryException => ({ kind: "no claim", reason });
@@ -43,7 +43,7 @@ const detector = {
   "fair-loss": endless("Loss that never ends causes false suspicions that never end."),
   "crash-recovery": noClaim("A restarted process is trusted again. The restarts end with the fault window."),
 };
-/** Default timeouts follow the delays, so the run sets its own. */
+/** Default timeouts grow with the delays, so the run sets a probe period that is shorter than its delays. */
 const slowerThanProbes = { asynchronous: needs({ delayMsMin: 30, delayMsMax: 40, periodMs: 12 }) };
 const moreForgery = { arbitrary: needs({ forgery: 0.6, windowMs: 1_000 }) };
 

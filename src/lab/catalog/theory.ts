@@ -8,11 +8,14 @@ import { theoryExceptions, type WantedRun, type Weakening } from "./theory-excep
 export interface Expectation {
   readonly expected: "holds" | "violated" | "no claim";
   readonly reason?: string;
-  /** Absent if no stored run is due: the violation isn't expected, or only an endless run can show it. */
+  /** Requirements for the stored run. Absent if no violation is expected, or if only an endless run can show it. */
   readonly run?: WantedRun;
 }
 
-/** What is known without theory: for a user's scenario, or one with other settings. */
+/**
+ * The expectation that follows from the claimed models alone. It is used for a user's scenario, and for a scenario with
+ * changed settings.
+ */
 export const expectationByClaim = (claim: Claim, model: SystemModel): Expectation => ({
   expected: isClaimed(claim, model) ? "holds" : "no claim",
 });
@@ -49,7 +52,10 @@ const whyUnaffected = (prepared: Prepared, weakening: Weakening): string | undef
   return weakening === "crash-recovery" && !recovers ? "No process restarts in this scenario." : undefined;
 };
 
-/** The run is an adversary's endless schedule, which the scenario in `adversaryIn` shows. */
+/**
+ * This violation has no stored run. It takes an adversary's endless schedule, which the scenario named in `adversaryIn`
+ * shows.
+ */
 const flp: Expectation = {
   expected: "violated",
   reason: "Without a bound on delays, some schedule prevents consensus forever (FLP).",

@@ -1,6 +1,6 @@
 import type { Chapter } from "./concept.ts";
 
-/** One message for all, and in which order. */
+/** The chapter on sending a message to all processes, and on the order of delivery. */
 export const broadcast: Chapter = {
   title: "Broadcast",
   concepts: [

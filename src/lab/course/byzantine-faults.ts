@@ -1,6 +1,6 @@
 import type { Chapter } from "./concept.ts";
 
-/** Processes that lie. */
+/** The chapter on processes that lie. */
 export const byzantineFaults: Chapter = {
   title: "Byzantine faults",
   concepts: [

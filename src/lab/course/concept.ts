@@ -1,14 +1,14 @@
-/** A concept of a course on distributed systems, and what shows it. */
+/** A concept of a course on distributed systems, and the scenarios that demonstrate it. */
 export interface Concept {
-  /** As lecture notes call it. */
+  /** The name that lecture notes use. */
   readonly name: string;
-  /** In a few plain words. */
+  /** An explanation in a few plain words. */
   readonly text: string;
   /** Ids of the scenarios that show it. */
   readonly scenarios?: readonly string[];
-  /** Ids of scenarios that belong to another concept and show this one too. */
+  /** Ids of scenarios that belong to another concept, but show this concept too. */
   readonly alsoIn?: readonly string[];
-  /** What shows it best, without `npx quorate`; `run` with the first scenario when absent. */
+  /** The command that shows the concept best, without `npx quorate`. Default: `run` with the first scenario. */
   readonly command?: string;
   /** The id of the property that the command shows to be violated. Absent: all properties hold. */
   readonly violates?: string;

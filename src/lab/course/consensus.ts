@@ -1,6 +1,6 @@
 import type { Chapter } from "./concept.ts";
 
-/** How processes that crash agree. */
+/** The chapter on reaching agreement although processes crash. */
 export const consensus: Chapter = {
   title: "Consensus",
   concepts: [

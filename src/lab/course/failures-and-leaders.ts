@@ -1,6 +1,6 @@
 import type { Chapter } from "./concept.ts";
 
-/** Who has crashed, who leads, and who may enter. */
+/** The chapter on failure detection, leader election and mutual exclusion. */
 export const failuresAndLeaders: Chapter = {
   title: "Failure detection, leader election and mutual exclusion",
   concepts: [

@@ -41,17 +41,26 @@ const inCourseOrder = (some: readonly AnyScenario[]): readonly AnyScenario[] => 
 };
 
 const weights = { name: 1, keyword: 0.85, id: 0.7, subtitle: 0.5, description: 0.3 } as const;
-/** A concept's first scenario introduces it. The others go on from there, or belong to another concept. */
+/**
+ * Scales the weight of a concept's texts for all its scenarios but the first. The first scenario introduces the
+ * concept, whereas the others build on it or belong to another concept.
+ */
 const laterShare = 0.85;
-/** The course doesn't name the variants of a scenario, which repeat its title. */
+/**
+ * Scales the weight of scenarios that the course doesn't list. They are variants, and repeat the title of a listed
+ * scenario.
+ */
 const variantShare = 0.5;
-/** A lesson covers only a part of its scenario, which several lessons may share. */
+/**
+ * Scales the weight of a scenario's texts for its lessons. A lesson covers only part of its scenario, and several
+ * lessons may share a scenario.
+ */
 const scenarioShare = 0.6;
 
 const scaled = (texts: readonly WeightedText[], share: number): readonly WeightedText[] =>
   texts.map(([text, weight]) => [text, weight * share]);
 
-/** Most titles are a name, a colon, and what the protocol does. */
+/** Splits a title into a name and a subtitle. Most titles are a name, a colon, and what the protocol does. */
 const titleTexts = (title: string): readonly WeightedText[] =>
   title.split(": ").map((part, at) => [part, at === 0 ? weights.name : weights.subtitle]);
 
@@ -91,7 +100,7 @@ const entries = (): readonly SearchEntry<Hit>[] => [
     .map((concept): SearchEntry<Hit> => ({ item: { kind: "concept", concept }, texts: conceptTexts(concept) })),
 ];
 
-/** Built by the first search. */
+/** The search index, built on first use. */
 let search: RankedSearch<Hit> | undefined;
 
 /** The scenarios of a folder: `clocks`, `raft/course`. */

@@ -1,6 +1,6 @@
 import type { Chapter } from "./concept.ts";
 
-/** What can go wrong between two processes, and what they can do about it. */
+/** The chapter on what can go wrong between two processes, and what they can do about it. */
 export const modelsAndLinks: Chapter = {
   title: "System models, links and remote procedure calls",
   concepts: [

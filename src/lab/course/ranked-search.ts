@@ -29,7 +29,10 @@ interface WeightedTerm extends Term {
 }
 
 const fillerWeight = 0.1;
-/** Further fields with a word add this share of their weight, so that they decide between entries of the same name. */
+/**
+ * If several fields contain a word, the best field counts fully and the next two add this share of their weight. That
+ * breaks ties between entries with the same name.
+ */
 const repeatShare = 0.1;
 /** A match is listed if it has this share of the best score. */
 const shareOfBestMin = 0.55;
@@ -45,7 +48,7 @@ const likenessIn = ({ words }: Field, { meanings }: Term): number =>
 const shareOf = (terms: readonly WeightedTerm[], match: (term: Term) => number): number =>
   sum(terms.map((term) => term.weight * match(term))) / sum(terms.map(({ weight }) => weight));
 
-/** How nearly the query is this field: it has all of the field's words, and no others. */
+/** How closely a query equals a field, from 0 to 1. It is 1 if the query has all of the field's words and no others. */
 const sameness = (field: Field, terms: readonly WeightedTerm[]): number => {
   const sizeOf = (word: string): number => (isFiller(word) ? fillerWeight : 1);
   const asked = field.words.filter((word) => terms.some(({ meanings }) => meanings.has(word)));
@@ -90,13 +93,16 @@ export class RankedSearch<Item> {
       .filter(({ fields }) => isAbout(fields))
       .map(({ item, fields }) => ({ item, score: scoreOf(fields, terms) }))
       .toSorted((a, b) => b.score - a.score);
-    // The more of a query is unknown, the likelier it is about something else.
+    // The more words of a query are unknown, the more likely the query is off topic, so a match needs a higher score.
     const knownShare = 1 - unknownWords.length / Math.max(1, topical.length);
     const needed = Math.max(scoreMin / knownShare, shareOfBestMin * (scored[0]?.score ?? 0));
     return { items: scored.filter(({ score }) => score >= needed).map(({ item }) => item), unknownWords };
   }
 
-  /** Inverse document frequency, scaled by the best field with the word: a word that names nothing counts little. */
+  /**
+   * Weights a term by inverse document frequency, times the weight of the best field that contains it. So a word that
+   * occurs only in descriptions counts little.
+   */
   #weighted(term: Term): WeightedTerm {
     if (term.isFiller) return { ...term, weight: fillerWeight };
     const matches = this.#entries

@@ -1,6 +1,6 @@
 import type { Chapter } from "./concept.ts";
 
-/** Several copies that behave like one. */
+/** The chapter on making several copies of data behave like one. */
 export const replication: Chapter = {
   title: "Registers, quorums and replication",
   concepts: [

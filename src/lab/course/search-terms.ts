@@ -4,7 +4,7 @@ import { isFiller, plainWords, stemOf, typosIn, wordsOf } from "./search-words.t
 export interface Vocabulary {
   /** Each word with its stem. */
   readonly stems: ReadonlyMap<string, string>;
-  /** Neighbouring words, by their letters without spaces: `splitbrain`. */
+  /** Sequences of adjacent words, keyed by their spelling without spaces, such as `splitbrain`. */
   readonly phrases: ReadonlyMap<string, readonly string[]>;
 }
 
@@ -23,7 +23,7 @@ const phraseWordsMax = 3;
 const prefixLengthMin = 3;
 const likeness = { same: 1, stem: 0.85, prefix: 0.9, typo: 0.9 } as const;
 
-/** Whether two words are one that is known: `time out`, but not `a round`. */
+/** Whether two adjacent words join into a known word: true for `time out`, but not for `a round`. */
 const isCompound = (first: string, second: string | undefined, known: KnownWords): boolean =>
   second !== undefined && !isFiller(first) && known.has(first + second);
 
@@ -52,7 +52,7 @@ const nearestTo = (typed: string, candidates: Iterable<string>): readonly string
   return fewest === Infinity ? [] : near.filter(({ typos }) => typos === fewest).map(({ word }) => word);
 };
 
-/** A known word is taken as it is. Only an unknown one may be unfinished or misspelled. */
+/** The vocabulary words that a typed word may mean. Only an unknown word is treated as unfinished or misspelled. */
 const meaningsOf = (word: string, isLast: boolean, { stems }: Vocabulary): ReadonlyMap<string, number> => {
   const meanings = new Map<string, number>();
   const add = (meant: string, share: number): void => {

@@ -10,7 +10,7 @@ export const plainWords = (text: string): string =>
     .replaceAll(/[^\p{L}\p{N}+]+/gu, " ")
     .trim();
 
-/** Words that occur in a question about any topic. They break ties, and never make a result alone. */
+/** Words that occur in questions about any topic. They break ties, but a match on these words alone is not a result. */
 const fillers: ReadonlySet<string> = new Set(
   `a about algorithm an and are as at be between by can chapter computing concept course define definition demo diagram
   difference distributed do doe example exam explain explained explanation for from how i in intro introduction is it
@@ -38,7 +38,7 @@ export const wordsOf = (text: string): readonly string[] =>
     .filter((word) => word !== "")
     .map(spellingOf);
 
-/** What `detector` and `detection` have in common. */
+/** The stem of a word, which is the same for `detector` and `detection`, for example. */
 export const stemOf = (word: string): string =>
   word.replace(/(?<=.{4})(?:ability|able|ation|ated?|enc[ey]|ent|anc[ey]|ant|ion|ing|ity|ous|ed|or|ly|e|y)$/, "");
 
@@ -50,11 +50,11 @@ const isSwapped = (typed: string, word: string): boolean => {
   return at >= 0 && typed.slice(0, at) + typed[at + 1] + typed[at] + typed.slice(at + 2) === word;
 };
 
-/** The number of typos that turn a word into the typed one, or undefined if it is another word. */
+/** The number of typos that turn `word` into `typed`, or undefined if the two differ too much to be the same word. */
 export const typosIn = (typed: string, word: string): number | undefined => {
   if (Math.abs(typed.length - word.length) > typosMax(typed)) return undefined;
   if (typed.length > 2 && isSwapped(typed, word)) return 1;
-  // A short word with another first letter is another word: `rust`, `trust`.
+  // In a short word, a different first letter is not a typo: `rust` does not mean `trust`.
   if (typed.length < 6 && typed[0] !== word[0]) return undefined;
   const typos = editDistance(typed, word);
   return typos <= typosMax(typed) ? typos : undefined;

@@ -6,11 +6,11 @@ import { findScenario } from "../index.ts";
 
 /** A lesson with the code that it runs. It is plain data. */
 export interface ShownLesson extends PerformedLesson {
-  /** The text of each file that has one of its handlers. */
+  /** The text of each source file that contains one of the lesson's handlers. */
   readonly sources: { readonly [file: string]: string };
   /** The lines that each of its bugs changes, by scenario and bug. */
   readonly changes: { readonly [bug: string]: readonly ChangedRule[] };
-  /** The ids of its scenarios that the lab has. */
+  /** The ids of the lesson's scenarios that are also in the lab. */
   readonly labScenarios: readonly string[];
 }
 
@@ -37,11 +37,14 @@ export const showLesson = (lesson: Lesson, sourceOf: (file: string) => string): 
   };
 };
 
-/** The step with this index, which is a game, after the student's choices. */
+/** The frame of the game in step `index`, after the student's choices. */
 export const showGame = (lesson: Lesson, index: number, chosen: readonly string[]): Frame =>
   performGame(lesson, rulesOf, index, chosen);
 
-/** A lecturer's lesson. The page runs none of its code, so it comes with every position of its games. */
+/**
+ * A custom lesson that a lecturer wrote. The studio page runs none of the lesson's code, so every position of its games
+ * is computed in advance.
+ */
 export interface OwnLesson extends ShownLesson {
   readonly positions: readonly { readonly index: number; readonly frame: Frame }[];
 }

@@ -1,6 +1,6 @@
 import type { Chapter } from "./concept.ts";
 
-/** What clocks tell, and what they do not. */
+/** The chapter on clocks, and on what they can and cannot tell about the order of events. */
 export const timeAndClocks: Chapter = {
   title: "Time, clocks and causality",
   concepts: [

@@ -1,6 +1,6 @@
 import type { Chapter } from "./concept.ts";
 
-/** What clients may rely on. */
+/** The chapter on the guarantees that clients may rely on. */
 export const transactions: Chapter = {
   title: "Transactions, consistency and membership",
   concepts: [

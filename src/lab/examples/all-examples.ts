@@ -29,7 +29,7 @@ import { raftServiceExamples } from "../../verification/raft/examples.ts";
 import { replicatedServiceExamples } from "../../verification/replication/examples.ts";
 import { storeExamples } from "../../verification/store/examples.ts";
 
-/** The first view of the scenarios that have no story. */
+/** The example run that is shown first for each scenario that has no story. */
 export const timedExamples: TimedExamples = {
   ...modelsExamples,
   ...networkExamples,

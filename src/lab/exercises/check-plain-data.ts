@@ -5,8 +5,8 @@ type Cell = { readonly value?: unknown; readonly first: number; readonly end: nu
 const latestOf = (log: Cell): unknown => (log.end > log.first ? log.at(log.end - 1) : null);
 
 /**
- * Throws if a handler has received or stored a value that is not plain data. Random runs would not notice, so a hand-in
- * would fail only in a later stage, and without a counterexample.
+ * Throws if a handler has received or stored a value that is not plain data. Random runs would not notice such a value.
+ * Without this check, the hand-in would fail only in a later stage, and without a counterexample.
  */
 export const checkPlainData = ({ disk = {} }: ErasedModule, [s, io, ...args]: readonly unknown[]): void => {
   // Of a module's functions, only `init` has no `io`.

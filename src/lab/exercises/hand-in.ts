@@ -8,7 +8,10 @@ export interface HandInExports {
   readonly [name: string]: unknown;
 }
 
-/** The name in `export const exercise = "…"`. It is read from the text, because a hand-in is loaded in its own way. */
+/**
+ * The name in `export const exercise = "…"`. It is read from the source text, because a hand-in needs a special loader,
+ * and so must be recognized before it is loaded.
+ */
 export const declaredExercise = (source: string): string | undefined =>
   /^\s*export\s+const\s+exercise\s*(?::[^=\n]+)?=\s*["'`]([^"'`\n]*)["'`]/m.exec(source)?.[1];
 
@@ -26,7 +29,7 @@ const withoutFaults = (setup: Setup): Setup => ({
   dials: { ...setup.dials, loss: 0, duplication: 0, knobs: "as set" },
 });
 
-/** With known delays, a sensible timeout causes no retransmission. */
+/** Keeps delays short and bounded, so that a solution with a sensible timeout never retransmits. */
 const withShortDelays = (setup: Setup): Setup => ({
   ...setup,
   dials: { ...setup.dials, delays: "uniform", delayMsMin: 1, delayMsMax: 10 },

@@ -20,7 +20,7 @@ export const toolNames: readonly string[] = Object.keys(toolkit);
 
 export const importRule: string = `a hand-in is one file, and imports only types and ${toolNames.join(", ")} from "quorate"`;
 
-/** Frozen copies, which can't hold data. */
+/** Frozen wrappers of the toolkit's functions, so that a hand-in can't store data on them. */
 const tools: { readonly [name: string | symbol]: unknown } = Object.freeze(
   Object.fromEntries(
     Object.entries(toolkit).map(([name, tool]) => [
@@ -32,7 +32,7 @@ const tools: { readonly [name: string | symbol]: unknown } = Object.freeze(
 
 const library = new Proxy(tools, {
   get: (_, name) => {
-    // The compiler asks for this one in `import * as`.
+    // The code that the compiler emits for `import * as` reads `__esModule`.
     if (Object.hasOwn(tools, name) || name === "__esModule") return tools[name];
     throw new Error(`it uses "${String(name)}" of quorate, but ${importRule}`);
   },

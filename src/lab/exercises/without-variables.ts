@@ -34,12 +34,12 @@ const forwardingModule = (first: ErasedModule, again: () => ErasedModule, rethro
 });
 
 /**
- * The stack that `create` returns, but each call of a handler goes to a newly created one. In a simulation, a variable
- * outside the state would be shared by all processes and survive their crashes. Here it never keeps a value.
- * `rethrown` may improve an error of a handler.
+ * Returns a stack like the one from `create`, except that every call of a handler goes to a newly created stack. So a
+ * variable outside the module's state never keeps a value. In a simulation, such a variable would otherwise be shared
+ * by all processes and survive their crashes. `rethrown` may replace a handler's error with a clearer one.
  */
 export const withoutVariables = (create: () => AnyBound, rethrown: Rethrown = (thrown) => thrown): AnyBound => {
-  // A stack that is used twice keeps its identity, on which `shared` depends.
+  // A stack that is used twice gets only one copy, because `shared` recognizes a stack by its identity.
   const copies = new Map<Blueprint, Blueprint>();
   const copyOf = (first: Blueprint, again: () => Blueprint): Blueprint => {
     if (!copies.has(first)) copies.set(first, newCopy(first, again));

@@ -10,7 +10,10 @@ interface Epidemic extends LockStepGroup {
   /** Messages that an infected process pushes in all, on average. */
   readonly pushes: number;
   readonly pushesPerRound: number;
-  /** The share that spreads in the next round, from the shares that spread and that were infected in this one. */
+  /**
+   * The share of processes that spread the message in the next round, given the shares that spread it and that were
+   * newly infected in this round.
+   */
   readonly spreadingNext: (spreading: number, infected: number) => number;
 }
 

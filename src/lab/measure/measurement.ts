@@ -7,11 +7,11 @@ export interface Column {
   readonly format?: "share" | "probability";
   /** The character that plots this column against the first one. Later columns cover earlier ones. */
   readonly mark?: string;
-  /** Draws a bar for each number, behind the last column. */
+  /** Draws a bar for each number of this column, to the right of the table's last column. */
   readonly hasBars?: boolean;
 }
 
-/** Numbers with their conditions. */
+/** The result of a measurement: a table of numbers, and a note on how they were obtained. */
 export interface MeasuredTable {
   readonly title: string;
   readonly columns: readonly Column[];
@@ -31,6 +31,6 @@ export interface Measurement<D extends ParameterDefinitions = ParameterDefinitio
   measure(parameters: ParameterValues<D>, afterRun?: () => void): readonly MeasuredTable[];
 }
 
-/** States a measurement with the types of its parameters inferred. */
+/** Defines a measurement, and infers the types of its parameters. */
 export const measurement = <const D extends ParameterDefinitions>(definition: Measurement<D>): Measurement =>
   definition as unknown as Measurement;

@@ -6,7 +6,7 @@ import { type MeasuredTable, type Measurement, measurement } from "./measurement
 const causes = troubles.filter((trouble) => trouble !== "none");
 const [server, client] = [0, 1];
 
-/** The events after the first call, which succeeds in every run. */
+/** Runs the scenario with the given trouble, and returns the events after the first call, which always succeeds. */
 const runWith = (trouble: string): readonly TraceEvent[] => {
   const set = { trouble, loss: 0, duplication: 0, delayMsMin: 5, delayMsMax: 5, syncMsMin: 1, syncMsMax: 1 };
   const prepared = prepare(noReplyScenario, set, { network: "fair-loss" });
