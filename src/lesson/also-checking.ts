@@ -1,7 +1,7 @@
 import type { AnyProperty } from "../check/index.ts";
 import type { AnyScenario } from "../simulate/index.ts";
 
-/** The same protocol, also held to properties that it does not promise. */
+/** A copy of a scenario that also checks properties which its protocol does not promise. */
 export const alsoChecking = (scenario: AnyScenario, ...properties: readonly AnyProperty[]): AnyScenario => ({
   ...scenario,
   setup: (...settings) => {

@@ -1,8 +1,8 @@
 const indentOf = (line: string): number => line.length - line.trimStart().length;
 
 /**
- * The lines of the block whose first line contains `anchor`, counted from 0. The block ends at its closing bracket, or is
- * one line. Undefined unless exactly one line has the anchor.
+ * The range of lines, counted from 0, of the block of code whose first line contains `anchor`. The block ends at its
+ * closing bracket; if it opens no bracket, it is a single line. Undefined unless exactly one line contains the anchor.
  */
 export const blockAt = (
   lines: readonly string[],

@@ -1,8 +1,10 @@
-/* Questions about events that several lessons ask. */
+/*
+ * Predicates on events that several lessons use.
+ */
 import type { NodeId, TraceEvent } from "../model/index.ts";
 import { fits, type MessagePattern } from "./moves.ts";
 
-/** Whether an event is the arrival of a message that fits. */
+/** Whether an event is the arrival of a message that matches the pattern. */
 export const isArrivalOf =
   (pattern: MessagePattern) =>
   ({ kind, data }: TraceEvent): boolean =>
@@ -11,6 +13,9 @@ export const isArrivalOf =
 export const isTraitor = (node: NodeId | undefined, events: readonly TraceEvent[]): boolean =>
   events.some((event) => event.name === "byzantine begin" && event.node === node);
 
-/** Whether the event after these belongs to a restart, in which a process reads its log before any message arrives. */
+/**
+ * Whether the event that follows `before` is part of a restart, in which a process reads its log before any message
+ * arrives.
+ */
 export const isReplay = (before: readonly TraceEvent[]): boolean =>
   before.findLast(({ kind }) => kind === "deliver" || kind === "recover")?.kind === "recover";

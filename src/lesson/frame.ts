@@ -26,7 +26,7 @@ export interface Point extends Marked {
   readonly isAtFault: boolean;
 }
 
-/** Rows of a figure. Without `toRow`, they reach the present. */
+/** A range of rows in a figure. Without `toRow`, the range extends to the latest row. */
 interface Rows {
   readonly fromRow: number;
   readonly toRow: number | undefined;
@@ -57,7 +57,7 @@ export interface Figure {
   readonly times: readonly { readonly row: number; readonly text: string }[];
 }
 
-/** Where a student is in a game. */
+/** A student's position in a game. */
 export type Play = {
   readonly chosen: readonly string[];
   readonly solution: readonly string[];

@@ -1,4 +1,6 @@
-/* Finds the steps of the simulator that the inputs of a move mean. */
+/*
+ * Translates the inputs of a move into steps of the simulator.
+ */
 import { describe, equal, type Message, type NodeId } from "../model/index.ts";
 import { type Fault, microseconds, type SavedStep, UsageError } from "../simulate/index.ts";
 import { fits, type Input, type Messages } from "./moves.ts";
@@ -21,7 +23,7 @@ const matcherOf = ({ from, to, message, ...rest }: Messages, run: ScriptedRun): 
     step.step === "receive" && isAmong(step.from, from) && isAmong(step.process, to) && fits(message, step.message);
 };
 
-/** The messages on their way that fit, oldest first. */
+/** The messages in transit that match, oldest first. */
 export const onTheirWay = (
   messages: Messages,
   run: ScriptedRun,
@@ -30,7 +32,7 @@ export const onTheirWay = (
   return run.pending.flatMap(({ item, step }) => (item.kind === "message" && matches(step) ? { item, step } : []));
 };
 
-/** The error for a move that names no message that exists. */
+/** The error for a move that matches no existing message. */
 export const noSuchMessage = ({ from = "anyone", to = "anyone", message }: Messages, run: ScriptedRun): UsageError => {
   const pattern = message === undefined || typeof message === "function" ? "" : ` ${describe(message, 80)}`;
   const others = run.pending.flatMap(({ step }) =>

@@ -1,4 +1,6 @@
-/* The checker decides. A lesson only says what it expects, and fails if it is wrong. */
+/*
+ * Verdicts come from the checker. A lesson only states which verdict it expects, and fails if the checker disagrees.
+ */
 import type { NodeId } from "../model/index.ts";
 import { UsageError } from "../simulate/index.ts";
 import type { LessonProperty, LessonStep, Verdict } from "./lesson.ts";
@@ -33,7 +35,10 @@ const aroundCrashes = ({ prepared, run: { script, snapshot } }: Progress): reado
   });
 };
 
-/** A crash can cancel an obligation without meeting it. Undefined if the property may hold only for that reason. */
+/**
+ * The verdict on a liveness property. A crash can cancel an obligation without meeting it, so the result is undefined
+ * if the property may hold only because of a crash.
+ */
 const livenessVerdict = ({ id, name }: LessonProperty, progress: Progress): Verdict | undefined => {
   const { prepared, run } = progress;
   const pending: Verdict = { outcome: "pending", sentence: `The checker is still waiting for “${name}”.` };
@@ -49,7 +54,7 @@ const livenessVerdict = ({ id, name }: LessonProperty, progress: Progress): Verd
   const isAboutCrashes = crashes.some(({ before, after }) => casesIn(after, id) > casesIn(before, id));
   if (!isAboutCrashes && isPendingIn(run, id, [...run.snapshot.names.keys()]))
     return prepared.model.nodes === "crash-recovery" ? pending : undefined;
-  // A wait that goes on after the restart was only suspended.
+  // If the obligation is pending again after the restart, the crash only suspended it and did not cancel it.
   const isCancelled = crashes.some(
     ({ before, after, restarted = after }) =>
       isPendingIn(before, id) && !isPendingIn(after, id) && !isPendingIn(restarted, id),
@@ -80,7 +85,10 @@ export const verdictOf = (property: LessonProperty, progress: Progress): Verdict
   return { outcome: "holds", sentence: `In this run the checker found no violation of “${name}”.` };
 };
 
-/** Only a broken run may violate other properties on the way to the lesson's. */
+/**
+ * Throws if the run violates any property. Only a deliberately broken run may violate other properties before it
+ * violates the lesson's property.
+ */
 export const refuseViolations = ({ run }: Progress): void => {
   const [first] = run.result.violations;
   if (first !== undefined) throw new UsageError(`the run violates ${first.property}: ${first.clause}`);

@@ -9,14 +9,17 @@ export interface Labeller {
   event(event: TraceEvent): EventLabel | null;
 }
 
-/** No picture may hide that a process has crashed, restarted, joined or left. */
+/** The label of a crash, restart, join or leave. A lesson's picture cannot hide these events. */
 const lifeLabel = ({ kind, name, at }: TraceEvent): EventLabel | null => {
   if (kind === "crash") return { text: name === "leaves" ? "leaves" : "crashes", tone: "plain", stamp: "✕" };
   if (kind === "recover") return { text: "restarts", tone: "plain" };
   return kind === "boot" && at > 0 ? { text: "starts", tone: "plain" } : null;
 };
 
-/** Where the picture has no labels, those of the scenario's diagrams are used. */
+/**
+ * Labels a run as the lesson's picture says. Where the picture defines no labels, those of the scenario's diagrams are
+ * used.
+ */
 export const labellerOf = (picture: Picture, trace: Trace): Labeller => {
   const { header, events } = trace;
   const view = viewOf(trace);

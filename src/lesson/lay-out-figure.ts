@@ -56,7 +56,10 @@ class FigureBuilder {
       this.#end(id, Math.max(row, this.#sent.get(id)!.sentRow + 1), "lost", isCurrent);
   }
 
-  /** A message that is sent in a summary is drawn only if it outlasts it. Returns the row of the summary. */
+  /**
+   * Adds a summary and returns its row. A message sent during the summary is drawn only if it is still in transit when
+   * the summary ends.
+   */
   addSummary(text: string, events: readonly TraceEvent[], lost: readonly EventId[]): number {
     const row = this.rows++;
     for (const event of events) {
@@ -68,7 +71,7 @@ class FigureBuilder {
     return row;
   }
 
-  /** A message that is on its way reaches down to the present. */
+  /** Extends the arrows of the messages that are still in transit down to the latest row. */
   endPending(): void {
     const last = this.rows - 1;
     const pending = [...this.#inTransit].map((id) => ({ id, ...this.#sent.get(id)! }));
@@ -80,7 +83,10 @@ class FigureBuilder {
     }
   }
 
-  /** Rows to scale are fractions. The first row, and the first after a summary, is simply the next one. */
+  /**
+   * The fractional row of a time, if time is drawn to scale. Undefined for the first row and for the first row after a
+   * summary, which simply take the next free row.
+   */
   #rowToScale(ms: number): number | undefined {
     const last = this.times.at(-1);
     if (this.#msPerRow === undefined || last === undefined || (this.summaries.at(-1)?.row ?? -1) > last.row)
@@ -118,7 +124,7 @@ class FigureBuilder {
     this.#use(row);
   }
 
-  /** Returns whether the message is drawn. One that stays on its lane is not. */
+  /** Returns whether the message is drawn. A message that starts and ends on the same lane is not. */
   #send(event: TraceEvent, sentRow: number, isCurrent: boolean): boolean {
     const label = this.#labeller.message(event);
     if (label === null) return false;
@@ -178,7 +184,10 @@ const cutsOf = (moments: readonly Moment[]): readonly Cut[] => {
   });
 };
 
-/** The events of each move. The drop of a lost message counts for the move that lost it, and not for its send. */
+/**
+ * The events of each move. The drop of a lost message belongs to the move that lost the message, not to the move that
+ * sent it.
+ */
 export const eventsByMove = ({ run: { snapshot }, made }: Progress): readonly (readonly TraceEvent[])[] => {
   const sends = sendsOf(snapshot);
   const lost = new Set(made.flatMap((move) => move.lost.map((at) => sends[at]!.id)));

@@ -1,6 +1,6 @@
 /*
- * A lesson is a script for a real protocol, with words. It says what happens next, and how to name messages and state.
- * Everything in its pictures comes from the run.
+ * A lesson is a script for a real protocol, with captions. It says what happens next, and how to name messages and
+ * state. Everything in its pictures comes from the run.
  */
 import type { Parameters } from "../check/index.ts";
 import type { Edit, SystemModel, TraceEvent } from "../model/index.ts";
@@ -46,7 +46,7 @@ export interface Game {
   /** What the page says at the end. */
   readonly won: string;
   readonly lost: string;
-  /** The options of one way to win. */
+  /** The texts of the options to choose for one way to win. */
   readonly solution: readonly string[];
   /** Calls a checker on the choices themselves. Default: the verdict on the run. */
   judge?(snapshot: Snapshot, chosen: readonly string[]): Verdict;
@@ -54,7 +54,7 @@ export interface Game {
   views?(snapshot: Snapshot, chosen: readonly string[]): readonly StateView[];
 }
 
-/** One picture with its words. */
+/** One step of a lesson: a picture with its caption. */
 export interface LessonStep {
   readonly part: LessonPart;
   readonly title: string;
@@ -67,7 +67,7 @@ export interface LessonStep {
   /** The name of the handler that the step is about. It must run in this step. */
   readonly handler?: string;
   readonly question?: Question;
-  /** It starts after the moves. Only the last step of a run may have one. */
+  /** A game that starts after the step's moves. Only the last step of a run may have a game. */
   readonly game?: Game;
   /**
    * What the checker must say after this step. The page then shows it. A liveness property is `pending` while it has
@@ -78,7 +78,10 @@ export interface LessonStep {
   readonly property?: LessonProperty;
 }
 
-/** One run from the start. Omitted fields are those of the lesson; another scenario starts from its own defaults. */
+/**
+ * One run from the start. Omitted fields take the lesson's values, but a run with a different scenario takes that
+ * scenario's defaults.
+ */
 export interface LessonRun {
   /** The text of the button that starts it, such as "Break it: ignore the promises". The first run needs none. */
   readonly action?: string;
@@ -113,21 +116,27 @@ export interface EventLabel {
   /** A second line, such as a calculation. Captions name the event without it. */
   readonly detail?: string;
   readonly lane?: number;
-  /** Further dots in the same row, such as the readings of clocks on lanes of their own. */
+  /** Further dots in the same row, such as the readings of clocks that have their own lanes. */
   readonly beside?: readonly Omit<EventLabel, "beside">[];
 }
 
-/** How a lesson draws its runs. Without a part, it uses the labels and views of the scenario. */
+/** How a lesson draws its runs. Omitted fields default to the labels and views of the scenario. */
 export interface Picture {
   /** Default: the names of the processes. */
   readonly lanes?: readonly string[];
   /** How to read the labels, and what is not drawn. */
   readonly legend?: string;
-  /** Null leaves the message out. `before` are the earlier events of the run. */
+  /** Labels a message, or returns null to leave it out. `before` holds the earlier events of the run. */
   message?(send: TraceEvent, before: readonly TraceEvent[]): MessageLabel | null;
-  /** Null leaves the event out, unless a process starts or stops with it. `after` ends with the step that is drawn. */
+  /**
+   * Labels an event, or returns null to leave it out. An event that starts or stops a process is drawn anyway. `after`
+   * holds the later events, up to the end of the step that is drawn.
+   */
   event?(event: TraceEvent, before: readonly TraceEvent[], after: readonly TraceEvent[]): EventLabel | null;
-  /** What a lane is at some moment, such as the leader. It stands under the lane's name, and its tone colours the lane. */
+  /**
+   * The role of a lane at some moment, such as leader. It is shown under the lane's name, and its tone colours the
+   * lane.
+   */
   role?(lane: number, snapshot: Snapshot): Cell | null;
   /** Writes the virtual time beside each row. */
   time?(ms: number): string;
@@ -141,15 +150,18 @@ export interface Picture {
 
 /** A block of the protocol's source, and the events that run it. */
 export interface Handler {
-  /** From the lesson file's folder. In the course: from the root of the repository. */
+  /**
+   * The path from the folder of the lesson file. For the lessons of the course, the path from the root of the
+   * repository.
+   */
   readonly file: string;
-  /** A text that stands in the block's first line, and in no other line of the file. */
+  /** A text that occurs in the block's first line, and in no other line of the file. */
   readonly anchor: string;
   /** Whether this event runs the block. */
   handles(event: TraceEvent): boolean;
 }
 
-/** A topic as a series of scripted runs with words. */
+/** A topic, taught as a series of scripted runs with captions. */
 export interface Lesson {
   /** Its name in links and commands, such as `paxos`. */
   readonly id: string;

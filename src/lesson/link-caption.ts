@@ -11,7 +11,10 @@ const namesOf = (mark: Mark): readonly string[] => {
   return mark.fate === "lost" ? [`lost ${mark.text}`] : [mark.text, `delayed ${mark.text}`];
 };
 
-/** A message of an earlier step that is still on its way is a part of this step too. */
+/**
+ * The marks with this name, in this step or in earlier steps. A message that is still in transit counts as part of this
+ * step, even if it was sent earlier.
+ */
 const marksNamed = (name: string, isEarlier: boolean, { arrows, points }: Figure): readonly Mark[] => {
   const isNow = (mark: Mark): boolean => mark.isCurrent || ("fate" in mark && mark.fate === "in transit");
   const marks = [...arrows, ...points].filter((mark) => isNow(mark) !== isEarlier);
@@ -37,7 +40,7 @@ export const linkCaption = (
     const marks = marksNamed(name, name !== part, figure);
     for (const mark of marks) named.add(mark);
     const tone = marks.some((mark) => "isAtFault" in mark && mark.isAtFault) ? "bad" : marks[0]!.tone;
-    // The fate is a word of the sentence, and not a part of the label.
+    // In a name such as `lost prepare(3)`, the first word is ordinary text. Only the label gets the event's tone.
     const { text: label } = marks[0]!;
     return [...(label === name ? [] : [{ text: name.slice(0, -label.length) }]), { text: label, tone }];
   });

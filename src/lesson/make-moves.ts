@@ -1,4 +1,6 @@
-/* Turns moves into a script, one after the other. The run so far says what each of them means. */
+/*
+ * Turns moves into a script, one move at a time, because the steps of a move depend on the run so far.
+ */
 import { thrownId } from "../check/properties/thrown-id.ts";
 import { describe, type Edit, type TraceEvent } from "../model/index.ts";
 import { type Prepared, type SavedStep, type Snapshot, UsageError } from "../simulate/index.ts";
@@ -11,7 +13,10 @@ import { runScript, type ScriptedRun } from "./run-script.ts";
 export interface MadeMove {
   readonly move: Move;
   readonly fromMs: number;
-  /** The messages that it lost, by their place among all sends. Event ids change when an earlier message is lost. */
+  /**
+   * The messages that the move lost, by their position among all sends. Event ids would not do, because they change
+   * when an earlier message is lost.
+   */
   readonly lost: readonly number[];
   readonly snapshot: Snapshot;
 }
@@ -36,7 +41,10 @@ const lastMsOf = ({ script }: ScriptedRun): number => script.steps.at(-1)?.ms ??
 
 export const sendsOf = ({ events }: Snapshot): readonly TraceEvent[] => events.filter(({ kind }) => kind === "send");
 
-/** Lets the processes flush their batches and writes. Most have none, and the run skips such steps. */
+/**
+ * Steps that let each process flush its batches and writes. If a process has nothing to flush, as most do, the run
+ * skips its steps.
+ */
 const housekeeping = (processes: readonly string[], ms: number): readonly SavedStep[] =>
   processes.flatMap((process): readonly SavedStep[] => [
     { ms, step: "settle", process },
@@ -54,7 +62,7 @@ const extended = (
     steps: [...taken, ...steps, ...housekeeping(snapshot.names, ms + syncMs)],
     decisions: [...script.decisions, ...decisions],
   });
-  // A later move would fail for lack of a message, and hide the cause.
+  // Report a handler's exception at once. Otherwise a later move would fail for lack of a message, and hide the cause.
   const thrown = run.result.violations.find(({ property }) => property === thrownId);
   if (thrown !== undefined) throw new UsageError(`the run fails (${thrown.property}): ${thrown.clause}`);
   const skipped = steps.find((step) => !run.taken.includes(step));
@@ -146,7 +154,7 @@ const refuseLateMessages = ({ model, dials }: Prepared, { pending, snapshot }: S
       );
 };
 
-/** Nor may a timer be late there, by more than a message may. */
+/** In the synchronous model, a timer must not fire later than its due time plus the longest message delay. */
 const refuseLateTimers = ({ model, dials }: Prepared, { timers, names }: Snapshot, { nowMs, isUp }: Snapshot): void => {
   const late = timers.find(({ node, dueAtMs }) => isUp(node) && nowMs - dueAtMs > dials.delayMsMax);
   if (model.timing === "synchronous" && late !== undefined)
@@ -167,7 +175,8 @@ export const makeMoves = (start: Progress, moves: readonly Move[]): Progress =>
     if (move.kind === "drain") throw new UsageError("`drains` has no row of its own: put it inside a summary");
     const { run, lost } = effectOf(prepared, before, move);
     refuseLateMessages(prepared, run);
-    // A summary's own moves may have fired the timers in time.
+    // For a summary, check only the timers that are still set at its end, because its own moves may have fired the
+    // others in time.
     refuseLateTimers(prepared, (move.kind === "summary" ? run : before).snapshot, run.snapshot);
     return { prepared, run, made: [...made, { move, fromMs: nextMsOf(before), lost, snapshot: run.snapshot }] };
   }, start);

@@ -4,7 +4,7 @@ import type { Fault } from "../simulate/index.ts";
 /** Fields that a message must have, at any depth; or a test of the message. */
 export type MessagePattern = unknown;
 
-/** Messages on their way. An omitted part matches all. */
+/** Selects messages in transit. An omitted field matches every message. */
 export interface Messages {
   readonly from?: string | readonly string[];
   readonly to?: string | readonly string[];
@@ -45,7 +45,7 @@ export const calls = (process: string, request: string, ...args: readonly unknow
 export const fires = (process: string, timer: string, ...args: readonly unknown[]): Move =>
   input({ kind: "timer", process, timer, args });
 
-/** The oldest message from one process to another arrives, or the oldest that fits the pattern. */
+/** Delivers the oldest message from one process to another, or the oldest that matches the pattern. */
 export const arrives = (from: string, to: string, message?: MessagePattern): Move =>
   input({ kind: "arrival", messages: { from, to, message }, which: "oldest" });
 
@@ -53,13 +53,16 @@ export const arrives = (from: string, to: string, message?: MessagePattern): Mov
 export const arrivesAgain = (from: string, to: string, message?: MessagePattern): Move =>
   input({ kind: "arrival", messages: { from, to, message }, which: "copy" });
 
-/** All messages that are on their way arrive, or all that fit. */
+/** Delivers all messages in transit, or all that match `messages`. */
 export const allArrive = (messages: Messages = {}): Move => input({ kind: "arrival", messages, which: "all" });
 
-/** Inside a summary: messages arrive, and so do those that they cause, until none that fits is left. */
+/**
+ * Delivers the matching messages, then the matching messages that these cause, and so on until none is left. Allowed
+ * only inside a summary.
+ */
 export const drains = (messages: Messages = {}): Move => ({ kind: "drain", messages });
 
-/** The network drops the messages that are on their way from one process to another, or those that fit. */
+/** Drops the messages in transit from one process to another, or only those that match the pattern. */
 export const loses = (from: string, to: string, message?: MessagePattern): Move => ({
   kind: "loss",
   messages: { from, to, message },
@@ -80,7 +83,7 @@ export const cutsOff = (...group: readonly string[]): Move => input({ kind: "par
 /** The oldest partition ends. */
 export const heals = (): Move => input({ kind: "heal" });
 
-/** Any other fault of the simulator, such as a pause or a leap second. It names a process by its id. */
+/** Injects any other fault of the simulator, such as a pause or a leap second. The fault names a process by its id. */
 export const injects = (fault: Timeless<Fault>, lastsMs?: number): Move => input({ kind: "fault", fault, lastsMs });
 
 /** Overrides random decisions of the run, such as the lies of a traitor. */
@@ -92,17 +95,22 @@ const inputsOf = (move: Move): readonly Input[] => {
   return move.inputs;
 };
 
-/** Several inputs in one row. Each must be possible before the first happens. */
+/** Several inputs in one row. Each of them must already be possible before the first one happens. */
 export const together = (...moves: readonly Move[]): Move => ({ kind: "inputs", inputs: moves.flatMap(inputsOf) });
 
-/** Inputs at a virtual time, in one row; or, without any, time passes. Other moves are a millisecond apart. */
+/**
+ * Makes the given inputs happen at a virtual time, in one row. Without inputs, it only lets time pass. Moves without
+ * `at` are a millisecond apart.
+ */
 export const at = (atMs: number, ...moves: readonly Move[]): Move => ({
   kind: "inputs",
   inputs: moves.flatMap(inputsOf),
   atMs,
 });
 
-/** Moves that the lesson is not about, or has shown before. */
+/**
+ * Runs moves, but draws them as one line of text. Use it for moves that the lesson is not about, or has shown before.
+ */
 export const summary = (text: string, ...moves: readonly Move[]): Move => ({ kind: "summary", text, moves });
 
 export const fits = (pattern: MessagePattern, message: unknown): boolean => {

@@ -58,7 +58,7 @@ const legendOf = ({ legend }: Picture, { arrows }: Frame["figure"]): string =>
     .flat()
     .join(" ");
 
-/** The picture and the verdict of a step know nothing of later steps. */
+/** Builds the frame of a step. Its picture and its verdict depend only on the run up to that step. */
 const frameOf = (stage: Stage, step: LessonStep, before: Progress, after: Progress): Frame => {
   const { lesson, run, picture, start } = stage;
   const isBroken = run.bug !== undefined || run.condition !== undefined;
@@ -69,7 +69,7 @@ const frameOf = (stage: Stage, step: LessonStep, before: Progress, after: Progre
   const events = eventsByMove(after).slice(step.moves.length === 0 ? 0 : firstMove);
   const boots = firstMove === 0 || step.moves.length === 0 ? start.run.snapshot.events : [];
   const { caption, figure } = linkCaption(step.caption, layOutFigure(picture, start.run.snapshot, after, firstMove));
-  // What a summary at the start of a run changes is not news.
+  // If a run starts with a summary, the views don't highlight what that summary changed.
   const opening = firstMove === 0 && after.made.length > 1 ? after.made[0] : undefined;
   return {
     part: step.part,
@@ -114,7 +114,7 @@ const gameFrameOf = (stage: Stage, step: LessonStep, before: Progress, chosen: r
   const viewsOf = ({ run: { snapshot } }: Progress, answers: readonly string[]): readonly StateView[] =>
     step.game!.views?.(snapshot, answers) ?? stage.views(snapshot);
   const latest = layOutFigure(picture, start.run.snapshot, last, previous.made.length);
-  // Any earlier choice may have decided the game, so they stay in view as far as there is room.
+  // Any earlier choice may have decided the game, so keep as many earlier choices in view as fit.
   const figure = {
     ...latest,
     firstRow: Math.min(latest.firstRow, Math.max(frame.figure.firstRow, latest.rows - gameRowsMax)),
@@ -142,7 +142,10 @@ const framesOf = (stage: Stage, chosen: readonly string[] = []): readonly Frame[
   );
 };
 
-/** Runs a lesson. Throws `UsageError` if a move is impossible, or if the words disagree with the run. */
+/**
+ * Runs a lesson. Throws `UsageError` if a move is impossible, or if a caption or an expected verdict disagrees with the
+ * run.
+ */
 export const performLesson = (lesson: Lesson, rulesOf: RulesOfBug): PerformedLesson => {
   validateLesson(lesson);
   const { id, number, title, problem, rule } = lesson;
@@ -150,7 +153,7 @@ export const performLesson = (lesson: Lesson, rulesOf: RulesOfBug): PerformedLes
   return { id, number, title, problem, rule, frames };
 };
 
-/** The step with this index, which must be a game, after the student's choices. */
+/** The frame of the game in step `index`, after the student's choices. That step must have a game. */
 export const performGame = (lesson: Lesson, rulesOf: RulesOfBug, index: number, chosen: readonly string[]): Frame => {
   const step = lesson.runs.flatMap(({ steps }) => steps)[index];
   const run = lesson.runs.find(({ steps }) => step?.game !== undefined && steps.at(-1) === step);

@@ -12,7 +12,7 @@ export interface PlayedGame {
   readonly previous: Progress;
   readonly last: Progress;
   readonly play: Play;
-  /** There is none until the game is over. */
+  /** Undefined until the game is over. */
   readonly verdict: Verdict | undefined;
 }
 

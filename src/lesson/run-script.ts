@@ -28,7 +28,8 @@ export const runScript = (prepared: Prepared, script: Script): ScriptedRun => {
     violations.flatMap(({ events }) => events),
     Math.floor(script.steps.at(-1)?.ms ?? 0),
   );
-  // The agenda keeps the timers from before a crash, which would have no effect.
+  // The simulator's agenda still has the timers that were set before a crash. They would have no effect, so leave them
+  // out.
   const crashOf = (node: number) => trace!.events.findLast((one) => one.kind === "crash" && one.node === node);
   const pending = run
     .pending()

@@ -1,4 +1,7 @@
-/* Users' files are loaded without a type check, so a missing or misspelt field must get a sentence here. */
+/*
+ * Users' files are loaded without a type check, so this module must report a missing or misspelt field with a clear
+ * message.
+ */
 import type { KnownOptions } from "../model/arguments/unknown-options.ts";
 import { nearest } from "../model/text/nearest.ts";
 import { UsageError } from "../simulate/index.ts";

@@ -21,7 +21,7 @@ export const drawBars = ({ rows }: BarsView, pen: Pen): Drawing => {
   return { width: pen.width, height: rows.length * (height + 6) - 2, shapes };
 };
 
-/** Only the order of the moments is drawn, so that short intervals have room too. */
+/** Draws the ends of the intervals in order, but not to scale, so that short intervals have room too. */
 export const drawIntervals = ({ rows, axis: quantity = "time" }: IntervalsView, pen: Pen): Drawing => {
   const { size, palette, width } = pen;
   const [left, pitch] = [namesWidth(rows, pen), heightOfCell(pen) + 10];

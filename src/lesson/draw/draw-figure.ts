@@ -12,7 +12,10 @@ const radiusOf = ({ stamp }: Point, { fontSize }: Grid): number => (stamp === un
 
 const lengthOf = ({ x1, y1, x2, y2 }: Segment): number => Math.sqrt((x2 - x1) * (x2 - x1) + (y2 - y1) * (y2 - y1));
 
-/** The lane after which a partition stood in the way of a message when it was sent. */
+/**
+ * If exactly one partition lay between sender and receiver when a message was sent, returns the lane to the left of
+ * that partition.
+ */
 const wallBefore = ({ from, to, sentRow }: Arrow, { cuts }: Figure): number | undefined => {
   const walls = cuts
     .filter(({ fromRow, toRow = Number.POSITIVE_INFINITY }) => fromRow <= sentRow && sentRow < toRow)
@@ -150,7 +153,7 @@ const arrowLabel = (
       return boxAround(x, y + by * height, width, height);
     }),
   );
-  // A label would hide all of a short arrow, so it goes behind the sender.
+  // A label would hide all of a short arrow, so try the other side of the sender's lane.
   const behind = boxAround(
     segment.x1 - Math.sign(segment.x2 - segment.x1) * (width / 2 + 12),
     segment.y2,
@@ -162,7 +165,10 @@ const arrowLabel = (
   return { text: content, colour: palette[arrow.tone], look, box: placer.place(wanted, segment) };
 };
 
-/** Equal messages from one event share the label of the longest arrow that is not lost. So do three or more to one event. */
+/**
+ * Whether an arrow gets a label. Equal messages from one event share a label, which goes on the longest arrow that is
+ * not lost. Three or more equal messages to one event share a label in the same way.
+ */
 const hasLabel = (arrow: Arrow, arrows: readonly Arrow[]): boolean => {
   const alike = arrows.filter(({ text, isCurrent }) => text === arrow.text && isCurrent === arrow.isCurrent);
   // When all send to all, a label for each sender would hide the arrows.
@@ -208,7 +214,8 @@ export const drawFigure = (figure: Figure, room: Room, palette: Palette): Drawin
     ...summaries.map(({ row }) => summaryBox(row, grid)),
     ...wallsOf(figure, grid).map(({ label }) => label),
   ]);
-  // In a crowded figure, earlier messages give their room to the labels of this step.
+  // In a crowded figure, messages that ended in earlier steps get no labels, which leaves room for the labels of this
+  // step.
   const isCrowded = arrows.length > (grid.isNarrow ? 6 : 14);
   const labels = [
     ...points.map((point) => pointLabel(point, grid, placer, palette)),

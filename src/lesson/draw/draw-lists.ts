@@ -3,7 +3,7 @@ import type { Cell, LinesView, ListsView, SequenceView } from "../../simulate/in
 import { caption, drawCell, namesWidth, type Pen, rowName } from "./draw-cells.ts";
 import { type Drawing, moved, stacked, text, widthOf, wrapped } from "./shapes.ts";
 
-/** Items flow like words. Those that the step added are filled. */
+/** Lays items out in lines that wrap like text. The items that the step added are drawn filled. */
 const drawItems = (items: readonly Cell[], before: readonly Cell[] | undefined, between: string, pen: Pen): Drawing => {
   const [height, gap] = [pen.size * 2, between === "" ? 5 : pen.size * 1.4];
   let [x, y] = [1, 2];

@@ -1,7 +1,7 @@
 import type { Figure } from "../frame.ts";
 import { widthOf, wrapped } from "./shapes.ts";
 
-/** The room for a figure. It gets higher only if its step needs more rows than fit. */
+/** The space available for a figure. The figure exceeds this height only if its step needs more rows than fit. */
 export interface Room {
   readonly width: number;
   readonly height: number;

@@ -2,7 +2,7 @@ import type { Tone } from "../../simulate/index.ts";
 
 export type Palette = { readonly [Name in Tone | "text" | "lane" | "shade" | "surface"]: string };
 
-/** For files, whose viewers may not know CSS variables. */
+/** Fixed colours for exported files, because their viewers may not support CSS variables. */
 export const printPalette: Palette = {
   blue: "#2b66c4",
   purple: "#8342bd",

@@ -26,7 +26,7 @@ const hiddenShare = (segment: Segment, { x, y, width, height }: Box): number =>
     return atX >= x && atX <= x + width && atY >= y && atY <= y + height;
   }).length / samples.length;
 
-/** A label on two arrows may be read for the wrong one, however little it hides. */
+/** Any overlap with another arrow has a cost, however small, because the label could be mistaken for that arrow's. */
 const crossingCost = (share: number): number => (share === 0 ? 0 : 5 + 60 * share);
 
 /** Puts labels, one after the other, where they hide least. */
@@ -35,7 +35,7 @@ export class LabelPlacer {
   readonly #segments: readonly Segment[];
   readonly #taken: Box[];
 
-  /** @param taken Dots and arrowheads. */
+  /** @param taken The boxes of dots and arrowheads, which labels should not hide. */
   constructor(area: Box, segments: readonly Segment[], taken: readonly Box[]) {
     this.#area = area;
     this.#segments = segments;
