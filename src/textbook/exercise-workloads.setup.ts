@@ -6,6 +6,9 @@ import type { Stage } from "./exercise.setup.ts";
 export const peers = (n: number, stack: AnyBound): readonly Process[] =>
   Array.from({ length: n }, (_, node) => ({ name: `p${node}`, stack }));
 
-/** A distinct text that a hand-in can't guess. An exhaustive search would branch on the draw, so it gets the name alone. */
+/**
+ * Appends a random letter to a name, so that a hand-in can't guess the text. The exhaustive stage gets the plain name,
+ * because its search would branch on the draw.
+ */
 export const unguessable = (name: string, draw: Draw, stage: Stage): string =>
   stage === "exhaustive" ? name : `${name}${draw.pick("letter", [..."abcdefghijklmnopqrstuvwxyz"])}`;

@@ -6,7 +6,7 @@ export const stages = ["no-faults", "faults", "exhaustive", "budget", "processes
 
 export type Stage = (typeof stages)[number];
 
-/** What the swarm of an exercise draws for one run. */
+/** The settings that an exercise's `swarm` draws for one run. */
 export type Variant = ReturnType<NonNullable<Setup["swarm"]>>;
 
 /** A budget that leaves only the faults of the `plan`. */

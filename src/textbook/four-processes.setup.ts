@@ -1,8 +1,8 @@
 import type { AnyScenario, Scenario } from "../simulate/index.ts";
 
 /**
- * The same scenario with four processes. With an odd number of processes, "at least half" and "more than half" are the
- * same. With an even number, two halves may be disjoint.
+ * A copy of a scenario with four processes. With an odd number of processes, "at least half" and "more than half" are
+ * the same. With an even number, two halves may be disjoint.
  */
 export const withFourProcesses = (scenario: AnyScenario): AnyScenario => {
   // Stories are scripted for the usual number of processes.

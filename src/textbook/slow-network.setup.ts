@@ -2,8 +2,8 @@ import type { Parameters } from "../check/index.ts";
 import { dialDefinitions, UsageError } from "../simulate/index.ts";
 
 /**
- * How many times slower than usual the user has made the network; at least 1. A scenario multiplies by it those
- * timeouts of its protocol that don't back off: an operator would set them for the network too.
+ * How many times slower than usual the user has made the network; at least 1. A scenario multiplies its protocol's
+ * fixed timeouts, which don't back off, by this factor, just as an operator would adapt them to the network.
  */
 export const slowdownOf = (
   settings: Parameters | undefined,
@@ -17,11 +17,14 @@ export const requireDelaysUpTo = (boundMs: number, settings: Parameters | undefi
     throw new UsageError(`delayMsMax must be at most ${boundMs} in this scenario, not ${delayMsMax}: ${reason}`);
 };
 
-/** The value of a timeout parameter. Its default follows the delays, and any other value is the user's choice. */
+/**
+ * The value of a timeout parameter. The default is scaled with the delays, whereas a value that the user chose stays as
+ * it is.
+ */
 export const timeoutOf = (valueMs: number, defaultMs: number, slowdown: number): number =>
   valueMs === defaultMs ? defaultMs * slowdown : valueMs;
 
-/** Multiplies every option that is a time, which its name tells: `heartbeatMs`. */
+/** Multiplies every option that is a time. Such an option is recognized by its name, as in `heartbeatMs`. */
 export const slowed = <Options extends object>(options: Options, slowdown: number): Options =>
   Object.fromEntries(
     Object.entries(options).map(([name, value]) => [

@@ -2,9 +2,9 @@ import type { Edit, NodeId, SystemModel } from "../model/index.ts";
 import type { Behaviour } from "../simulate/faults/fault.ts";
 import type { Fault } from "../simulate/index.ts";
 
-/** What the diagram of an example leaves out. The page counts it, and draws it on request. */
+/** The events that the diagram of an example leaves out. The page counts them, and draws them on request. */
 export interface Omissions {
-  /** The beginnings of labels, by the name under which the page counts them. */
+  /** Hides the events whose labels start with these prefixes. The key is the name under which the page counts them. */
   readonly hides?: { readonly [name: string]: readonly string[] };
   /** Heartbeats, acknowledgements and periodic repetitions. */
   readonly hidesRoutine?: boolean;
@@ -20,12 +20,15 @@ export type TimedCall = readonly [ms: number, process: string, request: string, 
 /** A message, by its number on its link. The first one has the number 0. */
 export type MessageOnLink = readonly [from: NodeId, to: NodeId, count: number];
 
-/** A virtual time, or a process and the beginning of a label: `p1 deliver(p0`. A message counts where it ends. */
+/**
+ * A virtual time, or an event given as a process and a prefix of its label: `p1 deliver(p0`. A message belongs to the
+ * process at which it ends.
+ */
 export type Moment = number | string;
 
 /**
- * An example that lists only calls and faults, where a story lists every step. All messages take the same time, so the
- * rounds of a protocol stay apart.
+ * An example run that lists only calls and faults, whereas a story lists every step. All messages take the same time,
+ * so the rounds of a protocol don't overlap.
  */
 export interface TimedExample extends Omissions {
   readonly set?: { readonly [name: string]: number | string | boolean };
@@ -42,7 +45,9 @@ export interface TimedExample extends Omissions {
   readonly decisions?: readonly Edit[];
   /** The diagram begins here. */
   readonly from?: Moment;
-  /** Each caption ends at the next such moment, and the run ends with the last one. */
+  /**
+   * The captions in order. Each lasts until the next occurrence of its moment, and the run ends with the last caption.
+   */
   readonly parts: readonly (readonly [until: Moment, caption: string])[];
 }
 

@@ -45,7 +45,10 @@ export const everybodyBroadcasts =
       })),
     }));
 
-/** Milliseconds that broadcasts need if every message is slow. A run ends earlier if nothing is pending. */
+/**
+ * The fault window and the liveness timeout, long enough even if every message is slow. A run ends earlier if nothing
+ * is pending.
+ */
 export const timing: { readonly windowMs: number; readonly patienceMs: number } = { windowMs: 150, patienceMs: 20_000 };
 
 /** Perfect links: the network itself if it is reliable, otherwise retransmission until acknowledged. */

@@ -78,7 +78,8 @@ const agreement = (id: string, text: string, uniform: boolean): AnyProperty =>
       if (!uniform) report.premise();
       delivered(s, keyOf(args[0] as NodeId, args[1]), node);
     },
-    // Uniform agreement also covers deliveries of processes that crash later. The premise only holds if there is one.
+    // Uniform agreement also covers the deliveries of processes that crash later. Its premise holds only in runs with
+    // such a delivery.
     end(s, { correct }, report) {
       if (!uniform) return;
       for (const nodes of s.deliveredBy.values())
@@ -325,8 +326,8 @@ const skipped = (
 
 /**
  * Total order without gaps: if any process delivers m2 after m1, no process delivers m2 without m1 before it. It also
- * constrains a process that delivers only one of the two. With FIFO order it therefore implies causal order; the two
- * forms above don't. Hadzilacos, Toueg 1994.
+ * constrains a process that delivers only one of the two. With FIFO order it therefore implies causal order;
+ * `totalOrder` and `uniformTotalOrder` don't. Hadzilacos, Toueg 1994.
  */
 export const gapFreeTotalOrder = (id: string): AnyProperty =>
   property<{ readonly deliveries: Deliveries }>({

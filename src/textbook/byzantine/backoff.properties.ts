@@ -1,7 +1,7 @@
 import { type AnyProperty, type Inspection, property } from "../../check/properties/property.ts";
 import { type NodeId, perNode } from "../../model/index.ts";
 
-/** How far a replica is. */
+/** A replica's progress through views and commits. */
 export interface Standing {
   /** The latest view that it has asked for. */
   readonly asked: number;
@@ -9,13 +9,17 @@ export interface Standing {
   readonly progress: number;
 }
 
-/** A timeout that grows by half of its first value of 8 ms passes this length long before that many views have failed. */
+/**
+ * A view counts as short if it times out within this time. A timeout that starts at 8 ms and grows by 4 ms per view
+ * exceeds it long before `shortInARowMax` views have failed.
+ */
 const shortMs = 150;
 const shortInARowMax = 128;
 
 /**
- * The premise of liveness under partial synchrony. Without it views change forever, and so fast that a run uses up its
- * events before liveness can be judged. `port` has the messages that make a replica ask for a view without a timeout.
+ * Checks that timeouts grow, which liveness under partial synchrony requires. Otherwise views change forever, and so
+ * fast that a run reaches its event limit before liveness can be judged. `port` carries the messages that can make a
+ * replica ask for a view without a timeout.
  */
 export const timeoutsGrow = (
   id: string,

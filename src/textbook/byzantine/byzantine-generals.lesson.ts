@@ -28,7 +28,8 @@ const betrays = (node: NodeId): Move => injects({ kind: "byzantine", node, behav
 /** What a traitor says to each receiver, in the order of their ids. */
 const says = (traitor: NodeId, generals: number, ...words: readonly Order[]): Move => {
   const way = waysOf(generals, 1).findIndex((path) => path.at(-1) === traitor);
-  // Choices 0 and 1 keep and drop the message. The scenario's vocabulary follows.
+  // Choice 0 keeps the message, and choice 1 drops it. The further choices are the entries of the scenario's
+  // vocabulary.
   const choiceOf = (word: Order): number => 2 + way * orders.length + orders.indexOf(word);
   return decides(...words.map((word, count) => ({ name: "lie", which: traitor, count, value: choiceOf(word) })));
 };
@@ -56,7 +57,7 @@ const lyingCommander: LessonRun = {
   ],
 };
 
-/** Once Ann has decided, her column stands beside the one from the run of case 1. */
+/** Once Ann has decided, shows her column of this run beside her column of the run of case 1. */
 const bothCases = (snapshot: Snapshot): readonly StateView[] => {
   const now = votesView(snapshot);
   if (!snapshot.events.some(({ kind }) => kind === "answer")) return [now];

@@ -13,7 +13,10 @@ const argumentOf = ({ data }: TraceEvent): string => (data as [string])[0];
 const sendOf = (from: NodeId | undefined, to: NodeId | undefined, events: readonly TraceEvent[]) =>
   events.find(({ kind, node, peer }) => kind === "send" && node === from && peer === to);
 
-/** A report is a lie if it departs from the order of a loyal commander. A traitor has no true order to depart from. */
+/**
+ * A report is a lie if it differs from the order of a loyal commander. If the commander is a traitor, there is no true
+ * order, so no report counts as a lie.
+ */
 const isLie = (report: TraceEvent, events: readonly TraceEvent[]): boolean =>
   !isTraitor(commander, events) && oralOf(report).value !== oralOf(sendOf(commander, report.node, events)!).value;
 
@@ -54,7 +57,9 @@ const messageLabel = (send: TraceEvent, before: readonly TraceEvent[]): MessageL
   return { text: `he said ${value}${isLie(send, before) ? " (lie)" : ""}`, tone };
 };
 
-/** Draws three or four generals who relay an order once. With a `listener`, it draws only the reports to that one. */
+/**
+ * Draws three or four generals who relay an order once. If `listener` is given, draws only the reports to that general.
+ */
 export const generalsPicture = (generals: number, listener?: NodeId): Picture => ({
   lanes: names.slice(0, generals),
   legend: `A red lane is a traitor, which the others can't see. A red ring is a violation. “he said” reports the commander's order. ${

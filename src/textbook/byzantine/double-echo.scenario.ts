@@ -15,13 +15,16 @@ const vocabularyOf = (messages: readonly string[], origins: number): readonly { 
     ]).flat(),
   ]);
 
-/** A quorum that never waits for a process that may be faulty. */
+/** Quorums of n - f, so that no process ever waits for a process that may be faulty. */
 const quorumOfTheLive: Partial<DoubleEchoRules> = {
   isReady: (echoes, readies, n, f) => echoes >= n - f || readies > f,
   delivers: (_echoes, readies, n, f) => readies >= n - f,
 };
 
-/** Links that authenticate the sender: the network itself if it is trusted to, otherwise proofs of origin. */
+/**
+ * Links that authenticate the sender. A reliable network does that itself. On any other network, each message carries a
+ * proof of its origin.
+ */
 const linksFor = ({ network: kind }: SystemModel, authenticated: boolean): Bound<Links<DoubleEcho<string>>> =>
   kind === "reliable" || !authenticated
     ? network()
@@ -62,7 +65,7 @@ export const doubleEchoScenario: AnyScenario = scenario({
           calls: [{ request: "broadcast", args: [draw.pick("message", messages)], afterMs: draw.pause("pause", 20) }],
         })),
       properties: byzantineReliableBroadcastProperties(),
-      // Halfway to two contradicting deliveries.
+      // An intermediate goal on the way to two conflicting deliveries.
       goals: [{ id: "delivered", text: "a process has delivered", reached: (look) => someDelivered(look, n) }],
       f,
       windowMs: 300,
@@ -73,9 +76,9 @@ export const doubleEchoScenario: AnyScenario = scenario({
     };
   },
   stateSearches: [
-    // The number of lies with which one traitor can show two processes different messages, …
+    // Five lies are enough for one traitor to show two processes different messages.
     { lies: 5, order: "few interruptions first" },
-    // … and the same for a run that ends with a process waiting forever.
+    // The same number of lies, in a search for a run in which a process waits forever.
     { lies: 5, order: "few interruptions first", liveness: true },
   ],
   counterexamples: [

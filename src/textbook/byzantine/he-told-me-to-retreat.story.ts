@@ -2,7 +2,7 @@ import type { TellingRun } from "../../simulate/index.ts";
 
 const traitor = 2;
 
-/** Byzantine generals: with three of them one lie cannot be told from another. */
+/** Byzantine generals: among three generals, a lieutenant cannot tell a lying commander from a lying lieutenant. */
 export const heToldMeToRetreat: TellingRun = {
   title: "“He told me to retreat”: three generals, one traitor",
   parameters: { n: 3 },
@@ -30,6 +30,6 @@ export const heToldMeToRetreat: TellingRun = {
       steps: [{ ms: 40, step: "timer", process: "g2", timer: "roundEnds", args: [] }],
     },
   ],
-  // The last word of the vocabulary: “retreat”, by way of g1 and g3.
+  // Picks the last entry of the vocabulary: the order “retreat”, with the path g1, g3.
   decisions: [{ name: "lie", which: traitor, count: 0, value: 7 }],
 };

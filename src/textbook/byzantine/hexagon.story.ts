@@ -1,7 +1,7 @@
 import type { NodeId } from "../../model/index.ts";
 import type { TellingRun } from "../../simulate/index.ts";
 
-/** Words of the vocabulary of three generals, as a traitor's decisions number them. */
+/** The numbers by which a traitor's decisions select messages from the vocabulary of three generals. */
 const words = { order: { attack: 2, retreat: 3 }, fromG2: { attack: 4 }, fromG3: { retreat: 7 } } as const;
 
 interface Lie {
@@ -37,8 +37,9 @@ const hexagonRun = (name: string, title: string, caption: string, { traitor, ord
 });
 
 /**
- * Why no protocol lets three generals tolerate one traitor. Six generals in a ring, two copies of each, one commander with
- * either order: each run below shows two neighbours of the ring, and the traitor plays the other four.
+ * Why no protocol lets three generals tolerate one traitor. The proof arranges two copies of each general in a ring of
+ * six. One copy of the commander orders an attack, and the other a retreat. In each run below, two neighbours in the
+ * ring are loyal, and the traitor acts as the other four would.
  *
  * Source: Fischer, Lynch, Merritt 1986, Easy Impossibility Proofs for Distributed Consensus Problems.
  */

@@ -37,11 +37,14 @@ const isSignedEcho = kindsOf<SignedEcho<unknown>>({
 /** The rules of signed echoes. Each can be broken separately. */
 export interface SignedEchoRules {
   /**
-   * Whether so many echoes make a certificate. Any two sets of more than (n + f) / 2 share a correct process, which signs
-   * only one message of an origin.
+   * Whether this many echoes make a certificate. Any two sets of more than (n + f) / 2 echoes share a correct process,
+   * which signs only one message of each origin.
    */
   readonly certifies: (echoes: number, n: number, f: number) => boolean;
-  /** Whether a process passes on the certificate of what it delivers. Otherwise a faulty origin may show it to some only. */
+  /**
+   * Whether a process relays the certificate of a message that it delivers. Otherwise a faulty origin could show the
+   * certificate to only some processes.
+   */
   readonly relays: () => boolean;
 }
 
@@ -77,8 +80,8 @@ const isFirstOfSigner = <M>(
 
 /**
  * Byzantine reliable broadcast with signatures, one message per origin. The origin collects signed echoes, and the
- * certificate convinces every process. Signatures save a round, but no process: n > 3f is needed as without them, because a
- * late message can't be told from one that was never sent.
+ * certificate convinces every process. Signatures save a round, but don't reduce the number of processes: n > 3f is
+ * still needed, because a late message can't be told from one that was never sent.
  *
  * Source: Cachin, Guerraoui, Rodrigues 2011, algorithm 3.17, "Signed Echo Broadcast".
  */

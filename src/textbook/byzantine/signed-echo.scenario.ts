@@ -14,7 +14,9 @@ import {
 export const messages = ["attack", "retreat"] as const;
 const origin: NodeId = 0;
 
-/** A signature to fill in: a traitor can only send it if it has it. */
+/**
+ * An echo for the vocabulary, with an empty proof. A traitor can send it only if it has the real signature to fill in.
+ */
 export const echoOf = (signer: NodeId, message: string): Signed<Echoed<string>> => ({
   signer,
   body: { origin, message },

@@ -2,9 +2,9 @@ import type { PropertyEvent } from "../../check/properties/property.ts";
 import type { NodeId } from "../../model/index.ts";
 
 /*
- * The votes by which correct replicas are bound, for invariants that watch a port of links. A vote binds from the moment
- * it is sent. A crash takes it back, because it may still have waited for the disk. But once another replica receives
- * it, it binds for good.
+ * Tracks the votes that bind correct replicas, for invariants that watch a port of links. A vote binds its sender from
+ * the moment it is sent. A crash of the sender cancels the vote, because the message may still have been waiting for a
+ * disk write. But once another replica has received the vote, it binds forever.
  */
 
 /** A vote of a correct replica, and the event that first sent it. */
@@ -33,7 +33,7 @@ export const isBinding = (ledger: VoteLedger<unknown>, { node, key }: Cast<unkno
 export const bindingVotes = <Vote>(ledger: VoteLedger<Vote>, node: NodeId): readonly Cast<Vote>[] =>
   [...(ledger.get(node)?.values() ?? none)].flatMap(({ cast, fate }) => (fate === "in doubt" ? [] : cast));
 
-/** Records an event of the links. Returns the votes that did not bind before it, and do now. */
+/** Records an event of the links. Returns the votes that the event has made binding. */
 export const recordVotes = <Vote>(
   ledger: VoteLedger<Vote>,
   { kind, node, args, event }: PropertyEvent,

@@ -11,7 +11,7 @@ import { describe, type NodeId } from "../../model/index.ts";
 /** Whether one stamp precedes another in the order of the clock. */
 export type StampOrder<Stamp> = (a: Stamp, b: Stamp) => boolean;
 
-/** A larger stamp is a time of day, which diagrams show as hours, minutes and seconds. */
+/** A stamp above this value is a time of day, which diagrams show as hours, minutes and seconds. */
 const calendarMsMin = 1e12;
 
 const stampText = (stamp: unknown): string => {
@@ -220,9 +220,9 @@ interface Offsets {
 }
 
 /**
- * NTP1: the error of an offset is at most half of the delay. NTP2, with `share` 0: the offset is exact. Properties don't
- * see the clock of a Byzantine server. It is then taken to be within `differenceMsMax` of the client's; without that
- * bound, the estimates aren't checked.
+ * NTP1: the error of an offset is at most half of the delay. NTP2, with `share` 0: the offset is exact. Properties
+ * don't see the clock of a Byzantine server. Its clock is then assumed to be within `differenceMsMax` of the client's.
+ * Without that bound, the estimates aren't checked.
  */
 export const offsetErrorWithin = (
   id: string,

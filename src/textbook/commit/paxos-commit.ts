@@ -33,7 +33,10 @@ type Message =
 
 /** Options of Paxos Commit. */
 export interface PaxosCommitOptions {
-  /** 2F + 1 of them tolerate F failures. Each can lead. The first is the initial leader, which calls `commit`. */
+  /**
+   * 2F + 1 acceptors tolerate F failures. Each acceptor can lead. The first is the initial leader, which calls
+   * `commit`.
+   */
   readonly acceptors: readonly NodeId[];
   readonly participants: readonly NodeId[];
   /** Milliseconds without an outcome after which a new ballot begins. */

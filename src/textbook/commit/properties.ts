@@ -87,7 +87,10 @@ export const abortValidity = (id: string): AnyProperty =>
 
 interface Owing {
   readonly nodes: readonly number[];
-  /** Indicated decisions, by process and transaction: a vote that comes later requires no decision. */
+  /**
+   * The decisions indicated so far, by process and transaction. A vote that comes after the decision requires no
+   * further decision.
+   */
   readonly decided: Set<string>;
   readonly open: Map<string, { readonly node: number; readonly transaction: number; readonly inDoubt: boolean }>;
 }

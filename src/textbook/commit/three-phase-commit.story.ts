@@ -30,7 +30,7 @@ export const survivorsDecide: TellingRun = {
   ],
 };
 
-/** The same rules in a partition. */
+/** Three-phase commit in a partition, where the two sides decide differently. */
 export const splitDecision: TellingRun = {
   name: "partition",
   title: "A partition splits the decision",

@@ -58,7 +58,8 @@ const decide = (s: State, io: Io, decision: Decision): void => {
 const transaction = ({ coordinator, participants, roundMs, bug }: ThreePhaseOptions): Module<ThreePhaseSpec> => {
   const others = (io: Io): readonly NodeId[] => participants.filter((node) => node !== io.self);
 
-  // A coordinator needs less than three rounds. So when a participant's turn comes, all before it are done or dead.
+  // A coordinator needs less than three rounds. So when it is a participant's turn to take over, all earlier
+  // coordinators have finished or crashed.
   const awaitTurn = (io: Io): void => io.timers.takeOver.set(3 * roundMs * (participants.indexOf(io.self) + 1));
 
   const announce = (s: State, io: Io, decision: Decision): void => {

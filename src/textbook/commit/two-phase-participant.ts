@@ -100,8 +100,8 @@ const participation = ({
     const others = whomToAsk(s, io);
     const turn = s.questions % others.length;
     io.links.send(others[turn]!, { kind: "ask" });
-    // Stores whose turn it is, not the total number of questions: doubt may last forever, but the state space must stay
-    // finite.
+    // Store whose turn it is, not the total number of questions. A participant may stay in doubt forever, but the state
+    // space must stay finite.
     s.questions = turn + 1;
   };
 

@@ -1,6 +1,6 @@
 import type { Mutant } from "../../simulate/index.ts";
 
-/** States known bugs of a scenario whose protocol names them in its code: `bug === "skips-phase-1"`. */
+/** Declares the known bugs of a scenario whose protocol selects a bug by name, as in `bug === "skips-phase-1"`. */
 export const namedBugsOf =
   <Bug extends string>(scenario: string) =>
   (

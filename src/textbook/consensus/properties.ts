@@ -100,7 +100,7 @@ const integrity = (): AnyProperty =>
     },
   });
 
-/** A single decision can't disagree, so the premise of agreement is a second one. */
+/** A single decision can't violate agreement, so the premise holds only once there is a second decision. */
 const compare = (first: Decision, other: Decision, report: Report): void => {
   report.premise();
   if (first.value !== other.value)
@@ -141,7 +141,10 @@ export const consensusProperties = (provided: TerminationPremise = "it proposes"
   ...consensusSafety(),
 ];
 
-/** Whether a process is correct is known only at the end of a run. */
+/**
+ * Agreement among correct processes. It is checked at the end of a run, because only then is it known which processes
+ * are correct.
+ */
 const regularAgreement = (): AnyProperty =>
   property<{ readonly decisions: Decision[] }>({
     id: "C4",

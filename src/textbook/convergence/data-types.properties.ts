@@ -42,7 +42,9 @@ interface Editing {
   readonly edits: { readonly dot: Dot; readonly kind: "insert" | "remove"; readonly value: string | null }[];
 }
 
-/** Records the pending edit of a replica, if any, and returns what it makes of an ordinary list. */
+/**
+ * Records the pending edit of a replica, if any, and returns the result that the edit would have on an ordinary list.
+ */
 const takeEdit = ({ shown, asked, edits }: Editing, node: NodeId, seen: Seen): readonly string[] | undefined => {
   const edit = asked.get(node);
   if (edit === undefined) return undefined;
@@ -53,7 +55,10 @@ const takeEdit = ({ shown, asked, edits }: Editing, node: NodeId, seen: Seen): r
   return edit.kind === "insert" ? before.toSpliced(edit.index, 0, edit.value) : before.toSpliced(edit.index, 1);
 };
 
-/** With `stableOrder`, the weak list specification of Attiya and others 2016. Each value must be inserted once. */
+/**
+ * Together with `stableOrder`, this is the weak list specification of Attiya and others 2016. The workload must insert
+ * each value only once.
+ */
 export const editsTakeEffect: AnyProperty = property<Editing>({
   id: "SEQ1",
   name: "Edits take effect",

@@ -2,7 +2,7 @@ import type { TellingRun } from "../../simulate/index.ts";
 import { calls, receives } from "../scene-steps.setup.ts";
 import { gossips } from "./lost-write.story.ts";
 
-/** The writes of which last-writer-wins loses one. */
+/** Two concurrent writes. Last-writer-wins would lose one of them, but this register keeps both. */
 export const siblings: TellingRun = {
   title: "Two replicas write at the same time, and both values stay",
   parameters: { n: 2 },

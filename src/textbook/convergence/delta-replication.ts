@@ -21,7 +21,10 @@ export interface DeltaReplicationOptions<State, Update, Value> {
 interface DeltaSpec<State, Update, Value> {
   provides: ReplicatedData<Update, Value>;
   uses: { links: Links<DeltaMessage<State>> };
-  /** `deltas` are the latest of `end` deltas in all. `acked` counts those that each replica has. */
+  /**
+   * `end` counts all deltas so far, and `deltas` holds the latest of them. `acked` says how many each replica has
+   * acknowledged.
+   */
   state: { data: State; seen: Seen; deltas: State[]; end: number; acked: number[] };
   timers: { ship: [] };
 }

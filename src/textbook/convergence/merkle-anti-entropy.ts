@@ -6,7 +6,7 @@ import type { MapUpdate } from "./maps.ts";
 /** A version of a key. The value null is a tombstone. */
 export type KeyVersion<V> = { readonly key: string } & Versioned<V>;
 
-/** A replica of a map that accepts writes alone. */
+/** A replica of a map that accepts writes without asking other replicas. */
 export interface AntiEntropyStore<V> extends Port {
   readonly requests: {
     /** Takes effect here immediately, and at the other replicas later. */
@@ -18,7 +18,10 @@ export interface AntiEntropyStore<V> extends Port {
   };
 }
 
-/** Hashes of neighbouring tree nodes from `first` on; the content of a leaf that differs; and what it lacked. */
+/**
+ * `hashes`: the hashes of adjacent tree nodes, from `first` on. `leaf`: the content of a leaf that differs. `newer`:
+ * the reply with the versions that this content lacked.
+ */
 export type MerkleMessage<V> =
   | { readonly kind: "hashes"; readonly first: number; readonly hashes: readonly number[] }
   | { readonly kind: "leaf" | "newer"; readonly leaf: number; readonly versions: readonly KeyVersion<V>[] };

@@ -35,7 +35,7 @@ export const multiValueRegister = <V>({
       });
     const added = remote.filter((sibling) => !isCovered(sibling, local));
     const kept = local.filter((sibling) => !isCovered(sibling, added));
-    // Any fixed order makes equal sets equal data.
+    // Sort, so that equal sets are equal as data. Any fixed order would do.
     return [...kept, ...added].sort((a, b) => (a.vector.join() > b.vector.join() ? -1 : 1));
   },
   value: (siblings) => siblings.map(({ value }) => value),

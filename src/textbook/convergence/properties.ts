@@ -184,7 +184,10 @@ export const replicatedRegister: ReplicatedSpecification = {
   },
 };
 
-/** A multi-value register, which loses no write: all values that no later update has overwritten, or the only one. */
+/**
+ * A multi-value register, which loses no write: it shows every value that no later update has overwritten. It may show
+ * a single value without a list.
+ */
 export const replicatedMultiValueRegister: ReplicatedSpecification = {
   text: "every value that was not knowingly overwritten",
   fault: (visible, value) => {
@@ -200,7 +203,7 @@ interface SetRequest {
   readonly value: unknown;
 }
 
-/** A set: the elements with an addition that no remove of them had seen. */
+/** A set: it contains an element if some addition of that element was not seen by any remove of it. */
 export const replicatedSet: ReplicatedSpecification = {
   text: "the elements with an addition that no remove has seen",
   fault: (visible, value) => {

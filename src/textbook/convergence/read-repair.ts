@@ -77,12 +77,13 @@ interface ClientSpec<V> {
   timers: { retry: [] };
 }
 
-/** Operations count from 1, so the reply to a repair is never taken for part of a quorum. */
+/** The call number of repairs. Operations count from 1, so the reply to a repair never counts towards a quorum. */
 const repairCall = 0;
 
 /**
- * A client of a leaderless store. A write ends after W replies, so the other replicas may miss it. A read returns the latest
- * of R replies, and then sends it to the replicas that were stale or silent. Unlike ABD it does not wait for that.
+ * A client of a leaderless store. A write ends after W replies, so the other replicas may miss it. A read returns the
+ * latest of R replies, and then sends it to the replicas that were stale or silent. Unlike ABD, the read does not wait
+ * for this repair.
  *
  * Source: DeCandia and others 2007, Dynamo; Kleppmann, Distributed Systems, lecture 5.
  */

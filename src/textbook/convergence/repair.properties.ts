@@ -34,7 +34,7 @@ const lagging = (
   for (const version of due) {
     const node = replicas.find((one) => {
       const { value, timestamp } = currentAt(all, one, version.key) ?? unwritten;
-      // A replica without the key agrees with its deletion.
+      // A replica that lacks the key is not behind a deletion of that key.
       return value !== version.value && isLater(version.timestamp, timestamp);
     });
     if (node !== undefined) return `process ${node} never gets ${textOf(version)}, which ${why}`;
@@ -73,7 +73,7 @@ export const noRollback: AnyProperty = property<Stored[]>({
     for (const version of storedIn(event)) {
       const before = currentAt(all, version.node, version.key);
       all.push(version);
-      // One tombstone is as good as another.
+      // Replacing a tombstone with another one is no rollback, whatever their timestamps.
       if (before === undefined || before.value === version.value) return;
       report.premise();
       if (isLater(before.timestamp, version.timestamp))

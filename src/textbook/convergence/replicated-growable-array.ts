@@ -6,7 +6,7 @@ export type SequenceUpdate<V> =
   | { readonly kind: "insert"; readonly index: number; readonly value: V }
   | { readonly kind: "remove"; readonly index: number };
 
-/** The same edit by ids, which concurrent edits don't shift. `after` is null at the start of the sequence. */
+/** An edit in terms of ids, which concurrent edits don't shift. `after` is null at the start of the sequence. */
 export type SequenceOperation<V> =
   | { readonly kind: "insert"; readonly value: V; readonly id: Timestamp; readonly after: Timestamp | null }
   | { readonly kind: "remove"; readonly id: Timestamp | null };
@@ -57,7 +57,8 @@ export const replicatedGrowableArray = <V>({
       const tombstone = { ...elements[found]!, isRemoved: true };
       return bug === "drops-removed-element" ? elements.toSpliced(found, 1) : elements.with(found, tombstone);
     }
-    // This also skips all that was inserted behind a later element: its timestamps are later still.
+    // Skip the elements with later timestamps. That also skips everything inserted after them, whose timestamps are
+    // later still.
     let at = found + 1;
     while (at < elements.length && isLater(elements[at]!.id, operation.id)) at++;
     if (bug === "inserts-in-arrival-order") at = found + 1;

@@ -25,7 +25,10 @@ export const monotoneInSilence = (id: string): AnyProperty =>
     },
   });
 
-/** PHI2: it reads `suspect(node, caller)` and `restore(node, caller)` of two callers, one of which has the `higher` threshold. */
+/**
+ * PHI2: compares the suspicions of two users of one detector. It reads `suspect(node, caller)` and `restore(node,
+ * caller)`, and `higher` names the caller with the higher threshold.
+ */
 export const orderedThresholds = (id: string, higher: string): AnyProperty =>
   property<Set<string>>({
     id,

@@ -38,7 +38,8 @@ export const eventuallyPerfectDetectorScenario: AnyScenario = scenario({
     properties: properties(strongCompleteness("EPFD1"), eventualStrongAccuracy("EPFD2", calmMs * slowdownOf(settings))),
     f,
     ...timing,
-    // Harsh runs skew the delays, so the one that reveals a timeout just below the bound can come late.
+    // If a timeout is just below the bound, only a rare long delay reveals that. Harsh runs skew the delays, so such a
+    // delay can come late in the run.
     patienceMs: 8_000,
   }),
   views: detectorViews,

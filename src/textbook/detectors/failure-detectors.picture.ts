@@ -13,7 +13,7 @@ const reports: { readonly [indication: string]: EventLabel } = {
 
 const isReport = ({ kind, node }: TraceEvent): boolean => kind === "answer" && node === watcher;
 
-/** Whether the watcher has made a report that nothing can change: a final one, or a true one. */
+/** Whether the watcher has made a report that will never be retracted, because it is final or because it is true. */
 const isSettled = (events: readonly TraceEvent[]): boolean => {
   const crash = events.findIndex(({ kind }) => kind === "crash");
   return events.some((one, at) => isReport(one) && (one.name === "crash" || (crash >= 0 && at > crash)));

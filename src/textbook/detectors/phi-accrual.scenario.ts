@@ -14,7 +14,7 @@ interface Opinions extends Port {
   readonly indications: { readonly [name in "suspect" | "restore"]: (node: NodeId, caller: string) => void };
 }
 
-/** Shows the level, and what two users of one detector make of it. */
+/** Indicates the level of suspicion, and the suspicions of two users that share the detector. */
 const twoCallers: Module<{
   provides: Opinions;
   uses: {

@@ -7,7 +7,10 @@ import { phiOfDeviations } from "./normal-tail.ts";
 export interface AccrualFailureDetector extends Port {
   readonly requests: Record<never, never>;
   readonly indications: {
-    /** A heartbeat is this late with an estimated probability of 10^−φ. `lastMs` is when the last one arrived. */
+    /**
+     * The estimated probability that a heartbeat arrives this late is 10^−φ. `lastMs` is when the last heartbeat
+     * arrived.
+     */
     readonly level: (node: NodeId, phi: number, lastMs: number) => void;
   };
 }

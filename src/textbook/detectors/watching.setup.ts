@@ -20,5 +20,5 @@ export const timing: Pick<Setup, "windowMs" | "patienceMs" | "dials"> = {
   dials: { boundFactorMax: 5, gstMs: 300 },
 };
 
-/** Milliseconds before the end of a run without false suspicions. */
+/** No false suspicion may occur in this many milliseconds before the end of a run. */
 export const calmMs = 500;

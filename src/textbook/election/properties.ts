@@ -32,8 +32,8 @@ export const eventualDetection = (id: string): AnyProperty =>
 /**
  * Accuracy: all previous leaders have crashed (LE2). Each process is notified separately, and a slow one may still
  * receive the name of a leader that has crashed since. So the property compares the notifications of one process. If a
- * process is notified that it leads itself, it compares with the earlier notifications of all processes. Cachin,
- * Guerraoui, Rodrigues 2011, module 2.7.
+ * process is notified that it is the leader itself, the property compares that with the earlier notifications of all
+ * processes. Cachin, Guerraoui, Rodrigues 2011, module 2.7.
  */
 export const leaderAccuracy = (id: string): AnyProperty =>
   property<{ readonly crashed: Set<NodeId>; readonly elected: Naming[] }>({

@@ -21,7 +21,7 @@ export const reliableScenario: AnyScenario = scenario({
     properties: properties(reliableDelivery("PL1"), noDuplication("PL2")),
     dials: { loss: 0.3, duplication: 0.3 },
     f: 0,
-    // With only one order, a forger has no other one to copy.
+    // The workload has only one order, so the network has no other message to copy as a forgery. This gives it one.
     vocabulary: [{ body: { kind: "message", sequence: 0, message: "forged order" } }],
   }),
   counterexamples: [

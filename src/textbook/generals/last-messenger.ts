@@ -7,7 +7,7 @@ export interface SentMessenger {
   readonly from: General;
 }
 
-/** One play of a protocol: which messengers arrived or were captured, and who attacks. */
+/** A play is one run of a protocol: which messengers arrived or were captured, and who attacks. */
 export interface Play {
   readonly arrived: readonly SentMessenger[];
   readonly caught: readonly SentMessenger[];

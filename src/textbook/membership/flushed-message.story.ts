@@ -10,7 +10,10 @@ const acceptorsHandle = (ms: number, kind: string): readonly Step[] =>
     receives(ms + 2 * at, process, "p0", kind),
     { ms: ms + 2 * at + 1, step: "sync", process },
   ]);
-/** Votes are the only messages without a kind. */
+/**
+ * A process receives the votes of all survivors. The empty pattern selects votes, because they are the only messages
+ * without a kind.
+ */
 const learns = (ms: number, process: string): readonly Step[] =>
   survivors.map((from) => ({ ms, step: "receive", process, from, message: {} }));
 

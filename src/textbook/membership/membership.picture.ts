@@ -6,7 +6,7 @@ import type { Belief, MemberStatus, Swim, SwimMessage } from "./swim-types.ts";
 
 const lanes = ["Ann", "Bob", "Cem"];
 
-/** The lesson follows what the members believe about this one. */
+/** The member that the lesson is about: it follows what the others believe about this member. */
 const followed = 2;
 
 const kindNames = { sync: "join", list: "my list", ping: "ping", "ping-req": "please ping Cem", ack: "ack" } as const;
@@ -31,7 +31,10 @@ const suspicionTimers = ({ timers, nowMs }: Snapshot): readonly StateView[] => {
   return rows.length === 0 ? [] : [{ kind: "bars", title: "Time for Cem to object", rows }];
 };
 
-/** If one of the last two messages says “alive” to a member that believed otherwise: which of the two it keeps. */
+/**
+ * If one of the last two messages says “alive” to a member that believed otherwise, shows which of the two beliefs the
+ * member keeps.
+ */
 const lastConflict = ({ events, state, atFault }: Snapshot): readonly StateView[] => {
   const heldBefore = ({ node, id }: TraceEvent): Belief | undefined =>
     events

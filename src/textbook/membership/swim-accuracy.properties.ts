@@ -1,4 +1,5 @@
-// SWIM may declare a live member dead. These properties say when: after an unanswered probe, and the time to refute.
+// SWIM may declare a live member dead, but only after a probe went unanswered and the member had time to refute the
+// suspicion. These properties check both conditions.
 import { type AnyProperty, property } from "../../check/index.ts";
 import { type EventId, type NodeId, perNode } from "../../model/index.ts";
 import type { Swim, SwimMessage } from "./swim-types.ts";
@@ -12,7 +13,9 @@ interface Suspicion {
 /** Simulated timers are rounded to microseconds. */
 const roundingMs = 0.01;
 
-/** SW5. The time is that of the suspecting process's own clock. */
+/**
+ * SW5: a suspected member gets the whole timeout to refute. The time is measured on the suspecting process's own clock.
+ */
 export const timeToRefute = (id: string, suspicionMs: number): AnyProperty =>
   property<{ readonly suspicions: Map<NodeId, Suspicion>[]; readonly declared: Set<string> }>({
     id,
@@ -28,7 +31,7 @@ export const timeToRefute = (id: string, suspicionMs: number): AnyProperty =>
       const suspicion = own.get(member);
       if (name === "suspect") own.set(member, { incarnation, sinceMs: monotonic, event });
       else own.delete(member);
-      // Later processes may just repeat the first one's verdict.
+      // Check only the first process that declares a member dead. Later processes may just repeat its verdict.
       if (name !== "dead" || declared.has(args.join())) return;
       declared.add(args.join());
       report.premise();
@@ -51,7 +54,10 @@ interface Prober {
   readonly known: Set<string>;
 }
 
-/** SW6. A probe has one period for its acknowledgement, which may come through a relay. */
+/**
+ * SW6: a suspicion needs an unanswered probe. A probe has one period for its acknowledgement, which may come through a
+ * relay.
+ */
 export const suspicionNeedsProbe = (id: string): AnyProperty =>
   property<Prober[]>({
     id,

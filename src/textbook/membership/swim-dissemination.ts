@@ -20,10 +20,10 @@ export const swimRules: SwimRules = {
   syncsWith: (status) => status !== "left",
 };
 
-/** Entries of news on one message. */
+/** Maximum number of news entries in one message. */
 const newsMax = 6;
 
-/** λ log n, with λ = 3. */
+/** How often a news entry is sent: λ log n times, with λ = 3. */
 const timesSentMax = (n: number): number => 3 * (32 - Math.clz32(n));
 
 /** Sends a message of a probe, with the news that was sent least often. */
@@ -34,7 +34,7 @@ export const sendWithNews = (s: State, io: IO<Swim>, to: NodeId, probe: Probe): 
     else s.timesSent.delete(node);
   }
   const nodes = new Set(news.map(([node]) => node));
-  // A process can only refute a rumor that reaches it.
+  // If the receiver is not listed as alive, tell it so. It can refute only a rumor that reaches it.
   if (s.list.has(to) && s.list.get(to)![1] !== "alive") nodes.add(to);
   io.links.send(to, nodes.size === 0 ? probe : { ...probe, gossip: [...nodes].map((node) => s.list.get(node)!) });
 };

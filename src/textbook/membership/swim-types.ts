@@ -12,7 +12,7 @@ export type Belief = readonly [node: NodeId, status: MemberStatus, incarnation: 
 /** A suspected process is still a member. */
 export const isMember = (status: MemberStatus | undefined): boolean => status === "alive" || status === "suspect";
 
-/** Entries of a list, those of former members included. A whole list must fit into one datagram. */
+/** Maximum number of entries in a list, including former members. A whole list must fit into one datagram. */
 export const membersMax = 256;
 
 /** Weakly consistent membership: lists may differ for a while. A process joins by starting with a member in `io.nodes`. */
@@ -66,7 +66,10 @@ export interface SwimOptions {
   readonly syncPeriods?: number;
   /** How targets are selected. Only `round-robin`, the default, bounds the time to detection. */
   readonly selection?: "round-robin" | "random";
-  /** Whether the processes of `io.nodes` are members from the start, or `contacts` to join through, the default. */
+  /**
+   * Whether the processes of `io.nodes` are `members` from the start, or only `contacts` through which to join.
+   * Default: `contacts`.
+   */
   readonly known?: "members" | "contacts";
   readonly rules?: Partial<SwimRules>;
 }

@@ -9,7 +9,10 @@ interface Undetected {
   readonly since: Map<string, number>;
 }
 
-/** SW1. It counts the observer's own periods, so it holds for a paused observer too. */
+/**
+ * SW1: a crash is suspected within a bounded number of periods. The periods are the observer's own, so this holds for a
+ * paused observer too.
+ */
 export const timeBoundedCompleteness = (id: string): AnyProperty =>
   property<Undetected>({
     id,
@@ -84,7 +87,10 @@ const ofLists = (
     },
   });
 
-/** SW2. `initial` is what processes believe about each other when they start. */
+/**
+ * SW2: crashed and departed processes are removed. `initial` is what processes believe about each other when they
+ * start.
+ */
 export const departedAreRemoved = (id: string, periodMs: number, initial?: MemberStatus): AnyProperty =>
   ofLists(
     { id, name: "Removal", text: "Every correct member eventually removes a process that has crashed or left." },

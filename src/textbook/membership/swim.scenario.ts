@@ -11,7 +11,7 @@ import { swimViews } from "./swim.views.ts";
 import { suspicionNeedsProbe, timeToRefute } from "./swim-accuracy.properties.ts";
 import type { SwimRules } from "./swim-types.ts";
 
-/** The period must leave time for three round trips, so it follows the delays. */
+/** The default period. It must leave time for three round trips, so it is scaled with the delays. */
 const periodMsUsual = 100;
 const dials = { gstMs: 500, chaosDelayMsMax: 150 };
 

@@ -6,8 +6,8 @@ import type { PerfectFailureDetector } from "../detectors/failure-detector.ts";
 import type { GroupMembership } from "./group-membership.ts";
 
 /**
- * Reliable broadcast whose deliveries are ordered with the views. A sender delivers its own message at the moment when it
- * sends it. During a view change that moment waits for the next view.
+ * Reliable broadcast whose deliveries are ordered with the views. A sender delivers its own message at the moment when
+ * it sends it. During a view change, it holds the message back until the next view.
  */
 export interface ViewSynchronous<M> extends Port {
   readonly requests: Broadcast<M>["requests"];
@@ -20,7 +20,9 @@ export interface NextView<M> {
   readonly messages: readonly Relayed<M>[];
 }
 
-/** `data` has one new message, `flush` all that its sender has delivered in the view. */
+/**
+ * A `data` message carries one new message. A `flush` carries all messages that its sender has delivered in the view.
+ */
 interface ViewMessage<M> {
   readonly kind: "data" | "flush";
   readonly view: number;

@@ -92,7 +92,10 @@ export const groupMembershipProperties = (): readonly AnyProperty[] => [
 const deliveryText = ([origin, message]: readonly unknown[]): string =>
   `${describe(message, 10_000)} of process ${origin as NodeId}`;
 
-/** VS5. The first delivery of a message is that of its sender, and so shows the view in which it was sent. */
+/**
+ * VS5: a message is delivered in the view in which it was sent. Its sender delivers it first, so the first delivery
+ * shows that view.
+ */
 export const viewInclusion = (id: string): AnyProperty =>
   property<{
     readonly views: number[];

@@ -21,7 +21,8 @@ export const reductionScenario: AnyScenario = scenario({
   },
   setup: ({ broadcast, f }, model, options: ReductionOptions) => {
     const total = stack(consensusTotalOrderBroadcast<number>(), {
-      // Decided batches carry their messages, so relays are not needed. They would only widen the adversary's search.
+      // Best-effort broadcast suffices, because decided batches carry their messages. Relays would only widen the
+      // adversary's search.
       reliable: bestEffort(model),
       consensus: many(paxos({ attemptsMax: Number.POSITIVE_INFINITY })),
     });

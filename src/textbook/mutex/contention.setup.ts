@@ -27,7 +27,10 @@ interface Visits extends Port {
   readonly indications: { readonly enter: () => void; readonly exit: () => void };
 }
 
-/** Releases by a timer. A release in the workload could be shrunk away, and then even a correct lock would starve others. */
+/**
+ * Releases the lock on a timer. If the release were a call in the workload, shrinking could remove it, and then even a
+ * correct lock would starve the other processes.
+ */
 const criticalSection: Module<{
   provides: Visits;
   uses: { lock: MutualExclusion };

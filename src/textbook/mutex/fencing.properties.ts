@@ -30,7 +30,7 @@ export const noLostUpdate = (id: string): AnyProperty =>
     },
   });
 
-/** FT2: a token is a term with one holder. */
+/** FT2: tokens increase with every grant, so each token has one holder. */
 export const oneHolderPerToken = (id: string): AnyProperty =>
   property<LastToken>({
     id,

@@ -54,7 +54,7 @@ export const lateWriteRefused: TellingRun = {
   ],
 };
 
-/** The same run without fencing. */
+/** The paused lock holder writes late, without fencing. */
 export const lateWriteAccepted: TellingRun = {
   name: "lost-update",
   title: "Without fencing, the late write destroys an update",

@@ -10,7 +10,10 @@ type MaekawaMessage =
 export interface MaekawaRules {
   /** The votes of a process after it has returned one. */
   readonly votesAfterRelinquish: (votes: readonly NodeId[], voter: NodeId) => readonly NodeId[];
-  /** A request that loses the first place in a queue receives `failed` too, or it would never return its other votes. */
+  /**
+   * Whether a request that loses the first place in a queue receives `failed` too. Otherwise its process would never
+   * return its other votes.
+   */
   readonly failsOvertaken: () => boolean;
 }
 

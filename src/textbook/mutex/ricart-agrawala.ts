@@ -4,7 +4,7 @@ import type { MutualExclusion, SectionStatus, TimedRequest } from "./mutual-excl
 
 /** The rule that known bugs change. */
 export interface RicartAgrawalaRules {
-  /** Of two requests exactly one has priority: the earlier one, and in a tie that of the lower id. */
+  /** Of two requests, exactly one has priority: the earlier one or, in a tie, the one from the lower id. */
   readonly hasPriority: (own: TimedRequest, other: TimedRequest) => boolean;
 }
 

@@ -104,7 +104,7 @@ export const atomicRegisterScenario: AnyScenario = scenario({
   ],
 });
 
-/** The same with four processes. */
+/** The atomic register scenario with four processes. */
 export const evenAtomicRegisterScenario: AnyScenario = withFourProcesses(atomicRegisterScenario);
 
 export const loggedAtomicRegisterScenario: AnyScenario = scenario({
@@ -180,8 +180,8 @@ export const oneWriterRegisterScenario: AnyScenario = scenario({
       properties: properties(
         operationTermination("ONAR1"),
         regularValidity("ONAR2"),
-        // Ordering (ONAR3) is the part of linearizability that validity lacks. A run ends with the first violated
-        // property.
+        // Linearizability adds only ordering (ONAR3) to validity. A run ends at the first violated property, so a
+        // violation of LIN is a violation of ordering.
         linearizableRegister("LIN"),
       ),
       f,

@@ -39,9 +39,9 @@ const highestValue = <V>(pairs: readonly Timestamped<V>[]): V | null =>
   pairs.reduce<Timestamped<V>>((a, b) => (b.ts > a.ts ? b : a), initial).value;
 
 /**
- * A safe register without signatures, for n > 4f. Both calls need quorums of more than (n + 2f) / 2, which share f + 1
- * correct processes. A reader believes only what more than f report. During a write no value may have enough reports: then
- * the read returns null.
+ * A safe register without signatures, for n > 4f. Reads and writes need quorums of more than (n + 2f) / 2 processes, so
+ * any two quorums share f + 1 correct processes. A reader believes only a value that more than f processes report.
+ * During a write it can happen that no value has enough reports, and the read then returns null.
  *
  * Source: Cachin, Guerraoui, Rodrigues 2011, algorithm 4.14, "Byzantine Masking Quorum"; Malkhi and Reiter 1998.
  */
@@ -79,8 +79,8 @@ export const maskingQuorumRegister = <V>({
 });
 
 /**
- * A regular register with signatures, for n > 3f. A liar can only hide a value or return an old one. So one correct process
- * in common is enough: both calls need quorums of more than (n + f) / 2.
+ * A regular register with signatures, for n > 3f. A liar can only hide a value or return an old one. So it is enough
+ * that two quorums share one correct process: reads and writes need quorums of more than (n + f) / 2.
  *
  * Source: Cachin, Guerraoui, Rodrigues 2011, algorithm 4.15, "Authenticated-Data Byzantine Quorum".
  */

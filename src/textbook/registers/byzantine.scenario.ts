@@ -48,7 +48,8 @@ const lyingReplicas = (
     processes: nodes.map((node) => ({ name: clients[node] ?? numbered(node).name, stack: one })),
     workload: oneWriter({ n: clients.length, writes, reads }),
     f: f + extraTraitors,
-    // Only arbitrary traitors tell a whole lie of the vocabulary, so only they are likely to agree on one.
+    // Only traitors with the behaviour `arbitrary` send whole entries of the vocabulary, so only they are likely to
+    // tell the same lie.
     faults: {
       partitions: 3,
       candidates: nodes.slice(clients.length),

@@ -21,7 +21,7 @@ import { regularRegisterScenario } from "./regular-register.scenario.ts";
 
 const [alice, bob, carol] = ["writer", "p1", "p2"];
 
-/** What the last two reads demand of the write that they overlap. */
+/** Shows the conflicting orders that the last two reads require of the write that they overlap. */
 const contradiction = (snapshot: Snapshot): StateView => {
   const [earlier, later] = operationsOf(snapshot)
     .slice(-2)

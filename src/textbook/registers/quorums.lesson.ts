@@ -22,7 +22,10 @@ const [alice, bob] = ["writer", "p2"];
 const [first, second, third] = [alice, "p1", bob];
 const clientLane = (node: number): number => (node === 0 ? 0 : n + 1);
 
-/** The comparison would answer the questions, so it waits for the first read to return. */
+/**
+ * Shows the quorum sizes. The comparison of r + w with n would give away the lesson's questions, so it appears only
+ * after the first read has returned.
+ */
 const sizesView = (r: number, w: number, { events }: Snapshot): StateView => {
   const sum: Cell =
     r + w > n

@@ -132,7 +132,9 @@ export const findDisjointQuorums = ({ isRead, isWrite }: Quorums, n: number, nee
   return best;
 };
 
-/** The minimal quorums, which no longer are quorums without any one of their members. Smaller ones first. */
+/**
+ * The minimal quorums, smallest first. A quorum is minimal if it stops being a quorum when any one member is removed.
+ */
 export const smallestQuorums = (
   all: readonly NodeId[],
   isQuorum: (members: readonly NodeId[], all: readonly NodeId[]) => boolean,

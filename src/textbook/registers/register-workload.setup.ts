@@ -1,6 +1,6 @@
 import type { Call, Draw, Script } from "../../simulate/index.ts";
 
-/** What is read. */
+/** The call of a read. */
 export const readCall = (afterMs: number): Call => ({ request: "read", args: [], afterMs, until: ["readReturn"] });
 
 /** Writes each value once, so that a value read identifies its write. */

@@ -6,13 +6,13 @@ import type { Versioned } from "./timestamp.ts";
 
 type Message = Partial<Asked<"consult" | Versioned<string>> & Answered<"ack" | Versioned<string>>>;
 
-/** The four messages of a quorum register. Each is also a pattern for moves. */
+/** Tests for the four messages of a quorum register. Each test can also serve as the pattern of a move. */
 export const isQuery = (message: Message): boolean => message.question === "consult";
 export const isReport = (message: Message): boolean => typeof message.answer === "object";
 export const isStore = (message: Message): boolean => typeof message.question === "object";
 export const isAck = (message: Message): boolean => message.answer === "ack";
 
-/** Tells a handler by the message that it receives. */
+/** Recognizes the events that run a handler by the message that they deliver. */
 export const receives =
   (fits: (message: Message) => boolean): Handler["handles"] =>
   ({ kind, data }) =>

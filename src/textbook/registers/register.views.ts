@@ -16,7 +16,7 @@ import type { Versioned } from "./timestamp.ts";
 type Value = string | null;
 type Input = { readonly kind: "read" } | { readonly kind: "write"; readonly value: Value };
 
-/** A read or a write. Its times count the calls and returns before it. */
+/** A read or a write. Its times are positions in the sequence of all calls and returns. */
 export interface RegisterOperation extends Operation<Input, Value> {
   readonly node: NodeId;
   /** The events from its call to its return, or to the present. */
@@ -30,7 +30,10 @@ const shownMax = 6;
 
 const valueIn = ({ data }: TraceEvent): Value => (data as readonly Value[])[0] ?? null;
 
-/** Each operation is a client of its own, because one that a crash interrupts stays pending. */
+/**
+ * The reads and writes of a run. Each gets its own client id, because an operation that a crash interrupts stays
+ * pending while its process starts the next one.
+ */
 export const operationsOf = ({ events }: Snapshot): readonly RegisterOperation[] => {
   const ends = events.filter(({ kind }) => kind === "call" || kind === "answer");
   return ends.flatMap((call, invokedAt) => {

@@ -66,7 +66,7 @@ export const regularRegisterScenario: AnyScenario = scenario({
   ],
 });
 
-/** The same with four processes. */
+/** The regular register scenario with four processes. */
 export const evenRegularRegisterScenario: AnyScenario = withFourProcesses(regularRegisterScenario);
 
 /** The decision that quorums of counted processes depend on. */

@@ -5,7 +5,7 @@ import { bankScenario } from "./bank.scenario.ts";
 const depositAt = (process: string): Move => calls(process, "execute", { kind: "deposit", dollars: 500 });
 const interestAt = (process: string): Move => calls(process, "execute", { kind: "interest", percent: 10 });
 
-/** A process's broadcast with this sequence number arrives, and not a copy that it forwards. */
+/** Delivers the process's own broadcast with this sequence number, as opposed to a message that it relays. */
 const reaches = (from: string, receivers: readonly string[], sequence = 0): Move =>
   together(...receivers.map((to) => arrives(from, to, { origin: Number(from.slice(1)), sequence })));
 

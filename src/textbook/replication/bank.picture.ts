@@ -68,7 +68,10 @@ export const twoBranchesPicture: Picture = branchesPicture(["Paris", "Rome"], [0
 
 const threeBranches = branchesPicture(["Paris", "London", "Rome"], [1, 0, 2]);
 
-/** The sequencer stands in the middle, so that its broadcasts cross no lane. Its own results would cover them. */
+/**
+ * The sequencer has the middle lane, so that its broadcasts cross no other lane. Its own results are not labelled,
+ * because the labels would cover those broadcasts.
+ */
 export const sequencerPicture: Picture = {
   ...threeBranches,
   legend: `${threeBranches.legend} London applies the commands too: see its balance.`,

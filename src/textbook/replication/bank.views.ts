@@ -12,7 +12,7 @@ export const commandLabel = (command: AccountCommand): { readonly text: string; 
     ? { text: `+${dollarsText(command.dollars)}`, tone: "blue" }
     : { text: `+${command.percent}%`, tone: "purple" };
 
-/** The same with the sequencer's number, counted from 1. */
+/** A command's name and colour, with the number that the sequencer gave it, counted from 1. */
 export const numberedLabel = ({ place, message }: Ordered<AccountCommand>): ReturnType<typeof commandLabel> => ({
   ...commandLabel(message),
   text: `#${place + 1}: ${commandLabel(message).text}`,
@@ -26,7 +26,8 @@ const balancesView = (snapshot: Snapshot): StateView => {
     balance: snapshot.state<{ data: number } | undefined>(node, "")?.data ?? account.initial,
     applied: appliedAt(snapshot, node).length,
   }));
-  // Balances may differ while commands are on their way. They have diverged only after as many commands as were issued.
+  // Balances may differ while commands are in transit. So compare only the replicas that have applied as many commands
+  // as were issued.
   const issued = snapshot.events.filter(({ kind }) => kind === "call").length;
   const finished = replicas.filter(({ applied }) => applied === issued);
   const haveDiverged = new Set(finished.map(({ balance }) => balance)).size > 1;

@@ -10,7 +10,10 @@ import { type BroadcastData, type BroadcastReplicaOptions, broadcastReplica } fr
 /** From the strongest to the weakest. */
 export const broadcastStrengths: readonly string[] = ["total-order", "causal", "reliable", "best-effort"];
 
-/** Kinds of updates, each with a data type that has them and the weakest broadcast that the textbook allows. */
+/**
+ * Kinds of updates, each with a data type that has such updates, and the weakest broadcast that the textbook allows for
+ * them.
+ */
 export const updateKinds: readonly { readonly data: string; readonly updates: string; readonly needs: string }[] = [
   { data: "text", updates: "deterministic", needs: "total-order" },
   { data: "set", updates: "concurrent ones commute", needs: "causal" },

@@ -18,7 +18,10 @@ const availability: AnyProperty = {
   text: "Every request to a live replica is answered, even if a partition never heals.",
 };
 
-/** One end of a link that fails for good. A partition of the simulator would heal, at least in an exhaustive search. */
+/**
+ * One end of a link that fails forever. The simulator's partitions would not do, because they heal, at least in an
+ * exhaustive search.
+ */
 const failingLink = <M>(): Module<{
   provides: Links<M>;
   uses: { links: Links<M> };

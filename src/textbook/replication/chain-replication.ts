@@ -34,13 +34,16 @@ interface State {
   chain: Chain;
   /** Hist in the paper. Version v of the list is its first v updates. */
   readonly history: ListUpdate[];
-  /** How many updates are known to have reached the tail. The rest is Sent in the paper, and dirty in CRAQ. */
+  /**
+   * How many updates are known to have reached the tail. The paper calls the remaining updates Sent, and CRAQ calls
+   * them dirty.
+   */
   committed: number;
   /** False at a spare until it has its predecessor's history. */
   hasHistory: boolean;
   /** Whether the successor was sent the whole history, so that it can take the next update. */
   isLinked: boolean;
-  /** The length of the history of a new successor that waits for the rest. */
+  /** How many updates a new successor has, while it waits for the rest. Otherwise null. */
   resumeAt: number | null;
 }
 

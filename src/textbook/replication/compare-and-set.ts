@@ -8,7 +8,7 @@ export type RegisterCommand<V> =
   | { readonly kind: "write"; readonly value: V }
   | { readonly kind: "cas"; readonly expected: V | null; readonly value: V };
 
-/** What it answers. */
+/** The results of the register's commands. */
 export type RegisterResult<V> =
   | { readonly kind: "read"; readonly value: V | null }
   | { readonly kind: "write" }

@@ -22,7 +22,10 @@ export const replicationLabels: Labels = {
   route: "route({number}, {updates:process}, reads {reads:process})",
 };
 
-/** One server takes both reads and updates, and the view service's own lane shows who is in a view. */
+/**
+ * Shorter labels for primary-backup. A route needs only one server, which takes both reads and updates. A view needs
+ * only its number, because the lane of the view service shows its servers.
+ */
 export const primaryBackupLabels: Labels = {
   ...replicationLabels,
   view: "view {number}",

@@ -14,7 +14,7 @@ import { paxos } from "../consensus/index.ts";
 /** Broadcasts for replicas that need no timing assumptions. The first two are totally ordered. */
 export const orders: readonly ["sequencer", "Lamport clocks", "FIFO"] = ["sequencer", "Lamport clocks", "FIFO"];
 
-/** One of those, or a sequence of consensus instances, which needs eventual synchrony. */
+/** One of `orders`, or a sequence of consensus instances, which needs eventual synchrony. */
 export type Order = (typeof orders)[number] | "consensus";
 
 const reliable = <M>(): Bound<Broadcast<M>> =>

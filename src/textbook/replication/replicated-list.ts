@@ -28,7 +28,7 @@ export type ListUpdate = { readonly kind: "append"; readonly item: string } & Li
 /** A request of a client. */
 export type ListRequest = ListUpdate | ({ readonly kind: "read" } & ListRequestId);
 
-/** The reply to a request. Only that to a read has items. */
+/** The reply to a request. Only the reply to a read has items. */
 export interface ListReply {
   readonly kind: "reply";
   readonly number: number;

@@ -50,7 +50,7 @@ export const routeOfView = ({ number, primary }: View): Route => ({ number, upda
 
 /**
  * The view service decides which server is primary. It may mistake a slow server for a dead one. That is safe, because
- * the next primary is always the backup, without which the old primary cannot answer.
+ * the next primary is always the backup, and the old primary cannot answer a client without that backup.
  *
  * Source: Michael, Woos, Anderson, Ernst, Tatlock 2019 (DSLabs), lab 2.
  */

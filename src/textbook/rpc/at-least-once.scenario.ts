@@ -30,7 +30,7 @@ export const oneLikeEach = (before: number): AnyProperty =>
     },
   });
 
-/** Users who never press the button. */
+/** Users who never press the button, so that only a forged call can name them. */
 const strangers = [100_000_001, 100_000_002];
 
 export const atLeastOnceScenario: AnyScenario = scenario({
@@ -59,7 +59,8 @@ export const atLeastOnceScenario: AnyScenario = scenario({
         service === "counter" ? ["like"] : ["likeAs", 1_000_000 * client + call],
       ),
       properties: properties(executedAtLeastOnce("RPC3"), oneLikeEach(likesBefore)),
-      // Copies of real calls name real users, whom a set counts once.
+      // Forged calls name other users. A copy of a real call would do no harm, because the set counts its user only
+      // once.
       vocabulary: strangers.map((user) => ({
         channel: "rpc",
         body: { kind: "call", call: 1, incarnation: 0, doneBelow: 1, invocation: { method: "likeAs", args: [user] } },

@@ -82,7 +82,7 @@ function writeJson(value: unknown): Uint8Array {
   return Uint8Array.from(text, (unit) => unit.charCodeAt(0) & 0xff);
 }
 
-/** Its other half. */
+/** Reads what `writeJson` writes. */
 function readJson(bytes: Uint8Array): { readonly value: unknown } | undefined {
   try {
     return { value: JSON.parse(String.fromCharCode(...bytes)) };

@@ -34,7 +34,7 @@ interface Translated {
   readonly inner: unknown;
 }
 
-/** The same property for renumbered clients: maps each effect at the server to the original call. */
+/** Adapts a property to renumbered clients: it maps each effect at the server back to the original call. */
 export const ofRenumbered = (original: AnyProperty): AnyProperty => {
   const { id, kind, text, init, on, pending } = original as unknown as Property;
   const translated = (s: Translated, event: PropertyEvent): PropertyEvent => {

@@ -8,7 +8,7 @@ import type { GroupCommand } from "./group-replica.ts";
 import { controller, type ShardingOptions } from "./shard-messages.ts";
 import { shardedStore } from "./sharded-store.ts";
 
-/** A group of one needs no elections and no heartbeats, so its diagrams show the sharding alone. */
+/** The log of a group with one replica. It needs no elections and no heartbeats, so diagrams show only the sharding. */
 const localLog: Module<{
   provides: CommandLog<GroupCommand>;
   uses: Record<never, never>;

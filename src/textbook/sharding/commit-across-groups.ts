@@ -9,7 +9,7 @@ export interface Coordination {
   readonly request: MessageOf<"execute">;
   readonly votes: Result[];
   decision: Decision | null;
-  /** The parts whose vote is missing, or after the decision their acknowledgement. */
+  /** The parts whose vote is missing or, after the decision, whose acknowledgement is missing. */
   missing: readonly Part[];
 }
 
@@ -26,7 +26,10 @@ export const requestsOf = ({
   }));
 };
 
-/** The client gets its result once all locks are released. So no group has two transactions of one client. */
+/**
+ * The client gets its result only once all locks are released. So a group never holds two transactions of the same
+ * client.
+ */
 const resultOf = ({ request: { clientId, number }, votes, missing }: Coordination): readonly Outgoing[] => {
   if (missing.length > 0) return [];
   const result =

@@ -3,7 +3,7 @@ import { hashPlain53 } from "../../model/index.ts";
 /** Ways to assign shards to groups. */
 export const placements = ["range", "hash", "consistent-hash"] as const;
 
-/** One of them. */
+/** A way to assign shards to groups. */
 export type Placement = (typeof placements)[number];
 
 /** Virtual nodes even out the arcs of the ring. */

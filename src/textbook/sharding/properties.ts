@@ -8,7 +8,10 @@ interface Served {
   readonly index: number;
 }
 
-/** Replicas lag and replay their logs, so the state of a group is that at the highest index that a replica has reported. */
+/**
+ * SHARD1: no two groups serve a shard at the same time. Replicas lag and replay their logs, so a group's state is taken
+ * from the highest index that any of its replicas has reported.
+ */
 export const singleOwner = ({ groups, owners }: ShardingOptions): AnyProperty =>
   property<Served[]>({
     id: "SHARD1",
@@ -31,7 +34,10 @@ export const singleOwner = ({ groups, owners }: ShardingOptions): AnyProperty =>
     },
   });
 
-/** So every shard gets an owner again, and every lock is released. */
+/**
+ * SHARD2: all transactions and moves complete. This implies that every shard gets an owner again, and that every lock
+ * is released.
+ */
 export const requestsComplete: AnyProperty = {
   ...operationTermination("SHARD2", { transact: "committed", move: "moved" }),
   name: "Termination",
@@ -57,7 +63,7 @@ export const steadyRate = (timesMs: readonly number[]): number => {
   return (1_000 * 2 * quarter) / (timesMs[3 * quarter]! - timesMs[quarter]!);
 };
 
-/** It applies to runs in which all `total` transactions commit. */
+/** SHARD3: a minimum throughput. It applies only to runs in which all `total` transactions commit. */
 export const throughputAtLeast = (perSecond: number, total: number): AnyProperty =>
   property<{ readonly timesMs: number[] }>({
     id: "SHARD3",

@@ -42,7 +42,10 @@ type Io = IO<ClientSpec>;
 
 const doublingsMax = 7;
 
-/** Results arrive group by group, but those of one key in their order. */
+/**
+ * Sorts results into the order of their operations. Results arrive group by group, but the results for one key are
+ * already in order.
+ */
 const inOrderOf = (
   operations: readonly StoreOperation[],
   results: readonly StoreOperation[],

@@ -24,7 +24,7 @@ interface State {
   readonly shards: Shard[];
   /** The latest attempt of each client, with this group's vote. */
   readonly sessions: Map<NodeId, { readonly number: number; readonly result: Result }>;
-  /** Transactions that wait for their decision, by client. Their operations are their locks. */
+  /** Transactions that wait for their decision, by client. Each holds locks on the keys of its operations. */
   readonly prepared: Map<NodeId, { readonly operations: readonly StoreOperation[]; readonly writes: Lists }>;
   readonly coordinations: Map<NodeId, Coordination>;
 }
@@ -46,7 +46,8 @@ const freeze = (s: State, { shard, epoch, to }: MessageOf<"freeze">, options: Sh
   if (epoch <= own.epoch) return [];
   own.isServed = false;
   if (bug === "two-owners") own.isServed = true;
-  // Prepared transactions may still write to the shard. The controller repeats its request.
+  // Don't hand over the shard while prepared transactions may still write to it. The controller will repeat its
+  // request.
   const isUnlocked = locksOf(s).every(({ key }) => shardOf(key, options) !== shard) || bug === "moves-locked-shard";
   return isUnlocked ? [{ group: to, message: { kind: "install", shard, epoch, lists: new Map(own.lists) } }] : [];
 };
@@ -80,7 +81,7 @@ export const shardGroup = (group: number, options: ShardingOptions): GroupMachin
     return operations.map((one) => execute(one, writes, shardWith(s, one.key).lists.get(one.key)));
   };
 
-  /** A refusal is remembered too: the client goes elsewhere, so a delayed copy must not succeed here. */
+  /** Remembers refusals too: the client then tries elsewhere, so a delayed duplicate must not succeed here. */
   const prepare = (s: State, { clientId, number }: Attempt, operations: readonly StoreOperation[]): Result => {
     const isNew = number > latestOf(s, clientId) || bug === "executes-retry-again";
     if (isNew) s.sessions.set(clientId, { number, result: lockAndExecute(s, clientId, operations) });

@@ -81,7 +81,7 @@ export type Outgoing = { readonly message: ShardMessage } & (
   | { readonly clientId: NodeId }
 );
 
-/** A group as one deterministic process that never fails. Replication makes it so. */
+/** A group, modelled as one deterministic process that never fails. Replication provides that illusion. */
 export interface GroupMachine<State> {
   /** The state before the first message. */
   readonly init: () => State;

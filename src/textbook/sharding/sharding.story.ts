@@ -8,7 +8,7 @@ const parameters = { replicas: 1, clients: 1 };
 const logged = (ms: number, ...path: readonly string[]): TellingRun["scenes"][number]["steps"] =>
   synced([controller, first, second], ...passes(ms, ...path));
 
-/** A write meets a move. */
+/** A write arrives while its shard is moving. */
 export const movingShard: TellingRun = {
   title: "A shard moves while a client writes",
   parameters,

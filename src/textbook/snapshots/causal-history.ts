@@ -1,7 +1,10 @@
 import type { NodeId } from "../../model/index.ts";
 import type { EventClock } from "../clocks/logical/stamped-links.ts";
 
-/** The names of all events that happened before an event, and last its own: `B2` is the second event of B. */
+/**
+ * The names of all events that happened before an event, followed by the event's own name. `B2` is the second event of
+ * B.
+ */
 export type CausalHistory = readonly string[];
 
 /** The rule that a known bug changes. */

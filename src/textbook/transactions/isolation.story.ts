@@ -38,7 +38,7 @@ export const writeSkew: TellingRun = {
   ],
 };
 
-/** The same transactions with locks. */
+/** The transactions of the write skew, run with locks. */
 export const waitOrDie: TellingRun = {
   title: "The older transaction waits, the younger one aborts",
   parameters: { servers: 1, clients: 2 },

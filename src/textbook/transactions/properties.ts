@@ -50,7 +50,7 @@ export const isolation = (consistency: ConsistencyModel): AnyProperty =>
     },
   });
 
-/** A deadlock violates it. */
+/** TX2: every transaction ends. A deadlock violates this. */
 export const transactionsEnd: AnyProperty = property<Set<NodeId>>({
   id: "TX2",
   name: "Termination",
@@ -67,7 +67,10 @@ export const transactionsEnd: AnyProperty = property<Set<NodeId>>({
     pending.size === 0 ? null : [...pending].map((node) => `process ${node} waits forever`).join(", and "),
 });
 
-/** Without it, a store that aborts every transaction would be correct. */
+/**
+ * TX3: a transaction that runs alone commits. Without this property, a store that aborts every transaction would be
+ * correct.
+ */
 export const abortsNeedConcurrency: AnyProperty = property<Map<NodeId, "alone" | "concurrent">>({
   id: "TX3",
   name: "Abort validity",

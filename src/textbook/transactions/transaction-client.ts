@@ -75,7 +75,8 @@ const client = (servers: readonly NodeId[]): Module<ClientSpec> => {
             return proceed(s, io);
           }
           if (!s.involved.delete(server) || s.involved.size > 0) return;
-          // After an abort the client keeps its timestamp. It becomes the oldest, so wait-die cannot starve it.
+          // After an abort the client keeps its timestamp. So its transaction eventually becomes the oldest, and
+          // wait-die cannot starve it.
           if (m.decision === "abort") return io.up.aborted();
           s.timestamp += io.nodes.length;
           io.up.committed(s.operations);

@@ -5,7 +5,10 @@ export type StoreOperation =
   | { readonly kind: "append"; readonly key: number; readonly value: string }
   | { readonly kind: "read"; readonly key: number; readonly value?: readonly string[] };
 
-/** Transactions on lists that only grow, so that each read shows the order of the writes. One is pending at a time. */
+/**
+ * Transactions on lists that only grow, so that each read shows the order of the writes. A client has one transaction
+ * pending at a time.
+ */
 export interface TransactionalStore extends Port {
   readonly requests: {
     /** Executes at least one operation, in order, and tries to commit. */

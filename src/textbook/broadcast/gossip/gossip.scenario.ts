@@ -15,10 +15,10 @@ const share = integer("share of the correct processes that must be reached, in %
 const partitions = toggle("the network may be cut in two", false);
 
 /**
- * Gossip only gives probabilistic guarantees. Messages are lost rarely and independently here, because a partition
- * loses many at once and gossip never retransmits. The groups are small: with the default odds (10 % lost, 5 %
- * duplicated) 1, 15 and 0 of 3,000 runs of the eager, the lazy and the rumour scenario miss the required share. With
- * the odds below none of 20,000 runs of each did.
+ * Gossip gives only probabilistic guarantees. Messages are lost rarely and independently here, because a partition
+ * loses many at once and gossip never retransmits. The groups are small, so with the default rates (10 % lost, 5 %
+ * duplicated) some runs miss the required share: of 3,000 runs each, 1 with eager gossip, 15 with lazy gossip and none
+ * with rumours. With the rates below, none of 20,000 runs of each scenario missed it.
  */
 const odds = (cuts: boolean): Pick<Setup, "faults" | "dials" | "windowMs" | "patienceMs"> => ({
   faults: cuts ? {} : { partitions: 0 },

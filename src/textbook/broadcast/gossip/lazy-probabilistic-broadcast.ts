@@ -35,7 +35,10 @@ export interface LazyProbabilisticOptions {
   readonly patienceMs: number;
 }
 
-/** In a longer gap, only the last messages are requested. The whole gap is skipped when they time out. */
+/**
+ * Maximum number of messages requested for one gap. Of a longer gap only the last messages are requested, and the whole
+ * gap is skipped when those requests time out.
+ */
 const gapMax = 1_000;
 
 const isAt = (origin: NodeId, sequence: number) => (relayed: Relayed<unknown>) =>
@@ -60,8 +63,8 @@ const hold = <M>(s: LazyProbabilistic<M>["state"], relayed: Relayed<M>): void =>
  * an origin's sequence numbers asks a few random processes for the missing messages, and skips the gap after a timeout.
  * If the last message of an origin is lost, there is no gap, so the loss goes unnoticed.
  *
- * After a timeout, the book continues behind the message that revealed the gap. Here that message is delivered too,
- * since it is available.
+ * After a timeout, the book also skips the message that revealed the gap. Here that message is delivered, since it is
+ * available.
  *
  * Source: Cachin, Guerraoui, Rodrigues 2011, algorithms 3.10 and 3.11, "Lazy Probabilistic Broadcast".
  */

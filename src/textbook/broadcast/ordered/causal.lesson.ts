@@ -19,7 +19,7 @@ const says = (process: string, text: string): readonly Move[] => [
   arrives(process, process, { origin: Number(process.slice(1)) }),
 ];
 
-/** The sender's own copy arrives, and not one that it forwards. */
+/** Delivers a message that the sender itself broadcast, as opposed to a message that it relays. */
 const reaches = (from: string, to: string, sequence = 0): Move =>
   arrives(from, to, { origin: Number(from.slice(1)), sequence });
 

@@ -5,7 +5,7 @@ import type { Stamped } from "./waiting-causal-broadcast.ts";
 
 const itemsMax = 6;
 
-/** Each message has the colour of its place among all broadcasts. */
+/** The colour of a message, chosen by its position among all broadcasts. */
 export const messageTone = (events: readonly TraceEvent[], message: unknown): Tone =>
   hueOf(events.filter(({ kind }) => kind === "call").findIndex(({ data }) => (data as unknown[])[0] === message) + 1);
 
@@ -69,7 +69,7 @@ interface CausalState {
   readonly pending: readonly { readonly stamped: Stamped<string> }[];
 }
 
-/** The same for a causal broadcast, with the vector of each process. */
+/** What each process of a causal broadcast has delivered and holds back, and its vector. */
 export const causalViews = (snapshot: Snapshot): readonly StateView[] => {
   const { names } = snapshot;
   const stateOf = (node: NodeId): CausalState =>

@@ -90,8 +90,8 @@ const storeAndRelay = <M>(io: IO<UniformSpec<M>>, m: LoggedMessage<M>): void => 
 };
 
 /**
- * A process delivers a message once a majority has stored and relayed it. One of them is correct, and relays it again after
- * each restart. So acknowledgements need no disk: they keep arriving.
+ * A process delivers a message once a majority has stored and relayed it. One process of that majority is correct, and
+ * relays the message again after each restart. So acknowledgements keep arriving, and need not be stored on disk.
  *
  * Source: Cachin, Guerraoui, Rodrigues 2011, algorithm 3.8, "Logged Majority-Ack Uniform Reliable Broadcast".
  */

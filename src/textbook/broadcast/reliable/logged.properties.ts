@@ -77,7 +77,9 @@ const noCreation = (id: string): AnyProperty =>
     },
   });
 
-/** The book assumes this. Filtering duplicates and counting acknowledgements both depend on it. */
+/**
+ * The book assumes that message ids are unique. Filtering duplicates and counting acknowledgements both depend on that.
+ */
 const uniqueIds: AnyProperty = property<Map<string, { readonly key: string; readonly event: EventId }>>({
   id: "LID",
   name: "Unique ids",

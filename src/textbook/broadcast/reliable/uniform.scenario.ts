@@ -61,5 +61,5 @@ export const majorityAckUniformScenario: AnyScenario = scenario({
   ],
 });
 
-/** The same with four processes. */
+/** The majority-ack scenario with four processes. */
 export const evenUniformScenario: AnyScenario = withFourProcesses(majorityAckUniformScenario);

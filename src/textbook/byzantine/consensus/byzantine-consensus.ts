@@ -13,9 +13,10 @@ export interface ByzantineConsensusOptions {
 const isProposal = signedOf(fieldsOf<{ proposal: unknown }>({ proposal: anything }));
 
 /**
- * Byzantine consensus on a log that tolerates liars, such as HotStuff below a `retryingProposer`. All processes read the
- * same signed proposals in the same order, so they agree. Validity depends on how many they read. The decision null is
- * the book's □: the correct processes proposed different values.
+ * Byzantine consensus on a log that tolerates liars, such as HotStuff below a `retryingProposer`. All processes read
+ * the same signed proposals in the same order, so they agree. Whether validity is weak or strong depends on how many
+ * proposals they read before they decide. The decision null is the book's □, which means that the correct processes
+ * proposed different values.
  *
  * Source: Cachin, Guerraoui, Rodrigues 2011, section 5.6, for the two specifications.
  */
@@ -49,9 +50,10 @@ export const byzantineConsensus = <V>({
 
         if (s.proposals.every(({ signer }) => signer !== entry.signer)) s.proposals.push(entry);
         const f = faultyMax(io.nodes.length);
-        // One of f + 1 proposers is correct.
+        // Decide a value that f + 1 processes proposed: at least one of them is correct.
         if (s.proposals.filter(({ body }) => equal(body.proposal, proposal)).length > f) return decide(proposal);
-        // Of 2f + 1 proposers f + 1 are correct. Had they all proposed one value, it would be decided by now.
+        // Of 2f + 1 proposers, f + 1 are correct. If those had all proposed the same value, it would have been decided
+        // already.
         if (s.proposals.length > 2 * f) decide(bug === "never-decides-null" ? proposal : null);
       },
     },

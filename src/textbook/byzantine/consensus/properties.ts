@@ -9,7 +9,10 @@ const collect = (proposed: unknown[], { kind, name, args }: PropertyEvent): void
   if (kind === "request" && name === "propose" && !includes(proposed, args[0])) proposed.push(args[0]);
 };
 
-/** WBC2. It says nothing about runs with a faulty process. Cachin, Guerraoui, Rodrigues 2011, section 5.6. */
+/**
+ * WBC2, weak validity. It says nothing about runs with a faulty process. Cachin, Guerraoui, Rodrigues 2011, section
+ * 5.6.
+ */
 export const weakValidity = (): AnyProperty =>
   property<{
     readonly n: number;
@@ -35,7 +38,7 @@ export const weakValidity = (): AnyProperty =>
     },
   });
 
-/** BC2, with null for the book's □. Cachin, Guerraoui, Rodrigues 2011, section 5.6. */
+/** BC2, strong validity, with null for the book's □. Cachin, Guerraoui, Rodrigues 2011, section 5.6. */
 export const strongValidity = (): AnyProperty =>
   property<{ readonly proposed: unknown[] }>({
     id: "BC2",

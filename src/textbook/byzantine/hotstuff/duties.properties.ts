@@ -13,8 +13,9 @@ import {
 } from "./replica-view.properties.ts";
 
 /*
- * The steps that a replica must take, for replicas at the port `log`. If a liar can prevent one of them, it can stall
- * every view. A random liar wins that race only in some views, so the log still grows and liveness alone shows nothing.
+ * Checks the steps that a replica at the port `log` must take. A liar that can prevent one of these steps can stall
+ * every view. But a random liar succeeds only in some views, so the log still grows, and a liveness property alone
+ * would not reveal the bug.
  */
 
 interface Received {
@@ -29,7 +30,9 @@ interface Tally extends BlockVote {
   readonly events: Map<NodeId, number>;
 }
 
-/** Whether a correct replica could have built this certificate. A replica may refuse any other. */
+/**
+ * Whether a correct replica could have built this certificate. A replica is allowed to refuse any other certificate.
+ */
 const isFlawless = (n: number, qc: QuorumCertificate): boolean => {
   if (qc.view === 0) return qc.block === genesisQC.block && qc.votes.length === 0 && Object.keys(qc).length === 3;
   const signers = new Set(qc.votes.filter((vote) => isVoteFor(n, qc, vote)).map(({ signer }) => signer));
@@ -64,7 +67,7 @@ const tallied = (n: number, before: Tally | null, own: Replica["own"], received:
   return before;
 };
 
-/** HS9. */
+/** HS9: liars cannot keep a correct replica from certifying a block, adopting a certificate or voting. */
 export const noObstruction = (): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; readonly inboxes: Received[][]; readonly tallies: (Tally | null)[] }>({
     id: "HS9",

@@ -10,7 +10,7 @@ import { noCertifiedFork, oneVotePerView, responsiveness } from "./properties.ts
 import { backoff, commitRule, noForcedView, validCertificates, votingRule } from "./rules.properties.ts";
 
 const liar = 0;
-/** The first is also what a search without random runs uses. */
+/** The numbers of commands that a run may draw. A search without random runs uses the first number. */
 const commandCounts = [1, 1, 2];
 
 export const hotStuffScenario: AnyScenario = scenario({

@@ -21,7 +21,10 @@ interface LyingLeaderSpec {
   state: {
     view: number;
     votes: readonly Signed<BlockVote>[];
-    /** The certificate in the latest proposal of another leader: a fork from there passes the lock. */
+    /**
+     * The certificate in the latest proposal of another leader. A fork that starts there is not blocked by the
+     * replicas' locks.
+     */
     forkPoint: QuorumCertificate;
     hidden: QuorumCertificate | null;
     hides: boolean;

@@ -47,8 +47,9 @@ export interface PacemakerOptions {
 const isWish = kindsOf<ViewWish>({ wish: { view: wholeNumber } });
 
 /**
- * A replica that times out wishes for the next view, and enters it when n − f replicas do. It joins the wish of f + 1,
- * since one of them is correct. So liars can neither end a view nor leave a correct replica behind.
+ * A replica that times out sends a wish for the next view, and enters that view once n − f replicas have wished for it.
+ * It also joins a wish that f + 1 replicas have sent, since one of them is correct. So liars can neither end a view nor
+ * leave a correct replica behind.
  *
  * Source: Bravo, Chockler, Gotsman 2020, Making Byzantine Consensus Live.
  */

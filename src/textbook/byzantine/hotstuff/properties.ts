@@ -4,7 +4,7 @@ import { type Cast, isBinding, recordVotes, type VoteLedger } from "../vote-ledg
 import type { BlockVote } from "./blocks.ts";
 import { changedNodes, liarsMax, replicaAt, votesIn } from "./replica-view.properties.ts";
 
-/** HS1, for replicas at the port `log`. */
+/** HS1: at most one vote per view, for replicas at the port `log`. */
 export const oneVotePerView = (): AnyProperty =>
   property<{ readonly ledger: VoteLedger<BlockVote>; readonly votes: Map<string, readonly Cast<BlockVote>[]> }>({
     id: "HS1",
@@ -26,7 +26,7 @@ export const oneVotePerView = (): AnyProperty =>
     },
   });
 
-/** HS2, for replicas at the port `log`. This is what the third round buys. */
+/** HS2: responsiveness, for replicas at the port `log`. HotStuff has its third round in order to guarantee this. */
 export const responsiveness = (): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[] }>({
     id: "HS2",
@@ -51,19 +51,27 @@ export const responsiveness = (): AnyProperty =>
     },
   });
 
-/** The votes of correct replicas that liars need for a certificate. */
+/** How many votes of correct replicas the liars need to complete a certificate. */
 const enoughOf = ({ length }: readonly NodeId[]): number => length - 2 * liarsMax(length);
 
-/** HS3, for replicas at the port `log`: the lemma behind agreement. It fails long before a liar can exploit the fork. */
+/**
+ * HS3: no fork can be certified, for replicas at the port `log`. Agreement follows from this lemma, which is violated
+ * long before a liar can exploit the fork.
+ */
 export const noCertifiedFork = (): AnyProperty =>
   property<{
     readonly nodes: readonly NodeId[];
     readonly ledger: VoteLedger<BlockVote>;
     /** By block. */
     readonly votes: Map<string, readonly Cast<BlockVote>[]>;
-    /** Blocks that liars can complete a certificate for, until their parent is looked up. */
+    /**
+     * The blocks for which liars could complete a certificate. A block stays here until its parent has been looked up.
+     */
     readonly certifiable: Set<string>;
-    /** By view: the later certifiable blocks whose parent is older. */
+    /**
+     * For each view, the certifiable blocks that bypass it: they belong to a later view, and their parent to an earlier
+     * one.
+     */
     readonly bypassedBy: Map<number, readonly string[]>;
   }>({
     id: "HS3",

@@ -6,7 +6,9 @@ import type { VotesIn } from "../vote-ledger.properties.ts";
 import { type BlockVote, genesisQC, isBlock, isVote, type QuorumCertificate } from "./blocks.ts";
 import type { HotStuffMessage, HotStuffSpec } from "./hotstuff-types.ts";
 
-/* How the properties read replicas at the port `log`. */
+/*
+ * The state of a replica at the port `log`, as the properties read it.
+ */
 
 export type Replica = HotStuffSpec<unknown>["state"];
 
@@ -17,7 +19,9 @@ export const replicaAt = (look: Inspection, node: NodeId): Replica | undefined =
 export const changedNodes = (nodes: readonly NodeId[], { node }: Inspection): readonly NodeId[] =>
   node === undefined ? nodes : [node];
 
-/** The largest f with n > 3f. The properties derive it themselves, so that a wrong quorum in the protocol shows. */
+/**
+ * The largest f with n > 3f. The properties compute it themselves, so that they notice a wrong quorum in the protocol.
+ */
 export const liarsMax = (n: number): number => Math.ceil(n / 3) - 1;
 
 export const isVoteFor = (n: number, { view, block }: BlockVote, vote: Signed<BlockVote>): boolean =>

@@ -22,7 +22,7 @@ import {
  * invariant that called the protocol's checks would share their bugs.
  */
 
-/** A repeated vote does no harm, as long as it does not count. */
+/** Whether a certificate has the votes of n − f distinct replicas. A repeated vote is allowed, but counts only once. */
 const isValid = (n: number, qc: QuorumCertificate): boolean => {
   if (qc.view === 0) return qc.block === genesisQC.block;
   const signers = new Set(qc.votes.filter((vote) => isVoteFor(n, qc, vote)).map(({ signer }) => signer));
@@ -37,7 +37,7 @@ const certifiedIn = ({
     ? (m as Exclude<HotStuffMessage<unknown>, { kind: "vote" }>)
     : undefined;
 
-/** HS4. */
+/** HS4: correct replicas keep and send only valid certificates. */
 export const validCertificates = (): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; readonly checked: (QuorumCertificate | null)[] }>({
     id: "HS4",
@@ -63,7 +63,7 @@ export const validCertificates = (): AnyProperty =>
     },
   });
 
-/** What a replica has bound itself to with its votes. */
+/** The promises that a replica has made by voting. */
 interface Promises {
   readonly last: Cast<BlockVote> | null;
   readonly parentView: number;
@@ -102,13 +102,16 @@ const forgottenOf = ({ last, parentView, lockedView }: Promises, look: Inspectio
 
 interface Voter {
   promises: Promises;
-  /** The votes that have begun to bind since its last step, and whether it sent them in this step. */
+  /**
+   * The replica's votes that have become binding since its last step. `isNew` says whether it sent the vote in this
+   * step.
+   */
   fresh: { readonly cast: Cast<BlockVote>; readonly isNew: boolean }[];
   /** The blocks that it knows from a proper proposal. */
   readonly proposed: Set<string>;
 }
 
-/** HS5. */
+/** HS5: correct replicas follow the voting rule, even across restarts. */
 export const votingRule = (): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; readonly ledger: VoteLedger<BlockVote>; readonly voters: Voter[] }>({
     id: "HS5",
@@ -162,7 +165,7 @@ const isChain = (tree: Replica["tree"], tip: string, view: number, length: numbe
   return block?.view === view + length - 1 && (length === 1 || isChain(tree, block.parent, view, length - 1));
 };
 
-/** HS6. The variant with two phases commits with a chain of `length` 2. */
+/** HS6: the commit rule. The variant with two phases commits with a chain of `length` 2. */
 export const commitRule = (length: number): AnyProperty =>
   property<{
     readonly nodes: readonly NodeId[];
@@ -196,7 +199,10 @@ export const commitRule = (length: number): AnyProperty =>
     },
   });
 
-/** HS7. Liveness needs it: otherwise liars could end every view, or lure a replica far ahead of the others. */
+/**
+ * HS7: liars cannot force a view change. Otherwise they could end every view, or lure a replica far ahead of the
+ * others, and so break liveness.
+ */
 export const noForcedView = (): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; readonly views: number[]; readonly wishes: number[] }>({
     id: "HS7",
@@ -227,7 +233,7 @@ export const noForcedView = (): AnyProperty =>
     },
   });
 
-/** HS8. */
+/** HS8: timeouts grow while views fail. */
 export const backoff = (): AnyProperty =>
   timeoutsGrow("HS8", "log.pacemaker.links", (look, node) => {
     const pacemaker = look.state(node, "log.pacemaker") as PacemakerSpec["state"] | undefined;

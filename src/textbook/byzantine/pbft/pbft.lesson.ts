@@ -104,7 +104,7 @@ const [R1, R2, R3] = [replica(1), replica(2), replica(3)];
 
 const isBeforeLastPhase = (m: PbftMessage): boolean => m.kind !== "progress" && (m.kind !== "commit" || m.sequence < 2);
 
-/** Votes from all to all would hide each other. */
+/** Leaves out most votes among four replicas, because arrows from all to all would hide each other. */
 const isLeftOutOfFour = (m: PbftMessage, _from: number, to: number): boolean => {
   if (m.kind === "prepare") return to !== 2 || m.order.body.view > 0;
   if (m.kind === "commit") return to !== 2 || m.sequence < 2;

@@ -46,7 +46,10 @@ const messagesAt = <Kind extends PbftMessage["kind"]>(
     .filter((one) => one.kind === how && one.node === node && (one.data as PbftMessage).kind === kind)
     .map(({ data }) => data as Extract<PbftMessage, { readonly kind: Kind }>);
 
-/** A replica emits no event if it executes an empty batch, or if all prepares have come and it lacks a quorum. */
+/**
+ * Labels the two arrivals at which a replica emits no event of its own: it executes an empty batch, or it has received
+ * all prepares and still lacks a quorum.
+ */
 const arrivalLabel = (
   event: TraceEvent,
   before: readonly TraceEvent[],
@@ -141,7 +144,7 @@ const overlapView = (n: number, quorum: number): LinesView => {
   return { kind: "lines", title: "Two quorums share at least", lines };
 };
 
-/** What the new primary must keep: the proposals that the view changes of its new view prove. */
+/** The proposals that the new primary must keep, because the view-change messages in its new view prove them. */
 const proofsView = ({ events, names }: Snapshot): readonly ListsView[] =>
   messagesAt(1, "send", "new-view", events)
     .slice(0, 1)

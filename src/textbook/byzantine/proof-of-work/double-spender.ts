@@ -11,8 +11,9 @@ const withoutWork = (miner: string, genesis: number, height: number): readonly M
 };
 
 /**
- * A miner that tries to undo the first block. It mines a private chain, and publishes it once that block is confirmed
- * and its own chain is longer. Before that it tries a chain without work, which costs it nothing.
+ * A miner that tries to undo the first block. It mines a private chain, and publishes it once the first block is
+ * confirmed and its own chain is longer. Before that, it tries publishing a chain without proof of work, which costs it
+ * nothing.
  *
  * Source: Nakamoto 2008, Bitcoin: A Peer-to-Peer Electronic Cash System, 11.
  */

@@ -30,9 +30,9 @@ export interface MinerSpec {
 export interface MinerOptions {
   /** The names that it mines under. */
   readonly identities: readonly string[];
-  /** Milliseconds for one try, under whichever name. */
+  /** Milliseconds that one try takes, whichever name the miner uses. */
   readonly tryMs: number;
-  /** A block is confirmed when the chain has this many blocks from it on. */
+  /** A block is confirmed once the chain has this many blocks from that block on, including the block itself. */
   readonly confirmations: number;
   /** Mining ends at this height. */
   readonly heightMax: number;

@@ -59,7 +59,8 @@ export const proofOfWorkScenario: AnyScenario = scenario({
       },
       properties: [commonPrefix(), chainGrowth(miners, blocks)],
       f: 1,
-      // Other random lies would spoil its own attack, or be tries that cost no time.
+      // The attacker may only replay messages. Other random lies would spoil its own attack, or give it tries that cost
+      // no time.
       faults: { candidates: [miners], behaviours: ["replay"], crashes: 0 },
       patienceMs: Math.ceil((10 * heightMax * blockMs) / (1 - attackerShare)),
     };

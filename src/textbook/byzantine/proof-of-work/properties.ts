@@ -1,7 +1,7 @@
 import { type AnyProperty, property } from "../../../check/properties/property.ts";
 import type { NodeId } from "../../../model/index.ts";
 
-/** POW1. Garay, Kiayias, Leonardos 2015, The Bitcoin Backbone Protocol. */
+/** POW1: honest miners confirm the same blocks. Garay, Kiayias, Leonardos 2015, The Bitcoin Backbone Protocol. */
 export const commonPrefix = (): AnyProperty =>
   property<{ readonly first: Map<number, { node: NodeId; miner: string; nonce: number; event: number }> }>({
     id: "POW1",
@@ -24,7 +24,7 @@ export const commonPrefix = (): AnyProperty =>
     },
   });
 
-/** POW2, for the first `miners` processes and up to a height. */
+/** POW2: each of the first `miners` processes eventually confirms `height` blocks. */
 export const chainGrowth = (miners: number, height: number): AnyProperty =>
   property<{ readonly waiting: Set<NodeId> }>({
     id: "POW2",

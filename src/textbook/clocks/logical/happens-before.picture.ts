@@ -47,7 +47,8 @@ const pairsView = ({ events }: Snapshot): StateView => {
         return { text: `${letterOf(one.number)} ${sign} ${letterOf(later.number)}`, tone };
       }),
   }));
-  // The story teaches one more rule with each person who joins it.
+  // The story introduces one more rule with each person who joins, so show only the rules that it has introduced so
+  // far.
   const taught = new Set(all.map(({ node }) => node)).size + Number(rows.at(-1)!.items.length > 0);
   return { kind: "lists", title: "Pairs of events, by rule", rows: rows.slice(0, taught) };
 };
@@ -72,7 +73,7 @@ const clockRole = (lane: number, { events, nowMs }: Snapshot): Cell => {
   return behindMs === 0 ? { text: "clock is right" } : { text: `clock ${behindMs / 1_000} s behind`, tone: "amber" };
 };
 
-/** The same chat with a stamp at each event, and the log that is sorted by these stamps. */
+/** Draws the chat with a stamp at each event, beside a log that is sorted by these stamps. */
 const stampedPicture = <Stamp>(
   name: string,
   rank: (stamp: Stamp) => number,

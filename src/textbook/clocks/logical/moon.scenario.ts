@@ -6,7 +6,10 @@ import { clockCondition } from "../properties.ts";
 import { stamping } from "./conversation.setup.ts";
 import { isVectorBefore, vectorClock } from "./vector-clock.ts";
 
-/** A sends a message to C, then to B, so that both precede the answer. When B receives it, B replies to both. */
+/**
+ * A sends a message to C and then to B, so that both sends precede the answer. When B receives the message, it replies
+ * to A and C.
+ */
 const moonConversation: readonly Script[] = [
   {
     node: 0,

@@ -1,7 +1,7 @@
 import { type NodeId, perNode } from "../../../model/index.ts";
 import type { EventClock } from "./stamped-links.ts";
 
-/** For each process, the number of its events that causally precede the stamped event, or are it. */
+/** For each process, the number of its events in the causal past of the stamped event, including that event itself. */
 export type VectorStamp = readonly number[];
 
 /** The rules of the clock. */

@@ -6,7 +6,10 @@ import type { Carried } from "./stamped-links.ts";
 import { comparisonViews, vectorText, vectorViews } from "./vector.views.ts";
 import { isVectorBefore, type VectorStamp } from "./vector-clock.ts";
 
-/** The story compares the latest two titles. If a receipt has lost the only title, it compares these two. */
+/**
+ * The two events that the story compares: normally the latest two titles. If there is only one title, and the vector of
+ * the latest receipt fails to include it, that title and the receipt.
+ */
 const pairOf = (events: readonly TraceEvent[]): readonly Stamped<VectorStamp>[] => {
   const stamped = stampedOf<VectorStamp>(events);
   const titles = stamped.filter(({ text }) => text.startsWith("title")).slice(-2);

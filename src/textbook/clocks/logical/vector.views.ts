@@ -44,7 +44,10 @@ const receiptViews = ({ names, events }: Snapshot): readonly StateView[] => {
   return [{ kind: "lines", title: `${names[node]}: ${text}`, lines }];
 };
 
-/** Two vectors entry by entry, and what follows. `isWrong` if the run's messages say otherwise. */
+/**
+ * Compares two vectors entry by entry, and states the resulting order. `isWrong` means that the run's messages
+ * contradict that order.
+ */
 export const comparisonViews = (
   names: readonly string[],
   one: VectorEvent,

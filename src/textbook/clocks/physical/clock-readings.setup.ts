@@ -15,8 +15,8 @@ export const timeOfDayText = (wallMs: number): string => {
 };
 
 /**
- * A time-of-day clock between the events of its process, from its first reading and the injected faults. It leaves out
- * the drift that a run's settings give a clock from the start.
+ * The reading of a process's time-of-day clock at any time, even between its events. It is computed from the first
+ * reading and the injected faults, and ignores any drift that the run's settings give the clock from the start.
  */
 export const wallClockAt = (events: readonly TraceEvent[], node: NodeId, atMs: number): number => {
   const boot = events.find((event) => event.kind === "boot" && event.node === node)!;

@@ -3,7 +3,7 @@ import type { NodeId } from "../../../model/index.ts";
 
 /** Clock readings have a resolution of one microsecond, and each figure combines several of them. */
 const resolutionMs = 0.01;
-/** The offsets from which on a clock is stepped, and from which on it isn't corrected, in milliseconds. */
+/** The smallest offset at which a clock is stepped, and the smallest at which it panics instead, in milliseconds. */
 const stepMs = 125;
 const panicMs = 1_000_000;
 

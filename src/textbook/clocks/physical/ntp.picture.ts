@@ -73,7 +73,7 @@ export const exchangePicture: Picture = {
   event: timestampLabel,
 };
 
-/** The same before the offset is explained: only the timestamps, and the calculation of the delay. */
+/** The exchange before the lesson has explained the offset: only the timestamps, and the calculation of the delay. */
 export const delayPicture: Picture = {
   ...exchangePicture,
   views: (snapshot) =>
@@ -82,7 +82,7 @@ export const delayPicture: Picture = {
       .map((view) => (view.kind === "lines" ? { ...view, lines: view.lines.slice(0, 2) } : view)),
 };
 
-/** The same, with the true travel time of each message. */
+/** The exchange, with the true travel time of each message. */
 export const travelPicture: Picture = {
   ...exchangePicture,
   msPerRow: 24,
@@ -96,7 +96,10 @@ export const travelPicture: Picture = {
 
 const tickMs = 10;
 
-/** A view of intervals gives each end the same room. Ticks between the ends keep it close to scale. */
+/**
+ * A ruler for a view of intervals. That view spaces all ends evenly, so the ruler adds ticks between the ends to keep
+ * the view roughly to scale.
+ */
 const rulerOf = (ends: readonly number[]): IntervalsView["rows"][number] => {
   const [least, most] = [Math.min(...ends), Math.max(...ends)];
   const ticks = Array.from({ length: (most - least) / tickMs }, (_, at) => least + at * tickMs).filter((tick) =>
@@ -125,7 +128,7 @@ const boundsView = ({ events, nowMs }: Snapshot): StateView => {
   };
 };
 
-/** The same, with the interval that each estimate guarantees in place of the table of timestamps. */
+/** The exchange, with the interval that each estimate guarantees in place of the table of timestamps. */
 export const boundsPicture: Picture = {
   ...travelPicture,
   views: (snapshot) => [boundsView(snapshot), ...ntpViews(snapshot).slice(1, 2)],

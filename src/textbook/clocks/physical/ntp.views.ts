@@ -18,7 +18,7 @@ const exchangeOf = (events: readonly TraceEvent[]): readonly TraceEvent[] => {
   const own = messages.filter((event) => t1Of(event) === t1Of(last));
   const request = own.find(({ kind }) => kind === "send");
   const reply = own.find(({ kind, data }) => kind === "send" && (data as TimeMessage | undefined)?.kind === "tell");
-  // Of several copies of a request, the reply answers the one whose time of arrival it carries.
+  // If the request was duplicated, the reply belongs to the copy whose arrival time it carries.
   const t2 = (reply?.data as { readonly t2?: number } | undefined)?.t2;
   const arrivalsOf = (send: TraceEvent | undefined) =>
     own.filter(({ kind, cause }) => kind === "deliver" && cause === send?.id);

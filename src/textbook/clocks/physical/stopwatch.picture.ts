@@ -28,7 +28,10 @@ const readingsAt = (events: readonly TraceEvent[], atMs: number): Readings => {
   return { wall: wallClockAt(past, 0, atMs), monotonic: boot.monotonic! + atMs - boot.at };
 };
 
-/** The step that sets the date at the start of a run is not a part of the story. */
+/**
+ * The label of a jump of the clock. The clock step that sets the date at the start of a run is not part of the story,
+ * and gets no label.
+ */
 const jumpText = ({ name = "", at }: TraceEvent): string | undefined =>
   at > 1 ? { "leap-second begin": "leap second", "clock-step begin": "NTP sets the clock" }[name] : undefined;
 
@@ -56,7 +59,10 @@ const eventLabel = (event: TraceEvent, before: readonly TraceEvent[]): EventLabe
 /** The bars show the last two seconds of the day. */
 const barMs = 2_000;
 
-/** One bar for each row of the figure, so that a jump breaks the staircase. */
+/**
+ * One bar for each row of the figure, as long as the time of day. The bars form a staircase, in which a jump of the
+ * clock stands out.
+ */
 const staircase = ({ events, nowMs }: Snapshot, ticksMs: readonly number[]): StateView => {
   const jumps = events.filter(jumpText).map(({ at }) => at);
   const moments = [...ticksMs.filter((ms) => ms <= nowMs), ...jumps, ...events.filter(taskText).map(({ at }) => at)];

@@ -3,7 +3,10 @@ import type { Exercise, Stage } from "../../exercise.setup.ts";
 import { abortValidity, agreement, commitValidity, coordinatorDecides, termination } from "./properties.ts";
 import { starter, task } from "./texts.ts";
 
-/** `repeats` are further requests of each process. One that follows a crash replaces the interrupted one. */
+/**
+ * `repeats` is the number of further requests of each process. After a crash, the next request replaces the interrupted
+ * one.
+ */
 const sizes: { readonly [S in Stage]: { readonly participants: number; readonly repeats: number } } = {
   "no-faults": { participants: 3, repeats: 1 },
   faults: { participants: 3, repeats: 4 },

@@ -56,7 +56,10 @@ interface Reasons {
   abort: readonly [NodeId, number] | null;
 }
 
-/** If giving up were a reason in runs without faults too, a protocol that always times out would pass. */
+/**
+ * AC3. `mayGiveUp` says whether `gaveUp` justifies an abort. It must not in runs without faults, or a protocol that
+ * always times out would pass.
+ */
 export const abortValidity = (mayGiveUp: boolean): AnyProperty =>
   property<Reasons>({
     id: "AC3",
@@ -75,7 +78,8 @@ export const abortValidity = (mayGiveUp: boolean): AnyProperty =>
       if (mayGiveUp) report.violated(`process ${node} decides to abort without a no, a crash or gaveUp()`, event);
       else s.abort ??= [node, event];
     },
-    // The shrinker removes requests, and a missing vote is a reason to give up.
+    // Report the abort only if every process got its request. Shrinking removes requests, and a missing vote is a valid
+    // reason to give up.
     end({ asked, abort, hasReason }, { correct }, report) {
       if (abort !== null && !hasReason && asked.size >= correct.length)
         report.violated(`process ${abort[0]} decides to abort, although nothing fails and all vote yes`, abort[1]);

@@ -37,7 +37,8 @@ export const benOrScenario: AnyScenario = scenario({
       properties: consensusProperties("all propose"),
       f,
       windowMs: 200,
-      // Without a majority the rounds never end, and the event limit would come before a longer timeout.
+      // Without a majority the rounds never end. The liveness timeout is then short, because a longer run would reach
+      // the event limit first.
       patienceMs: n > 2 * f ? 20_000 : 500,
     };
   },

@@ -46,7 +46,7 @@ const setupOf = (
 ): Setup => ({
   processes: processes(n, consensus),
   workload: proposals(n, lateMs),
-  // With a late process, the others detect a crash before their first round ends.
+  // In some runs the last process proposes late, so that the others detect a crash before their first round ends.
   ...(lateMs === 0 && {
     swarm: (draw: Draw) => ({ workload: proposals(n, draw.pick("last process late", [0, 60, 60])) }),
   }),

@@ -42,7 +42,7 @@ export const decidesAlone: TellingRun = {
   ),
 };
 
-/** The limit of deciding early: it assumes that a crash loses messages of one round only. */
+/** Shows the limit of deciding early, which assumes that a crash loses the messages of only one round. */
 export const overlappingRounds: TellingRun = {
   name: "overlapping-rounds",
   title: "One crash loses the messages of two rounds, and early decisions differ",

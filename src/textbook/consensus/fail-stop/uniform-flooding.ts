@@ -25,7 +25,8 @@ export const uniformFloodingConsensus = <V extends string | number>({
   source: "Cachin, Guerraoui, Rodrigues 2011, algorithm 5.3",
   init: () => ({ crashed: [], round: 1, received: [] }),
   whenever(s, io) {
-    // A crashed process's message may arrive although its previous one was lost. One crash would then spoil two rounds.
+    // Ignore the sets of crashed processes. A message of such a process may arrive although its previous message was
+    // lost, and one crash would then spoil two rounds.
     const sets = s.received.filter(({ from }) => !s.crashed.includes(from));
     if (sendersIn(sets, s.round).length + s.crashed.length < io.nodes.length) return;
     let values = valuesIn(sets, s.round);

@@ -1,7 +1,7 @@
 import type { Inspection } from "../../../check/properties/property.ts";
 import type { NodeId } from "../../../model/index.ts";
 
-/** A list of each node alone. They are made once, since there is an inspection after each step. */
+/** For each node, a list with only that node. The lists are cached, because an inspection follows every step. */
 const alone: (readonly NodeId[])[] = [];
 
 /** The processes whose state may have changed since the last inspection. */

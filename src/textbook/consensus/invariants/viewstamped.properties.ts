@@ -15,7 +15,7 @@ interface Viewstamp {
 const stampOf = ({ lastNormalView, log }: Replica): Viewstamp => ({ view: lastNormalView, op: log.length });
 const compare = (a: Viewstamp, b: Viewstamp): number => a.view - b.view || a.op - b.op;
 
-/** A replica that is down or recovering has no say, so the invariants ignore it. */
+/** A replica that is down or recovering takes no part in the protocol, so the invariants ignore it. */
 const operationalAt = (look: Inspection, node: NodeId, path: string): Replica | undefined => {
   const replica = look.state(node, path) as Replica | undefined;
   return replica?.status === "recovering" ? undefined : replica;
@@ -34,7 +34,10 @@ interface Step<S> {
   readonly replica: Replica;
   /** The latest operational state of each replica before this step, if any. It outlives a crash. */
   readonly seen: readonly (Seen | null)[];
-  /** By replica: the views in which it crashed while it was sending. No invariant saw the state after that step. */
+  /**
+   * For each replica, the views in which it crashed in the middle of sending. No invariant saw its state after such a
+   * step.
+   */
   readonly unseen: readonly (readonly number[])[];
   readonly look: Inspection;
   readonly report: Report;
@@ -133,7 +136,7 @@ const logsAreKept = (path: string): AnyProperty =>
     },
   );
 
-/** What the replicas have had in one view, while they took part in it. */
+/** The log entries that the replicas have held in one view, while they took part in that view. */
 interface ViewHistory {
   log: readonly unknown[];
   /** By replica. */
@@ -298,7 +301,7 @@ const promisesAreDurable = (path: string): AnyProperty =>
     on(s, { name, args }) {
       if (name !== "deliver") return;
       const [from, m] = args as readonly [NodeId, ViewstampedMessage<unknown>];
-      // A StartView counts the log of the new primary itself.
+      // A StartView shows that the new primary has counted its own log, so treat it like a DoViewChange.
       if (m.kind === "DoViewChange" || m.kind === "StartView") s.unchecked = { from, view: m.view };
     },
     inspect(s, look, report) {
@@ -317,7 +320,10 @@ interface Recovery {
   readonly views: Map<NodeId, number>;
 }
 
-/** It takes five replicas for a recovery from too few to lose a command, so this counts the responses themselves. */
+/**
+ * Counts the responses to a recovery directly, because a recovery from too few responses can lose a command only among
+ * five or more replicas.
+ */
 const recoveryHasQuorum = (path: string): AnyProperty =>
   property<{ readonly n: number; readonly recoveries: Map<NodeId, Recovery> }>({
     id: "RecoveryHasQuorum",

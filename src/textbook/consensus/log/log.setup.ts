@@ -19,7 +19,7 @@ export const commands: ParameterDefinition & { readonly type: "integer" } = inte
   50,
 );
 
-/** The same, where each run draws the size unless the user sets it. */
+/** The size of the workload, which each run draws unless the user sets it. */
 export const drawnCommands: typeof commands = integer(
   "commands that each replica proposes; 0: each run draws it",
   0,
@@ -27,7 +27,10 @@ export const drawnCommands: typeof commands = integer(
   50,
 );
 
-/** What a run may draw for each replica. Uneven numbers give a leader that is cut off a longer or shorter log. */
+/**
+ * The numbers of commands per replica that a run may draw. They differ widely, so that the log of a leader that is cut
+ * off is sometimes longer and sometimes shorter.
+ */
 const drawnCounts = [3, 1, 6, 12, 20] as const;
 
 /** The size of a scenario. */
@@ -92,7 +95,10 @@ export const logSetup = (
   };
 };
 
-/** Each run draws `count` replicas, and only these crash. A log that lives in memory does not survive more. */
+/**
+ * Each run draws `count` replicas, and only these may crash. A log that lives only in memory would not survive crashes
+ * of more replicas.
+ */
 export const withCrashesOf = (count: number, setup: Setup): Setup => {
   const n = setup.processes.length;
   const from = (first: NodeId) => Array.from({ length: Math.min(count, n) }, (_, at) => (first + at) % n);
@@ -100,7 +106,7 @@ export const withCrashesOf = (count: number, setup: Setup): Setup => {
   return {
     ...setup,
     faults: { ...setup.faults, ...limit(0) },
-    // Such a log writes rarely. With slow syncs a crash still hits some writes.
+    // A log that lives in memory rarely writes to disk. Slow syncs let a crash still interrupt some of those writes.
     dials: { ...setup.dials, syncMsMax: 40 },
     swarm(draw) {
       const drawn = setup.swarm?.(draw);

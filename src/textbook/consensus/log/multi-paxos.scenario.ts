@@ -35,7 +35,10 @@ export const multiPaxosScenario: AnyScenario = scenario({
   ],
 });
 
-/** The same with four replicas. A leader then needs two others, so it matters that it counts each one once. */
+/**
+ * Multi-Paxos with four replicas. A leader then needs two other replicas, so it matters that it counts each of them
+ * only once.
+ */
 export const evenMultiPaxosScenario: AnyScenario = withFourProcesses(multiPaxosScenario);
 
 export const flexiblePaxosScenario: AnyScenario = scenario({

@@ -55,7 +55,7 @@ export const holeInTheLog: TellingRun = {
   ),
 };
 
-/** Flexible Paxos, one step beyond its condition. */
+/** Flexible Paxos with quorums that are one replica too small to intersect. */
 export const disjointQuorums: TellingRun = {
   title: "q1 + q2 = n: two halves choose two commands",
   parameters: { q1: 2 },

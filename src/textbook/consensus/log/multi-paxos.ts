@@ -37,7 +37,7 @@ const prepare = <C>(s: State<C>, io: Io<C>, config: Config): void => {
 /** Phase 1b: the acceptor reports what it knows about these slots. */
 const onPrepare = <C>(s: State<C>, io: Io<C>, config: Config, from: NodeId, m: Message<C, "prepare">): void => {
   if (from === io.self) s.role = "candidate";
-  // Votes for committed slots are discarded. Without `chosen`, the leader would take these slots for free.
+  // Votes for committed slots are discarded. Without `chosen`, the leader would think that these slots are unused.
   const chosen = config.bug === "reuses-compacted-slots" ? [] : chosenFrom(io, m.firstUnchosen);
   send(s, io, config, from, { kind: "promise", ballot: m.ballot, chosen, votes: io.disk.votes.value });
 };

@@ -101,7 +101,8 @@ const catchUp = (): AnyProperty =>
       if (!commits(event)) return;
       const { index, command } = entryOf(event);
       s.last[event.node] = index;
-      // No-ops and a liar's commands may go on forever, so some replica always lags behind the newest entry.
+      // Count only proposed commands. No-ops and a liar's commands may be committed forever, so some replica always
+      // lags behind the newest entry.
       const at = s.proposed.findIndex((one) => equal(one, command));
       if (at < 0) return;
       s.proposed.splice(at, 1);

@@ -52,5 +52,5 @@ export const viewstampedScenario: AnyScenario = scenario({
   ],
 });
 
-/** The same with four replicas. */
+/** Viewstamped Replication with four replicas. */
 export const evenViewstampedScenario: AnyScenario = withFourProcesses(viewstampedScenario);

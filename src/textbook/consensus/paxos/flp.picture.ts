@@ -19,7 +19,10 @@ const outcomes = ({ names, record, events }: Snapshot): ListsView => {
   return { kind: "lists", title: "Can still be decided", rows: [{ name, items }] };
 };
 
-/** The third process only accepts. Its messages stand for those of all acceptors, which get the same at the same time. */
+/**
+ * The third process only accepts. All acceptors get the same messages at the same time, so the picture draws only the
+ * messages of this acceptor.
+ */
 const acceptor = 2;
 const proposerLane = (node: number): number => 2 * node;
 

@@ -10,7 +10,7 @@ import { consensusProperties } from "../properties.ts";
 import { leaderOracle } from "./leader-oracle.ts";
 import { paxos } from "./paxos.ts";
 
-/** What an asynchronous system needs in addition, so that every run decides. */
+/** The ways around FLP: what can be added to an asynchronous system so that every run decides. */
 type WayOut = "none" | "timing" | "detector" | "coin";
 const waysOut: readonly WayOut[] = ["none", "timing", "detector", "coin"];
 

@@ -113,7 +113,8 @@ export const paxosMutants: readonly Mutant[] = [
     "After a crash a proposer counts its ballots from the start, and reuses one for another value.",
     { lastRound: () => 0 },
     "C4",
-    // Two values are chosen only if messages of the first use are still in transit during the second.
+    // Two values are chosen only if messages from the first use of the ballot are still in transit during its second
+    // use.
     { violates: ["OneValuePerBallot", "C4"] },
   ),
 ];

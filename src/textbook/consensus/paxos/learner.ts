@@ -14,9 +14,9 @@ export interface Learner<V> extends Port {
 /** Options of a learner. */
 export interface LearnerOptions {
   /**
-   * Whether it forwards the chosen value to all processes. This is needed with a leader that stops once it knows the
-   * value. For example, an acceptor may notify only the leader and then crash, while another one rejected the value
-   * because of a proposer that has crashed too. Then no other learner sees a majority.
+   * Whether the learner forwards the chosen value to all processes. This is needed if the leader stops once it knows
+   * the value. For example, one acceptor may notify only the leader and then crash, while a second acceptor has
+   * rejected the value in favour of a proposer that has crashed too. Then no other learner sees a majority.
    */
   readonly announces?: boolean;
 }

@@ -9,7 +9,9 @@ type Message = ToAcceptor<string> | FromAcceptor<string> | (Vote<string> & { rea
 const nodes = [0, 1, 2];
 const acceptors = nodes.map((node) => `acceptor ${node + 1}`);
 
-/** The first and the last process also propose. These lanes lie beside those of their acceptors. */
+/**
+ * The first and the last process also propose. Each proposer has a lane of its own, next to the lane of its acceptor.
+ */
 const proposerLane = (node: number): number => (node === 0 ? 0 : acceptors.length + 1);
 const proposerOf = (ballot: Ballot): number => ballot % nodes.length;
 const proposerTone = (node: number): Tone => (node === 0 ? "blue" : "amber");
@@ -58,7 +60,10 @@ const disks = ({ record }: Snapshot): TableView => {
   };
 };
 
-/** Each majority that chose a value, and the acceptors that promised the latest ballot unless it was the first choice. */
+/**
+ * Shows each majority that chose a value. It also shows the acceptors that promised the latest ballot, if that ballot
+ * is higher than the first one in which a value was chosen.
+ */
 const quorums = ({ events }: Snapshot): readonly QuorumsView[] => {
   const sends = (kind: Message["kind"]) =>
     events.flatMap((one) =>

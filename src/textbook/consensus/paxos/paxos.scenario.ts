@@ -194,5 +194,5 @@ export const paxosSafetyScenario: AnyScenario = scenario({
   ],
 });
 
-/** The same with four processes. */
+/** The safety scenario with four processes. */
 export const evenPaxosScenario: AnyScenario = withFourProcesses(paxosSafetyScenario);

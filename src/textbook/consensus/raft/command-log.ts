@@ -18,7 +18,7 @@ export const raftCommandLog = <Command>(): Module<{
   },
 });
 
-/** The same for the Raft of figure 2. */
+/** Offers the Raft of figure 2 as a `CommandLog`. */
 export const figure2CommandLog = <Command>(): Module<{
   provides: CommandLog<Command>;
   uses: { raft: CommittedCommands<Command | null> };
@@ -30,7 +30,8 @@ export const figure2CommandLog = <Command>(): Module<{
   upon: {
     request: { propose: (_s, io, command) => io.raft.propose(command) },
     raft: {
-      // Entries of earlier terms are committed only together with one of the leader's own term.
+      // A new leader proposes a no-op, because entries of earlier terms are committed only together with an entry of
+      // the leader's own term.
       elected: (_s, io) => io.raft.propose(null),
       committed: (_s, io, index, _term, command) => io.up.committed(index, command),
     },

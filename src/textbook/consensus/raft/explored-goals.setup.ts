@@ -7,17 +7,20 @@ import type { Goal, Limit } from "../../../simulate/index.ts";
 const serverAt = (look: Inspection, node: NodeId): RaftState | undefined =>
   look.state(node, "log") as RaftState | undefined;
 
-/** The terms of its log. */
+/** The terms of the entries in a server's log. */
 const termsAt = (look: Inspection, node: NodeId): readonly number[] =>
   (look.log(node, "log", "entries")?.entries ?? []).map((entry) => (entry as { readonly term: number }).term);
 
-/** As TLC's constraints on the specification of Raft: terms, and the length of logs. */
+/**
+ * Limits on the terms and on the length of logs, like the state constraints with which TLC checks the specification of
+ * Raft.
+ */
 export const limitsOf = (terms: number, entries: number): readonly Limit[] => [
   { text: `terms up to ${terms}`, within: (look, node) => (serverAt(look, node)?.currentTerm ?? 0) <= terms },
   { text: `logs of at most ${entries} entries`, within: (look, node) => termsAt(look, node).length <= entries },
 ];
 
-/** Who leads in which term, and what the logs are. */
+/** A state to reach: the leader, its term, and the terms in each server's log. */
 interface Picture {
   readonly leader: NodeId;
   readonly term: number;
@@ -30,13 +33,16 @@ const shows = ({ leader, term, logs }: Picture, look: Inspection): boolean => {
   return logs.every((log, node) => log.join() === termsAt(look, node).join());
 };
 
-/** What servers are called. */
+/** The name of a server: `s1` for id 0. */
 export const nameOf = (node: NodeId): string => `s${node + 1}`;
 
 const textOf = ({ leader, term, logs }: Picture): string =>
   `${nameOf(leader)} leads in term ${term}: ${logs.map((log, node) => `${nameOf(node)}: ${log.join(" ") || "empty"}`).join(", ")}`;
 
-/** Figure 8 with three servers, where the first entry of each leader is its own: what it looks like half-way. */
+/**
+ * Intermediate goals on the way to figure 8 of the paper, with three servers. Each leader starts its term with an entry
+ * of its own.
+ */
 export const figure8: readonly Goal[] = [
   { leader: 0, term: 1, logs: [[1], [], []] },
   { leader: 2, term: 2, logs: [[1], [], [2]] },
@@ -56,7 +62,10 @@ export const figure8: readonly Goal[] = [
   },
 }));
 
-/** Some server takes an entry for committed that one of three servers has not heard of: what comes of it when one crashes? */
+/**
+ * A goal in which an entry is committed, but one of the three servers knows nothing of it. A search can continue from
+ * there to see what a crash does.
+ */
 export const committedByTwo: Goal = {
   id: "committed-by-two",
   text: "s1 leads in term 1 and takes its first entry for committed, and s3 has heard nothing",
@@ -71,7 +80,9 @@ export const committedByTwo: Goal = {
   },
 };
 
-/** Who has a change of members in its log, which the configuration in force there is. */
+/**
+ * Whether a server has a membership change in its log. That change is then the configuration in force at the server.
+ */
 const hasChange = (look: Inspection, node: NodeId): boolean => (serverAt(look, node)?.configurations.length ?? 1) > 1;
 
 const isAhead = (look: Inspection, term: number, changing: readonly NodeId[], nodes: readonly NodeId[]): boolean =>
@@ -79,7 +90,10 @@ const isAhead = (look: Inspection, term: number, changing: readonly NodeId[], no
     (node) => (serverAt(look, node)?.currentTerm ?? 9) > term || (!changing.includes(node) && hasChange(look, node)),
   );
 
-/** Two leaders in a row with a change of members that no other server has heard of: what becomes of the two? */
+/**
+ * Goals in which two successive leaders each have a membership change that no other server has received. A search can
+ * continue from there to see whether the changes conflict.
+ */
 export const twoChanges = (n: number): readonly Goal[] => {
   const nodes = Array.from({ length: n }, (_, node) => node);
   return [0, 1].map((leader) => {

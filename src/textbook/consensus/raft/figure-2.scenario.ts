@@ -30,7 +30,9 @@ interface Bounds {
   readonly heartbeats: boolean;
 }
 
-/** What an exhaustive search can bear: leaders propose by themselves, and terms and logs have limits. */
+/**
+ * A setup that is small enough for an exhaustive search: leaders propose by themselves, and terms and logs are limited.
+ */
 const explored = (
   { n, terms, entries, commands, heartbeats }: Bounds,
   rules: Partial<Figure2Rules>,
@@ -56,7 +58,7 @@ const explored = (
   };
 };
 
-/** The page of the lecture: figure 2, with every property that the Raft of the service has to keep too. */
+/** The one-page Raft of figure 2, checked against every property that the production Raft must satisfy too. */
 export const figure2Scenario: AnyScenario = scenario({
   id: "consensus/raft-figure-2",
   rows: [63, 64],
@@ -122,5 +124,5 @@ export const figure2Scenario: AnyScenario = scenario({
   counterexamples: [{ change: "a majority stops", parameters: { f: 2 }, violates: "NNAR1" }],
 });
 
-/** The same with four servers. */
+/** The scenario of figure 2 with four servers. */
 export const evenFigure2Scenario: AnyScenario = withFourProcesses(figure2Scenario);

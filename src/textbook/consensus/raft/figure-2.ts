@@ -169,7 +169,8 @@ export const figure2 = <Command>({
     whenever(s, io) {
       // If there is an N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term = currentTerm: commitIndex = N.
       for (let n = lastLogIndex(io); s.role === "leader" && n > s.commitIndex; n--) {
-        // The leader counts itself once the entry is on its disk. That is so before any follower receives it.
+        // The leader counts itself only once the entry is on its disk. Any acknowledgement proves that, because the
+        // entry is durable at the leader before a follower receives it.
         const isStored = s.matchIndex.some((index) => index >= n);
         const holders = io.nodes.filter((server) => (server === io.self ? isStored : s.matchIndex[server]! >= n));
         if (isMajority(io, holders.length) && conditions.commitsByCounting(termAt(io, n), s.currentTerm))

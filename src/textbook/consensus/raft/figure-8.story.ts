@@ -10,10 +10,10 @@ const scene = (caption: string, ...steps: readonly Steps[]): Scene => ({ caption
 
 const servers = ["s1", "s2", "s3"] as const;
 
-/** What a process writes in a step is durable soon after. Its messages leave only then. */
+/** Syncs the writes of a process half a millisecond after its step. Only then are its messages sent. */
 const writes = (ms: number, process: string): Steps => [{ ms: ms + 0.5, step: "sync", process }];
 
-/** Every server has begun its log. */
+/** Syncs the initial log of every server. */
 const hasBegun: Steps = servers.flatMap((server) => writes(0, server));
 
 const timesOut = (ms: number, process: string): Steps => [
@@ -27,7 +27,7 @@ const proposes = (ms: number, process: string): Steps => [
 const receives = (ms: number, process: string, from: string, message: Message): Steps => [
   { ms, step: "receive", process, from, message },
 ];
-/** The message changes something on the disk of the process. */
+/** Delivers a message that makes the process write to its disk, and then syncs the write. */
 const stores = (ms: number, process: string, from: string, message: Message): Steps => [
   ...receives(ms, process, from, message),
   ...writes(ms, process),
@@ -55,7 +55,7 @@ const appendReply = (term: number, success: boolean, matchIndex: number): Messag
   matchIndex,
 });
 
-/** One vote beside its own elects a candidate among three. */
+/** Among three servers, a candidate is elected by its own vote and one more. */
 const isElected = (ms: number, candidate: string, voter: string, request: Message): Steps => [
   ...timesOut(ms, candidate),
   ...stores(ms + 2, voter, candidate, request),

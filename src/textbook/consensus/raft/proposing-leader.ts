@@ -1,7 +1,7 @@
 import type { Module, Port, Spec } from "../../../model/index.ts";
 import type { CommittedCommands } from "./figure-2-types.ts";
 
-/** A user of the log that makes and answers no calls. */
+/** A port without requests or indications. */
 interface Nothing extends Port {
   readonly requests: Record<never, never>;
   readonly indications: Record<never, never>;
@@ -10,14 +10,15 @@ interface Nothing extends Port {
 interface LeaderSpec extends Spec {
   provides: Nothing;
   uses: { log: CommittedCommands<string> };
-  /** Commands that this server still proposes in its term. */
+  /** The number of commands that this server has yet to propose in its term. */
   state: { commands: number };
   timers: { propose: [] };
 }
 
 /**
- * Uses the log of figure 2 in an exhaustive search: each leader proposes a few commands, each at any time. By default all
- * commands are alike, because the term of an entry says whose it is. `commandOf` gets a number that no other server has.
+ * Drives the log of figure 2 in an exhaustive search: each leader proposes a few commands, each at any time. By default
+ * all commands are equal, because the term of an entry already identifies its leader. `commandOf` receives a number
+ * that no other server uses.
  */
 export const proposingLeader = (
   commands: number,

@@ -18,7 +18,10 @@ import { raftElectionPicture, raftVotesPicture } from "./raft-election.picture.t
 
 const shortestMs = 60;
 
-/** Fixes the random timeouts that each server draws, one after the other. The simulator draws one of 1024 steps. */
+/**
+ * Fixes the sequence of random timeouts that each server draws. The simulator draws a timeout as one of 1024 steps
+ * within its range.
+ */
 const timeouts = (...servers: readonly (readonly number[])[]): readonly Edit[] =>
   servers.flatMap((drawn, node) =>
     drawn.map((ms, count) => ({

@@ -32,7 +32,7 @@ export const raftElectionPicture: Picture = {
   views: electionViews,
 };
 
-/** The same without the timers, for runs that are only about votes. */
+/** Draws the elections without the timers, for runs that are only about votes. */
 export const raftVotesPicture: Picture = {
   ...raftElectionPicture,
   views: (snapshot) => electionViews(snapshot).filter(({ kind }) => kind !== "bars"),

@@ -45,8 +45,8 @@ export interface SessionOptions {
 }
 
 /**
- * The client summarizes the writes that it has read and those that it has made in two version vectors. Each guarantee
- * makes one kind of operation depend on one of them.
+ * The client keeps two version vectors: one for the writes that it has read, and one for the writes that it has made.
+ * Each guarantee makes either reads or writes wait until the server has the writes of one of these vectors.
  *
  * Source: Terry and others 1994, Session Guarantees for Weakly Consistent Replicated Data.
  */
@@ -97,8 +97,9 @@ export interface SessionDatabase<V> {
 }
 
 /**
- * A server that accepts writes alone and propagates them lazily. It holds a request back until it has what the request
- * needs. A new write is ordered after all that the server has, and travels with them.
+ * A server that accepts writes without asking other servers, and propagates them lazily. It holds a request back until
+ * it has the writes that the request needs. A new write is ordered after all writes that the server has, and is
+ * propagated together with them.
  */
 export const sessionServer = <V>({
   bug,

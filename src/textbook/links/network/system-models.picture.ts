@@ -84,7 +84,8 @@ const eventLabel = (
 ): EventLabel | null => {
   if (event.kind === "call") return { text: "sends", tone: "blue" };
   if (event.kind === "timer") return { text: "resends", tone: "amber" };
-  // A logged link delivers only after its write, so the arrival is not the direct cause.
+  // Look for the delivery by time, not by cause. A logged link delivers only after its write, so the arrival is not the
+  // direct cause.
   if (event.kind === "deliver" && !after.some(({ kind, at }) => kind === "answer" && at < event.at + 1))
     return { text: "drops the copy", tone: "good" };
   if (event.kind !== "answer") return null;
@@ -105,7 +106,7 @@ export const linkPicture = (model: SystemModel, filters: boolean): Picture => ({
   views: (snapshot) => [modelView(model, !filters), applications(snapshot), ...(filters ? [remembered(snapshot)] : [])],
 });
 
-/** The same with the bank's disk on a lane of its own. */
+/** Like `linkPicture`, with the bank's disk on a lane of its own. */
 export const diskPicture = (model: SystemModel): Picture => ({
   ...linkPicture(model, true),
   lanes: [...lanes, "bank's disk"],

@@ -8,7 +8,7 @@ const delayMsMax = 10;
 const boundFactorMax = 5;
 const windowMs = 300;
 
-/** The settings that the partially synchronous models' promises are stated in. */
+/** The settings in terms of which the partially synchronous models state their guarantees. */
 interface Bounds {
   readonly delayMsMax: number;
   readonly boundFactorMax: number;
@@ -76,7 +76,7 @@ export const eventuallySynchronousScenario: AnyScenario = scenarioOf(
   "eventually-synchronous",
   "Partial synchrony: a known bound that holds eventually",
   "Before the global stabilization time (GST) a message may take any time. After it, the known bound holds. No process knows when GST is.",
-  // After the window and the longest delay of a message sent within it.
+  // The bound must hold once the fault window has ended, and the last message sent within it has had time to arrive.
   (bounds) =>
     eventuallyTimelyDelivery("GST1", bounds.delayMsMax, Math.max(bounds.windowMs, bounds.gstMs) + bounds.delayMsMax),
   [{ change: "there is no bound at all", model: { timing: "asynchronous" }, violates: "GST1" }],

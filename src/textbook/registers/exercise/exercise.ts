@@ -7,7 +7,10 @@ import { operationTermination } from "../properties.ts";
 import { readCall, writeCall } from "../register-workload.setup.ts";
 import { starter, task } from "./texts.ts";
 
-/** The operations of each process: `w` writes, `r` reads, and `?` is drawn. Four processes show a quorum of n/2. */
+/**
+ * The operations of each process: `w` writes, `r` reads, and `?` is drawn. With four processes, a quorum of only n/2
+ * causes a violation.
+ */
 const operations: { readonly [S in Stage]: readonly string[] } = {
   "no-faults": ["???", "???", "???", "???"],
   faults: ["????", "????", "????"],

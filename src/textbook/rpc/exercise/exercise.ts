@@ -6,7 +6,9 @@ import { oneResponse } from "../../responses.setup.ts";
 import { atLeastOnce, atMostOnce, oneList } from "./properties.ts";
 import { starter, task } from "./texts.ts";
 
-/** The calls of each client. Equal digits are equal texts, so the text does not identify a call. */
+/**
+ * The calls of each client, one digit per call. Equal digits stand for equal texts, so a text does not identify a call.
+ */
 const calls: { readonly [S in Stage]: readonly string[] } = {
   "no-faults": ["112", "122", "11"],
   faults: ["1123", "1223"],

@@ -1,7 +1,7 @@
 import { type AnyProperty, type PropertyEvent, property } from "../../../check/index.ts";
 import { describe, type EventId, type NodeId } from "../../../model/index.ts";
 
-/** The list that an event returns. What is not a list counts as empty, which `atLeastOnce` refuses. */
+/** The list that an event returns. Any other result counts as an empty list, which `atLeastOnce` rejects. */
 const resultOf = ({ kind, name, args: [list] }: PropertyEvent): readonly unknown[] | undefined => {
   if (kind !== "indication" || name !== "result") return undefined;
   return Array.isArray(list) ? [...list] : [];
@@ -34,7 +34,7 @@ export const atMostOnce: AnyProperty = property<{ readonly calls: Map<unknown, n
   },
 });
 
-/** A pending call, and the longest result before it. */
+/** A pending call, and the length of the longest list that was returned before the call began. */
 interface Pending {
   readonly text: unknown;
   readonly lengthBefore: number;

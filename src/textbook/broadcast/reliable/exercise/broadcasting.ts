@@ -18,9 +18,11 @@ export const broadcasting = (
         afterMs: draw.pause("pause", pauseMsMax),
       })),
     }));
-  // In a longer window, an origin and its only relay hardly ever both crash while their copies are in transit.
+  // A short fault window, so that an origin and its only relay can both crash while their copies are in transit. In a
+  // longer window that hardly ever happens.
   const burst = { workload: workload(2), windowMs: 10, faults: { crashes: 2, partitions: 0, pauses: 0, slowNodes: 0 } };
-  // Separate clients, so that every request comes before any message, even one of a process to itself.
+  // Gives each call its own client, so that all requests come before any message arrives, even a message from a process
+  // to itself.
   const atOnce = (draw: Draw) =>
     workload(1)(draw).flatMap(({ node, calls }) => calls.map((call) => ({ node, calls: [call] })));
   return {

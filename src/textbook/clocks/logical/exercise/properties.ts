@@ -8,7 +8,7 @@ const isVector = (value: unknown, n: number): value is Vector =>
 
 const isAtMost = (one: Vector, other: Vector): boolean => one.every((entry, node) => entry <= other[node]!);
 
-/** The name of the event that a request causes or an indication stamps, as a sentence has it. */
+/** Names, for use in a sentence, the event that a request causes or that an indication stamps. */
 const nameOf = ({ name, args }: PropertyEvent): string => {
   if (name === "deliver") return `the delivery of ${describe(args[1])}`;
   return describe(name === "send" ? args[1] : args[0]);
@@ -44,7 +44,10 @@ const follow = ({ latest, known }: Causality, observed: PropertyEvent): Stamped 
   return { name: eventName, past: stamped.past, vector, event };
 };
 
-/** A property of every two stamped events. `wrong` describes a violation. It gets both orders of a pair. */
+/**
+ * A property of every pair of stamped events. `wrong` describes a violation, and is called with both orders of each
+ * pair.
+ */
 const ofPairs = (
   about: Pick<AnyProperty, "id" | "text"> & { readonly name: string },
   wrong: (one: Stamped, other: Stamped) => string | undefined,

@@ -7,7 +7,7 @@ import { consensusSafety } from "../../properties.ts";
 import { overtakingProposer, restartingAcceptor, wanderingProposer } from "./schedules.ts";
 import { starter, task } from "./texts.ts";
 
-/** The proposals of each process. One that follows a crash replaces the interrupted one. */
+/** The number of proposals of each process. After a crash, the next proposal replaces the interrupted one. */
 const proposals: { readonly [S in Stage]: readonly number[] } = {
   "no-faults": [2, 1, 1, 0],
   faults: [3, 3, 3],

@@ -1,4 +1,4 @@
-// Outlines of a run, each of which random faults produce only once in thousands of runs. Their times are drawn, since
+// Fault schedules that random faults would produce only once in thousands of runs. Their times are drawn, because
 // solutions differ in how often they wait for the disk, and some wait for their retry timer before each proposal.
 
 import type { NodeId } from "../../../../model/index.ts";
@@ -15,7 +15,7 @@ const retryMs = 150;
 
 const drawWaitMs = (draw: Draw): number => draw.pick("wait", [0, retryMs, retryMs]);
 
-/** Even steps, many late copies, and no other faults. */
+/** Nearly constant delays and sync times, many late duplicates, and no other faults. */
 const stageOf = (waitMs: number): Variant => ({
   windowMs,
   faults: noRandomFaults,
@@ -64,8 +64,8 @@ export const wanderingProposer = (draw: Draw): Variant => {
 };
 
 /**
- * Two processes propose at once. One reaches only its rival, then only process 2, and then nobody. An acceptor that
- * ignores a ballot which it has accepted but never promised lets the rival replace a chosen value.
+ * Two processes propose at once. One of them reaches only its rival, then only process 2, and then no process. If an
+ * acceptor accepts a ballot without also promising it, the rival can replace a chosen value.
  */
 export const overtakingProposer = (draw: Draw): Variant => {
   const node = draw.pick("overtaker", [1, 0]);

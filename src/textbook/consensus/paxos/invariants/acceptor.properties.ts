@@ -1,4 +1,4 @@
-// What an acceptor has said binds it forever, also if its disk loses unsynced writes.
+// An acceptor must keep every promise and vote that it has sent, even if its disk loses unsynced writes.
 import { type AnyProperty, type Inspection, property, type Report } from "../../../../check/properties/property.ts";
 import { type NodeId, perNode } from "../../../../model/index.ts";
 import { steppedOf } from "../../invariants/stepped.setup.ts";

@@ -26,7 +26,7 @@ export interface PaxosView {
   readonly votesOf: (look: Inspection, node: NodeId) => readonly SlotVote<unknown>[];
   /** The number of slots whose chosen commands the acceptor has on disk. It needs no votes for them. */
   readonly compactedOf: (look: Inspection, node: NodeId) => number;
-  /** The entries after a slot that a process takes for chosen. */
+  /** The entries after the given slot that a process believes to be chosen. */
   readonly chosenOf: (look: Inspection, node: NodeId, afterSlot: number) => readonly SlotEntry<unknown>[];
 }
 

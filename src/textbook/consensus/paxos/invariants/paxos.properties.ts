@@ -20,7 +20,10 @@ const invariantsOf = (view: PaxosView): readonly AnyProperty[] => [
 const voteAt = (look: Inspection, node: NodeId): Vote<unknown> | null =>
   (look.record(node, "acceptor", "accepted") as Vote<unknown> | null | undefined) ?? null;
 
-/** Keeps the list of an unchanged vote the same object, which the invariants then skip. */
+/**
+ * Caches the list made from each vote. An unchanged vote then yields the same list object, which lets the invariants
+ * skip it.
+ */
 const voteLists = new WeakMap<Vote<unknown>, readonly SlotVote<unknown>[]>();
 
 const singleDecree: PaxosView = {
@@ -30,13 +33,13 @@ const singleDecree: PaxosView = {
   messageOf(body) {
     const m = body as ToAcceptor<unknown> | FromAcceptor<unknown> | Vote<unknown>;
     if (!("kind" in m)) return { kind: "accepted", ballot: m.ballot, slot: 1 };
-    // The acceptor reports a request without a vote, by throwing.
+    // Ignore an accept request without a vote. The acceptor reports it by throwing.
     if (m.kind === "accept" && m.vote == null) return { kind: "other" };
     return m.kind === "accept"
       ? { kind: "accept", ballot: m.vote.ballot, slot: 1, command: m.vote.value }
       : (m as PhaseMessage);
   },
-  // A vote implies a promise, whether or not the acceptor stores that twice.
+  // A vote implies a promise, whether or not the acceptor also stores that promise separately.
   promisedOf: (look, node) =>
     Math.max(
       (look.record(node, "acceptor", "promised") as Ballot | undefined) ?? noBallot,
@@ -82,14 +85,14 @@ const multiDecree = (path: string, quorums: Quorums): PaxosView => {
   };
 };
 
-/** The same invariants for each slot, for `n` replicas that run `multiPaxos()` at a port path. */
+/** The invariants of Paxos for each slot, for `n` replicas that run `multiPaxos()` at a port path. */
 export const multiPaxosInvariants = (
   path: string,
   n: number,
   quorums: Quorums = majorityQuorums,
 ): readonly AnyProperty[] => {
-  // A replica handles its own messages within one step, where no invariant sees them. A single replica sends no others.
-  // A leader that is a quorum by itself votes and discards the vote in that step.
+  // A replica handles its own messages within one step, where no invariant sees them. So nothing can be checked with a
+  // single replica. Likewise, a leader that is a quorum by itself casts and discards its vote within one step.
   if (n === 1) return [];
   const view = multiDecree(path, quorums);
   const nodes = Array.from({ length: n }, (_, node) => node);

@@ -41,7 +41,10 @@ const addVotes = ({ tallies, lastRead }: VoteHistory, node: NodeId, votes: reado
   }
 };
 
-/** A vote that a crash took from the disk does not count: no message about it has left. `votesKept` checks that. */
+/**
+ * Forgets the votes that a crash erased from the disk. They don't count, because no message about them was sent, as
+ * `votesKept` checks.
+ */
 const dropLostVotes = (view: PaxosView, { tallies }: VoteHistory, look: Inspection, node: NodeId): void => {
   const compacted = view.compactedOf(look, node);
   const votes = view.votesOf(look, node);

@@ -36,7 +36,7 @@ interface ClientSpec {
 export const textOf = (command: unknown): string | undefined =>
   typeof command === "string" ? /^([^@]+)@\d+\.\d+$/.exec(command)?.[1] : undefined;
 
-/** Retries are different commands. Equal ones would hide that two logs have diverged. */
+/** Makes each retry a distinct command. Equal commands would hide that two logs have diverged. */
 const submit = (s: ClientSpec["state"], io: IO<ClientSpec>, text: string): void =>
   io.raft.submit(`${text}@${io.self}.${++s.submitted}`);
 

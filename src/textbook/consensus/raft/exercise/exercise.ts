@@ -45,7 +45,8 @@ const plannedVariantOf = (protocol: AnyBound, draw: Draw): Variant | undefined =
 const variantOf = (protocol: AnyBound, draw: Draw): Variant => {
   const servers = (retryMs: number) => peers(requests.faults.length, withClient(protocol, retryMs));
   if (draw.chance("figure 8", 0.25)) return { processes: servers(figure8RetryMs), workload: figure8Workload };
-  // Among three servers, any one vote or acknowledgement makes a majority, so a wrong count shows only among more.
+  // Among three servers, a single vote or acknowledgement completes a majority. So a wrong count shows only with more
+  // servers.
   if (draw.chance("five servers", 0.2))
     return {
       processes: peers(5, withClient(protocol, retryMsUsual)),

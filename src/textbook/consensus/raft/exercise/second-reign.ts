@@ -1,13 +1,14 @@
-// A leader that is elected again must forget what its followers had. Random faults almost never show that, so these runs
-// have five servers and only planned partitions.
+// A leader that is elected again must forget which entries its followers had. Random faults almost never test that, so
+// these runs have five servers and only planned partitions.
 //
 // 1. p0 is elected, since the others reach only p0.
-// 2. It copies several entries to p1 alone, while the other three elect a leader with one entry.
+// 2. p0 copies several entries to p1 alone, while the other three elect a leader with one entry.
 // 3. That leader replaces the entries of p0.
-// 4. p0 is elected again, and 5. copies a new entry to p3 alone. With what p1 had, that looks like a majority.
+// 4. p0 is elected again.
+// 5. p0 copies a new entry to p3 alone. If it still counts the old entries of p1, that looks like a majority.
 // 6. p1, p2 and p4 commit another entry.
 //
-// Copies of the answers of p1 may arrive as late as the fifth phase.
+// Duplicates of the answers of p1 may arrive as late as the fifth phase.
 import type { Variant } from "../../../exercise.setup.ts";
 import { inPhases, type Phases, requestsAt } from "./phases.ts";
 

@@ -1,8 +1,11 @@
-// A follower must not commit beyond what a message confirms. That matters only if a leader steps back too far, as after
-// the refusal of an old request. So these runs have three servers and only planned partitions.
+// A follower must not commit beyond what a message confirms. That matters only if a leader moves `nextIndex` back too
+// far, for example after the refusal of an old request. So these runs have three servers and only planned partitions.
 //
-// 1. p0 leads, and all get its entry. 2. p1 is elected, and 3. appends an entry alone, while the others commit another.
-// 4. p1 learns the new term from p2. Its answer to a copy of a request of the first phase reaches p0. 5. All are linked.
+// 1. p0 leads, and all servers get its entry.
+// 2. p1 is elected.
+// 3. p1 appends an entry alone, while the others commit another entry.
+// 4. p1 learns the new term from p2. It answers a duplicate of a request from phase 1, and that answer reaches p0.
+// 5. All servers are connected.
 import type { Variant } from "../../../exercise.setup.ts";
 import { inPhases, type Phases, requestsAt } from "./phases.ts";
 

@@ -1,7 +1,7 @@
 import { type AnyProperty, type Inspection, property, type RunSite } from "../../../../check/properties/property.ts";
 import { equal, hashPlain53, type NodeId } from "../../../../model/index.ts";
 
-/** What these properties look at in a server; the rest of its state is its own affair. */
+/** The part of a server's state that these properties read. */
 interface Server {
   readonly role: string;
   readonly currentTerm: number;
@@ -9,7 +9,7 @@ interface Server {
   readonly lastIncludedIndex: number;
 }
 
-/** What they look at in an entry. */
+/** The part of a log entry that these properties read. */
 interface LogEntry {
   readonly term: number;
 }
@@ -29,7 +29,7 @@ const logAt = (look: Inspection, node: NodeId, path: string): LogView => look.lo
 const termIn = ({ first, entries }: LogView, index: number): number | undefined =>
   (entries[index - first] as LogEntry | undefined)?.term;
 
-/** The nodes that may have changed since the last look. */
+/** The nodes that may have changed since the last inspection. */
 const steppedOf = ({ node }: Inspection, nodes: readonly NodeId[]): readonly NodeId[] =>
   node === undefined ? nodes : [node];
 
@@ -57,17 +57,20 @@ export const electionSafety = (path: string): AnyProperty =>
     },
   });
 
-/** A log as it was at the last look: the entries themselves, which are never changed. */
+/** A copy of a log at the last inspection. It shares the entry objects with the log, since entries are immutable. */
 interface Mirror {
   first: number;
   entries: unknown[];
-  /** The term in which its owner leads; 0 where it does not. */
+  /** The term in which the log's server is leader, or 0 if it is not a leader. */
   leads: number;
 }
 
 const emptyMirror = (): Mirror => ({ first: 1, entries: [], leads: 0 });
 
-/** The lowest index from which on a log is not what it was; one above its end where it only lost its beginning. */
+/**
+ * The lowest index at which a log differs from its mirror. If the log has only lost entries at its start, this is the
+ * index after its last entry.
+ */
 const changedFrom = (mirror: Mirror, { first, entries }: LogView): number => {
   let index = Math.min(mirror.first + mirror.entries.length, first + entries.length);
   const lowest = Math.max(mirror.first, first);
@@ -76,7 +79,9 @@ const changedFrom = (mirror: Mirror, { first, entries }: LogView): number => {
   return index;
 };
 
-/** Whether an entry is what it was; one that comes back from disk is another object. */
+/**
+ * Whether two entries are equal. Identity is not enough, because an entry that is read back from disk is a new object.
+ */
 const isSame = (one: unknown, other: unknown): boolean =>
   one === other ||
   (one !== undefined &&
@@ -130,9 +135,9 @@ export const leaderAppendOnly = (path: string): AnyProperty =>
   });
 
 /**
- * Log Matching: if two logs contain an entry with the same index and term, then the logs are identical in all entries up
- * through the given index. Figure 3. Checked entry by entry, over all logs that ever were: index and term say which
- * entry it is, and which term the entry before it has; the rest follows by induction.
+ * Log Matching: if two logs contain an entry with the same index and term, then the logs are identical in all entries
+ * up through the given index. Figure 3. The check covers every entry that any log has held during the run: its index
+ * and term must determine its content and the term of the entry before it. The rest follows by induction.
  */
 export const logMatching = (path: string): AnyProperty =>
   property<{
@@ -176,13 +181,14 @@ export const logMatching = (path: string): AnyProperty =>
 
 interface CommittedEntry {
   readonly term: number;
-  /** The lowest term of a server that knew it to be committed. */
+  /** The lowest term in which a server knew that the entry was committed. */
   inTerm: number;
 }
 
 /**
  * Leader Completeness: if an entry is committed in a given term, then it is in the logs of the leaders for all
- * higher-numbered terms. Figure 3. What a server takes for committed counts as committed: if it is wrong, this breaks.
+ * higher-numbered terms. Figure 3. An entry counts as committed once any server believes that it is, so a wrong commit
+ * index also violates this property.
  */
 export const leaderCompleteness = (path: string): AnyProperty =>
   property<{
@@ -239,7 +245,8 @@ export const leaderCompleteness = (path: string): AnyProperty =>
 
 /**
  * State Machine Safety: if a server has applied an entry at a given index, no other server will ever apply a different
- * one for the same index. Figure 3. Also: each server applies every index, in order and once in an incarnation.
+ * one for the same index. Figure 3. It also checks that each server applies every index in order, and once per
+ * incarnation.
  */
 export const stateMachineSafety = (path: string): AnyProperty =>
   property<{ readonly applied: Map<number, { entry: number; event: number }>; readonly next: Map<NodeId, number> }>({
@@ -284,8 +291,9 @@ interface VoteMessage {
 }
 
 /**
- * A server votes at most once in a term, over crashes too: what term and vote on disk are for. Told from the messages: who
- * asks for votes has voted for itself, and only what was said counts. A vote that a crash took back was no server's.
+ * A server votes at most once in a term, even across crashes, which is why term and vote are stored on disk. The
+ * property reads the votes from delivered messages, where a RequestVote counts as the candidate's vote for itself. So a
+ * vote that a crash erased before it was sent does not count.
  */
 export const oneVote = (path: string, links = "sessions"): AnyProperty =>
   property<{ readonly votes: Map<string, { readonly candidate: NodeId; readonly event: number }> }>({

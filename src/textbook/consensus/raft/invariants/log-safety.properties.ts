@@ -38,7 +38,7 @@ interface Known {
   members: Members;
 }
 
-/** All processes, where the members never change. */
+/** The configuration of a cluster whose members never change: all processes vote. */
 const everybody = (nodes: readonly NodeId[]): Members => ({ voters: nodes, votersOutgoing: [], learners: [] });
 
 const knownOf = ({
@@ -50,9 +50,9 @@ const knownOf = ({
 });
 
 /**
- * What a leader takes for committed is at that time durable on a majority of the voters, in a joint configuration of each
- * set: no server was counted for what it might still lose, or has lost. `QuorumLogInv` of etcdraft.tla at the moment of the
- * commit, with disks.
+ * When a leader commits an entry, the entry is durable on a majority of the voters (in a joint configuration, on a
+ * majority of each set). So the leader has counted no server that has lost the entry or might still lose it. This is
+ * `QuorumLogInv` of etcdraft.tla, checked against the disks at the moment of the commit.
  */
 export const committedOnQuorum = (path: string): AnyProperty =>
   property<ReturnType<typeof knownOf>>({
@@ -74,7 +74,8 @@ export const committedOnQuorum = (path: string): AnyProperty =>
         report.premise();
         const end = { index: server.commitIndex, term };
         const keeps = (voter: NodeId): boolean => holds(look, voter, path, durableLogAt(look, voter, path), end);
-        // One step may commit a configuration first, and go on by the next one.
+        // One step may commit a configuration and then commit further entries under the next one, so either quorum will
+        // do.
         if (quorumOf(members, keeps) || quorumOf(before.members, keeps)) continue;
         report.violated(
           `process ${processNames(node)} commits index ${end.index} of term ${term} in term ${server.currentTerm}, which no majority of processes ${processNames(...new Set([...members.voters, ...members.votersOutgoing]))} has on disk`,
@@ -84,7 +85,7 @@ export const committedOnQuorum = (path: string): AnyProperty =>
     },
   });
 
-/** The end of a log as it was, in place of which the present one is written. */
+/** The last known end of a log. It is updated in place. */
 interface KnownEnd {
   index: number;
   term: number;
@@ -96,14 +97,17 @@ interface Standing {
   readonly ends: KnownEnd[];
   readonly members: Members[];
   committed: End;
-  /** More is committed, or a process lost something of its log, or may have: anybody could be elected wrongly now. */
+  /**
+   * Whether every server must be checked again, because more is committed, or a server has or may have lost part of its
+   * log.
+   */
   isAnybodysTurn: boolean;
 }
 
 const isUpToDate = (candidate: End, own: End): boolean =>
   candidate.term > own.term || (candidate.term === own.term && candidate.index >= own.index);
 
-/** Takes over how a server looks now; false where neither its log nor its configuration moved. */
+/** Records a server's current log end and configuration. Returns whether either has changed. */
 const hasMoved = (s: Standing, look: Inspection, path: string, node: NodeId, members: Members): boolean => {
   const known = s.ends[node]!;
   const { first, entries } = logAt(look, node, path);
@@ -119,7 +123,7 @@ const hasMoved = (s: Standing, look: Inspection, path: string, node: NodeId, mem
   return true;
 };
 
-/** Whether a server lacks what is committed, and could be elected all the same. */
+/** Whether a server lacks a committed entry, and could nevertheless be elected. */
 const isElectable = (
   s: Standing,
   look: Inspection,
@@ -136,12 +140,14 @@ const isElectable = (
 };
 
 /**
- * A server that could be elected holds all that is committed: to a majority of the voters in its own configuration its log is up
- * to date. Looked at whether it stands or not, so that what an election would destroy shows before one is held.
+ * A server that could be elected has all committed entries. A server could be elected if its log is at least as up to
+ * date as the logs of a majority of the voters in its own configuration. The check also covers servers that are not
+ * candidates, so it finds the damage that an election would do before any election is held.
  *
- * `MoreUpToDateCorrectInv` of etcdraft.tla says so of any two servers, which is more than is true: of five, S1 commits
- * index 3 in term 4 with S2 and S4, and tells S3 that index 2 (of term 2) is committed; S5, whose last entry is of term 3,
- * is up to date to S3, and lacks index 2. But S3 alone elects no server.
+ * `MoreUpToDateCorrectInv` of etcdraft.tla claims this for any two servers, which is too strong. Among five servers, S1
+ * commits index 3 in term 4 with S2 and S4, and tells S3 that index 2 (of term 2) is committed. S5, whose last entry is
+ * of term 3, is more up to date than S3, and yet lacks index 2. That is harmless, because the vote of S3 alone elects
+ * no server.
  */
 export const electableIsComplete = (path: string): AnyProperty =>
   property<Standing>({
@@ -157,7 +163,8 @@ export const electableIsComplete = (path: string): AnyProperty =>
       isAnybodysTurn: false,
     }),
     on(s, { kind, node }) {
-      // It may come back with less than it had: whatever that is, it is looked at. Until then it votes for no server.
+      // A crashed server may restart with a shorter log, so check all servers again. Until it restarts it can't vote,
+      // which an unbeatable log end models.
       if (kind !== "crash") return;
       s.isAnybodysTurn = true;
       s.ends[node] = { index: Number.MAX_SAFE_INTEGER, term: Number.MAX_SAFE_INTEGER };
@@ -176,7 +183,7 @@ export const electableIsComplete = (path: string): AnyProperty =>
         moved ??= node;
       }
       if (moved === null || s.committed.index === 0) return;
-      // A log that grew makes no other server electable, nor does a configuration: that is its owner's alone.
+      // If a server's log grows or its configuration changes, only that server can become electable.
       const isForAll = s.isAnybodysTurn || look.node === undefined;
       s.isAnybodysTurn = false;
       for (const candidate of s.nodes) {
@@ -191,8 +198,8 @@ export const electableIsComplete = (path: string): AnyProperty =>
   });
 
 /**
- * What two servers take for committed is the same, as far as both do: `LogInv` of etcdraft.tla. State Machine Safety says it
- * of what was applied; here it shows before.
+ * Any two servers agree on the entries that both believe to be committed: `LogInv` of etcdraft.tla. State Machine
+ * Safety says the same of applied entries, but this property reveals a violation earlier.
  */
 export const committedAgree = (path: string): AnyProperty =>
   property<{
@@ -230,8 +237,8 @@ export const committedAgree = (path: string): AnyProperty =>
   });
 
 /**
- * No log reaches further within a term than that of the term's leader: `ElectionSafetyInv` of etcdraft.tla. Entries of a
- * term come from its leader, and he cuts nothing.
+ * No log has an entry of a term beyond the last entry of that term's leader: `ElectionSafetyInv` of etcdraft.tla. All
+ * entries of a term come from its leader, which never truncates its log.
  */
 export const leaderIsAhead = (path: string): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; readonly indexes: number[]; readonly terms: number[] }>({
@@ -263,8 +270,9 @@ export const leaderIsAhead = (path: string): AnyProperty =>
   });
 
 /**
- * A read is answered from a state no older than all that anybody took for committed when it was asked: more than a client
- * can tell, who has to write and read to notice. Ongaro 2014, 6.4. Watched at the port of the log.
+ * A read is answered from a state that includes every entry which any server believed committed when the read was
+ * requested. This reveals more than a client can, since a client notices a stale read only if it also writes. Ongaro
+ * 2014, 6.4. The property watches the port of the log.
  */
 export const readsAreFresh = (path: string): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; committed: number; readonly asked: Map<string, Asked> }>({
@@ -297,7 +305,10 @@ export const readsAreFresh = (path: string): AnyProperty =>
     },
   });
 
-/** What etcdraft.tla has beyond figure 3 of the paper, as far as it is true, with disks that sync later. */
+/**
+ * The invariants that etcdraft.tla adds to figure 3 of the paper, corrected where they are too strong, and adapted to
+ * disks that sync asynchronously.
+ */
 export const raftInvariants = (path: string): readonly AnyProperty[] => [
   committedOnQuorum(path),
   electableIsComplete(path),

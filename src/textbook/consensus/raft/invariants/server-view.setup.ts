@@ -8,7 +8,7 @@ export interface Members {
   readonly learners: readonly NodeId[];
 }
 
-/** What they see of a server; the rest of its state is its own business. */
+/** The part of a server's state that the invariants read. */
 export interface Server {
   readonly role: string;
   readonly currentTerm: number;
@@ -16,11 +16,11 @@ export interface Server {
   readonly commitIndex: number;
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
-  /** Absent where the members never change: all processes vote. */
+  /** Absent if the members never change. All processes then vote. */
   readonly configurations?: readonly { readonly index: number; readonly configuration: Members }[];
 }
 
-/** What they see of a log entry. */
+/** The part of a log entry that the invariants read. */
 export interface Entry {
   readonly kind: string;
   readonly term: number;
@@ -33,7 +33,7 @@ export interface LogView {
   readonly entries: readonly unknown[];
 }
 
-/** The place of a log's last entry. */
+/** The index and term of a log's last entry. */
 export interface End {
   readonly index: number;
   readonly term: number;
@@ -46,7 +46,7 @@ export interface Head {
   readonly configuration?: Members;
 }
 
-/** Nothing was ever written to it. */
+/** A log to which nothing was ever written. */
 export const noLog: LogView = { first: 1, entries: [] };
 const atTheStart: Head = { lastIncludedIndex: 0, lastIncludedTerm: 0 };
 
@@ -54,23 +54,23 @@ const atTheStart: Head = { lastIncludedIndex: 0, lastIncludedTerm: 0 };
 export const serverAt = (look: Inspection, node: NodeId, path: string): Server | undefined =>
   look.state(node, path) as Server | undefined;
 
-/** Its log, durable or not. */
+/** A server's log, including entries that are not durable yet. */
 export const logAt = (look: Inspection, node: NodeId, path: string): LogView =>
   look.log(node, path, "entries") ?? noLog;
 
-/** What would be left of the log after a crash now, where the host can tell; what the server sees otherwise. */
+/** The part of a server's log that would survive a crash now. If the host can't tell, the whole log. */
 export const durableLogAt = (look: Inspection, node: NodeId, path: string): LogView =>
   (look.durableLog === undefined ? look.log(node, path, "entries") : look.durableLog(node, path, "entries")) ?? noLog;
 
-/** The entry at an index; undefined where the log does not have it. */
+/** The entry at an index, or undefined if the log does not have it. */
 export const entryIn = ({ first, entries }: LogView, index: number): Entry | undefined =>
   entries[index - first] as Entry | undefined;
 
-/** The complete snapshot on disk; one of index 0 where there is none. */
+/** The head of the complete snapshot on disk. If there is no snapshot, a head with index 0. */
 export const snapshotAt = (look: Inspection, node: NodeId, path: string): Head =>
   (look.record(node, path, "snapshot") as { readonly head: Head } | null | undefined)?.head ?? atTheStart;
 
-/** The place of the last entry, in the log or in the snapshot. */
+/** The index and term of the last entry, whether it is in the log or in the snapshot. */
 export const endAt = (look: Inspection, node: NodeId, path: string): End => {
   const { first, entries } = logAt(look, node, path);
   const last = entries[entries.length - 1] as Entry | undefined;
@@ -79,12 +79,12 @@ export const endAt = (look: Inspection, node: NodeId, path: string): End => {
   return { index: lastIncludedIndex, term: lastIncludedTerm };
 };
 
-/** Whether an entry lies in a log, or in the snapshot that stands for its beginning. */
+/** Whether an entry is in a log, or is covered by the snapshot that has replaced the start of that log. */
 export const holds = (look: Inspection, node: NodeId, path: string, log: LogView, { index, term }: End): boolean =>
   entryIn(log, index)?.term === term ||
   (index < log.first && index <= snapshotAt(look, node, path).lastIncludedIndex) ||
   index === 0;
 
-/** The configuration in force at a server; `fixed` where the members never change. */
+/** The configuration in force at a server, or `fixed` if the members never change. */
 export const inForce = ({ configurations }: Server, fixed?: Members): Members | undefined =>
   configurations === undefined ? fixed : configurations[configurations.length - 1]?.configuration;

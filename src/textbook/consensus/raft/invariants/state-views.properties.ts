@@ -2,14 +2,14 @@ import { processNames } from "../../../../check/properties/process-names.ts";
 import { type AnyProperty, type Inspection, viewing } from "../../../../check/properties/property.ts";
 import type { NodeId } from "../../../../model/index.ts";
 
-/** What these properties look at in a server. */
+/** The part of a server's state that these properties read. */
 interface Server {
   readonly role: string;
   readonly currentTerm: number;
   readonly votedFor: NodeId | null;
   readonly commitIndex: number;
   readonly lastApplied: number;
-  /** Absent where the members never change: all processes vote. */
+  /** Absent if the members never change. All processes then vote. */
   readonly configurations?: readonly { readonly configuration: Members }[];
 }
 
@@ -28,7 +28,7 @@ const serverAt = (look: Inspection, node: NodeId, path: string): Server | undefi
 const entriesAt = (look: Inspection, node: NodeId, path: string): readonly Entry[] =>
   (look.log(node, path, "entries")?.entries ?? []) as readonly Entry[];
 
-/** The term in which a server leads; 0 where it does not. */
+/** The term in which a server is leader, or 0 if it is not a leader. */
 const leadsAt = (look: Inspection, node: NodeId, path: string): number => {
   const server = serverAt(look, node, path);
   return server?.role === "leader" ? server.currentTerm : 0;
@@ -83,8 +83,8 @@ const leaderAppendOnly = (path: string): AnyProperty =>
   });
 
 /**
- * Log Matching: if two logs contain an entry with the same index and term, then the logs are identical in all entries up
- * through the given index. Figure 3. Of the logs of one moment.
+ * Log Matching: if two logs contain an entry with the same index and term, then the logs are identical in all entries
+ * up through the given index. Figure 3. This form compares only the logs that exist at the same moment.
  */
 const logMatching = (path: string): AnyProperty =>
   viewing<(readonly Entry[])[], readonly Entry[]>({
@@ -117,20 +117,23 @@ interface Knowledge {
   /** Whether it leads in this term. */
   readonly leads: boolean;
   readonly commitIndex: number;
-  /** Of a leader the terms of its log; of others as far as they take it for committed. */
+  /** The terms of the log's entries: all of them for a leader, and only the committed ones for any other server. */
   readonly terms: readonly number[];
 }
 
 interface Commitment {
-  /** By index: the term of the entry that was committed, and the lowest term of a server that knew. */
+  /**
+   * For each index, the term of the committed entry, and the lowest term in which a server knew that it was committed.
+   */
   readonly committed: { readonly term: number; readonly inTerm: number }[];
-  /** By server: the terms of its log where it leads, and the term. */
+  /** For each server that is leader, its term and the terms of its log's entries. */
   readonly leaders: { readonly term: number; readonly terms: readonly number[] }[];
 }
 
 /**
  * Leader Completeness: if an entry is committed in a given term, then it is in the logs of the leaders for all
- * higher-numbered terms. Figure 3. What a server takes for committed counts as committed: if it is wrong, this breaks.
+ * higher-numbered terms. Figure 3. An entry counts as committed once any server believes that it is, so a wrong commit
+ * index also violates this property.
  */
 const leaderCompleteness = (path: string): AnyProperty =>
   viewing<Commitment, Knowledge>({
@@ -171,7 +174,7 @@ interface Holding {
   readonly leads: boolean;
   readonly commitIndex: number;
   readonly terms: readonly number[];
-  /** The configuration in force, of one that leads. */
+  /** The configuration in force, if the server is leader. */
   readonly members: Members | "all processes" | null;
 }
 
@@ -179,9 +182,9 @@ const majorityOf = (voters: readonly NodeId[], agrees: (node: NodeId) => boolean
   voters.filter(agrees).length * 2 > voters.length;
 
 /**
- * What a leader takes for committed lies at that time in the logs of a majority of the voters, in a joint configuration of
- * each set: the rule of section 5.3 itself, which shows a miscount before any harm comes of it. What of a log is durable an
- * exhaustive search does not look at: a log that is not yet counts as held.
+ * When a leader commits an entry, the entry is in the logs of a majority of the voters (in a joint configuration, of a
+ * majority of each set). This is the rule of section 5.3 itself, so it reveals a miscount before any harm results. An
+ * exhaustive search does not look at durability: an entry counts even if it is not durable yet.
  */
 const committedOnQuorum = (path: string): AnyProperty =>
   viewing<(readonly number[])[], Holding>({
@@ -210,7 +213,8 @@ const committedOnQuorum = (path: string): AnyProperty =>
         const voting = members === "all processes" ? all : members;
         const votingBefore = before.members === "all processes" ? all : before.members;
         const holds = (voter: NodeId): boolean => logs[voter]?.[commitIndex - 1] === term;
-        // One step may commit a configuration first, and go on by the next one.
+        // One step may commit a configuration and then commit further entries under the next one, so either quorum will
+        // do.
         if ([voting, votingBefore].some((each) => each !== null && quorumOf(each, holds))) return;
         report.violated(
           `process ${processNames(node)} commits index ${commitIndex} of term ${term}, which is in the logs of no majority of processes ${processNames(...new Set([...voting.voters, ...voting.votersOutgoing]))}`,
@@ -256,7 +260,7 @@ const stateMachineSafety = (path: string): AnyProperty =>
     },
   });
 
-/** A vote, as its voter has it: in the present term, and whether it was written to disk. */
+/** A server's vote in its current term, and whether the vote has been written to disk. */
 interface Vote {
   readonly isUp: boolean;
   readonly term: number;
@@ -275,8 +279,8 @@ const storedVoteAt = (look: Inspection, node: NodeId, path: string): Pick<Vote, 
 const noVote: Vote = { isUp: false, term: 0, votedFor: null, isWritten: true };
 
 /**
- * A server votes at most once in a term, over crashes too: what term and vote on disk are for. A vote that was written and
- * that a crash took back was no server's, since no server heard of it before it was durable.
+ * A server votes at most once in a term, even across crashes, which is why term and vote are stored on disk. A vote
+ * that was written but lost in a crash does not count, because no other server learns of a vote before it is durable.
  */
 const oneVote = (path: string): AnyProperty =>
   viewing<Vote[], Vote>({
@@ -310,9 +314,9 @@ const oneVote = (path: string): AnyProperty =>
   });
 
 /**
- * The properties of figure 3 and that no server votes twice, in the form that an exhaustive search likes best: one process is
- * looked at at a time, and what is remembered of it depends as little as may be on how it came there. For servers that keep
- * their whole log.
+ * The properties of figure 3, and that no server votes twice, in the form that suits an exhaustive search best. Each
+ * looks at one process at a time, and remembers as little as possible about how the process reached its state. They
+ * apply only to servers that keep their whole log.
  */
 export const raftViews = (path: string): readonly AnyProperty[] => [
   electionSafety(path),
