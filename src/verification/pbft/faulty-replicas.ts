@@ -58,7 +58,7 @@ const aroundDelivery =
 
 const smallQuorum: Fault = (settings) => replicaModule({ ...settings, quorum: 2 * settings.f });
 
-/** Signs its view changes without their certificates, so a new view orders nothing again. */
+/** Signs its view changes without their certificates, so the next view does not re-propose the prepared batches. */
 const omitsCertificates: Fault = aroundEachStep((_s, io, _settings, step) => {
   const sign = (body: object): Signed<object> => io.sign("prepared" in body ? { ...body, prepared: [] } : body);
   step(Object.create(io, { sign: { value: sign } }));
@@ -69,7 +69,7 @@ const trustsCertificates: Fault = aroundDelivery((s, io, settings, m, deliver) =
   if (m.kind === "view-change" && !isStale(s, m.change) && isAuthentic(io, settings, m.change))
     return countViewChange(s, io, settings, m.change);
   if (m.kind !== "new-view") return deliver();
-  // The correct handler does not verify a view change that it has counted before.
+  // Pretend that the enclosed view changes were counted before, because the correct handler then skips verifying them.
   const counted = s.viewChanges;
   s.viewChanges = [...counted, ...m.newView.body.changes.filter((change) => isAuthentic(io, settings, change))];
   deliver();
@@ -108,7 +108,7 @@ const trustsOneCheckpoint: Fault = aroundEachStep((s, io, _settings, step) => {
   for (const checkpoint of s.checkpoints) becomeStable(s, io, checkpoint.body, [checkpoint]);
 });
 
-/** By the name of the bug. */
+/** The faulty replicas, by the name of their bug. */
 export const faultyReplicas: { readonly [Bug in PbftBug]: Fault } = {
   "quorum-2f": smallQuorum,
   "new-view-forgets": omitsCertificates,

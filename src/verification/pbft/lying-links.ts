@@ -6,7 +6,7 @@ type Sign = <T>(body: T) => Signed<T>;
 /** What a liar says to a receiver instead of a message. It can sign only in its own name. */
 export type Lie<M> = (message: M, sign: Sign, to: NodeId) => M;
 
-/** Links of a replica that follows the protocol, and says something else. */
+/** The links of a replica that runs the correct protocol. They replace its outgoing messages with lies. */
 export const lyingLinks = <M>(
   lie: Lie<M>,
 ): Module<{
@@ -40,8 +40,8 @@ export const wrongResults =
   };
 
 /**
- * Claims in a view change that an empty batch was prepared, and has no prepares to show for it. It starts view changes itself,
- * in place of its reports of progress.
+ * Claims in a view change that an empty batch was prepared, without any prepares to prove it. It also starts view
+ * changes itself, by sending them in place of its progress reports.
  */
 export const inventedCertificates =
   (digestOf: (value: unknown) => string): Lie<ReplicaMessage<never>> =>
@@ -54,7 +54,8 @@ export const inventedCertificates =
     if (message.kind === "view-change") return inventIn(message.change.body);
     if (message.kind !== "progress") return message;
     const { view, isInView, stable, executed } = message.progress;
-    // Later it would need signatures of the others for its stable checkpoint.
+    // Lie only before the first stable checkpoint. Afterwards, a view change would need the other replicas' signatures
+    // for that checkpoint.
     if (!isInView || stable > 0 || executed === 0) return message;
     return inventIn({ view: view + 1, stable: { sequence: 0, digest: "" }, proof: [], prepared: [] });
   };

@@ -63,7 +63,7 @@ const invocations =
 type Options = Omit<PbftOptions<unknown, Operation, Result>, "application" | "replicas" | "bug">;
 type Bug = PbftBug | "believes-first-reply" | undefined;
 
-/** The first alternative of each draw is also what a search without random runs uses. */
+/** A search without random runs uses the first alternative of each draw. */
 const checkpointIntervals = [2, 1, 4, 8];
 const operationCounts = [3, 2, 6];
 

@@ -8,7 +8,7 @@ type Kind = ReplicaMessage<unknown>["kind"] | ClientMessage<unknown, unknown>["k
 const client = "client 1";
 const replica = (id: number): string => `replica ${id}`;
 
-/** What a replica writes in a step is durable soon after. Its messages leave only then. */
+/** Syncs the writes of a replica half a millisecond after its step. Only then are its messages sent. */
 const writes = (ms: number, id: number): Steps => [{ ms: ms + 0.5, step: "sync", process: replica(id) }];
 const receives = (ms: number, process: string, from: string, kind: Kind): Steps => [
   { ms, step: "receive", process, from, message: { kind } },

@@ -64,8 +64,8 @@ export const votersOfFileAtRestart: Fault = (server) => ({
 });
 
 /**
- * A snapshot stores the latest configuration instead of the one at its index. The latest one may have come later, and
- * may be rolled back.
+ * A snapshot stores the latest configuration instead of the one at its index. The latest configuration may come after
+ * that index in the log, and may still be rolled back.
  */
 export const snapshotHasPresentMembers: Fault = afterHandler("request", "saveSnapshot", snapshotOf, (s, io, before) => {
   const saved = snapshotOf(s, io);
@@ -134,7 +134,7 @@ export const keepsLeaseInTransfer: Fault = afterEachStep((s) => {
   if (s.leading !== null) s.leading.leaseForfeited = false;
 });
 
-/** A lease lasts from the followers' replies, not from the request. */
+/** A lease is counted from the arrival of the followers' replies, instead of from the leader's request. */
 export const leaseFromAnswer: Fault = misreading((s, message, io) => {
   const starts = s.leading?.roundStarts as { round: number; at: number }[] | undefined;
   starts?.splice(0, starts.length, ...starts.map(({ round }) => ({ round, at: io.clock("monotonic") })));

@@ -9,7 +9,7 @@ const path = "replica.machine";
 interface SessionHistory {
   /** By sequence number: the index at which the command was applied. */
   readonly applied: Map<number, number>;
-  /** Each rise of the client's acknowledgement. */
+  /** Each increase of the client's acknowledgement, with the index at which it happened. */
   readonly acknowledged: { readonly index: number; readonly doneBelow: number }[];
 }
 

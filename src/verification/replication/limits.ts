@@ -15,7 +15,7 @@ const limits = {
 /** The encoded size of a message's commands if it has only one. Two commands together take 27 bytes. */
 const commandBytesMin = 23;
 
-/** The header, the sessions and the counter. */
+/** A snapshot has three chunks: the header, the sessions and the counter. */
 const chunksMax = 3;
 
 /** A scenario in which clients send so many requests that a replica reaches each of its limits. */

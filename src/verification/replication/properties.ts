@@ -143,7 +143,8 @@ export const callsAreAnswered = (
         const activeAtMs = s.activeAtMs.get(node) ?? 0;
         if (how === "answer" && name === "outcome") s.activeAtMs.set(node, Math.max(activeAtMs, call?.atMs ?? 0));
         const idleMs = at - activeAtMs;
-        // Injected faults never cause this failure, and no answer can follow it.
+        // Injected faults never make the state machine fail, and no answer can follow such a failure, so report it at
+        // once.
         if (why === "machine failed" && !mayFail)
           report.violated(
             `process ${node} learns that the state machine failed on ${call?.what}: it threw, or its answer is not plain data`,

@@ -126,7 +126,10 @@ export const raftLog = (
     },
   );
 
-/** How long an idle session lasts at least. If the table can fill up, it may be evicted after a twelfth of its time. */
+/**
+ * The shortest time that an idle session lasts. If the session table can fill up, a session may be evicted after a
+ * twelfth of `expiryMs`.
+ */
 const sessionLifeMsMin = ({ expiryMs, sessionsMax }: SessionLimits, clients: number): number =>
   clients < sessionsMax ? expiryMs : expiryMs / 12;
 

@@ -69,7 +69,8 @@ export const sameReplicatedState = <State, Command, Answer, Query, Result>(
       if (chunk.kind === "service") s.snapshots.set(node, beginRestore(chunk, machine, machine.init()));
       else if (!s.snapshots.has(node))
         return report.violated(`a snapshot of process ${node} lacks its first chunk`, event);
-      // A checkpoint can be restored only beside its files. It is compared when a replica does that.
+      // Skip a checkpoint, because it can't be restored without its files. Its state is compared when a replica
+      // restores it.
       else if (s.snapshots.get(node)!.isCheckpoint === true) return;
       else addChunk(s.snapshots.get(node)!, chunk, slicingOf(machine));
       if (!isLast) return;

@@ -189,7 +189,8 @@ export const replicaLimits = ({
     "A follower forwards no command while too many bytes have no answer.",
     ofReplica(forwarding.bytesMax, forwardedBytesOf, commandBytesMin),
   ),
-  // A snapshot that never ends delays no call, but the log is never compacted.
+  // This limit detects a snapshot that never ends. Such a snapshot delays no call, but the log would never be
+  // compacted.
   limit(
     "SnapshotChunks",
     "A snapshot has no more chunks than its state needs.",

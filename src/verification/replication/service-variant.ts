@@ -1,6 +1,8 @@
 import type { Draw } from "../../simulate/index.ts";
 
-/** What a run may draw. The first alternatives are those of a scenario that draws nothing. */
+/**
+ * The settings that a run may draw. The first alternative of each draw is the value in a scenario that draws nothing.
+ */
 export interface Variant {
   readonly calls: number;
   readonly snapshotEvery: number;
@@ -8,11 +10,17 @@ export interface Variant {
   readonly crashes: number;
   readonly diskFaults: number;
   readonly syncMsMax: number;
-  /** Links break under long delays, and then no leader is elected until the network is timely. */
+  /**
+   * The longest delay before the network becomes timely. Long delays break the links, and no leader is then elected
+   * until that time.
+   */
   readonly chaosDelayMsMax: number;
   /** How often the links of clients and of forwarded requests send a message before their session ends. */
   readonly attemptsMax: number;
-  /** The share of the scenario's `timeoutMs` that clients wait. With all of it, few calls time out during the faults. */
+  /**
+   * The share of the scenario's `timeoutMs` that clients wait. With the whole timeout, few calls time out during the
+   * faults.
+   */
   readonly timeoutShare: number;
 }
 
@@ -30,7 +38,8 @@ export const usual: Variant = {
 
 const drawCalls = (draw: Draw): Pick<Variant, "calls" | "timeoutShare"> => {
   const calls = draw.pick("calls", [usual.calls, 2, 6, 12]);
-  // Each call that times out may take effect at any later time, and two dozen of those are too many to check.
+  // Shorten the timeout only in runs with few calls. A call that times out may take effect at any later time, and two
+  // dozen such calls are too many to check.
   const mayTimeOut = calls <= 6 && draw.chance("short timeout", 0.5);
   return { calls, timeoutShare: mayTimeOut ? 1 / 8 : usual.timeoutShare };
 };

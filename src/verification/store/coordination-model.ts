@@ -124,7 +124,7 @@ export const applyToModel = (
   return { state, output: { kind: "revoked", revision: state.revision } };
 };
 
-/** Any query but one for changes, whose answer may end at any revision. */
+/** Any query except `changes`, because the answer to that query may end at any revision. */
 export type ModelQuery = Exclude<AnyQuery, { readonly kind: "changes" }>;
 
 const answerTo = (store: ModelStore, query: ModelQuery, limits: ModelLimits): AnyResult => {
@@ -153,7 +153,10 @@ export const askModel = (store: ModelStore, query: ModelQuery, limits: ModelLimi
   return hasDialect(query) ? { ...result, revision: store.revision } : result;
 };
 
-/** A result of the store in the model's form. `hashes` keeps the first hash of each revision, and others stay as they are. */
+/**
+ * Converts a result of the store to the model's form. `hashes` records the first hash seen for each revision. An equal
+ * hash becomes 0, like the model's, and a different hash stays, so that the comparison fails.
+ */
 export const withoutKnownHash = (result: AnyResult, hashes: Map<number, number>): AnyResult => {
   // A lying replica may send anything.
   if (result?.kind !== "hash") return result;
@@ -170,7 +173,10 @@ export const changesRefusal = (store: ModelStore, request: ChangesRequest): Etcd
 
 const asArray = (entry: EtcdKeyValue | null): EtcdKeyValue | null => entry && shown(entry, { asArrays: true });
 
-/** The dialect shows the key as it was before the revision, unless the change created it. */
+/**
+ * The previous value in an event. etcd's dialect shows the key as it was before the whole revision, or null if this
+ * change created the key.
+ */
 const previousOf = (store: ModelStore, { revision, key, previous }: Required<EtcdEvent>, isEtcd: boolean) =>
   isEtcd && previous?.modRevision === revision
     ? (entriesAt(store, revision - 1).find((entry) => entry.key === key) ?? null)

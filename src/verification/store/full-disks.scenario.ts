@@ -30,7 +30,10 @@ import { storeLabels } from "./labels.ts";
 const layout: Layout = { fileBytesMin: 256, fileBytesMax: 1_024, tailBytesMax: 64, batchKeys: 2, writeWork: 512 };
 const machine = withFiles((volume) => storeOnVolume(volume, {}, layout)) as ReturnType<typeof keyValueMachine>;
 
-/** A few puts are as large as a reserve, and a few keys make a large checkpoint. Each value names its client and call. The second client only reads. */
+/**
+ * The calls of the clients. A few puts together are as large as a reserve, and the keys are so long that a few of them
+ * make a large checkpoint. Each value names its client and call. The second client only reads.
+ */
 const calls: CallMaker<KeyValueOperation, RangeRequest> = (draw, client, call) => {
   const key = draw.pick("key", ["a", "b", "c", "d"]).padEnd(300, ".");
   const kind = client === 2 ? "get" : draw.pick("operation", ["put", "put", "put", "get", "delete"]);
@@ -41,7 +44,7 @@ const calls: CallMaker<KeyValueOperation, RangeRequest> = (draw, client, call) =
 };
 
 interface Reads {
-  /** The query of each client that has none answered since. */
+  /** The latest query of each client, until the client gets an answer to any query. */
   readonly unanswered: Map<NodeId, string>;
 }
 
@@ -64,7 +67,10 @@ const readsGoOn = (): AnyProperty =>
     },
   });
 
-/** Hosts tell a replica what its peers announce. Here all run this release. */
+/**
+ * Tells a replica that its peers support space reports. A real host passes on the features that peers announce, and
+ * here all peers run this release.
+ */
 const knowingPeers =
   (servers: readonly NodeId[]) =>
   (correct: ErasedModule): ErasedModule => ({
@@ -146,7 +152,7 @@ export const fullDisksScenario: AnyScenario = scenario({
         linearizableService(machine, "LIN", keyValueModel(keyValueLimits)),
         at("replica.machine", sameStateAtIndex()),
       ],
-      // A replica that has fallen behind for good is a failure already.
+      // No replica may stay down, because a replica that has fallen behind for good already counts as a failure.
       f: 0,
       faults: { candidates: servers, crashes: 2, partitions: 1, lastingFullDisks: replicas },
       windowMs: 600,

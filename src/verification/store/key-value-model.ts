@@ -44,11 +44,11 @@ export interface ModelStore {
   readonly changes: readonly Required<EtcdEvent>[];
   /** The changes of earlier revisions are no longer available. */
   readonly oldest: number;
-  /** A manual compaction has discarded what this revision replaced. */
+  /** The revision of a manual compaction, which has discarded the values that this revision replaced. */
   readonly compacted?: number;
-  /** The dialect allows one compaction at revision 0. */
+  /** Whether there was a compaction at revision 0, which etcd's dialect allows once. */
   readonly isCompactedAtZero?: boolean;
-  /** The log has no epoch yet, so the dialect is refused. */
+  /** Whether the log has no epoch yet. Until it has, requests in etcd's dialect are refused. */
   readonly awaitsEpoch?: boolean;
   readonly leases: readonly ModelLease[];
   /** The service time. */
@@ -56,8 +56,8 @@ export interface ModelStore {
 }
 
 /**
- * Without `retention`, the model follows a history of at most 100 changes. A longer one is compacted in larger steps, and
- * so is one that is retained by time or bytes.
+ * Without `retention`, the model is exact only for a history of at most 100 changes. The store compacts a longer
+ * history in larger steps, as it does a history that is retained by time or bytes.
  */
 export type ModelLimits = Omit<KeyValueLimits, "partEntriesMax"> &
   Partial<Pick<CoordinationLimits, "changesMax" | "retention">>;
@@ -234,7 +234,7 @@ export const without = (store: ModelStore, deleted: readonly EtcdKeyValue[]): Mo
 const deleteFrom = (store: ModelStore, operation: EtcdOperation & { kind: "delete" }, limits: ModelLimits): Step => {
   const previous = store.entries.filter(({ key }) => contains(operation, key));
   const deleted = previous.length;
-  // A deletion that does not fit into the history clears it at once.
+  // A deletion with more changes than the history can hold clears the history at once.
   const oldest =
     limits.retention === undefined && deleted > (limits.changesMax ?? deleted) ? store.revision + 2 : store.oldest;
   return [
@@ -327,7 +327,10 @@ const refusalOf = (operation: EtcdOperation, limits: ModelLimits, isEtcd: boolea
 const duplicateIn = (operation: EtcdOperation, isEtcd: boolean): EtcdRefusal | null =>
   writesOf([operation], isEtcd) === null ? "duplicate key" : null;
 
-/** The dialect shares the limit of operations between the levels, and looks for duplicates only at the end. */
+/**
+ * Why a transaction is refused, or null. In etcd's dialect, all levels of nesting share one limit on operations, and
+ * duplicate keys are checked only at the end.
+ */
 const transactionRefusal = (transaction: EtcdTransaction, limits: ModelLimits, isEtcd: boolean): EtcdRefusal | null => {
   const { compare, success, failure } = transaction;
   const left = limits.operationsMax - Math.max(compare.length, success.length, failure.length);
@@ -382,7 +385,8 @@ export const keyValueModel = (
     apply(state, input) {
       if (input.kind === "query") return { state, output: queryModel(state, input.query, limits) as KeyValueResult };
       const { state: after, output } = executeOnModel(state, input.command, limits);
-      // With the changes, no two orders of the same commands would end in the same state, and a search would try them all.
+      // Drop the history from the state. Otherwise no two orders of the same commands would end in the same state, and
+      // a search would have to try every order.
       return { state: { ...after, changes: [], oldest: after.revision }, output: output as KeyValueAnswer };
     },
     readOnly: (input) => input.kind === "query",

@@ -1,11 +1,12 @@
-// How the reference model tells the dialects apart. It keeps the full id of each lease. The store is free to choose the
-// number by which native clients know a 64-bit id, so the model takes that one function from it.
+// How the reference model tells native requests from those in etcd's dialect. The model keeps the full 64-bit id of
+// each lease. Native clients know a lease by a number that the store is free to choose, so the model imports that one
+// mapping from the store.
 import type { LeaseId } from "../../store/etcd/etcd-types.ts";
 import { leaseNumberOf } from "../../store/leases/lease-id.ts";
 
 export const hasDialect = (request: object): boolean => "dialect" in request;
 
-/** A lease as a sender knows it. */
+/** The id by which a sender knows a lease. */
 export const leaseFor = (lease: LeaseId, isEtcd: boolean): LeaseId => (isEtcd ? lease : leaseNumberOf(lease));
 
 /** Tests whether a lease is the one that a request names. */

@@ -6,8 +6,9 @@ import { verifySymbolically } from "../../../simulate/faults/adversary.ts";
 import { forChanged, type Group, linksPath, replicaAt, type Vote, votesIn } from "./group.ts";
 
 /*
- * The steps that a replica must take. If a liar can prevent one of them, it can stall every view. A random liar wins that
- * race only sometimes, so requests still complete and termination alone shows nothing.
+ * Checks the steps that a replica must take. A liar that can prevent one of these steps can stall every view. But a
+ * random liar succeeds only sometimes, so requests still complete, and the termination property alone would not reveal
+ * the bug.
  */
 
 interface Received {
@@ -19,7 +20,7 @@ interface Received {
 /** By the key of a prepare or commit, the correct replicas from which it arrived in time. */
 type Tally = Map<string, readonly NodeId[]>;
 
-/** What a replica should have done with a message of a correct one, or null. */
+/** The step that a replica failed to take on a message from a correct replica, or null. */
 const omissionOf = (s: PbftState, { from, m }: Received): string | null => {
   const isOwn = (signed: Signed<unknown>): boolean => signed.signer === from && verifySymbolically(signed);
   if (m.kind === "new-view" && isOwn(m.newView)) {
@@ -38,7 +39,9 @@ const omissionOf = (s: PbftState, { from, m }: Received): string | null => {
   return isAdopted ? null : `does not adopt the order for sequence number ${sequence}`;
 };
 
-/** The phase that a slot should have passed with this vote and those of `others`, or null. */
+/**
+ * The phase that a slot should have completed, given this vote and `others` further votes, but has not. Otherwise null.
+ */
 const stalledPhaseOf = (
   group: Group,
   s: PbftState,
@@ -70,7 +73,7 @@ const countVote = (group: Group, tally: Tally, s: PbftState, node: NodeId, { fro
 
 const isCorrect = (group: Group, look: Inspection, node: NodeId): boolean => replicaAt(group, look, node) !== undefined;
 
-/** Liveness needs this: liars cannot keep a replica from acting on the messages of the correct ones. */
+/** Liars cannot keep a replica from acting on the messages of correct replicas. Liveness depends on this. */
 export const noObstruction = (group: Group): AnyProperty =>
   property<{ readonly inboxes: Received[][]; readonly tallies: Tally[] }>({
     id: "PBFT14",

@@ -16,7 +16,8 @@ const endOf = (log: ReturnType<Inspection["log"]>): number => (log?.first ?? 0) 
 
 /**
  * Agreement. A replica counts its own commit before its certificate is durable, but its replies wait for the disk. So a
- * state is tentative until the log before it is durable: a crash takes it back, and no other process has seen it.
+ * state is only tentative until the log that led to it is durable: a crash may undo it, and no other process has seen
+ * it.
  */
 export const sameStateAtSequence = (group: Group): AnyProperty =>
   property<{ readonly durable: Map<number, Reached>; tentative: readonly Reached[]; readonly executed: number[] }>({
@@ -61,7 +62,10 @@ export const sameStateAtSequence = (group: Group): AnyProperty =>
       }),
   });
 
-/** For an application that lists the values written to it. The clients write each value once. */
+/**
+ * PBFT10: integrity. It needs an application that lists the values written to it, and clients that write each value
+ * once.
+ */
 export const executedOnce = (group: Group): AnyProperty =>
   property<{ readonly invoked: Set<string>; readonly checked: number[]; hasEvicted: boolean }>({
     id: "PBFT10",
@@ -91,7 +95,7 @@ export const executedOnce = (group: Group): AnyProperty =>
       }),
   });
 
-/** An operation also ends if the replicas answer that they have dropped its client. */
+/** Termination. An operation also counts as ended if the replicas answer that they have dropped its client. */
 export const termination = (): AnyProperty => {
   const returns = operationTermination("PBFT2", { invoke: "returned" });
   return {
@@ -101,7 +105,10 @@ export const termination = (): AnyProperty => {
   };
 };
 
-/** Clients need only f + 1 replicas, so their progress does not show that the others are left behind. */
+/**
+ * Every correct replica catches up. Clients need only f + 1 replicas, so their progress would not reveal that the other
+ * replicas are left behind.
+ */
 export const catchUp = (group: Group): AnyProperty =>
   property<{ readonly executed: Map<NodeId, number> }>({
     id: "PBFT11",

@@ -4,7 +4,10 @@ import type { PbftState } from "../../../consensus/pbft/state.ts";
 import type { NodeId } from "../../../model/index.ts";
 import type { VotesIn } from "../../../textbook/byzantine/vote-ledger.properties.ts";
 
-/** What the invariants know of the replicas. They derive it themselves, so that a wrong quorum in the protocol shows. */
+/**
+ * What the invariants know about the group of replicas. They compute it themselves, so that they notice a wrong quorum
+ * in the protocol.
+ */
 export interface Group {
   /** The replicas are the processes 0 to n - 1. */
   readonly n: number;
@@ -12,11 +15,11 @@ export interface Group {
   readonly f: number;
   /** The smallest size at which two quorums share f + 1 replicas. */
   readonly quorum: number;
-  /** The replicas that may be faulty in the scenario, which may be more than `f`. */
+  /** The number of replicas that may be faulty in the scenario. It can exceed `f`. */
   readonly liarsMax: number;
-  /** No replica has a larger distance between its watermarks. */
+  /** The largest distance between the watermarks of any replica. */
   readonly windowSizeMax: number;
-  /** A replica whose links lie although the simulator takes it for correct, or -1. */
+  /** A replica whose links lie although the simulator treats it as correct, or -1. */
   readonly liar: NodeId;
 }
 
@@ -42,7 +45,7 @@ export const forChanged = (group: Group, look: Inspection, visit: (s: PbftState,
   }
 };
 
-/** A statement by which a replica binds itself. A view change has the number of its stable checkpoint. */
+/** A statement that binds the replica that sends it. For a view change, `sequence` is that of its stable checkpoint. */
 export interface Vote {
   readonly phase: "pre-prepare" | "prepare" | "commit" | "checkpoint" | "view-change";
   readonly view: number;
@@ -75,7 +78,7 @@ const votingKinds = new Set<unknown>(["pre-prepare", "prepare", "commit", "check
 
 type Votes = ReturnType<VotesIn<Vote>>;
 
-/** Several invariants read each message, and each receiver reads it again. */
+/** Caches the votes in each message, because several invariants read the message, and do so again for each receiver. */
 const parsed = new WeakMap<object, { readonly sender: NodeId; readonly votes: Votes }>();
 
 export const votesIn: VotesIn<Vote> = (message, sender) => {

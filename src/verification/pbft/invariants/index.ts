@@ -10,7 +10,10 @@ import { chosenForGood, keptPromises, oneVote } from "./votes.ts";
 export { sameStateAtSequence, termination } from "./execution.ts";
 export { groupOf } from "./group.ts";
 
-/** The steps of the argument for PBFT's safety and liveness. Most fail long before replicas diverge or clients notice. */
+/**
+ * The steps of the argument for PBFT's safety and liveness, as invariants. A bug violates most of them long before
+ * replicas diverge or clients notice.
+ */
 export const pbftInvariants = (group: Group): readonly AnyProperty[] =>
   [
     oneVote,

@@ -2,12 +2,18 @@ import { type AnyProperty, property } from "../../../check/properties/property.t
 import type { PbftState } from "../../../consensus/pbft/state.ts";
 import { forChanged, type Group } from "./group.ts";
 
-/** A window spans three checkpoints. A replica that restarts while it is behind also has those of its earlier window. */
+/**
+ * A window spans three checkpoints. A replica that restarts while it is behind also keeps the three checkpoints of its
+ * earlier window.
+ */
 const snapshotsMax = 6;
-/** For each signer: four that f + 1 replicas share, and four others. */
+/** Checkpoint signatures kept per signer: four for checkpoints that f + 1 replicas share, and four others. */
 const signaturesMax = 8;
 
-/** What a replica keeps too much of, or null. PBFT5 confines its slots to the watermarks. */
+/**
+ * Describes what a replica keeps too much of, or returns null. Slots need no check here, because PBFT5 confines them to
+ * the watermarks.
+ */
 export const excessOf = (s: PbftState, { n }: Group): string | null => {
   if (s.snapshots.length > snapshotsMax) return `the states of ${s.snapshots.length} checkpoints`;
   if (s.checkpoints.length > signaturesMax * n) return `${s.checkpoints.length} signatures of checkpoints`;
@@ -23,7 +29,7 @@ export const excessOf = (s: PbftState, { n }: Group): string | null => {
   return null;
 };
 
-/** Runs are too short to exhaust any memory, so this states the bounds themselves. */
+/** Checks the bounds on a replica's state directly, because runs are too short to exhaust any memory. */
 export const boundedMemory = (group: Group): AnyProperty =>
   property<object>({
     id: "PBFT13",

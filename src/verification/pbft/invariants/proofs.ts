@@ -13,7 +13,10 @@ import { verifySymbolically } from "../../../simulate/faults/adversary.ts";
 import { simulatedDigest } from "../../../textbook/byzantine/simulated-digest.ts";
 import { forChanged, type Group, linksPath, messageOf } from "./group.ts";
 
-/* What makes a proof valid, written a second time: an invariant that called the protocol's checks would share their bugs. */
+/*
+ * A second implementation of the checks on proofs. An invariant that called the protocol's own checks would share their
+ * bugs.
+ */
 
 /** Messages don't change, so each is examined once. */
 const once = <T extends object, R>(examine: (value: T) => R): ((value: T) => R) => {
@@ -36,7 +39,10 @@ const isGenuine = once<Batch<unknown>, boolean>((batch) =>
 
 const startOf = ({ changes }: NewView): number => Math.max(...changes.map(({ body }) => body.stable.sequence));
 
-/** Whether a new view orders, for each number, a batch that was prepared in the latest view, or else the empty batch. */
+/**
+ * Whether a new view orders the right batch for each sequence number: the batch that was prepared in the latest view,
+ * or the empty batch if none was prepared.
+ */
 const followsCertificates = (newView: NewView): boolean => {
   const start = startOf(newView);
   const prepared = newView.changes.flatMap(({ body }) => body.prepared.map(({ order }) => order.body));
@@ -136,7 +142,7 @@ export const flawOf = (s: PbftState, checks: Checks, { windowSizeMax }: Group): 
   return null;
 };
 
-/** The premise of every lemma: a faulty replica can make a correct one believe only what is proven. */
+/** A faulty replica can make a correct replica believe only what is proven. Every other lemma assumes this. */
 export const validProofs = (group: Group): AnyProperty => {
   const checks = checksOf(group);
   return property<object>({

@@ -31,7 +31,9 @@ const note = (words: Words, { args }: PropertyEvent, from: NodeId): void => {
 const commitsInOneView = (words: readonly Word[]): number =>
   Math.max(0, ...words.map(({ view }) => (view < 0 ? 0 : words.filter((one) => one.view === view).length)));
 
-/** The paper's predicates `committed-local` and `committed`. */
+/**
+ * A replica executes only committed batches, as the paper's predicates `committed-local` and `committed` define them.
+ */
 export const executedIsCommitted = (group: Group): AnyProperty =>
   property<{ readonly sent: Words; readonly known: Words[]; readonly executed: number[] }>({
     id: "PBFT7",
@@ -77,7 +79,10 @@ const isUrged = ({ n, f }: Group, s: PbftState, before: number, node: NodeId): b
   return hasResigned || new Set(urging.map(({ signer }) => signer)).size > f;
 };
 
-/** Liveness needs this: otherwise faulty replicas could end every view, or lure a correct one far ahead. */
+/**
+ * Faulty replicas cannot force a view change. Otherwise they could end every view, or lure a correct replica far ahead,
+ * and so break liveness.
+ */
 export const noForcedViewChange = (group: Group): AnyProperty =>
   property<{ readonly views: number[]; isDelivery: boolean }>({
     id: "PBFT8",
@@ -117,7 +122,7 @@ interface Client {
   replies: { readonly from: NodeId; readonly reply: Reply<unknown> }[];
 }
 
-/** The client's quorum. Its module is at the top of its stack. */
+/** A client accepts a result only from f + 1 replicas. The client's module must be at the top of its stack. */
 export const vouchedResults = ({ n, f }: Group): AnyProperty =>
   property<{ readonly clients: Client[] }>({
     id: "PBFT9",

@@ -19,7 +19,10 @@ const filed = <Key>(lists: Map<Key, Cast<Vote>[]>, subject: Key, cast: Cast<Vote
   return list;
 };
 
-/** Why two quorums can't prepare different batches in one view. */
+/**
+ * A correct replica votes for one batch per view and sequence number. That is why two quorums can't prepare different
+ * batches in one view.
+ */
 export const oneVote = ({ liar }: Group): AnyProperty =>
   property<{ readonly ledger: VoteLedger<Vote>; readonly subjects: Map<string, Cast<Vote>[]> }>({
     id: "PBFT3",
@@ -46,7 +49,7 @@ export const oneVote = ({ liar }: Group): AnyProperty =>
     },
   });
 
-/** What a replica no longer has, although it promised it with this vote. */
+/** Describes what a replica has lost although this vote promised to keep it, or returns null. */
 const lostOf = (s: PbftState, { phase, view, sequence, digest }: Vote): string | null => {
   if (s.view < view) return `is back in view ${s.view}`;
   if (phase === "view-change") return s.stable.sequence < sequence ? "has lost its stable checkpoint" : null;
@@ -54,7 +57,7 @@ const lostOf = (s: PbftState, { phase, view, sequence, digest }: Vote): string |
     return sequence < s.stable.sequence || s.snapshots.some((one) => one.sequence === sequence)
       ? null
       : "has lost the state";
-  // A pre-prepare leaves before it is on disk.
+  // A pre-prepare promises nothing, because it is sent before it is on disk.
   if (sequence <= s.stable.sequence || phase === "pre-prepare") return null;
   const slot = s.slots.get(sequence);
   if (slot?.batches.has(digest) !== true) return "does not have the batch";
@@ -76,7 +79,7 @@ const isCutOff = (s: PbftState, log: readonly StoredEntry[], { phase, view, sequ
   });
 };
 
-/** Whether a vote promises all that an earlier one did. */
+/** Whether a later vote promises everything that an earlier vote did. */
 const implies = (later: Vote, earlier: Vote): boolean =>
   later.phase === earlier.phase &&
   later.view > earlier.view &&
@@ -160,11 +163,15 @@ export const keptPromises = (group: Group): AnyProperty =>
       }),
   });
 
-/** Among the votes for one number: `enough` commits of one view, and a vote of a later view for another batch. */
+/**
+ * Looks for a conflict among the votes for one sequence number: `enough` commits in one view, and a vote in a later
+ * view for another batch.
+ */
 const conflictIn = (votes: readonly Cast<Vote>[], enough: number) => {
   const byKey = new Map<string, Cast<Vote>[]>();
   for (const cast of votes) if (cast.vote.phase === "commit") filed(byKey, cast.key, cast);
-  // The earliest view suffices: a later one either chooses the same batch or is the rival.
+  // It suffices to take the earliest view with enough commits. A later view either chooses the same batch or conflicts
+  // with that earliest view.
   const [commits] = [...byKey.values()]
     .filter(({ length }) => length >= enough)
     .sort((a, b) => a[0]!.vote.view - b[0]!.vote.view);
@@ -175,8 +182,9 @@ const conflictIn = (votes: readonly Cast<Vote>[], enough: number) => {
 };
 
 /**
- * The lemma behind agreement. The commits of quorum − f correct replicas in one view may already have made some replica
- * execute the batch, since the faulty ones can add theirs.
+ * The lemma behind agreement: once quorum − f correct replicas have sent commits for a batch in one view, no later view
+ * may support another batch. Some replica may already have executed the batch, because the faulty replicas can add
+ * their commits.
  */
 export const chosenForGood = ({ quorum, f, liar }: Group): AnyProperty =>
   property<{ readonly ledger: VoteLedger<Vote>; readonly sequences: Map<number, Cast<Vote>[]> }>({

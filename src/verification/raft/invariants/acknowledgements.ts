@@ -10,7 +10,7 @@ import {
   serverAt,
 } from "../../../textbook/consensus/raft/invariants/server-view.setup.ts";
 
-/** Why a leader must not believe that a follower has its log up to `matchIndex`; null if it may. */
+/** The reason why a leader's `matchIndex` for a follower is wrong, or null if it is justified. */
 const objectionTo = (look: Inspection, path: string, leader: NodeId, { node, matchIndex }: Progress): string | null => {
   const { currentTerm } = serverAt(look, leader, path)!;
   const follower = serverAt(look, node, path);
@@ -24,8 +24,8 @@ const objectionTo = (look: Inspection, path: string, leader: NodeId, { node, mat
 };
 
 /**
- * A leader's `matchIndex` is true when it grows. Commits are counted from it, so a wrong one shows here long before it
- * decides a majority.
+ * Whenever a leader raises the `matchIndex` of a follower, the follower really has that entry. Commits are computed
+ * from `matchIndex`, so this reveals a wrong value long before it tips a majority.
  */
 export const matchIndexIsTrue = (path: string): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; readonly known: number[][] }>({

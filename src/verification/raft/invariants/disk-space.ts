@@ -3,14 +3,14 @@ import type { NodeId } from "../../../model/index.ts";
 import { steppedOf } from "../../../textbook/consensus/invariants/stepped.setup.ts";
 import type { Server } from "../../../textbook/consensus/raft/invariants/server-view.setup.ts";
 
-/** What a server knows of disks: null while its own one has space. */
+/** What a server knows about the disks of the others. `noSpace` is null while its own disk has space. */
 interface SeekingServer extends Server {
   readonly noSpace: {
     readonly replies: readonly { readonly node: NodeId; readonly hasSpace: boolean }[];
   } | null;
 }
 
-/** Since when something is so, in milliseconds; null while it is not. */
+/** The time in milliseconds since which a condition has held, or null while it does not hold. */
 type Since = number | null;
 
 interface Memory {
@@ -20,8 +20,8 @@ interface Memory {
 }
 
 /**
- * A leader without disk space hands over to a voter that says that it has some. If full voters say so, too, the leadership
- * goes around among them, and nothing is written meanwhile.
+ * A voter that reports free disk space really has some. A leader without space hands over to such a voter. If voters
+ * with full disks also reported space, the leadership would circle among them, and nothing would be written meanwhile.
  */
 export const spaceIsTrue = (path: string): AnyProperty =>
   property<Memory>({

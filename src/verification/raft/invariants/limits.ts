@@ -10,7 +10,7 @@ import {
 
 type Ids = readonly unknown[];
 
-/** What a server has under way, with its own sums of it. */
+/** A server's pending work, and the counters that it keeps of that work. */
 interface BusyServer extends Server {
   readonly lastApplied: number;
   readonly readsOpen: number;
@@ -30,7 +30,7 @@ interface Outstanding {
   readonly inflightBytes: number;
 }
 
-/** Limits of a server, as its options have them, and how large a command counts. */
+/** The limits in a server's options, and the size that a command counts for. */
 export interface RaftLimits {
   readonly tailEntriesMax: number;
   readonly tailBytesMax: number;
@@ -46,7 +46,7 @@ const sumOf = <T>(list: readonly T[], amountOf: (one: T) => number): number =>
 
 const idsIn = (list: readonly { readonly ids: Ids }[]): number => sumOf(list, ({ ids }) => ids.length);
 
-/** Bytes of the commands that lie in the log and are not applied. */
+/** The bytes of the commands that are in the log but not applied yet. */
 const tailBytesOf = (server: BusyServer, { first, entries }: LogView, { bytesOf }: RaftLimits): number => {
   const from = Math.max(server.lastApplied, server.lastIncludedIndex) + 1 - first;
   return sumOf(entries.slice(Math.max(0, from)) as (Entry & { readonly command?: never })[], ({ kind, command }) =>
@@ -58,8 +58,8 @@ const readsOf = ({ toAsk, asked, confirmed, leading }: BusyServer): number =>
   toAsk.length + idsIn(asked) + idsIn(confirmed) + (leading?.queuedIds.length ?? 0) + idsIn(leading?.batches ?? []);
 
 /**
- * The sums by which a server keeps its limits are those of what it really has under way. A sum that is too high in the end
- * refuses everything, one that is too low refuses nothing.
+ * The counters with which a server enforces its limits equal what is really pending. A counter that is too high would
+ * eventually refuse every request, and one that is too low would disable its limit.
  */
 const sumsAreRight = (path: string, limits: RaftLimits): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[] }>({
@@ -94,12 +94,12 @@ const sumsAreRight = (path: string, limits: RaftLimits): AnyProperty =>
     },
   });
 
-/** How much of something a server has; null where the limit does not apply. */
+/** Measures an amount that has a limit. Returns null if the limit does not apply to the server. */
 type Measure = (server: BusyServer, log: LogView) => number | null;
 
 /**
- * What has a limit grows only while it is below. The premise is that the limit was reached and there is room again, within
- * one term of one leader or follower.
+ * Checks that an amount grows only while it is below its limit. The premise is that the amount has reached the limit
+ * and then dropped below it, while the server kept its term and role.
  */
 const limit = (id: string, text: string, path: string, max: number, measure: Measure): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; readonly before: { amount: number; life: string }[] }>({
@@ -131,7 +131,10 @@ const mostOf = (server: BusyServer, amountOf: (one: Outstanding) => number): num
     ? null
     : Math.max(0, ...server.leading.progress.map((one) => (one === null ? 0 : amountOf(one))));
 
-/** Every limit of a server is kept, was reached, and left again. */
+/**
+ * Checks that a server keeps each of its limits. A case counts only when the limit is reached and the amount drops
+ * again.
+ */
 export const raftLimits = (path: string, limits: RaftLimits): readonly AnyProperty[] => [
   sumsAreRight(path, limits),
   limit(

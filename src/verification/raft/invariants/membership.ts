@@ -11,7 +11,7 @@ import {
   snapshotAt,
 } from "../../../textbook/consensus/raft/invariants/server-view.setup.ts";
 
-/** A configuration, and the index from which on it is in force. */
+/** A configuration, and the index from which it is in force. */
 interface From {
   readonly index: number;
   readonly configuration: Members;
@@ -29,7 +29,10 @@ const textOf = ({ voters, votersOutgoing, learners }: Members): string =>
     ...(learners.length === 0 ? [] : [`learners ${learners.join(", ")}`]),
   ].join("; ");
 
-/** The latest configuration on disk: in the log behind the snapshot, else in the snapshot. Null where there is neither. */
+/**
+ * The latest configuration on disk: from the log after the snapshot, or else from the snapshot. Null if neither has
+ * one.
+ */
 const latestOnDisk = (look: Inspection, node: NodeId, path: string): From | null => {
   const { lastIncludedIndex, configuration } = snapshotAt(look, node, path);
   const log = logAt(look, node, path);
@@ -41,8 +44,9 @@ const latestOnDisk = (look: Inspection, node: NodeId, path: string): From | null
 };
 
 /**
- * The configuration in force at a server is the latest one in its log, or the one in its snapshot, or the first one: also
- * after an entry was cut from the log, after a snapshot was installed, and after a restart. Ongaro 2014, 4.1.
+ * The configuration in force at a server is the latest one in its log, or else the one in its snapshot, or else the
+ * initial one. This must also hold after the log was truncated, after a snapshot was installed, and after a restart.
+ * Ongaro 2014, 4.1.
  */
 export const configurationFromLog = (path: string): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; first: Members | null; readonly indexes: number[] }>({
@@ -82,7 +86,7 @@ interface Committed {
   readonly snapshots: number[];
 }
 
-/** Takes over which configurations are committed by now, from the first server that knows. */
+/** Records the newly committed configurations, from the first server that knows of their commit. */
 const learnCommitted = (s: Committed, look: Inspection, node: NodeId, path: string): void => {
   const server = serverAt(look, node, path);
   if (server === undefined) return;
@@ -98,8 +102,8 @@ const learnCommitted = (s: Committed, look: Inspection, node: NodeId, path: stri
 };
 
 /**
- * A snapshot stands for the log up to its index, also for who takes part: it holds the configuration that was committed
- * last at that index, not a later one of its server. Ongaro and Ousterhout 2014, section 7.
+ * A snapshot replaces the log up to its index, including the membership. So it holds the latest committed configuration
+ * at that index, not a later configuration of its server. Ongaro and Ousterhout 2014, section 7.
  */
 export const snapshotHasConfiguration = (path: string): AnyProperty =>
   property<Committed>({
@@ -125,7 +129,10 @@ export const snapshotHasConfiguration = (path: string): AnyProperty =>
     },
   });
 
-/** A leader puts another configuration into its log only once the one before is committed. Ongaro 2014, 4.1 and 4.3. */
+/**
+ * A leader appends a new configuration to its log only once the previous configuration is committed. Ongaro 2014, 4.1
+ * and 4.3.
+ */
 export const oneChangeAtATime = (path: string): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; readonly latest: number[] }>({
     id: "OneChangeAtATime",
@@ -160,7 +167,7 @@ export const membershipInvariants = (path: string): readonly AnyProperty[] => [
   oneChangeAtATime(path),
 ];
 
-/** What the user of the log received last, by node. */
+/** The latest indications that the user of the log received, by node. */
 interface Told {
   readonly nodes: readonly NodeId[];
   readonly members: (Members | null)[];
@@ -170,15 +177,18 @@ interface Told {
 const isToldMembers = (told: Members | null, present: Members): boolean =>
   told !== null && (told === present || isSameMembers(told, present));
 
-/** After a restart a follower without a leader says nothing. */
+/**
+ * Whether the latest leadership indication is current. After a restart, a follower without a leader need not indicate
+ * anything.
+ */
 const isToldLeader = (told: readonly unknown[] | null, { role, currentTerm, leader }: Server): boolean =>
   told === null
     ? role === "follower" && leader === null
     : told[0] === role && told[1] === currentTerm && told[2] === leader;
 
 /**
- * The user of the log knows who takes part and who leads: what it received last is what the server goes by, after each
- * step. For a port inside the process, where indications do not wait for the disk.
+ * The user of the log knows the members and the leader: after each step, the latest indications match the server's
+ * state. The property must watch a port inside the process, where indications do not wait for the disk.
  */
 export const indicationsAreCurrent = (path: string): AnyProperty =>
   property<Told>({

@@ -1,13 +1,13 @@
 import { type AnyProperty, property, type RunSite } from "../../../check/properties/property.ts";
 import type { NodeId } from "../../../model/index.ts";
 
-/** What an operator at a process waits for: the last thing wished for, null when it has come. */
+/** The latest request of the operator at each process, until that request is fulfilled. */
 interface Wishes {
   readonly nodes: readonly NodeId[];
   readonly open: Map<NodeId, string>;
 }
 
-/** That what an operator wished for last comes true, while every process is up. */
+/** Builds a liveness property: if every process is correct, an operator's latest request is eventually fulfilled. */
 const wishComesTrue = (
   id: string,
   text: string,
@@ -36,8 +36,8 @@ const wishComesTrue = (
   });
 
 /**
- * While all processes are up the members become those that an operator wished for last: no server refuses a change
- * forever, and a joint configuration is left. Ongaro 2014, 4.2 and 4.3.
+ * If all processes stay up, the members eventually are those that an operator requested last. So no server refuses a
+ * change forever, and no joint configuration lasts forever. Ongaro 2014, 4.2 and 4.3.
  */
 export const membersAsWished = (): AnyProperty =>
   wishComesTrue(
@@ -48,7 +48,10 @@ export const membersAsWished = (): AnyProperty =>
     () => "other members",
   );
 
-/** While all processes are up a leader that is asked to hand over does: the requested server leads. Ongaro 2014, 3.10. */
+/**
+ * If all processes stay up and a leader is asked to hand over, the requested server eventually leads. Ongaro 2014,
+ * 3.10.
+ */
 export const leaderAsWished = (): AnyProperty =>
   wishComesTrue(
     "LeaderAsWished",
@@ -59,8 +62,9 @@ export const leaderAsWished = (): AnyProperty =>
   );
 
 /**
- * A leader that hands over takes no proposals until it gave up or follows: what it took would keep the other from catching
- * up, and would be overwritten when the other leads. Ongaro 2014, 3.10. Watched at the port of the log.
+ * A leader that is handing over accepts no proposals until it has given up the transfer or become a follower. New
+ * entries would keep the successor from catching up, and would be overwritten once the successor leads. Ongaro 2014,
+ * 3.10. The property watches the port of the log.
  */
 export const nothingTakenInTransfer = (path: string): AnyProperty =>
   property<{ readonly transfers: Map<NodeId, number>; readonly asked: Map<string, number> }>({

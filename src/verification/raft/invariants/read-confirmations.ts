@@ -6,15 +6,16 @@ import { steppedOf } from "../../../textbook/consensus/invariants/stepped.setup.
 
 interface Heard {
   readonly nodes: readonly NodeId[];
-  /** By follower, and then by term: the latest round that has reached it. */
+  /** For each follower and term, the latest round of heartbeats that has reached the follower. */
   readonly rounds: Map<number, number>[];
   /** By leader: the last term in which it told a successor to start an election. */
   readonly handedOver: number[];
 }
 
 /**
- * What lets a leader answer reads is true. A stale read needs a wrong belief, a new leader and a commit, all in time;
- * the belief alone shows much sooner. Ongaro 2014, 6.4. Watched at the port of Raft's sessions.
+ * The confirmations and the lease on which a leader answers reads are real. A stale read occurs only if a false
+ * confirmation, a new leader and a commit coincide, so checking the confirmations finds a bug much sooner. Ongaro 2014,
+ * 6.4. The property watches the port of Raft's sessions.
  */
 export const confirmationsAreTrue = (path: string): AnyProperty =>
   property<Heard>({

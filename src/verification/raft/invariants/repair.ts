@@ -13,7 +13,7 @@ import {
 const stateAt = (look: Inspection, node: NodeId, path: string): RaftState | undefined =>
   look.state(node, path) as RaftState | undefined;
 
-/** The latest committed entry for which a leader counts each server. */
+/** Records, for each server, the latest committed entry that a leader believes the server to have. */
 const recordCounted = (counted: (End | null)[], look: Inspection, path: string, leader: NodeId): void => {
   const { leading, commitIndex, storedIndex } = stateAt(look, leader, path) ?? {};
   if (leading == null) return;
@@ -27,7 +27,10 @@ const recordCounted = (counted: (End | null)[], look: Inspection, path: string, 
   }
 };
 
-/** A server takes part if its vote counts as proof that a candidate's log is complete. */
+/**
+ * A server that takes part still has every committed entry that it acknowledged. A server takes part unless its vote is
+ * doubtful, that is, if its vote counts as proof that a candidate's log is complete.
+ */
 export const keepsAcknowledged = (path: string): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; readonly counted: (End | null)[] }>({
     id: "KeepsAcknowledged",
@@ -49,7 +52,7 @@ export const keepsAcknowledged = (path: string): AnyProperty =>
     },
   });
 
-/** Each server's pending repair, as its log has indicated it. */
+/** Every repair eventually ends. The property tracks each server's pending repair from the indications of its log. */
 export const repairEnds = (path: string): AnyProperty =>
   property<{ readonly pending: Map<NodeId, unknown> }>({
     id: "RepairEnds",

@@ -8,7 +8,7 @@ interface Request {
   readonly name: string;
   readonly argument: unknown;
   readonly event: EventId;
-  /** What it has set in motion: new learners, or something that a refusal must not deny. */
+  /** What the request has caused so far: nothing, new learners, or an effect that a refusal must not deny. */
   effect: "none" | "learners" | "begun";
 }
 
@@ -85,7 +85,8 @@ const endsTruthfully = (path: string): AnyProperty =>
       const { id = null, sent = false } = server.leading?.transfer ?? {};
       const transfer = sent && id !== null ? all[node!]!.pending.get(id) : undefined;
       if (transfer !== undefined) transfer.effect = "begun";
-      // The timer of such a read would end it in time for the liveness property.
+      // Check for a read that waits for a former leader. Its timer would end it in time, so the liveness property would
+      // not notice.
       const stale = server.asked.find(({ leader }) => leader !== server.leader);
       if (stale !== undefined)
         report.violated(
@@ -116,5 +117,8 @@ const endsEventually = (path: string): AnyProperty =>
     },
   });
 
-/** Each request at the port of the log ends once, and truthfully. A retry is another request, so it hides nothing. */
+/**
+ * Each request at the port of the log ends exactly once, with a truthful outcome. A retry counts as a separate request,
+ * so it cannot hide a lost one.
+ */
 export const logRequestsEnd = (path: string): readonly AnyProperty[] => [endsTruthfully(path), endsEventually(path)];

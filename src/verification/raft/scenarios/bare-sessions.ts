@@ -1,8 +1,8 @@
 import type { Links, Module, Sessions } from "../../../model/index.ts";
 
 /**
- * Sessions that promise nothing: one that is always open, and loses, repeats and reorders whatever the network does.
- * Raft is to be safe on it: that its messages come in order makes it fast, not right.
+ * Sessions without guarantees: a single session that is always open, and passes on every loss, duplicate and reordering
+ * of the network. Raft must be safe on it, because it needs ordered messages only for speed, not for correctness.
  */
 export const bareSessions = <M>(
   carries: (message: M) => boolean = () => true,

@@ -20,7 +20,7 @@ import {
   registerRetryMs,
 } from "./register-on-log.ts";
 
-/** What a scenario changes of Raft. */
+/** Raft with the rules and the fault that a scenario injects. */
 export const changedRaft = <Command, Chunk>(
   options: RaftOptions<Command>,
   { fault, ...rules }: Partial<RaftChanges>,
@@ -47,11 +47,11 @@ export const raftServer = (
     peers: network("register"),
   });
 
-/** So many equal processes. */
+/** `n` processes with the same stack. */
 export const processesOf = (n: number, one: Bound<ReplicatedRegister>): { name: string; stack: typeof one }[] =>
   Array.from({ length: n }, (_, node) => ({ name: `s${node + 1}`, stack: one }));
 
-/** What holds however late messages are. */
+/** The safety properties, which hold however late messages are. */
 export const raftSafety = (): readonly AnyProperty[] => [
   ...raftProperties("log"),
   ...raftInvariants("log"),
@@ -61,10 +61,13 @@ export const raftSafety = (): readonly AnyProperty[] => [
   linearizableRegister("LIN"),
 ];
 
-/** With liveness: every operation of a process that stays up has an answer. */
+/** The safety properties, plus liveness: every operation of a process that stays up is answered. */
 export const raftGuarantees = (): readonly AnyProperty[] => [operationTermination("NNAR1"), ...raftSafety()];
 
-/** Every server writes and reads; where entries matter writes more than not, where reads do the other way round. */
+/**
+ * A client at every server writes and reads. `writes` is the share of writes: above half in scenarios about entries,
+ * and below half in those about reads.
+ */
 export const clients =
   (n: number, operations: number, pauseMsMax = 150, writes = 0.6) =>
   (draw: Draw): readonly Script[] =>
@@ -77,5 +80,8 @@ export const clients =
       resumes: true,
     }));
 
-/** Short timeouts and long syncs: in a short run there are many elections, and much is not yet durable. */
+/**
+ * Timeouts that are short compared with the syncs, so that a short run has many elections, and many writes that are not
+ * durable yet.
+ */
 export const hurried = { electionTimeoutMs: 60, heartbeatMs: 45, diskPatienceMs: 120 } as const;

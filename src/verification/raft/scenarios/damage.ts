@@ -46,7 +46,8 @@ export const raftDamageScenario: AnyScenario = scenario({
         ...clients(n, operations, 100, 0.8)(draw),
       ],
       properties: [
-        // A process that is no member gets neither answers nor entries.
+        // Check liveness only without membership changes, because a process that is not a member gets neither answers
+        // nor entries.
         ...(changes === 0 ? [operationTermination("NNAR1"), repairEnds("log")] : []),
         ...raftProperties("log"),
         oneVote("log"),

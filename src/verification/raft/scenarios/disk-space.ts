@@ -6,8 +6,9 @@ import type { RaftChanges } from "../known-bugs.ts";
 import { clients, hurried, processesOf, raftGuarantees, raftServer } from "./cluster.ts";
 
 /**
- * Hosts that say how their disks are: for a moment all may be full, then some are freed for good. Which ones is drawn, so
- * that now and then it is the leader that stays without space.
+ * Scripts in which each host reports whether its disk has space. For a moment all disks may be full, and then all but
+ * `full` of them are freed for good. The disks that stay full are drawn, so in some runs the leader's disk is among
+ * them.
  */
 const disks =
   (n: number, full: number) =>

@@ -1,17 +1,17 @@
 import { logIgnored, type ReplicatedLog } from "../../../consensus/raft/replicated-log.ts";
 import type { IO, Module, NodeId, Port, Spec } from "../../../model/index.ts";
 
-/** Asks for nothing and is asked for nothing: it is here for the log below it. */
+/** A port without requests or indications. The module exists only to drive the log below it. */
 export interface Proposals extends Port {
   readonly requests: Record<never, never>;
   readonly indications: Record<never, never>;
 }
 
-/** What the leader asks of the log below in its term, each at any time. */
+/** How many requests of each kind a leader makes of the log in its term. Each may come at any time. */
 export interface AsksOfLeaders {
   readonly commands: number;
   readonly reads: number;
-  /** Changes of members: each removes so many of the others, those after one that is drawn. */
+  /** The number of membership changes. Each removes `removedAtOnce` other servers, consecutive from a drawn one. */
   readonly changes: number;
   readonly removedAtOnce: number;
 }
@@ -19,7 +19,7 @@ export interface AsksOfLeaders {
 interface ProposerSpec extends Spec {
   provides: Proposals;
   uses: { log: ReplicatedLog<string, never> };
-  /** What it may still ask for in this term. */
+  /** How many requests of each kind this server may still make in this term. */
   state: { commands: number; reads: number; changes: number };
   timers: { propose: []; read: []; change: [] };
 }
@@ -39,7 +39,7 @@ const stop = (s: ProposerSpec["state"], { timers }: IO<ProposerSpec>): void => {
   timers.change.cancel();
 };
 
-/** So many of the others, from one on that is drawn. */
+/** `count` of the other servers, consecutive from a drawn one. */
 const someOthers = ({ nodes, self, random }: IO<ProposerSpec>, count: number): readonly NodeId[] => {
   const others = nodes.filter((node) => node !== self);
   const first = count >= others.length ? 0 : random("removed", others.length);
@@ -47,8 +47,8 @@ const someOthers = ({ nodes, self, random }: IO<ProposerSpec>, count: number): r
 };
 
 /**
- * A user of the log that an exhaustive search can bear: what the leader asks for is counted, and all commands are alike.
- * Which of two commands is where in a log says the term of its entry.
+ * A user of the log that is small enough for an exhaustive search: each leader makes a fixed number of requests, and
+ * all commands are equal. The term of an entry is enough to tell two commands apart.
  */
 export const proposer = (asks: AsksOfLeaders): Module<ProposerSpec> => ({
   name: "proposer",

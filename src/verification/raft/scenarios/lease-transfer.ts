@@ -4,7 +4,7 @@ import { slowdownOf, timeoutOf } from "../../../textbook/slow-network.setup.ts";
 import type { RaftChanges } from "../known-bugs.ts";
 import { clients, processesOf, raftGuarantees, raftServer } from "./cluster.ts";
 
-/** Every process is asked, now and then, to have another one lead. */
+/** Now and then, an operator asks every process to transfer the leadership to a drawn process. */
 const operators =
   (n: number, transfers: number) =>
   (draw: Draw): readonly Script[] =>

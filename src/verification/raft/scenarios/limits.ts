@@ -7,7 +7,9 @@ import { clients, hurried, processesOf, raftGuarantees, raftServer } from "./clu
 
 const largeBytes = 10;
 
-/** Every other value counts as a large one, so that limits of entries and of bytes are each reached alone. */
+/**
+ * Every second value counts as large, so that the limits on entries and on bytes can each be reached without the other.
+ */
 const bytesOf = (value: string): number => (Number(value.at(-1)) % 2 === 0 ? largeBytes : 1);
 
 /** Limits so low that a few clients reach each of them. */

@@ -10,14 +10,14 @@ import { jointStateSearches } from "./state-searches.ts";
 
 interface Cluster {
   readonly n: number;
-  /** The voters at first. */
+  /** The initial number of voters. */
   readonly voters: number;
   readonly votersMin: number;
 }
 
 /**
- * What an operator asks for at every server now and then; the leader does it. In the end every server is to take part, and
- * one that is drawn is to lead.
+ * An operator sends the same requests to every server now and then, and the leader carries them out. The last two
+ * requests make every server a voter, and a drawn server the leader.
  */
 export const operators =
   (cluster: Cluster, changes: number) =>
@@ -39,7 +39,10 @@ export const operators =
 
 type Wish = { readonly request: string; readonly args: readonly unknown[] };
 
-/** Most wishes differ from the members that the earlier ones lead to, since a wish that changes nothing tests little. */
+/**
+ * Draws the operator's requests. Most of them differ from the membership that the earlier requests lead to, because a
+ * request that changes nothing tests little.
+ */
 const wishesOf = (draw: Draw, { n, voters, votersMin }: Cluster, count: number): readonly Wish[] => {
   const nodes = Array.from({ length: n }, (_, node) => node);
   let voting = nodes.slice(0, voters);
@@ -105,7 +108,7 @@ export const raftMembersScenario: AnyScenario = scenario({
       patienceMs: 4_000,
       adversaryIn: "consensus/flp",
       dials: { gstMs: 300, chaosDelayMsMax: 60, syncMsMax: 40 },
-      // Configurations behind a snapshot are in the log or not: a restart must pass over them.
+      // Configuration entries that a snapshot covers may or may not still be in the log. A restart must skip them.
       swarm: (draw) => ({ processes: serversOf(draw.pick("entries kept", [0, 3])) }),
     };
   },

@@ -14,7 +14,7 @@ const isIn = (list: readonly number[], node: number): boolean => list.includes(n
 const voterChanges = (before: Configuration, after: Configuration): number =>
   [...before.voters, ...after.voters].filter((node) => isIn(before.voters, node) !== isIn(after.voters, node)).length;
 
-/** Every process is asked, now and then, to add or remove one that is drawn. */
+/** Now and then, an operator asks every process to add or remove a drawn server. */
 const operators =
   (n: number, changes: number) =>
   (draw: Draw): readonly Script[] =>
@@ -80,7 +80,8 @@ export const raftOneAtATimeScenario: AnyScenario = scenario({
       windowMs: 400 * slowdown,
       patienceMs: 1,
       dials: { delayMsMin: 0.5, delayMsMax: 2, syncMsMax: 5 },
-      // Servers that fell behind get a snapshot, while changes in their own logs were never committed.
+      // With snapshots, a server that fell behind may receive one while its own log has changes that were never
+      // committed.
       swarm: (draw) => ({ processes: serversOf(draw.pick("entries between two snapshots", [0, 1, 3])) }),
     };
   },

@@ -3,7 +3,7 @@ import type { ReplicatedLog } from "../../../consensus/raft/replicated-log.ts";
 import type { IO, Links, Module, NodeId, Spec } from "../../../model/index.ts";
 import type { Register } from "../../../textbook/registers/index.ts";
 
-/** On its way to the leader. */
+/** A request that a server forwards to the leader. */
 type Handed =
   | { readonly kind: "write"; readonly value: string }
   | { readonly kind: "change"; readonly change: MembershipChange }
@@ -15,37 +15,43 @@ type Chunk = readonly string[];
 /** A register, and what an operator may ask of the servers below it. */
 export interface ReplicatedRegister extends Register<string> {
   readonly requests: Register<string>["requests"] & {
-    /** Asks the leader for a change of members, whenever they are not as wished, until something else is wished for. */
+    /**
+     * Asks the leader for a membership change, and asks again whenever the members don't match it, until a later
+     * request replaces this one.
+     */
     readonly changeMembers: (change: MembershipChange) => void;
-    /** Asks the leader to hand over to a process, until that process leads or something else is wished for. */
+    /**
+     * Asks the leader to hand over to a process, and retries until that process leads or a later request replaces this
+     * one.
+     */
     readonly transferLeadership: (to: NodeId) => void;
-    /** Says whether the disk of this process has space. While it has none, nothing is written here. */
+    /** Reports whether the disk of this process has space. While it has none, this process proposes no writes. */
     readonly diskSpace: (hasSpace: boolean) => void;
   };
   readonly indications: Register<string>["indications"] & {
-    /** The members are as was wished for here. */
+    /** The members match the latest `changeMembers` request at this process. */
     readonly membersAsWished: () => void;
-    /** Who was wished for here leads, or did. */
+    /** The process named in the latest `transferLeadership` request at this process has become leader. */
     readonly leaderAsWished: () => void;
   };
 }
 
 interface RegisterState {
-  /** Every value that was written, in the order of the log: a value that comes again is not written again. */
+  /** Every value that was written, in the order of the log. A value that occurs again is ignored. */
   written: string[];
   applied: number;
   sinceSnapshot: number;
   leader: NodeId | null;
   open: { readonly kind: "write"; readonly value: string } | { readonly kind: "read" } | null;
-  /** The latest request to the log, and the latest read among them. */
+  /** The numbers of the latest request to the log, and of the latest read. */
   attempt: number;
   reading: number;
-  /** What the operator wants of the members, now and from now on. */
+  /** The membership change that the operator requested last. It stays in effect after it is fulfilled. */
   wish: MembershipChange | null;
-  /** Who is to lead, as long as he does not. */
+  /** The process that the operator wants as leader, until it leads. */
   successor: NodeId | null;
   hasSpace: boolean;
-  /** The latest configuration that was heard of. */
+  /** The latest configuration that the log has indicated. */
   configuration: Configuration;
   /** Chunks that are still to be saved. */
   saving: { readonly index: number; readonly chunks: readonly Chunk[]; next: number } | null;
@@ -64,20 +70,24 @@ export interface RegisterOnLogOptions {
   readonly retryMs?: number;
   /** Commands after which a snapshot is saved; 0: never. */
   readonly snapshotEvery?: number;
-  /** All entries count as commands do, so that snapshots also end at a change of members. */
+  /**
+   * Whether every entry counts towards `snapshotEvery`, not only commands. A snapshot can then also end at a membership
+   * change.
+   */
   readonly snapshotsAnywhere?: boolean;
   /** Values in a chunk. */
   readonly chunkValues?: number;
-  /** A change that would leave fewer voters is not asked for. */
+  /** A change that would leave fewer voters than this is not requested. */
   readonly votersMin?: number;
   /**
-   * Milliseconds between two reads that a server makes for nobody; 0: none. The invariants check their answers. A
-   * deposed leader's own client usually waits for a write, and would never ask for the stale read.
+   * Milliseconds between the reads that a server makes on its own, without a client; 0: none. The invariants check
+   * their answers. Without them a deposed leader would hardly ever serve a stale read, because its own client is
+   * usually waiting for a write.
    */
   readonly probeMs?: number;
 }
 
-/** A full disk takes no writes; who asked tries again, here or at the next leader. */
+/** Proposes a write unless the disk is full. The requester then retries, here or at the next leader. */
 const propose = (s: RegisterState, io: IO<RegisterSpec>, value: string): void => {
   if (s.hasSpace) io.log.propose(++s.attempt, value);
   else io.note("no disk space");
@@ -113,7 +123,7 @@ const askForMembers = (s: RegisterState, io: IO<RegisterSpec>, retryMs: number):
     return io.up.membersAsWished();
   }
   io.timers.wish.set(retryMs);
-  // A non-member does not learn who leads: the operator asks every server.
+  // A non-member does not learn who leads, so the request goes to every server.
   for (const node of io.nodes) io.peers.send(node, { kind: "change", change: s.wish });
 };
 
@@ -124,14 +134,15 @@ const askForSuccessor = (s: RegisterState, io: IO<RegisterSpec>, retryMs: number
     io.timers.handOver.cancel();
     return io.up.leaderAsWished();
   }
-  // Seldom: while a leader hands over, be it to one that is down, it takes no writes.
+  // Retry rarely, because a leader accepts no writes while it hands over, even to a server that is down.
   io.timers.handOver.set(8 * retryMs);
-  // Members come first: a leader that hands over, be it in vain, changes none.
+  // Finish the membership change first, because a leader changes no members while it hands over, even if the transfer
+  // will fail.
   if (s.wish !== null && !isFulfilled(s.wish, s.configuration)) return;
   for (const node of io.nodes) io.peers.send(node, { kind: "transfer", to: s.successor });
 };
 
-/** How many would vote after a change. */
+/** The number of voters after a change. */
 const votersAfter = ({ voters }: Configuration, change: MembershipChange): number =>
   voters.filter((node) => change.learners?.includes(node) !== true && change.removed?.includes(node) !== true).length +
   (change.voters ?? []).filter((node) => !voters.includes(node)).length;
@@ -150,9 +161,9 @@ const apply = (s: RegisterState, io: IO<RegisterSpec>, value: string): void => {
 };
 
 /**
- * A register on a replicated log: the last value that was written, in the order of the log. Each value is written once in a
- * run, so that one that was proposed twice is known again. It is as small as a user of the log can be: the client tries
- * until there is an answer.
+ * A register on a replicated log, whose value is the last one written in the order of the log. Each value is written
+ * only once in a run, so a value that was proposed twice is recognized as a duplicate. This is the smallest possible
+ * user of the log: the client retries until it gets an answer.
  */
 export const registerOnLog = ({
   retryMs = registerRetryMs,
@@ -235,7 +246,7 @@ export const registerOnLog = ({
         s.written.push(...values);
         s.applied = index;
         s.saving = null;
-        // What is in the snapshot is not indicated any more.
+        // The log does not indicate the entries that a snapshot covers, so complete a pending write that is among them.
         if (s.open?.kind === "write" && values.includes(s.open.value)) apply(s, io, s.open.value);
       },
       snapshotSaved: () => undefined,
@@ -247,7 +258,7 @@ export const registerOnLog = ({
       },
       membership(s, io, configuration) {
         s.configuration = configuration;
-        // A request for what was wished for before may come late, and undo what is wished for now.
+        // A delayed earlier request may have undone the current one, so check the members again.
         askForMembers(s, io, retryMs);
       },
       membersChanged: () => undefined,

@@ -7,7 +7,7 @@ import { slowdownOf } from "../../../textbook/slow-network.setup.ts";
 import type { RaftChanges } from "../known-bugs.ts";
 import { processesOf, raftServer } from "./cluster.ts";
 
-/** Time of the first call, when a leader is usually elected, and between two calls. */
+/** The time of the first call, by which a leader is usually elected, and the time between two calls. */
 const firstCallMs = 300;
 const pauseMs = 40;
 const delayMsMax = 16;
@@ -42,7 +42,8 @@ export const raftStaleReadScenario: AnyScenario = scenario({
       n,
       raftServer(
         { electionTimeoutMs: 120, heartbeatMs: 40, diskPatienceMs: 1_000 },
-        // A leader that steps down without a majority would answer few reads after the cut.
+        // Turn the quorum check off. A leader that steps down when it lacks a majority would answer few reads after the
+        // partition begins.
         { checksQuorum: () => false, ...(confirmsReads ? {} : { readsAskQuorum: () => false }), ...rules },
         { retryMs: 100 },
         undefined,

@@ -4,7 +4,7 @@ import { raftExploredScenario } from "./explored.ts";
 const atFirst = { within: raftExploredScenario, crashes: 0 } as const;
 const withOneCrash = { within: raftExploredScenario, crashes: 1, sync: "later" } as const;
 
-/** How known bugs of Raft are looked for state by state: cheapest first. */
+/** The exhaustive searches for known bugs of Raft, cheapest first. */
 export const raftStateSearches: readonly StateSearch[] = [
   {
     ...withOneCrash,
@@ -48,7 +48,10 @@ export const raftStateSearches: readonly StateSearch[] = [
   },
 ];
 
-/** How known bugs of joint consensus are looked for: the first leader removes both others, and there is a second one. */
+/**
+ * The exhaustive search for known bugs of joint consensus: the first leader removes both other servers, and a second
+ * leader is elected.
+ */
 export const jointStateSearches: readonly StateSearch[] = [
   {
     ...atFirst,
@@ -57,7 +60,10 @@ export const jointStateSearches: readonly StateSearch[] = [
   },
 ];
 
-/** The same for changes of one server at a time: two by one leader, and, from their pictures, one each by two leaders. */
+/**
+ * The exhaustive searches for known bugs of single-server changes. In the first, one leader makes two changes. In the
+ * second, two leaders make one change each, and the search goes through the goals of `twoChanges`.
+ */
 export const oneAtATimeStateSearches: readonly StateSearch[] = [
   {
     ...atFirst,

@@ -7,7 +7,7 @@ import type { RaftChanges } from "../known-bugs.ts";
 import { clients, processesOf, raftSafety, raftServer } from "./cluster.ts";
 import { raftStateSearches } from "./state-searches.ts";
 
-/** Elections as in figure 2, or with pre-votes, loyalty and a check of the quorum. */
+/** Draws the election rules: those of figure 2, or pre-votes together with leader stickiness and the quorum check. */
 const electionRules = (draw: Draw): Partial<RaftRules> => (draw.chance("pre-votes", 0.15) ? {} : figure2Rules);
 
 const optionsOf = (draw: Draw): RaftOptions<string> => ({

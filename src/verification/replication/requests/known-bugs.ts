@@ -29,7 +29,7 @@ const around =
 /** The handlers in which a leader may step down, or a follower may lose its leader. */
 const changesOfRole = ["sessions.deliver", "sessions.ended", "timer.election", "timer.quorum", "timer.disk"];
 
-/** Raft gives another reason in place of "outcome unknown", or no answer. */
+/** Makes Raft refuse with another reason in place of "outcome unknown", or not answer at all. */
 const insteadOfUnknown = (handlers: readonly string[], reason: Refusal | null): Fault =>
   around<RaftState>(handlers, (_s, io, handle) => {
     const refused: RaftIO["up"]["refused"] = (id, why, leader) => {

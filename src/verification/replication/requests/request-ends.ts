@@ -7,7 +7,7 @@ import type { ToClient, ToReplica } from "../../../replication/service-messages.
 interface Request {
   readonly client: number | null;
   readonly event: EventId;
-  /** Identifies what it would put into the log. */
+  /** Identifies the entry that the request would put into the log. */
   readonly entry: string | null;
   /** The successor, if it is a transfer. */
   readonly to: NodeId | null;
@@ -16,9 +16,11 @@ interface Request {
 }
 
 interface Requests {
-  /** For each replica, the requests of its incarnation. */
+  /** For each replica, the requests of its current incarnation. */
   readonly made: readonly Map<string, Request>[];
-  /** The entries that any replica has applied, and those of which a replica said that none ever would. */
+  /**
+   * The entries that some replica has applied. `denied` has the entries that some replica said would never be applied.
+   */
   readonly applied: Map<string, EventId>;
   readonly denied: Map<string, EventId>;
 }
@@ -101,8 +103,8 @@ const init = ({ nodes }: { readonly nodes: readonly NodeId[] }): Requests => ({
 });
 
 /**
- * Each request at the port of a replica ends once, and truthfully. The clients must never retry, and send one command at a
- * time. Commands and addresses must be unique.
+ * Each request at the port of a replica ends exactly once, with a truthful outcome. The clients must never retry, and
+ * must send one command at a time. Commands and addresses must be unique.
  */
 export const replicaRequestsEnd = (port: string): readonly AnyProperty[] => [
   property<Requests>({

@@ -17,7 +17,7 @@ export interface SingleAttempts extends Port {
 
 const ignore = (): void => undefined;
 
-/** Clients that never retry, so that a lost request shows. Each call is a client of its own. */
+/** Clients that never retry, so that a lost request is noticed. Each call acts as a separate client. */
 export const singleAttempts: Module<{
   provides: SingleAttempts;
   uses: { replica: ServiceReplica<Add, number, null, number> };

@@ -95,7 +95,8 @@ export const watchesFollowModel = (limits: StoreModelLimits): AnyProperty =>
       if (record.kind === "changed") {
         report.premise();
         const { events, until } = record;
-        // A compaction may have come between a change and its event, which then lacks what the change replaced.
+        // If a compaction happens between a change and the delivery of its event, the event may lack the key's previous
+        // value.
         const due = eventsOf({ ...latestOf(s), compacted: 0 }, rest, until).map(({ previous, ...event }, at) => {
           const mayLack = s.versions.some(({ store }) => store.compacted === event.revision);
           return previous === undefined || (mayLack && events[at]?.previous === undefined)

@@ -1,4 +1,5 @@
-// Requests at the edge of the history. Random requests rarely meet it with the right keys and the right kind of event.
+// Requests around the oldest revision of the history. Random requests rarely hit that revision with the right keys and
+// the right kind of event.
 import { prefixKeys } from "../../../store/kv/prefix-keys.ts";
 import type { Asked, Followed } from "./journal.ts";
 
@@ -11,7 +12,10 @@ export const oldestIn = (asked: Asked, record: Followed): number => {
   return asked.kind === "execute" && asked.command.kind === "compact" ? asked.command.revision : 0;
 };
 
-/** Reads and watches all keys from the last revision that is gone, the oldest one that is left, and the next one. */
+/**
+ * Reads and watches all keys at three revisions: the last compacted one, the oldest available one, and the one after
+ * it.
+ */
 export const requestsAround = (oldest: number): readonly Asked[] =>
   [oldest - 1, oldest, oldest + 1].flatMap((revision): readonly Asked[] => [
     { kind: "query", query: { ...prefixKeys(""), revision }, consistency: "linearizable" },

@@ -14,7 +14,7 @@ const isReleased = ({ followed }: Call): boolean => followed.some(({ kind }) => 
 const queueOf = ({ entries }: ModelStore, prefix: string): readonly EtcdKeyValue[] =>
   entries.filter(({ key }) => key.startsWith(prefix));
 
-/** Whether a key with this token is in its queue, and no older one. */
+/** Whether a key with this token is in its queue, and no older key is. */
 const isHolder = (store: ModelStore, prefix: string, key: string, token: number): boolean => {
   const queue = queueOf(store, prefix);
   return (
@@ -54,7 +54,7 @@ export const locksFollowQueue = (limits: StoreModelLimits): AnyProperty =>
     },
   });
 
-/** STORE5: a client that relies on a lease is right, in real time. */
+/** STORE5: a lease lasts, in real time, for as long as its client relies on it. */
 export const leasesOutlastClaims = (limits: StoreModelLimits): AnyProperty =>
   againstModel<{ readonly promises: Map<LeaseId, { node: NodeId; untilMs: number }>; readonly expired: Set<LeaseId> }>(
     limits,

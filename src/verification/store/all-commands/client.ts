@@ -21,7 +21,7 @@ type Spec = {
   uses: { coordinator: Coordinator; store: StoreService };
   state: {
     lastId: number;
-    /** The latest edge of the history that it has probed. */
+    /** The oldest available revision at the time of this client's last probe around it. */
     probed: number;
     readonly seen: Seen;
     readonly journal: Journal;
@@ -29,13 +29,16 @@ type Spec = {
   timers: { release: [id: number] };
 };
 
-/** The coordinator numbers its calls to the shared client of the store from 1. Queries stay clear of these numbers. */
+/**
+ * The first call number of queries. The coordinator shares the store's client and numbers its calls from 1, so queries
+ * start far above those numbers.
+ */
 const queryCallMin = 1_000_000_000;
 
 const ask = (s: Spec["state"], io: IO<Spec>, asked: Asked): number => {
   const id = ++s.lastId;
   s.journal.push([id, asked]);
-  // The client passes the dialect on without looking at it.
+  // The cast is safe, because the client forwards a request in etcd's dialect without inspecting it.
   if (asked.kind === "execute") io.coordinator.execute(id, asked.command as StoreCommand);
   else if (asked.kind === "query") io.store.query(queryCallMin + id, asked.query as StoreQuery, asked.consistency);
   else if (asked.kind === "watch") io.coordinator.watch(id, asked.request);

@@ -11,7 +11,10 @@ import type { ChangesRequest, StoreCommand, StoreQuery } from "../../../store/le
 
 const dialect = "etcd";
 
-/** With 0 the store chooses. There are few others, so that grants meet leases that exist or have ended. */
+/**
+ * The lease ids that a grant may ask for. With 0 the store chooses the id. The other ids are few, so that grants often
+ * name a lease that exists or has ended.
+ */
 const chosenIds = [0, 0, "4611686018427387905", "-1", "-9223372036854775808"];
 
 const rangeOf = <Range extends EtcdRange>(draw: Draw, range: Range): Range => ({
@@ -44,7 +47,10 @@ const operationOf = (draw: Draw, operation: EtcdOperation): EtcdOperation => {
   };
 };
 
-/** A put, alone or in a transaction that only the dialect accepts or that it decides differently. */
+/**
+ * A put, either alone or inside a transaction that etcd's dialect treats differently: only the dialect accepts it, or
+ * the dialect decides it differently.
+ */
 const aroundPut = (draw: Draw, put: EtcdOperation & { readonly kind: "put" }): EtcdOperation => {
   const { key } = put;
   const wipe = { kind: "delete", key, end: "\0" } as const;

@@ -25,7 +25,7 @@ export type Followed = Readonly<
 >;
 
 /**
- * All that a client has asked and received, by the id of the request. A property observes one port, and these need the
- * replicas' log, so they read the journal from the client's state.
+ * Everything that a client has asked and received, by the id of the request. A property can observe only one port, and
+ * the store's properties observe the replicas' log. So they read this journal from the client's state.
  */
 export type Journal = (readonly [id: number, record: Asked | Followed])[];

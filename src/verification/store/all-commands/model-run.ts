@@ -30,7 +30,7 @@ export interface Version {
 export interface Call {
   readonly node: NodeId;
   readonly asked: Asked;
-  /** The position in `versions` of the latest one at the time of the request. */
+  /** The position in `versions` of the version that was latest when the request was made. */
   readonly from: number;
   readonly followed: Followed[];
 }
@@ -68,7 +68,8 @@ const versionAfter = (
   if (entry.kind === "epoch") store = { ...store, awaitsEpoch: false };
   const executions = executionsOf(entry, end).map(({ command, principal, answer }) => {
     const execution = { command, principal, before: store };
-    // Access control has a model of its own. Neither its commands nor those that it refuses may change this one.
+    // Access control has its own model. Access commands, and commands that access control refuses, must not change the
+    // store's model.
     if ((command.kind as string) === "access" || isAccessRefusal((answer as { why?: string }).why))
       return { ...execution, answer: answer as EtcdAnswer };
     const { state, output } = applyToModel(store, command, (answer as { lease?: LeaseId }).lease ?? 0, limits);
@@ -96,7 +97,7 @@ export interface ModelCheck<S> extends Pick<AnyProperty, "id" | "name" | "text">
   ) => void;
   /** A client has received something, or released its call. `call.followed` does not contain it yet. */
   readonly followed?: (s: S & ModelRun, step: { call: Call; record: Followed; atMs: number }, report: Report) => void;
-  /** Makes it a liveness property. */
+  /** If present, the property is a liveness property. */
   readonly pending?: (s: S & ModelRun) => string | null;
 }
 

@@ -24,7 +24,7 @@ import { hasDialect, leaseFor } from "../model-dialect.ts";
 /** What a client has seen of the store. */
 export interface Seen {
   revision: number;
-  /** The latest first. Some have ended. */
+  /** The leases that the client has seen, latest first. Some may have ended. */
   leases: readonly LeaseId[];
 }
 
@@ -50,8 +50,8 @@ export const limitsFor = (ttlMs: number, graceMs: number): KeyValueLimits & Coor
 });
 
 /*
- * In a drawn request, a lease k is the k-th latest that the client has seen, and so is "#k" at the end of a key. A
- * revision r is one that lies r − 2 before the latest. In both cases 0 still means none.
+ * In a drawn request, the lease k stands for the k-th latest lease that the client has seen, and so does "#k" at the
+ * end of a key. The revision r stands for the latest revision minus (r − 2). For both, 0 still means none.
  */
 const drawLease = (draw: Draw): number => draw.pick("lease", [1, 1, 2, 3]);
 const drawRevision = (draw: Draw): number => draw.pick("revision", [2, 2, 3, 3, 4, 6, 9, 1]);
@@ -151,7 +151,7 @@ export const drawCommand = (draw: Draw, value: string, ttlMs: number): StoreComm
   return { kind, ttlMs: ttlMs * draw.pick("time to live", [1, 1, 2, 2, ttlUnitsMax, ttlUnitsMax, 0, ttlUnitsMax + 1]) };
 };
 
-/** A query of any kind but one for changes. */
+/** A query of any kind except `changes`. */
 export const drawQuery = (draw: Draw): Exclude<StoreQuery, ChangesRequest> => {
   const kind = draw.pick("query", ["range", "range", "leases", "lease"] as const);
   if (kind === "range") return drawRange(draw);
@@ -167,7 +167,7 @@ export const drawWatch = (draw: Draw): ChangesRequest => ({
   ...sometimes(draw, 0.3, () => ({ only: draw.pick("only", ["put", "delete"] as const) })),
 });
 
-/** What a number in a field of a drawn request stands for. A comparison says so in its `target`. */
+/** What a number in a field of a drawn request stands for. For the value of a comparison, its `target` decides. */
 const meaningOf = (field: string, target: unknown): "lease" | "revision" | "itself" => {
   const name = field === "value" ? String(target) : field;
   if (name === "lease") return name;

@@ -130,7 +130,7 @@ const processesOf = (
       timeoutMs: 1_000 * slowdown,
       retryMs: { from: 60 * slowdown, to: 90 * slowdown },
       spreadsQueries,
-      // As in real clients. The scenarios of earlier releases keep their runs.
+      // Clients resend, as real ones do. Scenarios from earlier releases don't, so that their runs stay the same.
       ...(hasEpochs && !isRestored && { resendMs: 500 * slowdown }),
     },
   });
@@ -174,7 +174,8 @@ export const coordinationSetup = (rules: Partial<CoordinationRules>, about: Clie
     }),
     // A restore should often come while a lock is held, and the first locks take most of the usual window.
     windowMs: isRestored ? 2 * windowMs : windowMs,
-    // An obligation that is never met counts as a violation only if eight such timeouts fit into the event limit.
+    // Keep the liveness timeout short: an obligation that is never met counts as a violation only if eight of these
+    // timeouts fit into the event limit.
     patienceMs: 2_500 + workMs,
     adversaryIn: "consensus/flp",
     dials: { gstMs: 300, boundFactorMax: 5 },

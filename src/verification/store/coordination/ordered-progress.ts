@@ -6,7 +6,10 @@ import type { StoreAnswer, StoreQuery, StoreResult } from "../../../store/index.
 /** For each followed query of a client, the last progress report that covered it. */
 type Feed = Map<number, { readonly position: number; readonly event: EventId } | null>;
 
-/** Checks the messages that replicas send, so it also holds for clients that would drop a late event. */
+/**
+ * A replica reports progress only after the events up to that revision. The property checks the messages that replicas
+ * send, so it finds a violation even if the client would drop the late event.
+ */
 export const orderedProgress = (id: string): AnyProperty =>
   at(
     "replica",
@@ -23,7 +26,7 @@ export const orderedProgress = (id: string): AnyProperty =>
         const message = args[1] as ServiceMessage<StoreAnswer, StoreQuery, StoreResult>;
         const feed: Feed = feeds.get(key) ?? new Map();
         feeds.set(key, feed);
-        // After its end, a retry may start a query again from its first revision.
+        // Forget a query when it ends, because a retry may start it again from its first revision.
         if (message.kind === "unfollow") for (const call of message.ids) feed.delete(call);
         if (message.kind === "unfollowed") feed.delete(message.id);
         if (message.kind === "progress")

@@ -101,7 +101,10 @@ const needsOf = (store: ModelStore, request: AnyCommand | AnyQuery | AccessComma
 const contains = ({ key, end = "" }: Keys, point: string): boolean =>
   end === "" ? point === key : point >= key && (end === "\0" || point < end);
 
-/** A gap in the permissions begins at the first key of the request, or right after one of them. */
+/**
+ * Whether the permissions cover all keys of a request. It suffices to test the first key and the key right after each
+ * permission, because only there can a gap begin.
+ */
 const isCovered = (permissions: readonly Permission[], keys: Keys): boolean => {
   if (keys.key === "" && !keys.end) return true;
   const edges = permissions

@@ -19,7 +19,7 @@ import {
   watchesFollowRights,
 } from "./properties.ts";
 
-/** One for each client. Ann has two certificates, so that one can be revoked. */
+/** The holder of each client's certificate. Ann has two certificates, so that one can be revoked. */
 const holders = [
   { user: "root", serial: "1" },
   { user: "ann", serial: "2" },
@@ -32,7 +32,7 @@ const [users, roles] = [
   ["one", "two"],
 ] as const;
 
-/** They overlap, adjoin and leave gaps among the keys of the workload. */
+/** Key ranges that overlap, adjoin and leave gaps among the keys of the workload. */
 const ranges = [
   { key: "\0", end: "\0" },
   { key: "a", end: "" },

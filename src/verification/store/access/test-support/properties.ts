@@ -42,7 +42,10 @@ const withRules = (
     },
   });
 
-/** ACC1. That a refused command changes nothing follows from STORE1. */
+/**
+ * ACC1: a command is refused exactly if its sender lacks a right. That a refused command changes nothing follows from
+ * STORE1.
+ */
 export const commandsFollowRights = (limits: StoreModelLimits, senders: Senders): AnyProperty =>
   withRules(
     limits,
@@ -68,7 +71,7 @@ export const commandsFollowRights = (limits: StoreModelLimits, senders: Senders)
     },
   );
 
-/** ACC2. */
+/** ACC2: a query is refused exactly if its sender lacks a right. */
 export const queriesFollowRights = (limits: StoreModelLimits, senders: Senders): AnyProperty =>
   withRules(limits, {
     id: "ACC2",
@@ -93,7 +96,7 @@ const refusalOfWatch = ({ rules, versions }: WithRules, senders: Senders, { node
     ? modelRefusal(rules[position]!, versions[position]!.store, senders.get(node)!, asked.request)
     : null;
 
-/** ACC3. */
+/** ACC3: a watch shows only changes that its user may read. */
 export const watchesFollowRights = (limits: StoreModelLimits, senders: Senders): AnyProperty =>
   withRules(limits, {
     id: "ACC3",
@@ -113,7 +116,7 @@ export const watchesFollowRights = (limits: StoreModelLimits, senders: Senders):
     },
   });
 
-/** ACC4. */
+/** ACC4: a watch ends when its user loses the right to it. */
 export const watchesEndWithRights = (limits: StoreModelLimits, senders: Senders): AnyProperty =>
   withRules(limits, {
     id: "ACC4",
