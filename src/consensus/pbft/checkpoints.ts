@@ -3,7 +3,10 @@ import type { Checkpoint } from "./messages.ts";
 import { hasSigners, lowWatermark, multicast, type PbftIO, type PbftState, type Settings } from "./state.ts";
 import { replicatedOf, storeCheckpoint, storeUnstable } from "./storage.ts";
 
-/** Maximum checkpoint signatures of each sort kept for a replica, so that a faulty one can't fill the memory. */
+/**
+ * Maximum checkpoint signatures kept from one replica, so that a faulty replica can't fill the memory. See
+ * `withinLimit`.
+ */
 const signaturesMax = 4;
 
 /** Takes a checkpoint of the current state, and sends its signed digest to the other replicas. */
@@ -45,8 +48,9 @@ const signaturesOf = (all: readonly Signed<Checkpoint>[], { sequence, digest }: 
   all.filter(({ body }) => body.sequence === sequence && body.digest === digest);
 
 /**
- * Keeps the highest signatures of a replica, so that replayed older ones can't displace them. Checkpoints that f + 1
- * replicas have signed are real, and have a limit of their own: invented higher ones can't displace those either.
+ * Limits the signatures of one replica. Its highest ones stay, so that replayed older ones can't displace them. A
+ * checkpoint that f + 1 replicas have signed is real. Signatures of real checkpoints have a separate limit, so that
+ * those of invented, higher checkpoints can't displace them either.
  */
 const withinLimit = (all: readonly Signed<Checkpoint>[], signer: NodeId, { f }: Settings): Signed<Checkpoint>[] => {
   const own = all.filter((one) => one.signer === signer).sort((a, b) => a.body.sequence - b.body.sequence);
@@ -67,7 +71,7 @@ export const receiveCheckpoint = (
 ): void => {
   const { signer, body } = checkpoint;
   const { sequence, digest } = body;
-  // A faulty replica may sign two digests for one number, and the other one may be part of the only proof.
+  // A faulty replica may sign two digests for one number. Keep both, since either may be needed for the only proof.
   const isNew = signaturesOf(s.checkpoints, body).every((known) => known.signer !== signer);
   if (sequence <= s.stable.sequence || !isNew || !settings.replicas.includes(signer)) return;
   if (!io.verify(checkpoint)) return;
@@ -113,9 +117,9 @@ export const sendState = (s: PbftState, io: PbftIO, to: NodeId, sequence: number
 };
 
 /**
- * Updates the waiting requests after a state transfer, which skips the batches whose execution would have removed them.
- * Drops those that may have been executed: a client that still needs a reply retries. The others need a new sequence
- * number, unless a later batch has them.
+ * Updates the waiting requests after a state transfer. Executing a batch removes its requests from that list, but the
+ * transfer skips batches. So this drops the requests that may have been executed: a client that still needs a reply
+ * retries. The other requests need a new sequence number, unless a later batch contains them.
  */
 const releaseSkipped = ({ waiting, slots, replicated: { replies, forgotten } }: PbftState): void => {
   const later = [...slots.values()].flatMap(({ order, batches }) =>

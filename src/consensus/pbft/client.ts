@@ -26,7 +26,7 @@ export interface Invocations<Operation, Result> extends Port {
 }
 
 interface ClientState<Operation, Result> {
-  /** The id under which the client signs requests, if it is no longer its process id. */
+  /** The id under which the client signs requests, if that differs from its process id. */
   identity?: NodeId;
   /** The timestamp of the last request. It must not exceed the sequence number under which that request is executed. */
   timestamp: number;
@@ -103,7 +103,7 @@ interface ClientSettings {
   readonly replicas: readonly NodeId[];
   readonly retryMs: number;
   readonly f: number;
-  /** Equal replies that make a result trustworthy: one of f + 1 comes from a correct replica. */
+  /** The number of equal replies that make a result trustworthy: of f + 1 replies, one comes from a correct replica. */
   readonly replyQuorum: number;
 }
 
@@ -152,7 +152,8 @@ export const clientModule = <Operation, Result>(
           if (m.kind === "welcome") {
             s.welcomes.set(from, m.sequence);
             if (s.heardAtMs !== null || s.welcomes.size < replicas.length - f) return;
-            // Ignore the f highest numbers. The next one is at most that of a correct replica.
+            // Ignore the f highest numbers, which may be lies. The next highest is at most the number of some correct
+            // replica.
             const [sequence] = [...s.welcomes.values()].sort((a, b) => b - a).slice(f);
             s.timestamp = Math.max(s.timestamp, sequence!);
             s.heardAtMs = io.clock("monotonic");
@@ -193,9 +194,9 @@ export const clientModule = <Operation, Result>(
 };
 
 /**
- * A client that continues under its next identity after the cluster was restored. It can't just lower its timestamp: it
- * would take the reply to a replayed old request for that of a new one. Without identities it retries until the sequence
- * numbers have caught up.
+ * A client that switches to its next identity after the cluster was restored from a backup. It can't just lower its
+ * timestamp: an old request with that timestamp could be replayed, and the client would mistake the reply for the
+ * answer to its new request. A client without identities retries until the sequence numbers have caught up.
  */
 export const clientWithIdentities = <Operation, Result>(
   options: Omit<PbftClientOptions, "bug">,

@@ -41,8 +41,8 @@ export interface Checkpoint {
 }
 
 /**
- * Proof that a batch is prepared: the primary's order and 2f matching prepares. In one view, only one batch for each
- * number can have it.
+ * Proof that a batch is prepared: the primary's order and 2f matching prepares. In one view, at most one batch for each
+ * sequence number can have such a proof.
  */
 export interface PreparedCertificate {
   readonly order: Signed<Order>;

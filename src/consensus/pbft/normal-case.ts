@@ -35,7 +35,8 @@ export const receiveRequest = (
   const last = s.replicated.replies.get(client);
   if (last !== undefined && timestamp < last.timestamp) return;
   const isTransferable = settings.isTransferable(request);
-  // A faulty backup could spoil the codes for the other backups, which would then refuse the batch of a correct primary.
+  // Trust authentication codes only if they come directly from the client. A faulty backup that forwards a request
+  // could corrupt the codes for the other backups, which would then refuse the batch of a correct primary.
   if (!((from === null || isTransferable) && isGenuine(io, request))) {
     if (from !== null && last?.timestamp !== timestamp && countVoucher(s, io, settings, request, from)) return;
     return io.note("refuses a request whose client can't be verified", client);
@@ -54,7 +55,8 @@ export const receiveRequest = (
   const before = s.waiting.get(client);
   keepWaiting(s, io, settings, { request });
   if (isPrimary || !s.isInView) return;
-  // A faulty replica may show a request to this backup alone, which would later suspect the primary for not ordering it.
+  // Forward the request to the primary, even if it came from a replica. A faulty replica may show a request to this
+  // backup alone, and this backup would then suspect the primary for not ordering it.
   if (from === null || s.waiting.get(client) !== before)
     io.replicas.send(primaryOf(settings, s.view), { kind: "request", request });
   if (from === null) timeRequests(s, io, settings);
@@ -170,8 +172,8 @@ export const isValidOrder = (io: PbftIO, settings: Settings, order: Signed<Order
   order.body.phase === "pre-prepare" && order.signer === primaryOf(settings, order.body.view) && io.verify(order);
 
 /**
- * Whether an order is consistent with the message that started this view. A lagging replica still has slots below that
- * view's checkpoint.
+ * Whether an order is consistent with the message that started this view. That excludes orders at or below the view's
+ * checkpoint, for which a lagging replica still has slots.
  */
 export const fitsNewView = ({ newView }: PbftState, { sequence, digest }: Order): boolean =>
   newView === null ||
@@ -247,7 +249,8 @@ export const receiveBatch = (
 ): void => {
   const slot = s.slots.get(sequence);
   if (slot === undefined) return;
-  // A batch that came with its order may be forged, and does not become genuine by being sent again.
+  // Accept only a batch that is missing. A batch that came with its order may be forged, and must not count as genuine
+  // just because it is sent again.
   const wanted = missingDigests(slot, settings);
   if (wanted.length === 0) return;
   const digest = settings.digestOf(batch);

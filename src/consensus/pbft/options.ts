@@ -17,15 +17,16 @@ export interface PbftOptions<State, Operation, Result> {
   readonly replicas: readonly NodeId[];
   /** Milliseconds that a request may wait before a backup suspects the primary. */
   readonly requestTimeoutMs?: number;
-  /** Milliseconds between two reports of progress, after which the others send again what was lost. */
+  /** Milliseconds between two progress reports. The other replicas answer a report by resending lost messages. */
   readonly progressMs?: number;
   /** Sequence numbers between two checkpoints. */
   readonly checkpointEvery?: number;
   /** Maximum batches that the primary has ordered and not yet executed. */
   readonly pipelineMax?: number;
   /**
-   * Milliseconds that the primary waits for as many requests as the last batch had. The default is 0. Clients that got
-   * their results together send their next requests together, and a batch takes the same messages whatever its size.
+   * Milliseconds that the primary waits for the next batch to grow as large as the last one. The default is 0. Waiting
+   * pays because clients that got their results together send their next requests together, and a batch costs the same
+   * number of messages whatever its size.
    */
   readonly gatherMs?: number;
   /** Maximum clients with a cached reply, and with a waiting request. It must be the same at all replicas. */
@@ -42,8 +43,8 @@ export interface PbftOptions<State, Operation, Result> {
    */
   readonly digestOf?: (value: unknown) => string;
   /**
-   * Whether the proof of a request is a signature, which all replicas can verify. By default it is. Message authentication
-   * codes are not: a faulty client can give codes that only some replicas accept.
+   * Whether the proof of a request is a signature, which all replicas can verify. The default says yes. Message
+   * authentication codes are not transferable: a faulty client can send codes that only some replicas accept.
    */
   readonly isTransferable?: (request: Signed<unknown>) => boolean;
   /** @deprecated Injects a known bug. To see one at work, use `quorate run byzantine/pbft --bug NAME`. */
@@ -53,7 +54,7 @@ export interface PbftOptions<State, Operation, Result> {
 /** Options of a client. */
 export interface PbftClientOptions {
   readonly replicas: readonly NodeId[];
-  /** Milliseconds until the client retries, at all replicas. */
+  /** Milliseconds until the client retries. It sends the retry to all replicas. */
   readonly retryMs?: number;
   /** @deprecated Injects a known bug. To see one at work, use `quorate run byzantine/pbft --bug NAME`. */
   readonly bug?: "believes-first-reply" | undefined;

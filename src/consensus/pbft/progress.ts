@@ -13,12 +13,13 @@ const againMax = 16;
 const helpMax = 32;
 
 /**
- * Reports after which an idle view counts as working. A new view is often idle for a moment, until its clients retry. If
- * that reset the timeout, it would never outgrow the delays.
+ * The number of progress reports after which an idle view counts as working, which resets the timeout. A new view is
+ * often idle for a moment, until its clients retry. If so short a pause reset the timeout, the timeout would never grow
+ * beyond the message delays.
  */
 const idleReportsMin = 16;
 
-/** Counts a catch-up request of a replica, and returns whether it is within that limit. */
+/** Counts a catch-up request of a replica, and returns whether it is within `helpMax`. */
 export const mayHelp = (s: PbftState, replica: NodeId): boolean => {
   const count = s.helped.get(replica) ?? 0;
   s.helped.set(replica, count + 1);

@@ -13,7 +13,10 @@ import type {
   ViewChange,
 } from "./messages.ts";
 
-/** The position of an operation in the total order: its batch, and its place within that batch. Also its client. */
+/**
+ * The position of an operation in the total order: its batch, and its place within that batch. It also names the
+ * client.
+ */
 export interface Position {
   readonly sequence: number;
   readonly place: number;
@@ -63,7 +66,9 @@ export interface Slot {
   claims: { readonly from: NodeId; readonly digest: string }[];
   /** The digest of the batch that this replica has executed. */
   executedAs: string | null;
-  /** The proof that a batch is prepared, of the latest view in which one was. It outlives the view. */
+  /**
+   * The proof that a batch is prepared, from the latest view in which this slot was prepared. A view change keeps it.
+   */
   certificate: PreparedCertificate | null;
   /**
    * By digest: at most one batch for each view, and the executed one. All stay until a stable checkpoint covers this
@@ -86,7 +91,8 @@ export interface Replicated {
   /** The last reply to each client, least recently active first. */
   replies: Map<NodeId, LastReply>;
   /**
-   * The highest timestamp of an evicted client. An unknown client's request up to it may have been executed already.
+   * The highest timestamp of an evicted client. If an unknown client's request has this timestamp or a lower one, it
+   * may have been executed already.
    */
   forgotten: number;
 }
@@ -135,7 +141,7 @@ export interface PbftState {
   slots: Map<number, Slot>;
   /** Whether the `suspect` timer is running. */
   isTiming: boolean;
-  /** The request for which that timer runs. Null if it runs for batches that the primary has ordered. */
+  /** The request that the `suspect` timer is for. Null if the timer runs for batches that the primary has ordered. */
   timed: { readonly client: NodeId; readonly timestamp: number } | null;
   /** The last view that made progress, at most `lastView`. Timeouts double with each view after it. */
   workingView: number;
@@ -143,9 +149,12 @@ export interface PbftState {
   idleReports: number;
   /** Whether the `newView` timer is running. */
   isTimingView: boolean;
-  /** By client, its latest request that is not executed, or whose retry the reply cache can't answer. */
+  /** The latest request of each client, if it is not executed yet or the reply cache can't answer its retry. */
   waiting: Map<NodeId, Waiting>;
-  /** By replica, the digests of requests that it passed on in this view and whose proof alone does not suffice. */
+  /**
+   * For each replica, the digests of the requests that it vouched for in this view. Only for requests that lack a
+   * signature.
+   */
   vouched?: Map<NodeId, Set<string>>;
   /** The last stable checkpoint, and its proof. Its sequence number never decreases. */
   stable: Checkpoint;
@@ -241,9 +250,9 @@ export type PbftIO = IO<PbftSpec<unknown, unknown>>;
 export interface Settings {
   readonly application: Required<Application<unknown, unknown, unknown>>;
   readonly replicas: readonly NodeId[];
-  /** Faulty replicas that it tolerates: the largest f with n ≥ 3f + 1. */
+  /** The number of faulty replicas that are tolerated: the largest f with n ≥ 3f + 1. */
   readonly f: number;
-  /** Two quorums share a correct replica. */
+  /** The size of a quorum. Any two quorums share a correct replica. */
   readonly quorum: number;
   readonly requestTimeoutMs: number;
   readonly progressMs: number;
@@ -321,7 +330,7 @@ export const hasSigners = ({ replicas }: Settings, signed: readonly Signed<unkno
 export const slotsOf = (s: PbftState): readonly Slot[] => [...s.slots.values()].sort((a, b) => a.sequence - b.sequence);
 
 /**
- * Whether a correct primary would accept a request too. A proof that is not transferable may convince only this
+ * Whether a correct primary would also accept this request. A proof that is not transferable may convince only this
  * replica.
  */
 export const convincesPrimary = (settings: Settings, { request, isVouchedFor }: Omit<Waiting, "isProposed">): boolean =>
@@ -349,9 +358,9 @@ const oldestConvincing = (s: PbftState, settings: Settings): PbftState["timed"] 
 };
 
 /**
- * Starts or stops the timer that suspects the primary. A running timer is not restarted by a client's retry. Nor is it
- * restarted by other batches, or a primary could ignore one client forever: after an execution (`hasExecuted`) it
- * restarts only if its own request no longer waits.
+ * Starts or stops the timer that suspects the primary. A client's retry does not restart a running timer. Neither does
+ * the execution of other batches, or a primary could ignore one client forever. So after an execution (`hasExecuted`),
+ * the timer restarts only if the request that it was timing has stopped waiting.
  */
 export const timeRequests = (s: PbftState, io: PbftIO, settings: Settings, hasExecuted = false): void => {
   const isNeeded = isPending(s, settings);

@@ -36,8 +36,9 @@ export const storeCheckpoint = (s: PbftState, io: PbftIO): void => {
 };
 
 /**
- * Stores a checkpoint that this replica is about to sign. A restart begins from it, and does not execute its batches again.
- * So their digests are stored too: a replica that is behind may need this one's report that they were executed.
+ * Stores a checkpoint that this replica is about to sign. After a restart, the replica begins from this checkpoint and
+ * does not execute the batches before it again. So the digests of those batches are stored too: a lagging replica may
+ * need this replica's report that they were executed.
  */
 export const storeUnstable = (s: PbftState, io: PbftIO, { checkpointEvery }: Settings, snapshot: Snapshot): void => {
   const executed = new Map<number, string>();

@@ -65,7 +65,8 @@ const hasValidCertificates = (io: PbftIO, settings: Settings, { view, stable, pr
     order.body.view < view &&
     order.body.sequence > stable.sequence &&
     order.body.sequence <= stable.sequence + settings.windowSize;
-  // A correct primary repeats this message in its new view, so its size must be bounded.
+  // A correct primary includes this view change in its new-view message, so the size of the view change must be
+  // bounded.
   const isOneForEachNumber = new Set(prepared.map(({ order }) => order.body.sequence)).size === prepared.length;
   return (
     isOneForEachNumber &&
@@ -91,7 +92,10 @@ export const receiveViewChange = (s: PbftState, io: PbftIO, settings: Settings, 
   else io.note("refuses a view change without proof, from", change.signer);
 };
 
-/** Counts a valid view change. With f + 1 this replica joins them. With a quorum the next primary starts its view. */
+/**
+ * Counts a valid view change. Once f + 1 replicas ask for a later view, this replica joins them. Once a quorum asks for
+ * a view, the primary of that view starts it.
+ */
 export const countViewChange = (s: PbftState, io: PbftIO, settings: Settings, change: Signed<ViewChange>): void => {
   const { view } = change.body;
   s.viewChanges = [...s.viewChanges.filter(({ signer }) => signer !== change.signer), change];
@@ -207,7 +211,8 @@ const orderAgain = (s: PbftState, io: PbftIO, settings: Settings, order: Signed<
   else {
     // Correct replicas have verified the requests: there is a certificate.
     known.isGenuine = true;
-    // An executed batch sends no further replies. A retry that the reply cache can't answer needs a new number.
+    // A batch that is already executed sends no further replies. So if the reply cache can't answer a retry, that retry
+    // needs a new sequence number.
     for (const { body } of sequence > s.executed ? known.batch : []) {
       const waiting = s.waiting.get(body.client);
       if (waiting?.request.body.timestamp === body.timestamp) waiting.isProposed = true;

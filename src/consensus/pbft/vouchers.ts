@@ -2,10 +2,14 @@ import type { NodeId, Signed } from "../../model/index.ts";
 import type { PbftState, Settings } from "./state.ts";
 
 /*
- * A replica vouches for a request by passing it on. Digests include the proof, so a faulty replica can't swap that.
+ * A replica vouches for a request by passing it on. The digest of a request covers its proof, so a faulty replica can't
+ * replace the proof.
  */
 
-/** Records that a replica vouches for a request. Each has its own limit, so a faulty one displaces only its own records. */
+/**
+ * Records that a replica vouches for a request. The limit is per replica, so a faulty replica displaces only its own
+ * records.
+ */
 export const addVoucher = (s: PbftState, settings: Settings, replica: NodeId, request: Signed<unknown>): void => {
   s.vouched ??= new Map();
   const digests = s.vouched.get(replica) ?? new Set();
@@ -14,8 +18,8 @@ export const addVoucher = (s: PbftState, settings: Settings, replica: NodeId, re
 };
 
 /**
- * The replicas that vouch for a request, if they are at least f + 1 and at least two. A correct one has then verified
- * it.
+ * The replicas that vouch for a request, or null if they are fewer than f + 1 or fewer than two. With enough of them, a
+ * correct replica has verified the request.
  */
 export const vouchersOf = (
   { vouched }: PbftState,

@@ -11,7 +11,7 @@ import type { RaftState, SplitChunk, Transfer } from "./raft-state.ts";
 /** Announced by servers that accept pieces. */
 export const chunkPiecesFeature = "chunk pieces";
 
-/** As large as a usual chunk, so that the same number may be in flight. */
+/** A piece is as large as a usual chunk, so the limit for chunks in flight suits pieces too. */
 const pieceBytesMax = 65_536;
 
 /** The chunk in encoded form if it must be split, otherwise undefined. */
@@ -46,19 +46,26 @@ export const nextPieces = (
   return pieces;
 };
 
-/** The follower has all chunks before `transfer.acknowledged`, and this many bytes of that one. */
+/**
+ * Records an acknowledgement: the follower has all chunks before chunk `transfer.acknowledged`, and `bytes` bytes of
+ * that chunk.
+ */
 export const acknowledgePieces = (transfer: Transfer, bytes: number): void => {
   const { split, acknowledged } = transfer;
   if (split === undefined) return;
   if (acknowledged > split.number) delete transfer.split;
   if (acknowledged !== split.number) return;
-  // The next heartbeat must not take an unchanged number of chunks for a loss.
+  // The follower made progress within the chunk. The next heartbeat must not mistake the unchanged chunk number for a
+  // loss.
   if (bytes > split.acknowledged) transfer.acknowledgedBefore = -1;
   split.acknowledged = bytes;
   split.sent = Math.max(split.sent, bytes);
 };
 
-/** The pieces of another leader are of no use: it may encode the same chunk differently. */
+/**
+ * The pieces collected so far for chunk `number`. Pieces from another leader don't count, since it may encode the same
+ * chunk differently.
+ */
 const collectedFor = ({ pieces }: RaftState, { term, head }: InstallSnapshot<unknown>, number: number) =>
   pieces?.term === term && pieces.lastIncludedIndex === head.lastIncludedIndex && pieces.number === number
     ? pieces

@@ -42,7 +42,10 @@ export const applyCommitted = (
   answerReads(s, io, rules);
 };
 
-/** Whether so many entries are pending that the ones in this message should be written to disk first. */
+/**
+ * Whether the backlog of unapplied entries is so large that the entries of this message should be written to disk
+ * first.
+ */
 const isLong = (
   s: RaftState,
   io: RaftIO,
@@ -71,7 +74,7 @@ export const advanceCommitWithEntries = (s: RaftState, io: RaftIO, settings: Set
   io.timers.apply.set(0);
 };
 
-/** More is committed. */
+/** Raises the commit index, and applies the newly committed entries. */
 export const advanceCommit = (s: RaftState, io: RaftIO, settings: Settings, index: LogIndex): void => {
   setCommitIndex(s, io, index);
   applyCommitted(s, io, settings);

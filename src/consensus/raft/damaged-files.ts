@@ -1,7 +1,10 @@
 /*
  * The files of a snapshot hold committed data only. A server whose files are damaged still has its log, so it votes and
- * acknowledges as before. The layout of files differs between servers, so it asks the leader for a whole snapshot. It may
- * have to lead, if only it has the latest entries. Then it passes them on, and hands over to a voter with better files.
+ * acknowledges as before. It asks the leader for an entire snapshot, because the layout of the files differs between
+ * servers.
+ *
+ * Such a server may have to become leader, if no other server has the latest entries. It then replicates those entries,
+ * and hands the leadership over to a voter with better files.
  */
 import { knownDamage } from "../../model/files/checked-file.ts";
 import type { NodeId } from "../../model/index.ts";
@@ -15,7 +18,10 @@ import { knowsRepair, snapshotNeeded } from "./repair-status.ts";
 import { filesOf } from "./snapshot-files.ts";
 import { beginTransfer } from "./snapshot-sending.ts";
 
-/** At the start, before any file is changed. Ends the process if the files are unusable and there is no other copy. */
+/**
+ * Looks for damage to the snapshot's files at the start, before any file is changed. Ends the process if the files are
+ * unusable and no other server has a copy.
+ */
 export const findDamage = (s: RaftState, io: RaftIO, { repairs, isSurvivor }: Settings): void => {
   const [store, files] = [io.disk.files.value, filesOf(io.disk.snapshot.value)];
   if (store === null || files === undefined || repairs === null) return;
@@ -23,7 +29,7 @@ export const findDamage = (s: RaftState, io: RaftIO, { repairs, isSurvivor }: Se
   const damage = found.find(({ isRepeated }) => isRepeated) ?? found[0];
   if (damage === undefined) return;
   const { voters, votersOutgoing } = configurationOfServer(s);
-  // After a loss of entries, the configuration may be an old one.
+  // A server that has lost entries may have an outdated configuration, so it can't be sure that it is the only voter.
   const isAlone = s.doubt?.isCertain !== true && [...voters, ...votersOutgoing].every((node) => node === io.self);
   if (damage.isRepeated && (isAlone || isSurvivor)) store.damaged(damage.name, damage.offset);
   io.mark("has damaged files");
@@ -32,27 +38,29 @@ export const findDamage = (s: RaftState, io: RaftIO, { repairs, isSurvivor }: Se
 
 type RepairRequest = Pick<AppendEntriesReply, "needsSnapshot" | "lacksFiles">;
 
-/** What a follower adds to its confirmations. */
+/** The fields with which a follower with damaged files asks for a snapshot. It adds them to its successful replies. */
 export const repairRequest = (s: RaftState, settings: Settings, leader: NodeId): RepairRequest | undefined =>
   s.damage !== undefined && knowsRepair(s, settings, leader)
     ? { needsSnapshot: snapshotNeeded(s), ...(!s.damage.isUsable && { lacksFiles: true }) }
     : undefined;
 
-/** Records what a confirmation says about the follower's files. */
+/** Records what a successful reply says about the follower's files. */
 export const onRepairRequest = (progress: Progress, { needsSnapshot, lacksFiles }: RepairRequest): void => {
   if (needsSnapshot !== undefined) {
     progress.needsSnapshot = needsSnapshot;
     progress.lacksFiles = lacksFiles === true;
   } else if (progress.needsSnapshot !== undefined) {
     delete progress.needsSnapshot;
-    // Its log may reach beyond the snapshot, so no confirmation of the snapshot would end the transfer.
+    // The files are repaired, so end the transfer here. The follower's log may reach beyond the snapshot, and then no
+    // confirmation of the snapshot would end it.
     if (progress.phase === "snapshot") probe(progress, progress.matchIndex + 1);
   }
 };
 
 /**
- * The leader takes no proposals while it hands over. So a successor must answer and keep up: one that is paused, or has
- * no room for entries, would be chosen again after each timeout.
+ * Hands the leadership over to a voter with better files. The leader takes no proposals during a handover, so the
+ * successor must be answering and keeping up. A voter that is paused, or has no room for entries, would otherwise be
+ * chosen again after each timeout.
  */
 const leaveForBetterFiles = (s: RaftState, io: RaftIO, settings: Settings, leading: Leading): void => {
   const { commitBefore = s.commitIndex } = leading;
@@ -62,7 +70,8 @@ const leaveForBetterFiles = (s: RaftState, io: RaftIO, settings: Settings, leadi
   const isFit = ({ node, phase, isActive, matchIndex }: Progress): boolean =>
     voters.includes(node) && phase === "replicate" && isActive && matchIndex >= commitBefore;
   const whole = bestSuccessor(s, leading, (one) => isFit(one) && one.needsSnapshot === undefined);
-  // Damaged files serve more than none.
+  // If no voter has intact files, a voter with damaged but usable files is still better than a leader with unusable
+  // ones.
   const to = whole ?? bestSuccessor(s, leading, (one) => !s.damage!.isUsable && isFit(one) && one.lacksFiles === false);
   if (to === null) return;
   io.mark("hands over because its files are damaged");
@@ -70,15 +79,19 @@ const leaveForBetterFiles = (s: RaftState, io: RaftIO, settings: Settings, leadi
 };
 
 /**
- * A follower that has no room may never complete its transfer. The transfer to one that is down starts over after each
- * quorum check, but not as a repair, and without an acknowledgement.
+ * Whether a follower is receiving a snapshot, so that other repairs must wait. Two kinds of transfer don't count, since
+ * they may never complete. A transfer to a follower without room stalls. A transfer to a follower that is down starts
+ * over after each quorum check, and is then neither marked as a repair nor acknowledged.
  */
 const isReceiving = (progress: Progress | null): boolean => {
   const { isRepair = false, acknowledged = 0, stalled } = progress?.transfer ?? {};
   return (isRepair || acknowledged > 0) && (stalled?.checks ?? 0) <= 1;
 };
 
-/** A follower gets no entries during a transfer, so one is repaired at a time, and the others keep committing. */
+/**
+ * Sends a snapshot to a follower with damaged files. A follower gets no entries during a transfer, so only one follower
+ * is repaired at a time, and the others keep committing.
+ */
 const repairFollower = (s: RaftState, io: RaftIO, { progress: all }: Leading): void => {
   if (all.some(isReceiving)) return;
   const progress = all.find((one) => one?.phase === "replicate" && one.needsSnapshot !== undefined);
@@ -89,7 +102,9 @@ const repairFollower = (s: RaftState, io: RaftIO, { progress: all }: Leading): v
   if (progress.transfer !== null) progress.transfer.isRepair = true;
 };
 
-/** With each heartbeat. */
+/**
+ * Called with each heartbeat. A leader with intact files repairs a follower. A leader with damaged files hands over.
+ */
 export const repairFiles = (s: RaftState, io: RaftIO, settings: Settings): void => {
   if (s.leading === null) return;
   if (s.damage === undefined) repairFollower(s, io, s.leading);

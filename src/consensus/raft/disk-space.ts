@@ -6,7 +6,7 @@ import type { Settings } from "./raft-options.ts";
 import type { Leading, RaftIO, RaftState } from "./raft-state.ts";
 import type { RequestId } from "./replicated-log.ts";
 
-/** What a leader without disk space has learned in this term. */
+/** The initial state of the search for a voter with disk space, which starts anew in each term. */
 const askedNobody = { requests: 0, replies: [], isRefused: false } as const;
 
 /** The other voters, as far as the leader knows. */
@@ -14,10 +14,10 @@ const othersWhoVote = (s: RaftState, io: RaftIO): readonly NodeId[] =>
   configurationOfServer(s).voters.filter((node) => node !== io.self);
 
 /**
- * The successor of a leader without disk space: a voter with space. `undefined` while replies are missing, null if
- * there is none. A voter that doesn't reply may run a version that doesn't know the request, so it is the last resort,
- * after an election timeout. Voters with a full disk are never chosen, because full replicas would pass the leadership
- * around endlessly.
+ * Chooses the successor of a leader without disk space: a voter with space. Returns `undefined` while replies are
+ * missing, and null if there is no successor. A voter that doesn't reply may run a release that doesn't know the
+ * request, so it is chosen as a last resort, after an election timeout. Voters with a full disk are never chosen,
+ * because full replicas would pass the leadership around endlessly.
  */
 const successorWithSpace = (
   s: RaftState,
@@ -78,7 +78,10 @@ export const onDiskSpace = (s: RaftState, io: RaftIO, settings: Settings, id: Re
   seekSpace(s, io, settings);
 };
 
-/** Answers a leader without disk space. A server with damaged files would hand the leadership back at once. */
+/**
+ * Answers a leader without disk space. A server with damaged files reports no space, since it would hand the leadership
+ * back at once.
+ */
 export const onDiskSpaceRequest = (s: RaftState, io: RaftIO, leader: NodeId): void => {
   const hasSpace = s.noSpace === null && s.damage === undefined;
   io.sessions.send(leader, { kind: "DiskSpaceReply", term: s.currentTerm, hasSpace });

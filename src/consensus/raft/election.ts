@@ -112,7 +112,8 @@ const mayStand = (s: RaftState, io: RaftIO): boolean => {
 export const standForElection = (s: RaftState, io: RaftIO, settings: Settings): void => {
   s.isLoyal = false;
   if (!mayStand(s, io)) {
-    // A removed server never learns of another leader, so its requests would wait for this one forever.
+    // Forget the leader. A removed server never learns of a new leader, so its requests would wait for the old one
+    // forever.
     if (s.leader !== null) becomeFollower(s, io, settings, s.currentTerm, null);
     return awaitElection(s, io, settings);
   }
@@ -121,8 +122,9 @@ export const standForElection = (s: RaftState, io: RaftIO, settings: Settings): 
 };
 
 /**
- * A session has opened, which may complete a quorum. After a restart of all servers there is no leader to wait for, and
- * if there is one, the pre-vote fails. The timer is set only once, so a flapping session can't postpone an election.
+ * Starts a pre-vote early when a session opens, since the session may complete a quorum. After a restart of all servers
+ * there is no leader to wait for. If there is a leader, the pre-vote just fails. The timer is set only once, so a
+ * flapping session can't postpone an election.
  */
 export const hastenElection = (s: RaftState, io: RaftIO, { startStepMs, rules }: Settings, peer: NodeId): void => {
   if (startStepMs === null || !rules.preVotes(false)) return;

@@ -1,7 +1,7 @@
 /*
  * A write that waits for disk space holds back every later output: votes, confirmations of reads, answers to clients.
- * So a follower takes only the entries and snapshots that fit. Without room it falls behind, but keeps answering, which
- * a leader of any release treats like a slow follower.
+ * So a follower accepts only the entries and snapshots that fit on its disk. Without room it falls behind, but keeps
+ * answering. A leader of any release treats it like a slow follower.
  */
 
 import { type FileHead, storedLength } from "../../model/files/checked-file.ts";
@@ -11,10 +11,13 @@ import type { Settings } from "./raft-options.ts";
 import type { RaftIO, RaftState } from "./raft-state.ts";
 import { abandonReceivedFiles, giveUpDamagedFiles } from "./snapshot-files.ts";
 
-/** The framing of an entry in the log, and more than enough. */
+/** A generous estimate of the bytes that the log adds to each command. */
 const entryBytes = 64;
 const usualChunkBytesMax = 131_072;
-/** The leader repeats a piece with each heartbeat. A compaction of the log needs its room for less time than this. */
+/**
+ * After this many refusals in a row, a partly received snapshot is removed. The leader repeats a piece with each
+ * heartbeat, so this outlasts a log compaction, which needs extra space only briefly.
+ */
 const refusedPiecesMax = 100;
 
 /** The bytes of commands for which the reserve has room. */
@@ -25,8 +28,8 @@ const roomInReserve = (space: DiskSpace, keptBytes: number): number =>
       (space.reserveBytes - space.unwrittenBytes - keptBytes) / 2;
 
 /**
- * The bytes of a backlog that a disk with space can take at once. A follower that has fallen behind for space distrusts a
- * report of ample space, since a quota does not show there.
+ * The bytes of commands that a follower can accept at once while its disk is not full. If it has fallen behind for lack
+ * of space, it ignores a report of ample free space, because a disk quota does not show in that report.
  */
 const roomForBacklog = ({ freeBytes, reserveBytes, floorBytes }: DiskSpace, isBehind: boolean): number =>
   ((isBehind && freeBytes === Number.POSITIVE_INFINITY ? 0 : freeBytes) + reserveBytes - floorBytes) / 2;
@@ -34,7 +37,10 @@ const roomForBacklog = ({ freeBytes, reserveBytes, floorBytes }: DiskSpace, isBe
 /** The bytes of commands that the follower can take from one message. */
 interface Room {
   readonly bytes: number;
-  /** On a disk with space. Otherwise a command that is larger than the reserve would never be taken. */
+  /**
+   * Whether the last command may exceed `bytes`. True while the disk is not full, or a command that is larger than the
+   * reserve would never be accepted.
+   */
   readonly lastMayExceed: boolean;
 }
 
@@ -48,7 +54,7 @@ const roomOf = (s: RaftState, io: RaftIO, { rules }: Settings): Room => {
     : { bytes: roomForBacklog(space, s.lack !== undefined), lastMayExceed: true };
 };
 
-/** Whether a command of `bytes` fits, after `takenBytes` of the same message. */
+/** Whether a command of `bytes` fits, after `takenBytes` of commands were accepted from the same message. */
 const fits = (room: Room, takenBytes: number, bytes: number): boolean =>
   room.lastMayExceed ? takenBytes < room.bytes : takenBytes + bytes <= room.bytes;
 
@@ -61,14 +67,17 @@ const setLack = (s: RaftState, io: RaftIO, lack: RaftState["lack"]): void => {
   else s.lack = lack;
 };
 
-/** At the start. Its user must not take a state that may be days old for a recent one, even before a leader is known. */
+/**
+ * At the start, tells the user if this server had fallen behind for lack of space. Its state may be days old, and the
+ * user must know that even before there is a leader.
+ */
 export const recallLack = (s: RaftState, io: RaftIO): void => {
   if (!io.disk.isBehind.value) return;
   s.lack = { term: 0, bytes: 0 };
   io.up.fallsBehind!(true);
 };
 
-/** How many of the entries from `from` on the follower can store. Elections and changes of members always fit. */
+/** How many of the entries from position `from` on the follower can store. No-ops and membership changes always fit. */
 export const entriesThatFit = (
   s: RaftState,
   io: RaftIO,
@@ -91,17 +100,23 @@ export const entriesThatFit = (
   return entries.length - from;
 };
 
-/** Whether the follower still has no room for the entry that it has left out. Asking for it again would be in vain. */
+/**
+ * Whether the follower still has no room for the entry that it declined. If so, there is no point in asking for it
+ * again.
+ */
 export const lacksRoom = (s: RaftState, io: RaftIO, settings: Settings): boolean =>
   s.lack !== undefined &&
   s.lack.term === s.currentTerm &&
   s.lack.bytes > 0 &&
   !fits(roomOf(s, io, settings), 0, s.lack.bytes);
 
-/** The server has all that is committed. */
+/** Records that the server has caught up: it has all committed entries. */
 export const endLack = (s: RaftState, io: RaftIO): void => setLack(s, io, undefined);
 
-/** The part of a snapshot that has arrived may hold the room with which the log could free enough for all of it. */
+/**
+ * Counts a piece that didn't fit, and removes the received files after too many. They may occupy the very space that a
+ * log compaction needs in order to free enough for the whole snapshot.
+ */
 const countRefusedPiece = (s: RaftState, io: RaftIO): void => {
   const { receivedFiles } = s;
   if (receivedFiles === undefined || receivedFiles === null) return;
@@ -137,15 +152,19 @@ export const snapshotFits = (
   return false;
 };
 
-/** At each quorum check. Followers that answer but store nothing must not keep a new leader from serving reads. */
+/**
+ * At each quorum check, notes whether the leader's no-op is still uncommitted. Followers that answer but store nothing
+ * must not keep a new leader from serving reads: see `openRound`.
+ */
 export const noteBlocked = ({ leading, keptBytes, commitIndex }: RaftState): void => {
   if (leading !== null && keptBytes !== undefined && commitIndex < leading.firstIndex) leading.isBlocked = true;
 };
 
-/** The user manages the space from now on. */
+/** Handles the request `keepSpace`: from now on, this server falls behind instead of waiting for disk space. */
 export const keepSpace = (s: RaftState, bytes: number): void => {
   s.keptBytes = bytes;
-  // The log before the first snapshot counts too, or a follower that stopped there would never be sent a smaller state.
+  // Count the bytes of the log even before the first snapshot. Otherwise the leader would keep that log for a follower
+  // that is stuck in it, and would never send it a snapshot, which may be smaller.
   s.appliedBytes ??= 0;
   s.logMarks ??= [{ index: s.lastIncludedIndex, bytes: 0 }];
 };

@@ -22,8 +22,8 @@ export const bestSuccessor = (
 };
 
 /**
- * Tells the successor to start an election. From now on it may win votes although all servers are loyal to this leader,
- * and the message may arrive late. So no lease is valid any more in this term.
+ * Tells the successor to start an election. From now on it may win votes even from servers that still hear from this
+ * leader, and the message may arrive late. So this leader can't rely on a lease for the rest of its term.
  */
 const tellToStand = (s: RaftState, io: RaftIO, leading: Leading, successor: NodeId): void => {
   leading.leaseForfeited = true;
@@ -35,7 +35,8 @@ export const handOver = (s: RaftState, io: RaftIO, { rules }: Settings, leading:
   const { transfer } = leading;
   if (transfer === null || transfer.sent) return;
   const progress = leading.progress[transfer.to];
-  // A successor whose session has ended must reply first. If it is down, the transfer then certainly has no effect.
+  // If the successor's session has ended, wait for a reply from it first. If it is down, it is then never told to start
+  // an election, so the transfer certainly has no effect.
   if (progress?.phase !== "replicate" || !rules.mayHandOver(progress.matchIndex, lastLogIndex(io))) return;
   transfer.sent = true;
   io.mark("hands over");
@@ -43,7 +44,10 @@ export const handOver = (s: RaftState, io: RaftIO, { rules }: Settings, leading:
   io.early(() => tellToStand(s, io, leading, transfer.to));
 };
 
-/** The leader takes no proposals until the transfer has ended. `id` is null if no request has asked for it. */
+/**
+ * Starts a leadership transfer. The leader takes no proposals until it has ended. `id` is null if the leader starts the
+ * transfer by itself.
+ */
 export const beginLeadershipTransfer = (
   s: RaftState,
   io: RaftIO,
@@ -79,7 +83,7 @@ export const giveUpTransfer = (s: RaftState, io: RaftIO): void => {
   if (leading.transfer === null) return;
   const { id, to, sent } = leading.transfer;
   leading.transfer = null;
-  // A successor that was paused still starts its election when it gets the message.
+  // Once the message is sent, the outcome is unknown: a paused successor still starts its election when it resumes.
   if (id !== null) io.up.refused(id, sent ? "outcome unknown" : "lags", io.self);
   // The voter is only chosen again after it has reported free space again.
   else if (s.noSpace !== null) rememberSpace(s.noSpace, to, false);

@@ -105,7 +105,8 @@ export const onAppendEntries = (
   if (termAt(s, io, prevLogIndex) !== prevLogTerm) {
     if (prevLogIndex <= lastLogIndex(io)) cutFrom(s, io, settings, Math.max(prevLogIndex, s.lastIncludedIndex + 1));
     if (s.doubt !== undefined) onMismatchInDoubt(s, io, settings, leader);
-    // Index 0 is in every log, so this answers the round, and asks for nothing.
+    // A follower without room confirms index 0, which is in every log. That answers the round without asking for
+    // entries.
     return lacksRoom(s, io, settings) ? accept(s, io, settings, leader, 0, round) : refuse(s, io, leader, m);
   }
   const lastNew = store(s, io, settings, prevLogIndex, entries);

@@ -1,13 +1,14 @@
 /*
- * A snapshot with files is cheap to take and expensive to send. If the log ended at each one, a follower that paused for a
- * second would need all files, and one that has just received them would need them again. So the leader keeps the log
- * that a follower lacks, as long as that is the cheaper way to catch up.
+ * A snapshot with files is cheap to take and expensive to send. If each snapshot discarded the log before it, a
+ * follower that paused for a second would need all files, and a follower that has just received them would need them
+ * again. So the leader keeps the entries that a follower lacks, as long as sending them is cheaper than sending the
+ * files.
  */
 import type { SnapshotFiles } from "../../model/files/checked-file.ts";
 import type { Progress, RaftIO, RaftState } from "./raft-state.ts";
 import type { LogIndex } from "./replicated-log.ts";
 
-/** The most that is kept for a follower that may be gone for good. A start reads all of it. */
+/** The most bytes of log that are kept for a follower that may never return. A restart has to read all of them. */
 const absentBytesMax = 268_435_456;
 
 /** Called for each snapshot with files. Returns the first entry to keep, which is at most `first`. */

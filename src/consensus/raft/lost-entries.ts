@@ -1,11 +1,12 @@
 /*
- * A server whose disk has lost synced entries keeps its term and vote, and follows a leader like any server that lags. But
- * a vote also says "I have no committed entry that the candidate lacks", and this server can't say that until it has all
- * committed entries again. So its vote is doubtful: it counts towards the majority that excludes a second leader, but the
- * other votes must show that the candidate's log is complete.
+ * A server whose disk has lost synced entries keeps its term and vote, and follows a leader like any server that lags.
+ * But a vote also says "I have no committed entry that the candidate lacks", and this server can't say that until it
+ * has all committed entries again. So its vote is doubtful: it counts towards the majority that excludes a second
+ * leader, but the other votes must show that the candidate's log is complete.
  *
- * Source: Alagappan et al. 2018, Protocol-Aware Recovery for Consensus-Based Storage. There a leader asks its followers about
- * each damaged entry. Here the lost entries are unknown, so the election answers that for all of them.
+ * Source: Alagappan et al. 2018, Protocol-Aware Recovery for Consensus-Based Storage. In the paper, a leader asks its
+ * followers about each damaged entry. Here a server doesn't know which entries it has lost, so the election settles the
+ * question for all of them at once.
  */
 import { majorityOf, type NodeId } from "../../model/index.ts";
 import { configurationOfServer, endOfLog, termAt } from "./log.ts";
@@ -16,10 +17,10 @@ import { knowsRepair, sayRepair } from "./repair-status.ts";
 import type { LogIndex } from "./replicated-log.ts";
 import { becomeFollower } from "./roles.ts";
 
-/** Election timeouts after which a leader that has sent nothing usable is made to step down. */
+/** If a leader doesn't resend the lost entries within this many election timeouts, the follower makes it step down. */
 const strandedTimeouts = 2;
 
-/** At the start. */
+/** At the start, makes this server's vote doubtful if the host reports that synced entries are lost, or may be. */
 export const findLoss = (s: RaftState, io: RaftIO, { rules, isSurvivor }: Settings): void => {
   const { value: loss } = io.disk.loss;
   if (loss === null) return;
@@ -29,13 +30,17 @@ export const findLoss = (s: RaftState, io: RaftIO, { rules, isSurvivor }: Settin
 };
 
 /**
- * A candidate of an older release takes every vote as proof. After a power loss alone it must still be able to win, so only
- * a certain loss withholds the vote.
+ * Whether a server whose vote may be doubtful can vote for this candidate. A candidate of an older release takes every
+ * vote as proof that its log is complete. It must still be able to win after a mere power loss, so the vote is withheld
+ * only if entries are certainly lost.
  */
 export const mayVoteInDoubt = (s: RaftState, settings: Settings, candidate: NodeId): boolean =>
   s.doubt?.isCertain !== true || knowsRepair(s, settings, candidate);
 
-/** The candidate has all entries that were committed in this term or earlier: as its leader, or from a later leader. */
+/**
+ * The latest term of which this candidate is known to have all committed entries: either it led that term, or it has an
+ * entry from a later leader.
+ */
 const completeThrough = (s: RaftState, io: RaftIO): number => Math.max(s.ledTerm ?? 0, endOfLog(s, io).term - 1);
 
 /** Records the doubt that came with a vote, unless the candidate has everything that the voter can have lost. */
@@ -45,8 +50,9 @@ export const weighVote = (s: RaftState, io: RaftIO, node: NodeId, doubt: Doubt |
 };
 
 /**
- * Whether every majority, and so every committed entry, has a voter with a whole log among the votes. If all voters have
- * voted, a possible loss needs no answer: at most a minority of disks is damaged, so the other last writes were torn.
+ * Whether the votes prove that the candidate has every committed entry. They do if every possible majority includes a
+ * voter that granted its vote without doubt. If all voters have voted, a loss that is only possible is ignored: at most
+ * a minority of the disks is damaged, so the other unreadable last writes were torn, and never acknowledged.
  */
 export const votesShowCompleteLog = (s: RaftState): boolean => {
   const { votesGranted, doubtfulVotes } = s;
@@ -62,13 +68,15 @@ export const votesShowCompleteLog = (s: RaftState): boolean => {
   return isCovered(voters) && isCovered(votersOutgoing);
 };
 
-/** A new leader has all committed entries. */
+/** Ends this server's doubt about its own log when it becomes leader, since a new leader has all committed entries. */
 export const endDoubtAsLeader = (s: RaftState, io: RaftIO, { repairs }: Settings): void => {
   if (repairs !== null) s.ledTerm = s.currentTerm;
   if (s.doubt !== undefined) io.whenDurable.repaired();
 };
 
-/** The leader has sent entries or a snapshot that fit. */
+/**
+ * Cancels the timeout of `onMismatchInDoubt`, because the leader has sent a snapshot, or entries that match this log.
+ */
 export const endStranding = (s: RaftState, io: RaftIO): void => {
   if (s.isStranded === undefined) return;
   delete s.isStranded;
@@ -76,8 +84,10 @@ export const endStranding = (s: RaftState, io: RaftIO): void => {
 };
 
 /**
- * The log matches the leader's up to `lastNew`. A leader sends nothing that ends below the `matchIndex` that it counts for
- * this server. An entry of its term follows all entries of earlier terms, and `leaderCommit` covers those of its own.
+ * Ends the doubt if the log, which matches the leader's up to `lastNew`, has all committed entries again. An entry of
+ * the leader's term follows all committed entries of earlier terms, and `leaderCommit` covers the committed entries of
+ * the leader's own term. The leader may also still count this server for entries that it acknowledged before the loss.
+ * Those are covered too, since a leader sends nothing that ends below its `matchIndex` for this server.
  */
 export const onMatchInDoubt = (
   s: RaftState,
@@ -90,7 +100,7 @@ export const onMatchInDoubt = (
   if (rules.hasCaughtUp(termAt(s, io, lastNew) === s.currentTerm, lastNew >= leaderCommit)) io.whenDurable.repaired();
 };
 
-/** The host stores `loss` ahead of the log, so it is reset only after the entries are durable. */
+/** Ends the doubt. Called only once the entries are durable, because the host stores `loss` ahead of the log. */
 export const onRepaired = (s: RaftState, io: RaftIO): void => {
   if (s.doubt === undefined) return;
   io.mark("has all committed entries again");
@@ -99,14 +109,20 @@ export const onRepaired = (s: RaftState, io: RaftIO): void => {
   sayRepair(s, io);
 };
 
-/** A leader of an older release never goes back below `matchIndex`. */
+/**
+ * The leader's entries don't match this log. A leader of an older release never goes back below `matchIndex`, so it
+ * would never resend the lost entries. For such a leader, this starts a timeout.
+ */
 export const onMismatchInDoubt = (s: RaftState, io: RaftIO, settings: Settings, leader: NodeId): void => {
   if (s.isStranded === true || knowsRepair(s, settings, leader)) return;
   s.isStranded = true;
   io.timers.stranded.set(strandedTimeouts * settings.electionTimeoutMs);
 };
 
-/** A new term makes that leader step down. The next one knows nothing about this server's log. */
+/**
+ * The leader has not resent the lost entries in time. Starts a new term, which makes it step down. The next leader has
+ * no `matchIndex` for this server yet, so it sends them.
+ */
 export const onStranded = (s: RaftState, io: RaftIO, settings: Settings): void => {
   delete s.isStranded;
   if (s.doubt !== undefined && s.leader !== null) becomeFollower(s, io, settings, s.currentTerm + 1, null);

@@ -67,7 +67,7 @@ const refusalOfChange = (
   const before = configurationOfServer(s);
   if (isJoint(before)) return "busy";
   const after = changed(before, change);
-  // Only new members need an address. A replica that replaces a lost voter may never have known that one.
+  // Only new members need an address. A replica that replaces a lost voter may never have known that voter's address.
   const isKnown = membersOf(after).every((node) => io.nodes.includes(node) || membersOf(before).includes(node));
   return after.voters.length === 0 || !isKnown ? "impossible" : null;
 };

@@ -37,14 +37,17 @@ export interface RequestVote {
   readonly term: Term;
   readonly lastLogIndex: LogIndex;
   readonly lastLogTerm: Term;
-  /** The leader itself requested this election, so loyalty to it is not a reason to refuse. */
+  /** The leader itself requested this election, so a server may vote although it still hears from that leader. */
   readonly isTransfer: boolean;
 }
 
-/** A server may have lost entries that it acknowledged in this term or earlier, so its log proves nothing about them. */
+/**
+ * Marks a vote as doubtful. The voter may have lost entries that it acknowledged in `term` or earlier, so its vote
+ * doesn't prove that the candidate has them.
+ */
 export interface Doubt {
   readonly term: Term;
-  /** Otherwise a torn write may be the cause. */
+  /** Whether entries are certainly lost. If not, the last write may only have been torn. */
   readonly isCertain: boolean;
 }
 
@@ -85,22 +88,28 @@ export interface AppendEntriesReply {
   readonly round: number;
   /** The follower's files are damaged. It needs a snapshot of at least this index. */
   readonly needsSnapshot?: LogIndex;
-  /** With `needsSnapshot`: the follower could serve nothing from its files. */
+  /** Only with `needsSnapshot`: the follower's files are unusable, so it could not serve any reads as leader. */
   readonly lacksFiles?: true;
 }
 
-/** A chunk of a snapshot. Numbers after those of its chunks carry pieces of its files, as bytes. */
+/**
+ * A chunk of a snapshot. A transfer sends the chunks first, and then the pieces of the snapshot's files, as bytes,
+ * under the following chunk numbers.
+ */
 export interface InstallSnapshot<Chunk> {
   readonly kind: "InstallSnapshot";
   readonly term: Term;
   readonly head: SnapshotHead;
   readonly number: number;
   readonly checked: CheckedChunk<Chunk>;
-  /** If set, `checked` has these bytes of the encoded chunk, and the checksum of the whole one. Needs a feature. */
+  /**
+   * Set if the chunk is sent in pieces. `checked` then has the bytes of the encoded chunk from `offset` on, and the
+   * checksum of the whole chunk. Only sent to servers that announce `chunkPiecesFeature`.
+   */
   readonly piece?: { readonly offset: number; readonly chunkBytes: number };
 }
 
-/** The next chunk that the follower needs, and of which snapshot: where it stopped, or 0. */
+/** Names a snapshot, and the next chunk of it that the follower needs. That is 0 if the follower has none yet. */
 export interface InstallSnapshotReply {
   readonly kind: "InstallSnapshotReply";
   readonly term: Term;
@@ -123,7 +132,7 @@ export interface DiskSpace {
   readonly term: Term;
 }
 
-/** The answer. */
+/** The answer to `DiskSpace`. */
 export interface DiskSpaceReply {
   readonly kind: "DiskSpaceReply";
   readonly term: Term;
@@ -141,7 +150,10 @@ export interface ReadIndex {
   readonly serial: number;
 }
 
-/** At least the commit index at the time of the request. Null if the receiver isn't the leader. */
+/**
+ * The answer to `ReadIndex`. The index is at least the commit index at the time of the request, or null if the server
+ * that was asked isn't the leader.
+ */
 export interface ReadIndexReply {
   readonly kind: "ReadIndexReply";
   readonly term: Term;
@@ -164,7 +176,7 @@ export type RaftMessage<Command, Chunk> =
   | ReadIndex
   | ReadIndexReply;
 
-/** The source of a read request: this process, or another one with its request. */
+/** A read that a follower has sent to the leader. It identifies the follower and its request. */
 export interface RemoteRead {
   readonly from: NodeId;
   readonly incarnation: number;

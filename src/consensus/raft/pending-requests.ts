@@ -1,6 +1,6 @@
 /*
- * A request that waits for other servers must end when the answer can no longer come. A retry by the client would hide a
- * request that doesn't, and costs a timeout.
+ * A request that waits for other servers must be refused as soon as its answer can no longer come. If it were left
+ * pending, the client's retry would hide the omission, but only after a timeout.
  */
 
 import type { NodeId } from "../../model/index.ts";
@@ -9,7 +9,10 @@ import type { Settings } from "./raft-options.ts";
 import type { Leading, RaftIO, RaftState } from "./raft-state.ts";
 import type { LogIndex, RequestId } from "./replicated-log.ts";
 
-/** After a lost election the next one starts within two election timeouts. That leaves time for one split vote. */
+/**
+ * The election timeouts that a former leader waits for the result of its transfer. After a failed election the next one
+ * starts within two timeouts, so this leaves time for one split vote.
+ */
 const successionTimeouts = 4;
 
 /** Refuses these reads. They had no effect. */
@@ -38,20 +41,26 @@ export const refuseAsked = (s: RaftState, io: RaftIO, peer?: NodeId): void => {
   }
 };
 
-/** No leader sends entries any more. If this server was removed, none ever will, so reads must not wait for them. */
+/**
+ * Refuses the reads whose read index is above the commit index, when no leader sends entries any more. If this server
+ * was removed, no leader ever will, so the reads would wait forever.
+ */
 export const refuseReadsAhead = (s: RaftState, io: RaftIO): void => {
   const first = s.confirmed.findIndex(({ readIndex }) => readIndex > s.commitIndex);
   if (first >= 0) for (const { ids } of s.confirmed.splice(first)) refuseReads(s, io, ids);
 };
 
-/** A leader has stepped down. Only a transfer whose election may have begun stays pending. */
+/**
+ * Ends the pending requests of a leader that has stepped down. Only a leadership transfer stays pending, if the
+ * successor's election may have begun.
+ */
 export const endRequestsOfLeader = (s: RaftState, io: RaftIO, settings: Settings, leading: Leading): void => {
   const { queuedIds, queuedRemote, batches, change, transfer } = leading;
   for (const { ids, remote } of [{ ids: queuedIds, remote: queuedRemote }, ...batches]) {
     refuseReads(s, io, ids);
     for (const read of remote) answerRemoteRead(s, io, read, null);
   }
-  // The next leader completes the change if it has its entries.
+  // The outcome is unknown, because the next leader completes the change if it has the change's entries.
   if (change !== null) io.up.refused(change.id, "outcome unknown", s.leader);
   if (transfer === null || transfer.id === null) return;
   if (!transfer.sent) return io.up.refused(transfer.id, "not leader", s.leader);

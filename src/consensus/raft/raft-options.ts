@@ -38,15 +38,18 @@ export interface RaftOptions<Command> {
   /** Maximum bytes indicated per step. A single larger entry is indicated alone. */
   readonly appliedBytesPerStepMax?: number;
   /**
-   * If more than this many bytes are pending, they are applied in the next step instead of the one that stores entries,
-   * because storing would have to wait for them.
+   * If more than this many bytes of committed entries wait to be applied, they are not applied in a step that stores
+   * new entries, but in the next step. Otherwise the write would have to wait for them.
    */
   readonly appliedBeforeStoreBytesMax?: number;
   /** Number of entries kept behind a snapshot, for followers that lag slightly. */
   readonly entriesKept?: number;
   /** Maximum bytes kept behind a snapshot. */
   readonly bytesKept?: number;
-  /** The same while a snapshot is being sent to a follower, which will need the entries after it. */
+  /**
+   * Number of entries kept behind a snapshot while a follower is receiving an older one. That follower will need them
+   * next.
+   */
   readonly entriesKeptInTransfer?: number;
   /** Maximum number of snapshot chunks in flight per follower. */
   readonly chunksInFlightMax?: number;
@@ -64,8 +67,9 @@ export interface RaftOptions<Command> {
    */
   readonly hastyStepMs?: number | null;
   /**
-   * Delay between the pre-votes that voters start after their own start, once their first session opens. With it, a
-   * pre-candidate also asks again when a session opens. Null, the default: both wait for the election timeout.
+   * Speeds up the first election after a start. Once its first session with a voter opens, a voter starts a pre-vote
+   * after this delay times its position among the voters. A pre-candidate also repeats its requests when a session
+   * opens. With null, the default, both wait for the election timeout.
    */
   readonly startStepMs?: number | null;
   /**
@@ -80,23 +84,23 @@ export interface RaftOptions<Command> {
    */
   readonly isSurvivor?: boolean;
   /**
-   * Whether a server with a damaged disk starts, and repairs it from the leader. That needs sessions which deliver no
-   * message of an earlier incarnation. `announced`: messages about repair go only to servers that have announced the
-   * feature. Null, the default: the host refuses such a disk.
+   * Whether a server with a damaged disk starts, and repairs the disk from the leader. Repair needs sessions that
+   * deliver no message from an earlier incarnation. With `announced`, messages about repair go only to servers that
+   * have announced the feature. With null, the default, the host refuses to start on such a disk.
    */
   readonly repairs?: "always" | "announced" | null;
   /** Rules to replace. */
   readonly rules?: Partial<RaftRules>;
 }
 
-/** Options without gaps. */
+/** The options with their defaults filled in. */
 export interface Settings extends Required<Omit<RaftOptions<unknown>, "rules" | "voters" | "learners">> {
   readonly rules: Required<RaftRules>;
   readonly voters: readonly NodeId[] | null;
   readonly learners: readonly NodeId[];
 }
 
-/** Options with their defaults. */
+/** Fills in the defaults. */
 export const settingsOf = <Command>(options: RaftOptions<Command>): Settings => {
   const { rules, bytesOf, voters, learners, ...others } = options;
   const electionTimeoutMs = options.electionTimeoutMs ?? 150;
@@ -130,7 +134,7 @@ export const settingsOf = <Command>(options: RaftOptions<Command>): Settings => 
     bytesOf: (bytesOf ?? (() => 1)) as (command: unknown) => number,
     voters: voters ?? null,
     learners: learners ?? [],
-    // Rules of later releases are optional in the type, but `raftRules` has them all.
+    // Rules that were added in later releases are optional in the type, but `raftRules` has them all.
     rules: { ...raftRules, ...rules } as Required<RaftRules>,
   };
 };

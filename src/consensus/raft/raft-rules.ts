@@ -44,8 +44,8 @@ export interface RaftRules {
    */
   readonly mayVote: (vote: VoteCase) => boolean;
   /**
-   * Whether an election starts with a pre-vote (9.6). One requested by the leader doesn't, because all servers are
-   * still loyal to that leader.
+   * Whether an election starts with a pre-vote (9.6). An election that the leader has requested doesn't: all servers
+   * still hear from that leader, and would refuse the pre-vote.
    */
   readonly preVotes: (isTransfer: boolean) => boolean;
   /** The term in a pre-vote reply. A refusal contains the server's own term, so that a lagging candidate learns it. */
@@ -53,8 +53,9 @@ export interface RaftRules {
   /** Whether a pre-vote raises the receiver's term. It must not: no server is in that term yet. */
   readonly preVoteRaisesTerm: () => boolean;
   /**
-   * Whether a pre-candidate gives way to another one whose log is as good. This only affects how long elections take:
-   * messages between two servers arrive in order, so the other one receives this promise after the request.
+   * Whether a pre-candidate withdraws when it grants a pre-vote to another pre-candidate, whose log is at least as
+   * good. This only affects how long elections take. Messages between two servers arrive in order, so the other server
+   * receives the granted pre-vote after this server's own request.
    */
   readonly givesWay: (candidate: NodeId, self: NodeId) => boolean;
   /** Whether a vote counts: only in the election for which it was requested. */
@@ -79,7 +80,7 @@ export interface RaftRules {
   readonly mayApply: (commitIndex: LogIndex, lastLogIndex: LogIndex) => LogIndex;
   /** The next batch of indications starts where the previous one ended. */
   readonly appliedAfterPage: (pageEnd: LogIndex, commitIndex: LogIndex) => LogIndex;
-  /** Whether a leader counts itself: once its entries are durable. */
+  /** The index up to which a leader counts its own log towards a quorum: as far as its entries are durable. */
   readonly countsItself: (storedIndex: LogIndex, lastLogIndex: LogIndex) => LogIndex;
   /** Whether a notice that the log is durable is about this leader's log, and not about one that was cut since. */
   readonly countsStored: (noticeTerm: Term, currentTerm: Term) => boolean;
@@ -88,7 +89,10 @@ export interface RaftRules {
    * writes.
    */
   readonly storedAfter: (known: LogIndex, notice: LogIndex) => LogIndex;
-  /** The same after the log was truncated: entries that replace the removed ones aren't durable yet. */
+  /**
+   * The index up to which the local log is durable after a truncation. Entries that replace the removed ones aren't
+   * durable yet.
+   */
   readonly storedAfterCut: (known: LogIndex, end: LogIndex) => LogIndex;
   /** Whether a follower replies before its entries are durable. */
   readonly acknowledgesEarly: () => boolean;
@@ -100,7 +104,7 @@ export interface RaftRules {
   readonly matchesBelowSnapshot: () => boolean;
   /** The next index to try after a follower's rejection. */
   readonly nextAfterRefusal: (hint: LogIndex, matchIndex: LogIndex, nextIndex: LogIndex) => LogIndex;
-  /** Once a message is full, no more entries are added, not even smaller ones. */
+  /** Whether more entries are added to a message after one didn't fit. They must not be, even if they are smaller. */
   readonly packsOn: (isFull: boolean) => boolean;
   /** Whether a leader refuses proposals while it is handing over. */
   readonly refusesInTransfer: () => boolean;
@@ -150,9 +154,12 @@ export interface RaftRules {
 
   /** Whether a server that has lost synced writes, or may have, marks its votes as doubtful. */
   readonly doubtsOwnLog?: (isCertain: boolean) => boolean;
-  /** Whether such a server has all committed entries again: one of the leader's term, and those up to its commit index. */
+  /**
+   * Whether a server with a doubtful vote has all committed entries again. It needs an entry of the leader's term, and
+   * all entries up to the leader's commit index.
+   */
   readonly hasCaughtUp?: (hasEntryOfTerm: boolean, hasCommitted: boolean) => boolean;
-  /** Whether a leader that is refused at or below `matchIndex` sends the follower its entries again. */
+  /** Whether a leader sends entries again when a follower rejects an index that it had already confirmed. */
   readonly resendsLost?: () => boolean;
 
   /** Whether to install a snapshot: only if it is newer than the local commit index. */

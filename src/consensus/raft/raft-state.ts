@@ -16,11 +16,11 @@ export interface TermAndVote {
 export interface StoredSnapshot {
   readonly head: SnapshotHead;
   readonly from: number;
-  /** Where this process keeps the files of the head. */
+  /** The folder in which this process keeps the files that `head` lists. */
   readonly folder?: string;
 }
 
-/** The files of the incoming snapshot, as far as they have arrived from the leader of a term. */
+/** The files of the incoming snapshot, as far as they have arrived. They all come from the leader of one term. */
 export interface ReceivedFiles {
   readonly term: Term;
   readonly folder: string;
@@ -60,7 +60,7 @@ export interface Transfer {
   split?: SplitChunk;
   /** The number of quorum checks in a row that found the follower at the same position. */
   stalled?: { readonly position: number; readonly checks: number };
-  /** It replaces damaged files. */
+  /** The transfer replaces the follower's damaged files. */
   isRepair?: true;
 }
 
@@ -88,11 +88,14 @@ export interface Progress {
   readonly inflight: Inflight[];
   inflightBytes: number;
   transfer: Transfer | null;
-  /** The index of the snapshot with files that it was sent, until it has caught up with the log. */
+  /**
+   * The index of the snapshot with files that was sent to this follower. Set until the follower has caught up with the
+   * log.
+   */
   installs?: LogIndex;
-  /** From its latest reply: its files are damaged. */
+  /** Set if the follower's latest reply said that its files are damaged. It needs a snapshot of at least this index. */
   needsSnapshot?: LogIndex;
-  /** With `needsSnapshot`: it could serve nothing from them. */
+  /** Only with `needsSnapshot`: the follower's files are unusable. */
   lacksFiles?: boolean;
 }
 
@@ -118,13 +121,16 @@ export interface Leading {
   progress: (Progress | null)[];
   /** Index of its no-op. Before that is committed, the leader doesn't know the commit index. */
   readonly firstIndex: LogIndex;
-  /** The no-op was not committed within an election timeout, as when a follower that it needs has no disk space. */
+  /**
+   * The no-op was not committed within an election timeout, for example because a follower of the quorum has no disk
+   * space.
+   */
   isBlocked?: true;
   /** The commit index at the last heartbeat. Only kept while the leader's files are damaged. */
   commitBefore?: LogIndex;
   /** The leader has requested a notification when the log is durable up to here. */
   storeAsked: LogIndex;
-  /** Number and bytes of uncommitted entries. */
+  /** The bytes of the uncommitted entries. */
   tailBytes: number;
   /** A new commit index waits to be sent with entries, or is due to be sent alone. */
   commitNews: "none" | "waits" | "due";
@@ -143,7 +149,7 @@ export interface Leading {
   transfer: { readonly id: RequestId | null; readonly to: NodeId; sent: boolean } | null;
 }
 
-/** The disk of this process is full, and as leader it looks for a successor. */
+/** The state of a process whose disk is full. While it is the leader, it looks for a successor. */
 interface NoSpace {
   /** The request that reported the full disk. */
   readonly id: RequestId;
@@ -207,9 +213,15 @@ export interface RaftState {
   succession?: { readonly id: RequestId; readonly to: NodeId };
   /** Null while this process has disk space. */
   noSpace: NoSpace | null;
-  /** What entries must leave of the reserve of a full disk. Absent unless the user manages the space. */
+  /**
+   * The bytes of the reserve that a follower with a full disk must not use for commands. Set by the request
+   * `keepSpace`.
+   */
   keptBytes?: number;
-  /** In this term, the follower had no room for an entry of this size, or with 0, for a snapshot. */
+  /**
+   * Set while the follower is behind for lack of space: in `term`, it had no room for an entry of `bytes`. If `bytes`
+   * is 0, it had no room for a snapshot.
+   */
   lack?: { readonly term: Term; readonly bytes: number };
   /** A session with a voter has opened since the start. Only kept with `startStepMs`. */
   hasMetVoter?: true;
@@ -235,22 +247,30 @@ export interface RaftState {
     length: number;
   };
   receivedFiles?: ReceivedFiles | null;
-  /** How many folders this incarnation has begun for such files. */
+  /** How many folders this incarnation has created for received files. Gives each folder a new name. */
   folders?: number;
-  /** Files that the user has dropped, and a snapshot still needs. */
+  /** Files that the user has dropped, but that a snapshot still needs. */
   unusedFiles?: readonly string[];
-  /** The bytes of the commands applied since the first snapshot with files, and that number at later snapshots. */
+  /**
+   * A running total of the bytes of applied commands, counted from `keepSpace` or the first snapshot with files.
+   * `logMarks` records the total at each snapshot, which tells how much log a follower lacks.
+   */
   appliedBytes?: number;
   logMarks?: readonly { readonly index: LogIndex; readonly bytes: number }[];
-  /** Set from a start without some synced writes until the log has all committed entries again. */
+  /**
+   * Set if the server started without some of its synced writes, or may have. Cleared once it has all committed entries
+   * again.
+   */
   doubt?: Doubt;
-  /** With `doubt`: a leader of an older release has not sent anything that fits this log yet. */
+  /** Only with `doubt`: the leader runs an older release, and has not yet sent anything that matches this log. */
   isStranded?: true;
   /** During an election: the granted votes that prove nothing about the candidate's log. */
   doubtfulVotes?: { readonly node: NodeId; readonly isCertain: boolean }[];
   /** The last term in which this incarnation was the leader. Only kept with `repairs`. */
   ledTerm?: Term;
-  /** A file of the snapshot is damaged. If it is usable, the state can be restored from it, and most reads succeed. */
+  /**
+   * Set if a file of the snapshot is damaged. With `isUsable`, the state can still be restored, and most reads succeed.
+   */
   damage?: { readonly file: string; readonly isUsable: boolean };
   /** The features that other servers have announced. */
   features?: Map<NodeId, readonly string[]>;
@@ -271,9 +291,9 @@ export interface RaftSpec<Command, Chunk> {
     incoming: StoredSnapshot | null;
     chunks: Log<CheckedChunk<Chunk>>;
     files: FileStore | null;
-    /** Set by the host. */
+    /** Set by the host if it finds at a start that synced writes are lost, or may be. */
     loss: DiskLoss | null;
-    /** It has had no room for what a leader sent, and has not caught up since. */
+    /** This server has had no room for an entry or a snapshot from a leader, and has not caught up since. */
     isBehind: boolean;
   };
   timers: {
@@ -292,7 +312,7 @@ export interface RaftSpec<Command, Chunk> {
     apply: [];
     /** A request to the leader wasn't answered. */
     read: [serial: number];
-    /** The leader has not gone back to the entries that this server has lost. */
+    /** The leader has not resent the entries that this server has lost. */
     stranded: [];
   };
   later: {

@@ -52,7 +52,10 @@ const initialState = (): RaftState => ({
   said: { role: "follower", term: 0, leader: null },
 });
 
-/** Uses a new term, so that no other log has a different entry with the same index and term. */
+/**
+ * Makes a survivor the only voter. Uses a new term, so that no other log has a different entry with the same index and
+ * term.
+ */
 const voteAlone = (s: RaftState, io: RaftIO, settings: Settings): void => {
   enterTerm(s, io, settings, s.currentTerm + 1, io.self);
   append(s, io, { kind: "configuration", term: s.currentTerm, configuration: configurationOf([io.self], []) });
@@ -209,7 +212,8 @@ export const raft = <Command, Chunk>(options: RaftOptions<Command> = {}): Raft<C
       timer: {
         silence: (s, io) => missLeader(s, io, settings),
         election(s, io) {
-          // The old leader's permission covers one election. It must not override a lease of the next leader.
+          // A leadership transfer covers one election only. A further election must not override a lease of the next
+          // leader.
           s.isTransfer = false;
           refuseReadsAhead(s, io);
           standForElection(s, io, settings);

@@ -24,7 +24,7 @@ export const answerReads = (s: RaftState, io: RaftIO, rules: RaftRules): void =>
 /** This server was still the leader after these reads were requested, so they may use its commit index. */
 const confirm = (s: RaftState, io: RaftIO, { ids, remote, readIndex }: ReadBatch): void => {
   if (ids.length > 0) s.confirmed.push({ readIndex, ids });
-  // A server that is no member gets no entries, so it would never reach the index.
+  // Refuse the read of a server that is not a member: it gets no entries, so it would never reach the read index.
   for (const read of remote) answerRemoteRead(s, io, read, s.leading!.progress[read.from] ? readIndex : null);
 };
 
@@ -44,7 +44,8 @@ export const openRound = (s: RaftState, io: RaftIO, settings: Settings, leading:
   const { rules } = settings;
   const { queuedIds, queuedRemote } = leading;
   if (queuedIds.length === 0 && queuedRemote.length === 0) return;
-  // Its log has all committed entries. If all before its own are known to be committed, it knows the commit index too.
+  // A blocked leader can't commit its no-op. But its log has all committed entries, so if every entry before the no-op
+  // is known to be committed, the leader knows the commit index anyway.
   const knownFrom = leading.isBlocked === true ? leading.firstIndex - 1 : leading.firstIndex;
   if (!rules.mayRead(s.commitIndex >= knownFrom)) return;
   const batch = { round: leading.round + 1, readIndex: s.commitIndex, ids: queuedIds, remote: queuedRemote };

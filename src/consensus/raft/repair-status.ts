@@ -4,7 +4,10 @@ import type { Settings } from "./raft-options.ts";
 import type { RaftIO, RaftState } from "./raft-state.ts";
 import type { LogIndex, Repair } from "./replicated-log.ts";
 
-/** The feature with which a leader sends lost entries and files again, and a candidate weighs doubtful votes. */
+/**
+ * Announced by servers that support repair: as leaders they resend lost entries and files, and as candidates they take
+ * doubtful votes into account.
+ */
 const repairFeature = "repair";
 
 export const knowsRepair = (s: RaftState, { repairs }: Settings, peer: NodeId): boolean =>
@@ -19,11 +22,12 @@ const repairOf = ({ doubt, damage }: RaftState): Repair | null => {
 export const sayRepair = (s: RaftState, io: RaftIO): void => io.up.repairing?.(repairOf(s));
 
 /**
- * Whether the user may get the snapshot and entries. Damaged files serve only a leader, which keeps its role only if no
- * voter has whole ones. A follower stands still, so that the leader's snapshot doesn't take its state back.
+ * Whether the snapshot and committed entries may be indicated to the user. With damaged files, only a leader does that,
+ * and it stays leader only if no voter has intact files. A follower with damaged files applies nothing, or the leader's
+ * snapshot could set its state back.
  */
 export const mayUseState = ({ damage, leading }: RaftState): boolean =>
   damage === undefined || (damage.isUsable && leading !== null);
 
-/** The oldest snapshot that can replace the damaged files of a follower. */
+/** The index of the oldest snapshot that can replace the damaged files of this follower. */
 export const snapshotNeeded = (s: RaftState): LogIndex => Math.max(s.lastApplied, s.lastIncludedIndex);

@@ -109,9 +109,10 @@ export interface ReplicatedLog<Command, Chunk> extends Port {
     /** Reports the features that another process announces, whenever a session with it opens. */
     readonly learnFeatures?: (peer: NodeId, features: readonly string[]) => void;
     /**
-     * Lets this process fall behind instead of waiting for disk space. As a follower without space, it takes only the
-     * commands that leave this much of the host's reserve; with 0, all that fit. It also declines snapshots that don't
-     * fit, and keeps fewer entries behind its own. `bytesOf` must give the bytes of commands and chunks.
+     * Lets this process fall behind instead of waiting for disk space. As a follower with a full disk, it accepts
+     * commands only while `bytes` of the host's reserve stay unused. With 0, it accepts all commands that fit. It also
+     * declines snapshots that don't fit, and keeps fewer entries behind its own snapshot. The option `bytesOf` must
+     * give the size of commands and of chunks.
      */
     readonly keepSpace?: (bytes: number) => void;
     /** Asks this leader to change the members: one change at a time, by joint consensus. */
@@ -145,7 +146,9 @@ export interface ReplicatedLog<Command, Chunk> extends Port {
     readonly restoredWithFiles?: (index: LogIndex, chunk: Chunk, isLast: boolean, files: LocalFiles) => void;
     /** This process has saved a snapshot of `index`: it is complete and durable. */
     readonly snapshotSaved: (index: LogIndex) => void;
-    /** After `keepSpace`: this follower has no room for what its leader sends, or has caught up again. */
+    /**
+     * Only after `keepSpace`. True: this follower has no room for what its leader sends. False: it has caught up again.
+     */
     readonly fallsBehind?: (isBehind: boolean) => void;
     /** The role of this process, or its known term or leader, has changed. */
     readonly leadership: (role: Role, term: Term, leader: NodeId | null) => void;
@@ -153,7 +156,7 @@ export interface ReplicatedLog<Command, Chunk> extends Port {
     readonly membership: (configuration: Configuration, index: LogIndex) => void;
     /** A membership change requested here is committed, and the configuration is no longer joint. */
     readonly membersChanged: (id: RequestId, index: LogIndex) => void;
-    /** The disk of this process is damaged, or with null, it is whole again. */
+    /** This process is repairing damage to its disk. Null means that the repair is complete. */
     readonly repairing?: (repair: Repair | null) => void;
     /** A follower of this leader has lost entries that it had acknowledged. It receives them again. */
     readonly entriesLost?: (follower: NodeId) => void;

@@ -70,8 +70,8 @@ const sendEntries = (
 const sendHeartbeat = (s: RaftState, io: RaftIO, leading: Leading, progress: Progress): void => {
   const prevLogIndex = progress.phase === "snapshot" ? 0 : progress.nextIndex - 1;
   const prevLogTerm = termAt(s, io, prevLogIndex);
-  // The next entries were discarded, so replies to messages in flight are useless, and must not delay the snapshot. If
-  // such a message were lost without an end of the session or a rejection, the delay would last forever.
+  // The follower's next entries were discarded, so it needs a snapshot. Stop waiting for replies to messages in flight:
+  // if such a message were lost without a rejection or an end of the session, the snapshot would be delayed forever.
   if (prevLogTerm === null && progress.phase === "replicate") probe(progress, progress.matchIndex + 1);
   // Index 0 is in every log: if the follower needs a snapshot, the message only announces the leader.
   if (prevLogTerm === null || progress.phase === "snapshot") sendEntries(s, io, leading, progress, 0, 0, nothing);
@@ -247,7 +247,8 @@ const onMatch = (
     if (progress.phase === "snapshot" && progress.needsSnapshot !== undefined) return;
     replicate(progress);
   } else {
-    // The follower has no room for the entries in flight, and now they are discarded. A snapshot may be smaller.
+    // Index 0 means that the follower has no room for the entries in flight. The leader has discarded them by now, so
+    // it falls back to a snapshot, which may be smaller.
     if (index === 0 && s.keptBytes !== undefined && termAt(s, io, progress.matchIndex) === null)
       return probe(progress, progress.matchIndex + 1);
     if (index <= progress.matchIndex) return;
@@ -255,7 +256,8 @@ const onMatch = (
     if (progress.nextIndex <= index) progress.nextIndex = index + 1;
     freeInflight(progress, index);
   }
-  // Should it fail now, it is an absent follower like any other, for which less of the log is kept.
+  // The follower has caught up after its snapshot. If it fails now, the leader keeps no more log for it than for any
+  // other.
   if (progress.installs !== undefined && index >= s.commitIndex) delete progress.installs;
   if (index > s.commitIndex) commitByCounting(s, io, settings, leading);
   if (leading.change !== null) continueChange(s, io, settings, leading);
@@ -272,8 +274,8 @@ const onRefusal = (
   const { matchIndex: refused, hintIndex, hintTerm } = reply;
   const isLate = progress.phase === "probe" ? refused !== progress.nextIndex - 1 : refused <= progress.matchIndex;
   if (isLate || progress.phase === "snapshot") return io.note("a late refusal", refused);
-  // Within a session replies arrive in order, so a follower that refuses what it has confirmed has lost it. Over links
-  // that reorder, the refusal may only be old, and then entries are sent again needlessly.
+  // Within a session replies arrive in order, so a follower that rejects entries it has confirmed must have lost them.
+  // On links that reorder messages, the rejection may just be old, and then the entries are sent again needlessly.
   if (refused <= progress.matchIndex && rules.resendsLost()) {
     progress.matchIndex = 0;
     if (repairs !== null) io.up.entriesLost?.(progress.node);
@@ -307,7 +309,8 @@ export const onAppendEntriesReply = (
 export const onSession = (s: RaftState, peer: NodeId): void => {
   const progress = s.leading?.progress[peer];
   if (progress === undefined || progress === null) return;
-  // The follower may have more than it has confirmed, and no room for a snapshot. So the log is tried first.
+  // Try the oldest kept entries before a snapshot: the follower may have more entries than it has confirmed, and no
+  // room for a snapshot.
   const oldest = s.keptBytes === undefined ? 0 : s.forgotten.index;
   if (progress.transfer !== null) progress.transfer.next = progress.transfer.acknowledged;
   else probe(progress, Math.max(progress.matchIndex, oldest) + 1);

@@ -9,7 +9,8 @@ import { collectFiles } from "./snapshot-files.ts";
 /** Indicates the leadership if it has changed, and ends the requests that depended on it. */
 export const sayLeadership = (s: RaftState, io: RaftIO): void => {
   const { currentTerm, said } = s;
-  // A leader without a state only passes its log on. Its user could neither check nor answer a request.
+  // A leader that can't use its state only replicates its log. It is indicated as a candidate, because its user could
+  // neither check nor answer a request.
   const isHidden = s.role === "leader" && !mayUseState(s);
   const [role, leader] = isHidden ? (["candidate", null] as const) : [s.role, s.leader];
   if (said.role === role && said.term === currentTerm && said.leader === leader) return;
@@ -52,8 +53,8 @@ export const hearLeader = (s: RaftState, io: RaftIO, { electionTimeoutMs }: Sett
 };
 
 /**
- * No leader for the minimum election timeout: this server may vote again, and starts an election within the same time
- * again.
+ * No leader was heard for the minimum election timeout. This server may vote again, and starts an election within one
+ * more such timeout.
  */
 export const missLeader = (s: RaftState, io: RaftIO, settings: Settings): void => {
   const from = forOthers(s, settings);
@@ -66,7 +67,7 @@ const abdicate = (s: RaftState, io: RaftIO, settings: Settings): void => {
   const { leading } = s;
   if (leading === null) return;
   s.leading = null;
-  // Its transfers have ended.
+  // The snapshot transfers have ended with the leadership, so their files may be unused now.
   collectFiles(s, io);
   io.timers.heartbeat.cancel();
   io.timers.commit.cancel();

@@ -1,6 +1,7 @@
 /*
- * A snapshot may refer to prefixes of files. They are durable before the snapshot is, stay while it or a transfer of it
- * exists, and follow its chunks in a transfer, as further numbers. An empty piece ends them.
+ * A snapshot may refer to files, each up to a given length. The files are durable before the snapshot is, and are kept
+ * while the snapshot or a transfer of it exists. A transfer sends the chunks, and then the pieces of the files under
+ * the following chunk numbers. An empty piece marks the end.
  */
 
 import {
@@ -32,7 +33,7 @@ export const filesOf = (snapshot: StoredSnapshot | null | undefined): LocalFiles
 export const namesOf = (files: Omit<LocalFiles, "lastFile"> | undefined): readonly string[] =>
   files?.heads.map(({ file }) => fileName(files.folder, file)) ?? [];
 
-/** At the start: takes the files of the snapshot back to what they were. */
+/** At the start, truncates the snapshot's files to the lengths that they had when it was taken. */
 export const cutFiles = (io: RaftIO): void => {
   const files = filesOf(io.disk.snapshot.value);
   for (const head of files?.heads ?? []) cutToHead(storeOf(io), files!.folder, head);
@@ -45,7 +46,10 @@ export const sweepFiles = (io: RaftIO): void => {
   for (const name of store?.names() ?? []) if (!kept.has(name)) store!.remove(name);
 };
 
-/** Removes the unused files that no snapshot needs, once no crash can bring back a snapshot that does. */
+/**
+ * Removes the dropped files that no snapshot needs. It waits until no crash can bring back an older snapshot that needs
+ * them.
+ */
 export const collectFiles = (s: RaftState, io: RaftIO): void => {
   const { unusedFiles = [] } = s;
   if (unusedFiles.length === 0) return;
@@ -62,7 +66,10 @@ export const dropFiles = (s: RaftState, io: RaftIO, names: readonly string[]): v
   collectFiles(s, io);
 };
 
-/** The user takes over the files of a snapshot with its first chunk. Before that, nobody else would drop them. */
+/**
+ * Drops the files of a snapshot that is replaced before the user has seen it. The user takes over a snapshot's files
+ * with the first chunk, so it would never drop these.
+ */
 export const dropUnseenFiles = (s: RaftState, io: RaftIO): void => {
   const names = s.handover === 0 ? namesOf(filesOf(io.disk.snapshot.value)) : [];
   if (names.length > 0) dropFiles(s, io, names);
@@ -73,8 +80,9 @@ export const removeFiles = (io: RaftIO, names: readonly string[]): void => {
 };
 
 /**
- * The leader's snapshot of `bytes` lacks `missingBytes`. Damaged files may be the last copy of most values, so they are
- * removed only if that makes it fit. Missing files count as damaged too.
+ * Removes the damaged files to make room for the leader's snapshot, which has `bytes` and needs `missingBytes` more
+ * space than there is. Damaged files may be the last copy of most values, so they are removed only if the snapshot then
+ * fits. A missing file counts as damage too, so some of the files may not exist.
  */
 export const giveUpDamagedFiles = (s: RaftState, io: RaftIO, bytes: number, missingBytes: number): void => {
   if (s.damage === undefined) return;
@@ -82,14 +90,18 @@ export const giveUpDamagedFiles = (s: RaftState, io: RaftIO, bytes: number, miss
   const present = store.names();
   const names = namesOf(filesOf(io.disk.snapshot.value)).filter((name) => present.includes(name));
   if (names.reduce((sum, name) => sum + store.lengthOf(name), 0) < missingBytes) return;
-  // Other programs would take freed space. So the reserve fills the disk first, and then takes over the files.
+  // Other programs could take the freed space. So first grow the reserve until the disk is full: the space of the
+  // removed files then goes to the reserve.
   store.space!.reserveFor(bytes, false);
   if (!store.space!.isLow) return;
   s.damage = { ...s.damage, isUsable: false };
   removeFiles(io, names);
 };
 
-/** While the files can't keep up, the user gets no more to apply. That bounds the memory of a slow or full disk. */
+/**
+ * Whether applying must pause because writes to the files are backlogged. If so, sets a timer to try again. This bounds
+ * the memory used while the disk is slow or full.
+ */
 export const awaitsFiles = (io: RaftIO): boolean => {
   if (io.disk.files.value?.isBacklogged !== true) return false;
   io.timers.apply.set(backlogPauseMs);
@@ -102,7 +114,9 @@ const pieceBytesOf = (io: RaftIO): number => blocksPerPiece * storeOf(io).blockB
 export const pieceCount = (io: RaftIO, { head: { files } }: StoredSnapshot): number =>
   files?.heads.reduce((count, { length }) => count + Math.ceil(length / pieceBytesOf(io)), 1) ?? 0;
 
-/** Reads a piece. That verifies it, so damage ends this incarnation and doesn't spread. */
+/**
+ * Reads a piece and verifies its checksums. Damage therefore ends this incarnation, and doesn't spread to a follower.
+ */
 export const pieceAt = (io: RaftIO, { folder, heads }: LocalFiles, number: number): Uint8Array => {
   const pieceBytes = pieceBytesOf(io);
   let offset = number * pieceBytes;
@@ -121,7 +135,10 @@ export const abandonReceivedFiles = (s: RaftState, io: RaftIO): void => {
   s.receivedFiles = null;
 };
 
-/** The pieces so far. Those of an earlier leader are of no use: its files may hold the same state in another layout. */
+/**
+ * The files received so far in this term. Files from an earlier leader are discarded, since two leaders may hold the
+ * same state in different layouts.
+ */
 export const receivedFilesOf = (s: RaftState, io: RaftIO, { heads }: SnapshotFiles): ReceivedFiles => {
   if (s.receivedFiles?.term === s.currentTerm) return s.receivedFiles;
   abandonReceivedFiles(s, io);
@@ -137,7 +154,7 @@ export const receivedFilesOf = (s: RaftState, io: RaftIO, { heads }: SnapshotFil
   return s.receivedFiles;
 };
 
-/** Adds the next piece, unless the disk is behind. Returns whether the files are complete and durable. */
+/** Adds the next piece, unless writes are backlogged. Returns whether the files are complete and durable. */
 export const addPiece = (io: RaftIO, received: ReceivedFiles, { heads }: SnapshotFiles, piece: Uint8Array): boolean => {
   const store = storeOf(io);
   if (piece.length === 0) {
@@ -146,7 +163,7 @@ export const addPiece = (io: RaftIO, received: ReceivedFiles, { heads }: Snapsho
     return store.synced >= received.sync;
   }
   if (store.isBacklogged) {
-    // On a full disk, only a sync writes all that waits.
+    // On a full disk, the backlog is written completely only by a sync.
     if (store.space?.isLow === true) store.sync();
     return false;
   }

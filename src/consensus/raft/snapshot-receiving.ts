@@ -110,7 +110,8 @@ export const onInstallSnapshot = (
       ? settings.rules.installs(head.lastIncludedIndex, s.commitIndex)
       : head.lastIncludedIndex >= snapshotNeeded(s);
   if (!isNeeded) return answerMatch(s, io, leader, s.commitIndex);
-  // Its own log reaches as far, which saves the room for a second state.
+  // If the follower's own log reaches the snapshot's index, decline the snapshot. That saves the space for a second
+  // state.
   const isWhole = s.keptBytes !== undefined && s.damage === undefined && s.doubt === undefined;
   if (isWhole && termAt(s, io, head.lastIncludedIndex) === head.lastIncludedTerm)
     return answerMatch(s, io, leader, head.lastIncludedIndex);

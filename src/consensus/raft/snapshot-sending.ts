@@ -31,7 +31,8 @@ export const sendChunks = (s: RaftState, io: RaftIO, settings: Settings, { node,
   const { snapshot, acknowledged } = transfer;
   const common = { kind: "InstallSnapshot", term: s.currentTerm, head: snapshot.head } as const;
   const takesPieces = peerKnows(s, node, chunkPiecesFeature);
-  // It takes long to encode a large chunk, and the transfer to a follower that is down starts over again and again.
+  // Send only one chunk until the follower has answered. Encoding a large chunk takes long, and the transfer to a
+  // follower that is down starts over again and again.
   const window = takesPieces && acknowledged === 0 ? 1 : settings.chunksInFlightMax;
   const end = Math.min(common.head.chunks + pieceCount(io, snapshot), acknowledged + window);
   while (transfer.next < Math.min(end, transfer.split?.number ?? end)) {
@@ -65,7 +66,10 @@ export const onInstallSnapshotReply = (s: RaftState, io: RaftIO, from: NodeId, m
 /** After this many quorum checks without progress, a transfer gives way to a newer snapshot. */
 const stalledChecksMax = 10;
 
-/** A follower without room holds the snapshot for nothing, and may have room for a newer one. */
+/**
+ * Counts a quorum check, and returns whether the transfer has stalled for too long while a newer snapshot exists. A
+ * follower without room keeps the old snapshot alive for nothing, and may have room for the newer one.
+ */
 const isOutdated = (s: RaftState, io: RaftIO, transfer: Transfer): boolean => {
   if (s.keptBytes === undefined) return false;
   const { acknowledged, split, stalled, snapshot } = transfer;

@@ -9,8 +9,8 @@ import type { LogIndex } from "./replicated-log.ts";
 import { abandonReceivedFiles, collectFiles, filesOf, namesOf } from "./snapshot-files.ts";
 
 /**
- * The checksum of a chunk. The log's checksum doesn't replace it: that one covers the file content, so it misses
- * changes before the write or after the read, and other storages have none.
+ * The checksum of a chunk. The checksum of the write-ahead log is not enough: it covers only the file's content, so it
+ * misses changes before the write or after the read. Other kinds of storage have no checksum at all.
  */
 export const checksumOf = (chunk: unknown): number => hashPlain(0, chunk) >>> 0;
 
@@ -85,7 +85,10 @@ export const takeSnapshot = (s: RaftState, io: RaftIO, stored: StoredSnapshot): 
 /** However small the state or full the disk, this share of `bytesKept` stays for followers that lag slightly. */
 const keptShareMin = 1 / 32;
 
-/** If the user manages the space, the log keeps no more than the files of the snapshot, which are then cheaper to send. */
+/**
+ * The bytes of log to keep behind a snapshot. After `keepSpace`, that is no more than the size of the snapshot's files,
+ * since beyond it the files are cheaper to send than the log.
+ */
 const bytesKeptOf = (s: RaftState, io: RaftIO, { bytesKept }: Settings): number => {
   if (s.keptBytes === undefined) return bytesKept;
   const filesBytes = io.disk.snapshot.value?.head.files?.heads.reduce((sum, { length }) => sum + length, 0);
@@ -123,7 +126,8 @@ const forgetEntries = (s: RaftState, io: RaftIO, settings: Settings, index: LogI
   }
   const files = io.disk.snapshot.value?.head.files;
   const forFollowers = files === undefined ? first : firstForFollowers(s, io, files, index, first);
-  // A reserve that holds the log for one follower could carry nothing for the others.
+  // On a full disk, keep no extra log for a lagging follower. It would use up the reserve, which the other followers
+  // depend on.
   if (s.noSpace === null || s.keptBytes === undefined) first = forFollowers;
   if (first > entries.first) forgetBefore(s, io, first);
 };
@@ -138,7 +142,8 @@ export const saveSnapshot = (
   { chunk, isLast, files }: { readonly chunk: unknown; readonly isLast: boolean; readonly files?: LocalFiles },
 ): void => {
   const lastIncludedTerm = termAt(s, io, index);
-  // The user may have emptied files since, which only another snapshot frees.
+  // A second snapshot at the same index is allowed: the user may have emptied files since, and only a snapshot frees
+  // them.
   const isAgain = index === s.lastIncludedIndex && s.keptBytes !== undefined && s.handover === null;
   const isPossible = (index > s.lastIncludedIndex || isAgain) && index <= s.lastApplied && lastIncludedTerm !== null;
   if (!isPossible) return io.note("cannot save a snapshot that is not newer, or whose index is unknown", index);

@@ -1,4 +1,4 @@
-// What a message may change at its receiver.
+// Checks that a message changes its receiver only in the ways that Raft allows.
 import { ensure, ensureEqual } from "../../../../test/support/for-seeds.ts";
 import { hashPlain53 } from "../../../model/index.ts";
 import { isVoter } from "../configuration.ts";

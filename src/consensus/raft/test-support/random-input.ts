@@ -97,7 +97,7 @@ const delayAfterEnd = ({ s, io, settings: { hastyStepMs, lease } }: Server, peer
   return hastyStepMs * (ahead + (s.noSpace === null ? 0 : voters.length));
 };
 
-/** The same for a session that has opened. */
+/** The delay of the election that a follower starts because a session has opened, or null. */
 const delayAfterOpening = ({ s, io, settings: { startStepMs } }: Server, peer: number): number | null => {
   const { voters } = configurationOfServer(s);
   const isFirst = s.hasMetVoter === undefined && voters.includes(peer);
@@ -146,7 +146,7 @@ const disturbNetwork = (cluster: SteppedCluster, draw: Draw, late: SteppedCluste
     cluster.deliver(late.at(-1 - draw.below("late message", Math.min(draw.pick("age", [6, 1_000]), late.length)))!);
 };
 
-/** A follower that is restoring a snapshot gets a read index so late that it has applied that index before. */
+/** Gives a follower that is restoring a snapshot a late read index: an index that it has already applied. */
 const answerReadLate = (cluster: SteppedCluster): void => {
   const server = cluster.servers.find(({ s }) => s.handover !== null && s.leader !== null);
   if (server === undefined) return;

@@ -1,5 +1,5 @@
-// What the options and the port of Raft promise about a single step of a server. The scenarios check what takes a
-// cluster: agreement, and progress in the end.
+// Checks what Raft's options and port promise about a single step of one server. The scenarios check the properties of
+// a whole cluster: agreement, and eventual progress.
 import { ensure, ensureEqual } from "../../../../test/support/for-seeds.ts";
 import type { SteppedNode } from "../../../../test/support/stepped-node.ts";
 import { encodeCompact } from "../../../model/index.ts";
@@ -21,12 +21,12 @@ export interface Server {
   readonly settings: Settings;
 }
 
-/** What a step is compared with. */
+/** The state of a server before a step, with which the state after it is compared. */
 export interface Before {
   readonly role: string;
   readonly leading: Leading | null;
   readonly requestedSuccessor: number | undefined;
-  /** For each follower that gets entries without waiting. */
+  /** The match index of each follower that is in the phase `replicate`. */
   readonly matchIndexes: readonly (number | undefined)[];
   readonly commitTimerMs: number | undefined;
   readonly lastIndex: number;
@@ -68,7 +68,7 @@ const checkEntries = (
 const checkSuccessor = ({ s, io }: Server, { leading, requestedSuccessor }: Before, to: number): void => {
   const configuration = configurationOfServer(s);
   const matchIndexOf = (node: number): number => leading!.progress[node]?.matchIndex ?? 0;
-  // A server that was chosen in a joint configuration may have lost its vote since.
+  // A successor that was chosen in a joint configuration may have stopped being a voter since.
   ensure(to === requestedSuccessor || isVoter(configuration, to), "a successor is a voter");
   if (s.leading !== null) return ensureEqual(matchIndexOf(to), lastLogIndex(io), "the log of a successor");
   if (to === requestedSuccessor) return;
@@ -187,7 +187,7 @@ export const checkRole = (server: Server, before: Before): void => {
     "a leader runs only its own timers",
   );
   ensureEqual(runs("disk"), leading.storeAsked > s.storedIndex, "waits for the disk");
-  // A read under a lease sends the commit index early, and the next one then waits anew.
+  // A read under a lease sends the commit index early, and the wait then starts over for the next commit index.
   if (settings.lease === null && runs("commit"))
     ensure(
       node.timerNamed("commit")!.dueMs <= (before.commitTimerMs ?? Infinity),

@@ -21,7 +21,7 @@ import {
 
 export const nodes: readonly number[] = [0, 1, 2, 3];
 
-/** Far more steps than any exchange needs that waits for no timer. */
+/** Far more steps than any exchange of messages needs, unless it waits for a timer. */
 const instantStepsMax = 3_000;
 
 interface Sent {
@@ -134,7 +134,7 @@ export class SteppedCluster {
     const io = node.machine.at("")!.io as RaftIO;
     this.servers[self] = { node, s: node.stateAt<RaftState>(), io, settings: this.settings };
     this.step(self, () => undefined);
-    // The others stand for servers of an older release.
+    // Only odd peers announce features. The others stand for servers of an older release.
     for (const peer of nodes.filter((one) => one % 2 === 1)) node.request("learnFeatures", peer, [chunkPiecesFeature]);
   }
 
