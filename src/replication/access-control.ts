@@ -35,7 +35,10 @@ export interface AccessControl<State, Command, Answer, Query, Result> {
     principal: Principal | undefined,
     turn?: { readonly meter?: { spent: number } | undefined },
   ): Answer | null;
-  /** The same for a query. It is called again for each result of a held or followed query. */
+  /**
+   * Like `command`, but for a query: returns null to pass it to `query`. It is called again for each result of a held
+   * or followed query.
+   */
   query(state: State, query: Query, principal: Principal | undefined): Result | null;
   /** Why a principal may not save a backup, or null. */
   backupRefusal(state: State, principal: Principal | undefined): AccessRefusal | null;

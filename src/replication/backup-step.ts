@@ -2,7 +2,7 @@ import type { AccessRefusal } from "./access-control.ts";
 import type { SnapshotChunk } from "./apply/service-snapshot.ts";
 import type { StateSize } from "./state-machine.ts";
 
-/** What a replica has for a backup: its start, the next chunks, or its failure. */
+/** A replica's answer in the course of a backup: the backup has begun, here are its next chunks, or it has failed. */
 export type BackupStep =
   /** The backup has the state right after `index`. */
   | {

@@ -1,19 +1,22 @@
 /*
- * A member's URL for etcd's clients is in its own configuration, and it announces the URL among its features. The leader
- * logs what members announce, so that every replica can also list a member that is down.
+ * Only a member's own configuration has the URL at which it serves etcd's clients. The member announces that URL among
+ * its features. The leader logs these announcements, so that every replica can list the URL of a member that is down.
  */
 import type { NodeId } from "../model/index.ts";
 
 /** The feature that a replica needs to apply entries of the kind `urls`. */
 export const clientUrlsFeature = "client urls";
 
-/** Null for a member that no longer has a URL, or was removed. */
+/** The URL of each member. Null if the member has dropped its URL, or was removed. */
 export type ClientUrls = ReadonlyMap<NodeId, string | null>;
 
 const servesEtcdFeature = "serves etcd";
 const urlPrefix = "etcd at ";
 
-/** What a replica with an etcd listener announces. It has no URL if it listens on all addresses, and names none. */
+/**
+ * The features that a replica with an etcd listener announces. `url` is undefined if the replica listens on all
+ * addresses and its configuration names no URL.
+ */
 export const etcdFeatures = (url: string | undefined): readonly string[] =>
   url === undefined ? [servesEtcdFeature] : [servesEtcdFeature, `${urlPrefix}${url}`];
 

@@ -70,7 +70,10 @@ const checkpointsFeature = "checkpoints";
 /** The feature with which replicas tell each other about their disk space, and free more of it when it is full. */
 export const spaceReportsFeature = "space reports";
 
-/** Announced by a replica whose state machine is on files. Unlike other features, that depends on its program. */
+/**
+ * Announced by a replica whose state machine keeps its data in files. Unlike other features, this depends on the state
+ * machine, not on the release.
+ */
 export const keepsFilesFeature = "keeps files";
 
 /**
@@ -119,7 +122,7 @@ export const featureOfStored = (value: unknown): string | undefined => {
   // Raft stores a snapshot chunk in the field `chunk`, beside its checksum.
   if (chunk?.kind === "machine" && hasHashCosts(Object(chunk.chunk))) return hashCostsFeature;
   if (chunk?.kind === "machine" && Object.hasOwn(Object(chunk.chunk), "coordination")) return coordinationFeature;
-  // Every release with this feature has the next two as well.
+  // Only one feature is returned. This one comes first, since every release that has it also has the next two.
   if (chunk?.urls !== undefined) return clientUrlsFeature;
   if (chunk?.kind === "machine" && Object(Object(chunk.chunk).history).prunedThrough > 0) return spaceReportsFeature;
   if (chunk?.isCheckpoint === true) return checkpointsFeature;

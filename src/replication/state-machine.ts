@@ -31,7 +31,10 @@ export interface Turn {
    * Absent until every replica runs release 0.3.0 or later, and in simulations.
    */
   readonly idOffset?: number;
-  /** The features since release 0.4.0 that the log has used, and that every replica therefore has. Absent if there are none. */
+  /**
+   * The features of release 0.4.0 or later that the log has used so far. Every replica therefore supports them. Absent
+   * if there are none.
+   */
   readonly features?: readonly string[];
 }
 
@@ -94,8 +97,9 @@ export interface LongPolling<State, Query, Result> {
     /** The topics that have changed. Queries with another topic are not tested. If absent, all queries are tested. */
     readonly topics?: readonly string[];
     /**
-     * If this number differs from that of the previous call, all long polls are tested, whatever their topic. Clients
-     * that follow a query get a progress report once it exceeds the position of their last one.
+     * A position that held queries should not fall behind, so that they can still resume elsewhere. If it differs from
+     * that of the previous call, all long polls are tested, whatever their topic. Clients that follow a query get a
+     * progress report once it exceeds the position in their last report.
      */
     readonly horizon?: number;
   };
@@ -113,11 +117,11 @@ export interface LongPolling<State, Query, Result> {
 /** Each leader logs its policy at the start of its term, once every replica runs release 0.3.0 or later. */
 export interface MachinePolicy<State> {
   /**
-   * This replica's policy, as plain data. It says whether it runs the state machine on files, and how much memory the
-   * state may take, if it knows.
+   * Returns this replica's policy, as plain data. The argument says whether the replica runs the state machine on
+   * files, and how much memory the state may take, if that is known.
    */
   propose(replica: { readonly hasFiles: boolean; readonly memoryBytes?: number | undefined }): unknown;
-  /** Follows the leader's policy from now on, which is `timeMs` in service time. */
+  /** Applies the leader's policy from now on. `timeMs` is the current service time. */
   adopt(state: State, policy: unknown, timeMs: number): void;
 }
 
@@ -185,7 +189,10 @@ export interface StateMachine<State, Command, Answer, Query = never, Result = ne
    * each command. `apply` must read `turn.setting` and not this field, or replicas with different settings diverge.
    */
   readonly setting?: number;
-  /** For options that may differ between replicas, but decide about the state, such as how much history it keeps. */
+  /**
+   * For options that affect the state but may be configured differently at each replica, such as how much history to
+   * keep.
+   */
   readonly policy?: MachinePolicy<State>;
   /** Decides who may do what. The key-value store has it. By default every client may do everything. */
   readonly access?: AccessControl<State, Command, Answer, Query, Result>;
@@ -222,9 +229,9 @@ export interface StateMachine<State, Command, Answer, Query = never, Result = ne
 export interface MachineOnVolume<State, Command, Answer, Query = never, Result = never>
   extends StateMachine<State, Command, Answer, Query, Result> {
   /**
-   * Saves and restores the state without the content of the files, which the replica keeps and sends with it. Chunks may
-   * contain file numbers and offsets. `slice` may also write files of its own. The checkpoint keeps them,
-   * so remove each once it is written, and again once `restore` has read it.
+   * Saves and restores the state without the content of the files, which the replica keeps and sends along. Chunks may
+   * contain file numbers and offsets. `slice` may also write extra files. The checkpoint keeps those even if the state
+   * doesn't, so remove each from the volume once it is written, and again once `restore` has read it.
    */
   readonly checkpointing: Slicing<State>;
   /** Chunks with the content, for replicas that lack the files. */
@@ -232,20 +239,20 @@ export interface MachineOnVolume<State, Command, Answer, Query = never, Result =
   /** Must not read files. */
   hash(state: State): number;
   /**
-   * Does the work that `apply`, `passTime` or `afterRestore` has left, such as deleting many rows, and adds it to the meter
-   * in bytes. Once `spent` exceeds `max`, it returns whether work is left. The replica then serves its peers and calls it
-   * again. Apart from `size`, it calls nothing else on this state in between.
+   * Continues work that `apply`, `passTime` or `afterRestore` has left unfinished, such as deleting many rows, and adds
+   * that work to the meter in bytes. It should stop once `spent` exceeds `max`, and returns whether work is left. If
+   * so, the replica serves its peers and then calls it again. In between, the replica calls only `size` on this state.
    */
   proceed?(state: State, meter: { spent: number; readonly max: number }): boolean;
   /**
-   * Does a small part of local upkeep, such as moving live data out of a file that is mostly garbage. It must not change
-   * what clients can observe. On a full disk it may append at most `roomBytes`, which is otherwise infinite or absent. `features`
-   * are known to every member. Returns whether there is more to do.
+   * Does a small part of local upkeep, such as moving live data out of a file that is mostly garbage. It must not
+   * change what clients can observe. On a full disk it may append at most `roomBytes`, which is otherwise infinite or
+   * absent. `features` lists the features that every member supports. Returns whether there is more to do.
    */
   maintain?(state: State, roomBytes?: number, features?: readonly string[]): boolean;
   /**
-   * About how large a checkpoint would be, without scanning the state. It sizes the reserve for a full disk. By default
-   * that follows the last checkpoint.
+   * Estimates the size of a checkpoint, without scanning the state. The replica sizes its reserve for a full disk by
+   * this number. By default it uses the size of the last checkpoint.
    */
   checkpointBytes?(state: State): number;
 }
@@ -263,10 +270,16 @@ const notPlain = (machine: string, why: string): MachineStateError =>
       "replica with the fixed program, which replays the log",
   );
 
-/** The largest encoded value, without room for what surrounds a chunk in the log. */
+/**
+ * The limit for a state that is saved as one chunk: the largest encoded value, less room for the chunk's envelope in
+ * the log.
+ */
 const wholeStateBytesMax = ENCODED_BYTES_MAX - 1_024;
 
-/** The estimate spares most states the encoding. A character takes at most three times its estimate. */
+/**
+ * Whether a state fits into one chunk. Most states need not be encoded to find out, since an encoding is at most three
+ * times the estimate of `plainBytes`.
+ */
 const fitsOneChunk = (state: unknown): boolean => {
   try {
     return 3 * plainBytes(state) <= wholeStateBytesMax || encodeCompact(state, "state").length <= wholeStateBytesMax;

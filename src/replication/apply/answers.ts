@@ -14,8 +14,8 @@ const queryWork = 256;
 const unknownWork = 65_536;
 
 /**
- * Computes an answer or its next part. The first part pins a view of the state, which the later parts read. So the rights
- * in that state decide about all parts.
+ * Computes an answer or its next part. The first part pins a view of the state, which the later parts read. So rights
+ * are checked only for the first part, and hold for all parts.
  */
 const answer = (
   s: Host,
@@ -48,7 +48,7 @@ const answer = (
   return { kind: "answer", result, isLast: next === null };
 };
 
-/** Answers a query that its client follows, and keeps it unless the result is its last. */
+/** Answers a followed query, and keeps the query for its next result unless this result is the last. */
 const answerFollowed = (
   s: Host,
   io: HostIO,
@@ -114,14 +114,16 @@ export const wakeQueries = (s: Host, io: HostIO, { machine }: Settings, position
   const { held, followed } = s;
   const polling = machine.polling!;
   const since = polling.changesSince(s.data, position);
-  // Every query runs again, so that a watch ends with its right even if its keys never change.
+  // If rights have changed, every query runs again, so that a watch that has lost its right ends even if its keys never
+  // change.
   const changes = rightsHaveChanged ? { horizon: since.horizon ?? 0, concern: () => true } : since;
   const { horizon = 0 } = changes;
   const polls = wakeConcerned(held, polling, changes, position, horizon !== held.horizon);
   held.horizon = horizon;
   const ids = followed === undefined ? polls : polls.concat(wakeConcerned(followed, polling, changes, position, false));
   if (ids.length > 0) io.up.woken(ids);
-  // The clients of quiet queries must learn the position in time, or they could not resume at another replica.
+  // Report the position once the horizon has passed the last report. Otherwise a client whose queries see no changes
+  // would be left with a position that is too old to resume from at another replica.
   if (followed === undefined || horizon <= followed.horizon + 1) return;
   followed.horizon = polling.position(s.data);
   io.up.position!(followed.horizon, null);

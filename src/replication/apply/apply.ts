@@ -87,7 +87,7 @@ const allRefused = ({ count }: CommandRun, why: CommandFailure): RunEnd<unknown>
   again: [],
 });
 
-/** Lets the state machine do what it has left unfinished. Returns true if that takes more than this step. */
+/** Lets the state machine continue its unfinished work. Returns true if the work doesn't finish within this step. */
 const pauses = (s: Host, { machine }: Settings, step: Meter): boolean => machine.proceed?.(s.data, step) === true;
 
 /** Applies the rest of a run of consecutive commands from one session. Returns null if it pauses. */
@@ -192,7 +192,10 @@ const markRuns = (io: HostIO, runs: readonly RunEnd<unknown>[]): void => {
   }
 };
 
-/** After this much unfinished work of the state machine, the replica yields to messages and timers. */
+/**
+ * After this much work in the state machine's `proceed`, the entry pauses and the replica yields to messages and
+ * timers.
+ */
 const stepWorkMax = 1_048_576;
 
 /** Applies the rest of an entry. Returns false if it pauses. */

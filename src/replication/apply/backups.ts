@@ -1,6 +1,6 @@
 /*
- * A backup is a snapshot for an operator. It has a view of its own, so it neither delays nor ends the replica's snapshots,
- * and its chunks contain the content of the files.
+ * A backup is a snapshot for an operator, whose chunks contain the content of the files. It reads a separate view of
+ * the state, so it neither delays nor cancels the replica's own snapshots.
  */
 import { isError } from "../../model/plain/realm.ts";
 import type { Principal } from "../access-control.ts";
@@ -18,7 +18,10 @@ const chunkBytes = 1_024;
 
 export const endBackup = (s: Host, id: number): void => void s.backups?.delete(id);
 
-/** An operator's request must not crash a replica. If a file can't be read, the host has ended the process already. */
+/**
+ * Turns an error into a refusal of the backup, because an operator's request must not crash a replica. An unreadable
+ * file never gets here: the host has already ended the process.
+ */
 const guarded = (s: Host, io: HostIO, id: number, run: () => void): void => {
   try {
     run();

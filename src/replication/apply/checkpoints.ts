@@ -1,6 +1,7 @@
 /*
- * A checkpoint is a snapshot whose chunks refer to files. Its last chunk waits until those are durable. The log then
- * commits the state, the sessions, the index and the lengths of the files in one step, as it does for any snapshot.
+ * A checkpoint is a snapshot whose chunks refer to files. Its last chunk waits until the files are durable. The log
+ * then commits the state, the sessions, the index and the lengths of the files in one step, as it does for any
+ * snapshot.
  */
 import type { LocalFiles } from "../../model/files/checked-file.ts";
 import { type FileTable, liveHeads } from "../files/file-table.ts";

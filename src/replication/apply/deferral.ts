@@ -1,7 +1,8 @@
 /*
- * While an entry has paused, the state is halfway through a command. All requests but those for the status wait then, and are handled in their
- * order afterwards. So the replica sees the same sequence of indications as without the pause. The log limits how many
- * entries can wait, and the replica asks one batch of queries at a time.
+ * While an entry is paused, the state is halfway through a command. So every request except `askHash`, which serves the
+ * status, is queued, and the queue is handled in order afterwards. The replica thus sees the same sequence of
+ * indications as without the pause. The queue is bounded: the log limits how many entries can wait, and the replica
+ * sends one batch of queries at a time.
  */
 import type { Module } from "../../model/index.ts";
 import type { Host, HostIO, HostSpec } from "./host-options.ts";
@@ -9,7 +10,10 @@ import type { Host, HostIO, HostSpec } from "./host-options.ts";
 type Handlers = Module<HostSpec<unknown, unknown, unknown, unknown>>["upon"];
 type Handler = (s: Host, io: HostIO, ...args: unknown[]) => void;
 
-/** The number of waiting requests that are handled in a step, beside one for each that arrives. */
+/**
+ * The number of queued requests that one step handles. In addition, each new request causes one queued request to be
+ * handled.
+ */
 const requestsPerStep = 8;
 
 export const withDeferral = ({ request, timer }: Handlers): Handlers => {

@@ -22,7 +22,7 @@ export type Answered<Result> =
   | { readonly kind: "too large" }
   | { readonly kind: "machine failed" };
 
-/** What a state takes on disk. */
+/** The disk space that a state takes. */
 export interface StateMeasure {
   /** The state machine's estimate; null if it has none. */
   readonly checkpointBytes: number | null;
@@ -55,7 +55,7 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
       workMax: number,
       sender: { readonly principal: Principal; readonly follows: boolean },
     ) => void;
-    /** Requests a `position` indication, which repeats `clients`. Only after a query was followed. */
+    /** Requests a `position` indication, which echoes `clients`. Allowed only after some query was followed. */
     readonly askPosition?: (clients: readonly number[]) => void;
     /** Requests the next part of a long answer, or the answer to a held query. */
     readonly more: (id: number, principal?: Principal) => void;
@@ -69,7 +69,7 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
     readonly slice: () => void;
     /** Abandons the snapshot in progress. */
     readonly dropSnapshot?: () => void;
-    /** Requests a `measured` indication. Upkeep may use these features, since every member knows them. */
+    /** Requests a `measured` indication. `features` are those that every member knows, so upkeep may use them. */
     readonly measure?: (features: readonly string[]) => void;
     /** Restores a chunk of a snapshot. Chunks must arrive in order. The last one replaces the state. */
     readonly restore: (index: number, number: number, chunk: SnapshotChunk, isLast: boolean) => void;
@@ -101,7 +101,7 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
     readonly answered: (first: number, index: number, answers: readonly Answered<Result>[], work?: number) => void;
     /** The results of these held queries may have changed. Fetch them with `more`. */
     readonly woken: (ids: readonly number[]) => void;
-    /** The state machine's position. `clients` is null if the report is due because of the horizon. */
+    /** The state machine's position. `clients` is null if the horizon caused this report, instead of `askPosition`. */
     readonly position?: (position: number, clients: readonly number[] | null) => void;
     /** The next part of an answer, from the state right after `index`. */
     readonly further: (id: number, index: number, answer: Answered<Result>, work?: number) => void;
@@ -171,7 +171,7 @@ export interface Applying {
   readonly nowMs: number;
   /** The position of the state before the entry, for held queries. */
   readonly position: number | null;
-  /** The outcomes of its complete runs, and of the commands of the next run so far. */
+  /** The outcomes of the entry's completed runs. `run` has the outcomes so far of the run in progress. */
   readonly runs: RunEnd<unknown>[];
   run: { readonly ends: CommandEnd<unknown>[]; readonly again: number[] } | null;
   /** The number of commands in the complete runs. */
@@ -203,7 +203,7 @@ export interface HostState<State, Answer, Query> extends ServiceData<State, Answ
   accessVersion?: number;
   /** The files of `data`. This and the following fields are absent if the state is kept in memory. */
   table?: FileTable;
-  /** The tables of replaced states, while views read their files. */
+  /** The file tables of states that a snapshot has replaced. Each stays while a view still reads its files. */
   retired?: readonly FileTable[];
   /** How many tables this incarnation has made. */
   folders?: number;
@@ -211,7 +211,7 @@ export interface HostState<State, Answer, Query> extends ServiceData<State, Answ
   isMaintaining?: boolean;
   /** The entry whose work takes several steps. */
   applying?: Applying;
-  /** The requests that wait for it, with their arguments, oldest first. */
+  /** The requests that wait for `applying` to finish, with their arguments, oldest first. */
   deferred?: (readonly [name: string, ...unknown[]])[];
 }
 

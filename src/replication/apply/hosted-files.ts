@@ -2,10 +2,12 @@ import { fileName, type LocalFiles } from "../../model/files/checked-file.ts";
 import { type FileTable, type Pin, removeAll, tableOf, takeUnused, volumeOf } from "../files/file-table.ts";
 import type { Host, HostIO, Settings, StateMeasure } from "./host-options.ts";
 
-/** Only a cache: a state machine that is built again behaves the same. */
+/** The settings built for each file table. Only a cache: a state machine that is built again behaves the same. */
 const built = new WeakMap<FileTable, Settings>();
 
-/** The settings with the state machine on the files of a table, if there is one. */
+/**
+ * Returns settings whose state machine runs on the files of `table`. Without a table, returns the settings unchanged.
+ */
 export const settingsOn = (io: HostIO, settings: Settings, table: FileTable | undefined): Settings => {
   if (table === undefined) return settings;
   const known = built.get(table);
@@ -27,7 +29,7 @@ export const newTable = (s: Host, io: HostIO, files?: LocalFiles): FileTable => 
   return tableOf(files ?? { folder: `${io.incarnation}m${s.folders}`, lastFile: 0, heads: [] });
 };
 
-/** The state that uses a table is discarded. Views of it may go on. */
+/** Retires the table of a state that is being discarded. Views of that state can still read its files. */
 export const retireTable = (s: Host, table: FileTable | undefined): void => {
   if (table === undefined) return;
   removeAll(table);
@@ -44,7 +46,7 @@ export const reportUnusedFiles = (s: Host, io: HostIO): void => {
   if (names.length > 0) io.up.unusedFiles!(names);
 };
 
-/** How often work that waits for the disk looks again. */
+/** The interval at which work that waits for the disk checks whether it can continue. */
 export const diskPollMs = 5;
 /** The pause between two parts of upkeep, in which the replica serves its clients. */
 const maintainPauseMs = 1;
@@ -57,7 +59,10 @@ export const maintainSoon = (s: Host, io: HostIO, { machine }: Settings): void =
   io.timers.maintain.set(maintainAfterMs);
 };
 
-/** On a full disk, upkeep leaves this many floors of the reserve, beside the room for the checkpoint that frees its gain. */
+/**
+ * On a full disk, upkeep leaves this many times `floorBytes` of the reserve unused. It also leaves room for a
+ * checkpoint, since only a checkpoint frees the files that upkeep has emptied.
+ */
 const floorsLeft = 6;
 
 const roomForUpkeep = (s: Host, io: HostIO, { machine }: Settings): number | undefined => {
@@ -74,7 +79,7 @@ export const maintain = (s: Host, io: HostIO, settings: Settings): void => {
   if (s.isMaintaining) io.timers.maintain.set(maintainPauseMs);
 };
 
-/** Also resumes the upkeep, which may have stopped for lack of room. */
+/** Measures the disk space of the state. Also resumes upkeep, which may have stopped for lack of room. */
 export const measure = (s: Host, io: HostIO, settings: Settings): StateMeasure => {
   const { table, retired = [], incoming } = s;
   if (table === undefined) return { checkpointBytes: null, filesBytes: 0, unusedBytes: 0, isCleaning: false };

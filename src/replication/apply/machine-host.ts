@@ -57,7 +57,7 @@ const handlersOf = (settings: Settings): Module<HostSpec<unknown, unknown, unkno
       },
       askHash(s, io) {
         const { machine } = of(s, io);
-        // While an entry has paused, an earlier hash must do: the status must not wait.
+        // While an entry is paused, the state can't be hashed and the status must not wait. So use the last hash.
         const isUsable = s.lastHash !== null && (s.lastHash.index === s.index || s.applying !== undefined);
         if (!isUsable) s.lastHash = { index: s.index, hash: hashOrFault(machine, s.data) };
         io.up.hashNow(s.lastHash!.index, s.lastHash!.hash, sizeOrNull(machine, s.data));

@@ -17,7 +17,7 @@ export interface ServiceData<State, Answer> {
   timeMs: number;
   /** Null until the first epoch. */
   timeline: Timeline | null;
-  /** Absent until the log records them. */
+  /** The members' etcd URLs. Absent until the log records them. */
   urls?: ClientUrls;
 }
 
@@ -39,9 +39,12 @@ export type SnapshotChunk =
 
 /** The files of a checkpoint in progress. */
 export interface Checkpoint {
-  /** As they were at its start, and what its chunks have added. What later commands append is left out. */
+  /**
+   * The files as they were when the checkpoint began, plus what its chunks have written. What later commands append is
+   * left out.
+   */
   readonly heads: Map<number, FileHead>;
-  /** Its last chunk, and the number of the sync that it waits for. */
+  /** The checkpoint's last chunk, and the number of the sync that this chunk waits for. */
   last: { readonly number: number; readonly chunk: SnapshotChunk; readonly sync: number } | null;
 }
 

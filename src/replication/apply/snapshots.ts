@@ -67,7 +67,7 @@ const installSnapshot = (
   io.up.addresses(new Map(addresses));
 };
 
-/** Begins a restore, on other files than those of the present state. */
+/** Begins to restore a snapshot. The incoming state gets its own files, separate from those of the current state. */
 const beginIncoming = (
   s: Host,
   io: HostIO,

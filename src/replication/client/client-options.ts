@@ -16,9 +16,9 @@ export interface Service<Command, Answer, Query, Result> extends Port {
      */
     readonly query: (call: number, query: Query, consistency: Consistency, streams?: boolean) => void;
     /**
-     * Starts a linearizable query whose server pushes result after result, each with `moreFrom`. It fails with `timeout`
-     * if that server is lost or cut off, and with `cancelled` if it should just be asked again. The caller resumes it
-     * under a new number. A server that can't push answers once, as to a long poll.
+     * Starts a linearizable query for which the server keeps pushing results, each with `moreFrom`. The query fails
+     * with `timeout` if that server is lost or cut off, and with `cancelled` if the caller should simply ask again. The
+     * caller resumes it under a new call number. A server that can't push answers only once, as it would a long poll.
      */
     readonly follow?: (call: number, query: Query) => void;
     /** Requests a progress report for the followed queries now. It is omitted if it would repeat the last one. */

@@ -62,7 +62,7 @@ export interface ClientFeed {
   /** The tick of the last result or progress report. */
   heardAt: number;
   readonly silentTicksMax: number;
-  /** Of the last progress report. */
+  /** The position in the last progress report. */
   position: number;
 }
 
@@ -100,7 +100,10 @@ export interface ClientState<C, Q> {
    * A probe lasts until the next tick at most. Absent without `resendMs`.
    */
   isProbing?: boolean;
-  /** Whether the target has named no reachable leader. Its answers to queries don't change that. Only with `resendMs`. */
+  /**
+   * Whether the target has failed to name a reachable leader. Answering queries doesn't reset this. Only with
+   * `resendMs`.
+   */
   isLeaderless?: boolean;
   /** The tick of the last request for a session. Only with `resendMs`. */
   openingSince?: number;

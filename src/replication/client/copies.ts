@@ -24,7 +24,7 @@ export const forgetCopy = (command: Command<unknown>, from: NodeId): void => {
   if (command.copies !== undefined) command.copies = command.copies.filter(({ server }) => server !== from);
 };
 
-/** The server may have dropped all of this client's commands. */
+/** Forgets all copies that were sent to a server, because it may have dropped them. */
 export const forgetCopies = (s: Client, server: NodeId): void => {
   for (const command of s.commands.values()) forgetCopy(command, server);
 };
@@ -42,8 +42,8 @@ const firstRun = (commands: readonly Command<unknown>[]): readonly Command<unkno
 };
 
 /**
- * The commands to resend to the target: those that it does not have. A probe, which only looks for the leader, ends once
- * it has `runBytesMax` bytes. Sets `isProbing` if that leaves commands out.
+ * Selects the commands to resend to the target: those that it does not have. A probe is a resend that only looks for
+ * the leader, so it stops at `runBytesMax` bytes. Sets `isProbing` if that leaves commands out.
  */
 export const selectRetries = (
   s: Client,
@@ -59,9 +59,9 @@ export const selectRetries = (
 };
 
 /**
- * The commands to resend to a target that replies, which ends a probe. The target gets those that it has rejected or
- * never received, even if a former leader has a copy. It gets only a few of its overdue ones, because it may just be slow.
- * Without `resendMs`, it gets those whose copies were all rejected.
+ * Selects the commands to resend to a target that replies, and ends any probe. The target gets all commands that it has
+ * rejected or never received, even if a former leader has a copy. Of the commands whose answer is overdue it gets only
+ * a few, because it may just be slow. Without `resendMs`, it gets the commands whose copies were all rejected.
  */
 export const selectMissing = (
   s: Client,

@@ -4,14 +4,18 @@ import type { Client, ClientIO, Settings } from "./client-options.ts";
 import type { ClientFeed } from "./client-state.ts";
 
 /*
- * A followed query is pending, and is retried like any other, until some server pushes its first result. From then on it
- * belongs to that server's feed and is never retried: only the caller can tell where to resume. A server that pushes
- * results of a query outside its feed is asked to stop. So `unfollow` only goes to releases that know it.
+ * A followed query is pending, and is retried like any other, until some server pushes its first result. From then on
+ * it belongs to that server's feed and is never retried: only the caller can tell where to resume. If a server pushes
+ * results of a query that is not in its feed, the client sends it `unfollow`. That message thus goes only to servers
+ * that have pushed, whose release therefore knows it.
  */
 
 type Reply<Kind> = ToClient<unknown, unknown> & { readonly kind: Kind };
 
-/** The client leaves a feed that was silent for this many intervals. An election may suppress one report. */
+/**
+ * The client leaves a feed that was silent for this many intervals of `holdMs`. One is too few, since an election may
+ * suppress a progress report.
+ */
 const silentIntervalsMax = 3;
 const unfollowedMax = 16_384;
 
@@ -49,7 +53,10 @@ export const timeOutFeeds = (s: Client, io: ClientIO): void => {
     if (s.ticks - heardAt > silentTicksMax) endFeed(s, io, server, "timeout");
 };
 
-/** The target executes commands, so it learns of changes first. Ends the other feeds, whose callers then resume there. */
+/**
+ * Ends the feeds of all servers but the target, so that their callers resume at the target. It executes the commands,
+ * so it learns of changes first.
+ */
 export const preferTarget = (s: Client, io: ClientIO): void => {
   for (const server of s.feeds?.keys() ?? []) if (server !== s.target) endFeed(s, io, server, "cancelled");
 };
@@ -94,7 +101,8 @@ export const onProgress = (s: Client, io: ClientIO, from: NodeId, { position, be
   const feed = s.feeds?.get(from);
   if (feed === undefined) return;
   feed.heardAt = s.ticks;
-  // A query that was behind at the last report, or has joined since, reaches this position by its own results.
+  // Skipping a repeated position loses nothing. A query that was behind at the last report, or has joined since,
+  // reaches this position through its own results.
   if (position === feed.position) return;
   feed.position = position;
   const excluded = new Set(behind);
@@ -102,6 +110,9 @@ export const onProgress = (s: Client, io: ClientIO, from: NodeId, { position, be
   io.up.progressed!(current, position);
 };
 
-/** The server has ended a query. Asking it again shows why. */
+/**
+ * The server has ended a followed query. The call ends as `cancelled`, and the caller learns the reason by asking
+ * again.
+ */
 export const onUnfollowed = (s: Client, io: ClientIO, from: NodeId, { id }: Reply<"unfollowed">): void =>
   endCall(s, io, from, id, "cancelled");

@@ -116,8 +116,9 @@ export const onResult = (s: Client, io: ClientIO, call: number, result: unknown,
 };
 
 /**
- * Receives a part of an answer. A retried query may get several answers, each from a different state. The client keeps
- * the first server that responds, and that server's latest answer, because a replica drops the earlier one.
+ * Receives a part of an answer. A retried query may get several answers, each from a different state. The client stays
+ * with the first server that responds. If that server starts a second answer, the client switches to it, because the
+ * server has dropped the first.
  */
 export const onPart = (
   s: Client,

@@ -35,7 +35,8 @@ const onCommandRefused = (
 ): void => {
   const command = s.commands.get(call)!;
   command.copiesAtLarge--;
-  // If the client has just resent the command for forwarding, this rejects the copy before that one.
+  // If the client has just resent the command for forwarding, this rejection is for the earlier copy. Keep the record
+  // of the new copy.
   if (from !== s.target || !hasJustAskedToForward(s, hint.leader)) forgetCopy(command, from);
   if (why === "not leader") return followHint(s, io, settings, from, hint);
   if (why === "overloaded" || why === "too many commands") {
@@ -131,7 +132,8 @@ export const receive = (
   from: NodeId,
   message: ServiceMessage<unknown, unknown, unknown>,
 ): void => {
-  // A busy feed must not hide that its server leaves requests unanswered.
+  // Pushed results and progress reports don't count as replies: a busy feed must not hide that its server leaves
+  // requests unanswered.
   if (message.kind === "progress") return onProgress(s, io, from, message);
   if (message.kind === "pushed" && !onPushed(s, io, settings, from, message)) return;
   recordAlive(s, io, settings, from);

@@ -20,7 +20,10 @@ export interface FileTable {
   removals: number;
 }
 
-/** What a view of the state may read: the files of a folder, except for the first `removals` that were removed. */
+/**
+ * The files that a view of the state may read: all files of a folder, except those that were removed before the view
+ * was taken. `removals` is the number of those.
+ */
 export interface Pin {
   readonly folder: string;
   readonly removals: number;
@@ -44,7 +47,7 @@ const remove = (table: FileTable, file: number): void => {
   if (!table.removed.has(file)) table.removed.set(file, table.removals++);
 };
 
-/** The state of this table was replaced. */
+/** Marks all files as removed, because the state that used this table was replaced. */
 export const removeAll = (table: FileTable): void => {
   for (const file of table.heads.keys()) remove(table, file);
 };

@@ -11,7 +11,7 @@ interface FilesInMemory {
   readonly contents: Map<number, GrowingBytes>;
 }
 
-/** The field of a state that holds its files, where the host keeps none. */
+/** The field in which a state holds its files if the host provides none. */
 const field = "files in memory";
 
 const noFiles = (): FilesInMemory => ({ lastFile: 0, contents: new Map() });
@@ -74,11 +74,11 @@ export const withFiles = <State extends object, Command, Answer, Query = never, 
     return built.get(files)!;
   };
   const of = (state: State): ReturnType<typeof build> => on(filesOf(state));
-  // It supplies the members that read no files, such as `hash`.
+  // An instance without files, which supplies the members that read none, such as `hash`.
   const sample = on(noFiles());
   checkMachine("withFiles", sample, true);
   const { parts, polling, policy, enable, afterRestore, passTime } = sample;
-  /** The caller of this state machine knows neither `proceed` nor `maintain`. */
+  /** Makes a change, then runs `proceed` to the end and `maintain` once. A host without files calls neither of them. */
   const finished = <T>(state: State, change: (machine: ReturnType<typeof build>) => T): T => {
     const machine = of(state);
     const answer = change(machine);
@@ -113,6 +113,7 @@ export const withFiles = <State extends object, Command, Answer, Query = never, 
       },
     }),
   });
-  // Not enumerable: a replica would run its result, and ignore what `{ ...machine, apply }` has replaced.
+  // `onVolume` is not enumerable, so a copy such as `{ ...machine, apply }` doesn't have it. Otherwise a replica would
+  // run the result of `onVolume`, and ignore the members that the copy has replaced.
   return Object.defineProperty(inMemory, "onVolume", { value: build });
 };

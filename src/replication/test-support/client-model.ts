@@ -8,7 +8,10 @@ type End = readonly [call: number, outcome: unknown];
 
 interface Command {
   readonly dueTick: number;
-  /** Where it was sent; null before that, and after its session has expired. */
+  /**
+   * The session and sequence number under which the command was sent. Null before that, and after the session has
+   * expired.
+   */
   place: { readonly session: number; readonly sequence: number } | null;
   /** Copies sent and not yet rejected. */
   copies: number;
@@ -31,8 +34,9 @@ export const commandsMax = 3;
 export const consistencyOf = (call: number): Consistency => (call % 3 === 0 ? "serializable" : "linearizable");
 
 /**
- * The outcomes that a client owes its caller, derived from its messages alone. A command or query is the number of its
- * call. `holdTicks` is how long a client waits after a part, or after the notice that a query is held.
+ * A model that predicts the outcomes that a client must report, from the client's messages alone. Commands and queries
+ * are identified by the number of their call. `holdTicks` is how long a client waits after a part of an answer, or
+ * after the notice that a query is held.
  */
 export class ClientModel {
   readonly commands = new Map<number, Command>();
@@ -100,7 +104,10 @@ export class ClientModel {
     return mayAsk;
   }
 
-  /** A reply makes the client turn to its sender before it handles the reply. The queries leave only after that. */
+  /**
+   * Models the client switching back to the sender of a reply. It queues its queries for that server before it handles
+   * the reply, and sends them afterwards.
+   */
   onReturn(server: number): void {
     for (const [id, query] of this.queries) if (this.#ask(query, server)) this.#queued.add(id);
   }

@@ -9,7 +9,7 @@ import type { StateMachine } from "../state-machine.ts";
 /** An output of a replica: the name of an indication, "forward" or "hash", and its arguments. */
 export type Output = readonly [name: string, ...args: unknown[]];
 
-/** Replica 0, whose log and peers the test plays. */
+/** Replica 0, with a fake log and fake peers that the test controls. */
 export class PlayedLog {
   readonly node: SteppedNode;
   readonly s: Replica;

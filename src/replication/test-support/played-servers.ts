@@ -14,7 +14,7 @@ export interface Request {
   readonly message: ToReplica<unknown>;
 }
 
-/** A client whose servers the test plays. */
+/** A client with fake servers that the test controls. */
 export class PlayedServers {
   readonly node: SteppedNode;
   readonly s: Client;

@@ -1,4 +1,5 @@
-// A small engine on the seam: texts in files, an index in the state, and cleaning of the oldest file.
+// A small state machine for testing `withFiles`. It keeps texts in files and an index in its state, and cleans the
+// oldest file.
 import { hashPlain53 } from "../../../model/index.ts";
 import type { MachineOnVolume, Slicing, StateMachine } from "../../state-machine.ts";
 import type { Volume } from "../volume.ts";
@@ -18,7 +19,7 @@ export interface Notes {
   room: number;
 }
 
-/** Stores a text, and answers with the one before. */
+/** A command that stores a text, and answers with the previous text. */
 export interface Note {
   readonly key: string;
   readonly text: string;
