@@ -14,10 +14,13 @@ const matching =
     typeof value === "string" && pattern.test(value);
 
 const name: Shape = (value) => typeof value === "string" && value.length <= accessLimits.nameLengthMax;
-/** The bounds on the cost keep a check within 128 MiB, and leave room to raise it without a new feature. */
+/**
+ * A password hash. The bounds on its cost keep a password check within 128 MiB, and leave room to raise the cost
+ * without a new feature.
+ */
 const hash = matching(/^scrypt\$[\w-]{22}\$[\w-]{43}(\$ln=1[4-7],r=8,p=[1-9])?$/);
 const password: Shape = (value) => value === null || hash(value);
-/** As `serialOf` writes it. */
+/** A certificate's serial number, as `serialOf` writes it. */
 const serial = matching(/^-?(0|[1-9A-F][0-9A-F]{0,63})$/);
 const digest = matching(/^[\w-]{43}$/);
 

@@ -19,14 +19,19 @@ export interface User {
 export interface Token extends Login {
   /** In service time. */
   readonly expiryMs: number;
-  /** Counts issues and renewals, so tokens expire in the order of their numbers. */
+  /**
+   * A serial number that grows with each issue or renewal of a token, so tokens expire in the order of their numbers.
+   */
   readonly number: number;
 }
 
 export interface Tokens {
   readonly lastNumber: number;
   readonly byDigest: Rows<Token>;
-  /** The digests. This index and the next follow from `byDigest`, so they are not hashed. */
+  /**
+   * The digest of each token, by its number. This index and `byUser` are derived from `byDigest`, so they are not
+   * hashed.
+   */
   readonly byNumber: SortedMap<number, string>;
   /** The numbers of each user's tokens. */
   readonly byUser: SortedMap<string, SortedMap<number, true>>;
@@ -39,7 +44,7 @@ export interface Rules {
   readonly users: Rows<User>;
   /** The permissions of each role, sorted by key. */
   readonly roles: Rows<readonly Permission[]>;
-  /** By serial number. */
+  /** The revoked certificates, by serial number. */
   readonly revoked: Rows<true>;
 }
 
@@ -51,13 +56,13 @@ export interface Access {
 
 const noRows = (): Rows<never> => ({ byName: null, hash: 0, bytes: 0 });
 
-/** Stands for the state until its first change. */
+/** The state of access control before its first change. */
 export const noAccess: Access = {
   rules: { isEnabled: false, version: 1, users: noRows(), roles: noRows(), revoked: noRows() },
   tokens: { lastNumber: 0, byDigest: noRows(), byNumber: null, byUser: null },
 };
 
-/** The sum of two numbers below it is exact. */
+/** The modulus of row hashes. The sum of two numbers below it is still an exact integer. */
 const hashes = 0x10_0000_0000_0000;
 
 export const rowOf = <Row>({ byName }: Rows<Row>, name: string): Row | undefined => valueAt(byName, name);
@@ -81,6 +86,6 @@ export const withRows = <Row>(rows: Rows<Row>, changes: Iterable<readonly [strin
 
 export const rulesBytes = ({ users, roles, revoked }: Rules): number => users.bytes + roles.bytes + revoked.bytes;
 
-/** Takes constant time. */
+/** The hash of the state of access control. Takes constant time. */
 export const accessHash = ({ rules: { isEnabled, version, users, roles, revoked }, tokens }: Access): number =>
   hashPlain53([isEnabled, version, users.hash, roles.hash, revoked.hash, tokens.byDigest.hash, tokens.lastNumber]);

@@ -34,7 +34,10 @@ export type AccessChange =
   | { readonly kind: "reinstate certificate"; readonly serial: string }
   /** Issues a token for the sender, who has shown its password. The store keeps only the token's digest. */
   | { readonly kind: "keep token"; readonly digest: string }
-  /** Its sender has shown only the token, perhaps to a replica that lags. So it is refused once the token has ended. */
+  /**
+   * Renews a token. The sender has shown only the token, perhaps to a replica that lags. So the renewal is refused if
+   * the token has ended by the time it is applied.
+   */
   | { readonly kind: "renew token"; readonly digest: string };
 
 export type AccessQuestion =
@@ -46,7 +49,7 @@ export type AccessQuestion =
   | { readonly kind: "revoked certificates" }
   /** For requests that don't reach the store: is the sender a user, an operator, or does it have the role root? */
   | { readonly kind: "may"; readonly act: "connect" | "operate" | "manage" }
-  /** Only a replica may ask this and the next one. */
+  /** Only a replica may ask for a `password` or a `token`. */
   | { readonly kind: "password"; readonly user: string }
   | { readonly kind: "token"; readonly digest: string };
 
@@ -89,7 +92,7 @@ export interface AccessRefused {
   readonly revision: number;
 }
 
-/** A user who has shown a password. `passwordId` tells that password from the user's later ones. */
+/** A user who has shown a password. `passwordId` distinguishes that password from any that the user sets later. */
 export interface Login {
   readonly user: string;
   readonly passwordId: string;
@@ -122,7 +125,7 @@ export const accessLimits = {
   nameLengthMax: 256,
   /** Users, roles and revoked certificates together. A snapshot carries them in one chunk. */
   rulesBytesMax: 4_194_304,
-  /** Beyond this and the next limit, a new token replaces the one that expires first. */
+  /** The limits on tokens. Beyond either of them, a new token replaces the token that expires first. */
   tokensMax: 10_000,
   tokensPerUserMax: 2_000,
   /** In service time. A token that is used in the second half of its life is renewed. */

@@ -28,7 +28,7 @@ const keepToken = ({ rules, tokens }: Access, digest: string, rights: Rights, no
   const { refusal, credentials } = rights;
   if (!rules.isEnabled) return "not enabled";
   if (refusal !== null) return refusal;
-  // A token for a certificate would outlive its revocation.
+  // Only a password earns a token. A token for a certificate would outlive the certificate's revocation.
   if (credentials.passwordId === "") return "permission denied";
   if ((rowOf(tokens.byDigest, digest) ?? credentials).user !== credentials.user) return "permission denied";
   return { rules, tokens: withToken(tokens, digest, credentials, nowMs) };

@@ -1,7 +1,7 @@
 /*
- * Which rights a request of either dialect needs. The store has not validated the request yet, so whatever is not
- * understood here is not permitted. Both branches of a transaction count: the refusal must not depend on keys that the
- * sender may not read.
+ * Decides which rights a native or etcd request needs. The store has not validated the request yet, so anything that is
+ * not understood here is denied. Both branches of a transaction are checked, because the refusal must not depend on
+ * keys that the sender may not read.
  */
 import type { AnyCommand, AnyQuery } from "../etcd/dialect.ts";
 import type { Bytes } from "../kv/bytes.ts";
@@ -17,14 +17,16 @@ const isObject = (value: unknown): value is Fields => typeof value === "object" 
 
 const covers = (spans: Spans, { key, end = "" }: Fields): boolean => {
   if (typeof key !== "string" || typeof end !== "string") return false;
-  // No key is empty, and the store says so.
+  // Let the empty key pass. No such key exists, and the store refuses it with the proper error.
   if (key === "" && end === "") return true;
   const around = spanAround(spans, key === "" ? "\0" : key);
   if (around === undefined) return false;
   return end === "" || around.end === null || (end !== "\0" && end <= around.end);
 };
 
-/** Whether spans contain a sorted set of keys. It skips from span to span, so a lease with many keys is cheap. */
+/**
+ * Whether the spans contain all keys of a sorted set. It skips from span to span, so a lease with many keys is cheap.
+ */
 const coversAll = (spans: Spans, firstFrom: (from: Bytes) => Bytes | undefined): boolean => {
   for (let key = firstFrom(""); key !== undefined; ) {
     const around = spanAround(spans, key);
@@ -41,7 +43,7 @@ const isSet = (flag: unknown): boolean => flag !== undefined && flag !== false;
 
 const reads: Rule = (request, { readable }) => covers(readable, request);
 
-/** Renewing or revoking a lease decides how long its keys live. */
+/** Renewing or revoking a lease decides how long its keys live, so it needs the right to write all of them. */
 const changesLease: Rule = ({ lease }, { writable }, leases) => coversLease(writable, leases, lease);
 
 const operates: Rule = (_request, { isOperator }) => isOperator;
@@ -58,7 +60,8 @@ const rules: Readonly<Record<KindOf<AnyCommand | AnyQuery>, Rule>> = {
     const { key, previous, ignoreValue, lease = 0 } = request;
     if (!covers(rights.writable, { key })) return false;
     if ((isSet(previous) || isSet(ignoreValue)) && !covers(rights.readable, { key })) return false;
-    // A foreign key on a lease would keep its holder from renewing it.
+    // Attaching a key to a lease needs the right to change that lease. Otherwise a user could add a key that the
+    // lease's holder may not write, and the holder could then not renew it.
     return lease === 0 || changesLease(request, rights, leases);
   },
   delete: (request, { readable, writable }) =>
@@ -79,11 +82,14 @@ const rules: Readonly<Record<KindOf<AnyCommand | AnyQuery>, Rule>> = {
 /** The kinds of requests, for tests that must cover each. */
 export const guardedKinds: readonly string[] = Object.keys(rules);
 
-/** Whether a user without the role root may make a request. Decoding has limited its depth. */
+/**
+ * Whether a user without the role root may make a request. The decoder has limited the nesting depth, so recursion is
+ * safe.
+ */
 export const permits = (request: unknown, rights: Rights, leases: Leases): boolean => {
   if (!isObject(request)) return false;
   const { kind = "range" } = request;
-  // A get is so cheap that looking up its rule would show in its cost.
+  // A fast path: a get is so cheap that looking up its rule by name would measurably slow it down.
   if (kind === "range") return rules.range(request, rights, leases);
   return typeof kind === "string" && Object.hasOwn(rules, kind) && rules[kind as "range"](request, rights, leases);
 };

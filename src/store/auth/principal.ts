@@ -3,29 +3,38 @@ import type { Login, PasswordHash } from "./access-types.ts";
 
 /** What a replica has verified about the sender of a request. Absent parts are empty. */
 export interface Credentials {
-  /** Whether the cluster has TLS, or whether this is a question of the replica itself. */
+  /** `tls` or `open`: a client of a cluster with or without TLS. `replica`: the replica itself is asking. */
   readonly origin: "tls" | "open" | "replica";
   /** The serial number of the certificate. */
   readonly serial: string;
-  /** Identifies the password that the sender has shown, or that it was wrong. */
+  /** Identifies the password that the sender has shown. For a wrong password, see `wrongLogin`. */
   readonly passwordId: string;
   readonly user: string;
 }
 
-/** No password has this id. The name is left out: it may be a password that was typed into the wrong field. */
+/**
+ * The login of a sender whose password was wrong. No password has this id. The user name is left out, since it may be a
+ * password that was typed into the wrong field.
+ */
 export const wrongLogin: Login = { user: "", passwordId: "!" };
 
-/** The start of the salt. A counter would repeat after a restore. */
+/** The id of a password is the start of its salt. A counter would not do, because it would repeat after a restore. */
 export const passwordIdOf = (hash: PasswordHash): string => hash.split("$")[1]!.slice(0, 11);
 
-/** One spelling for a serial number in hexadecimal digits. Unlike a fingerprint, the holder cannot alter it. */
+/**
+ * Normalizes a certificate's serial number, given in hexadecimal digits. Certificates are identified by that number
+ * because their holder can alter the fingerprint, but not the serial number.
+ */
 export const serialOf = (hex: string): string =>
   hex
     .replaceAll(":", "")
     .toUpperCase()
     .replace(/^(-?)0+(?=.)/, "$1");
 
-/** A short text, since every run of commands carries it in the log. Only the last part may contain a slash. */
+/**
+ * Encodes credentials as a principal. The text is short, since every run of commands carries it in the log. Only the
+ * last part may contain a slash.
+ */
 export const principalWith = ({ origin, serial, passwordId, user }: Credentials): Principal =>
   `${origin}/${serial}/${passwordId}/${user}`;
 

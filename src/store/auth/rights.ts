@@ -51,7 +51,8 @@ const computeRights = (rules: Rules, principal: Principal | undefined): Rights =
   return {
     credentials,
     refusal: flaw ?? (user === undefined ? "permission denied" : null),
-    // A session outlives the renewal of a certificate, but a revoked one must not reach it.
+    // Sessions belong to the user, so they outlive the renewal of a certificate. Invalid credentials, such as a revoked
+    // certificate, get a different owner, so they can't use those sessions.
     owner: flaw === null ? `user ${credentials.user}` : `unproven ${principal}`,
     roles,
     isRoot,

@@ -6,7 +6,7 @@ import { entriesOf } from "./sorted-map.ts";
 
 type RuleChange = Exclude<AccessChange, { readonly kind: "keep token" | "renew token" }>;
 
-/** The new rules, or the same object if nothing changes. */
+/** The result of a change: the new rules, the same object if nothing changes, or a refusal. */
 type Outcome = Rules | ManagementRefusal;
 
 const withUser = (rules: Rules, name: string, user: User | null): Rules => ({

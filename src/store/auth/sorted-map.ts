@@ -18,7 +18,10 @@ const weightOf = (map: SortedMap<Key, unknown>): number => sizeOf(map) + 1;
 const nodeOf = <K extends Key, V>([key, value]: Node<K, V>, left: SortedMap<K, V>, right: SortedMap<K, V>) =>
   [key, value, left, right, sizeOf(left) + sizeOf(right) + 1] as const;
 
-/** The entry of `top` above two subtrees, of which one has gained or lost an entry. Neither may weigh thrice the other. */
+/**
+ * Builds a node from the entry of `top` and two subtrees, of which one has just gained or lost an entry. Rotates if one
+ * subtree weighs more than three times the other.
+ */
 const balanced = <K extends Key, V>(top: Node<K, V>, left: SortedMap<K, V>, right: SortedMap<K, V>): Node<K, V> => {
   if (right !== null && weightOf(right) > 3 * weightOf(left)) {
     const [, , inner, outer] = right;

@@ -5,8 +5,8 @@ import { liesIn, type Span } from "../kv/span.ts";
 export type Spans = readonly Span[];
 
 /**
- * Where the last search ended. Requests in a row mostly stay in one span, so it is tried first (`npm run bench -- roles`).
- * It is only a position in the caller's own spans, so no result depends on it.
+ * The index at which the last search ended. Consecutive requests mostly fall into one span, so that span is tried first
+ * (`npm run bench -- roles`). The index is only a hint into the caller's own spans, so no result depends on it.
  */
 let lastAt = 0;
 

@@ -28,18 +28,24 @@ const guard = (state: KeyValueState, request: unknown, principal: Principal | un
   return isPermitted ? null : refused(state, "permission denied");
 };
 
-/** For a restore. The restored state may have tokens that have expired or were revoked since. */
+/** Ends all tokens after a restore. The restored state may have tokens that have since expired or were revoked. */
 export const endTokens = ({ coordination }: KeyValueState): void => {
   if (coordination?.access !== undefined) coordination.access = { ...coordination.access, tokens: noAccess.tokens };
 };
 
-/** Every replica supports hashes that record their cost by now, and so leases and watches too. */
+/**
+ * Enables password hashes that record their cost. Every release that supports them supports leases and watches too, so
+ * this enables those as well.
+ */
 export const acceptHashCosts = (state: KeyValueState): void => {
   enableCoordination(state);
   state.coordination!.hasHashCosts = true;
 };
 
-/** Users and roles for the store. A malformed request about them reaches the store, which refuses it like any other. */
+/**
+ * The store's access control, with users and roles. A malformed request about users or roles is passed on to the store,
+ * which refuses it like any other malformed request.
+ */
 export const storeAccess: AccessControl<KeyValueState, unknown, AccessAnswer, unknown, AccessResult> = {
   command(state, command, principal, turn) {
     const { coordination, revision } = state;

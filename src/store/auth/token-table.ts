@@ -3,7 +3,7 @@ import { rowOf, type Tokens, withRows } from "./access-state.ts";
 import { accessLimits, type Login } from "./access-types.ts";
 import { firstKey, type SortedMap, sizeOf, valueAt, withValue } from "./sorted-map.ts";
 
-/** A new token removes at most this many expired ones. The others are invalid all the same. */
+/** Adding a token removes at most this many expired tokens. Expired tokens that stay in the table are still invalid. */
 const expiredPerTokenMax = 4;
 
 const withOwn = ({ byUser }: Tokens, user: string, number: number, value: true | null): Tokens["byUser"] =>
@@ -20,7 +20,7 @@ const without = (tokens: Tokens, digest: string): Tokens => {
   };
 };
 
-/** The digest of the token that expires first among these numbers, of which there must be one. */
+/** The digest of the token that expires first among these numbers. There must be at least one number. */
 const oldestOf = ({ byNumber }: Tokens, numbers: SortedMap<number, unknown>): string =>
   valueAt(byNumber, firstKey(numbers)!)!;
 

@@ -2,7 +2,7 @@ import { hashWord } from "../../model/index.ts";
 
 /*
  * The index and the change log are byte arrays, because an object for each key would triple the memory, and the garbage
- * collector would visit every one. Bench rows: the memory and the start of `npm run bench -- service`.
+ * collector would visit every object. `npm run bench -- service` shows the effect on memory and on the time to start.
  */
 
 /** A value in the store's files. */
@@ -17,7 +17,7 @@ export interface StoredValue {
 export interface Links {
   /** The change that wrote this version. */
   readonly link: number;
-  /** The last change of the key that has a long skip link. */
+  /** The key's last change that is an anchor, and so has a long skip link. See `change-log.ts`. */
   readonly anchor: number;
 }
 
@@ -97,7 +97,9 @@ export const writeCell = (bytes: Uint8Array, at: number, cell: Cell): void => {
   writeWord(bytes, at + hashField, cell.hash);
 };
 
-/** The hash of a value, as all releases compute it. It has two lanes, so that one need not wait for the other. */
+/**
+ * The hash of a value, as all releases compute it. It has two independent lanes, which the CPU can compute in parallel.
+ */
 export const hashOfValue = (bytes: Uint8Array): number => {
   const { length } = bytes;
   let one = hashWord(0x5be0_cd19, length);

@@ -4,8 +4,8 @@ import type { Bytes } from "../kv/bytes.ts";
 import { cellBytes, readWord, writeWord } from "./cell.ts";
 
 /**
- * Sorted keys in one array: a slot for each key, then the keys, then free room. A slot has the key's cell, and the offset
- * at which the key ends among the keys.
+ * Sorted keys in one byte array: first a slot for each key, then the bytes of the keys, then free room. A slot has the
+ * key's cell, and the offset at which the key ends within the bytes of the keys.
  */
 export interface Leaf {
   readonly packed: Uint8Array;

@@ -1,9 +1,9 @@
 import { assert } from "../../model/index.ts";
 import type { Volume } from "../../replication/files/volume.ts";
 
-/** Sizes that change nothing that clients can observe. Simulations use small ones, to fill many files. */
+/** Sizes of files and batches. Clients can't observe them. Simulations use small sizes, to fill many files. */
 export interface Layout {
-  /** A file grows to a sixteenth of the data of its kind, within these bounds. */
+  /** A file grows to a sixteenth of the size of all files of its kind (values or change log), within these bounds. */
   readonly fileBytesMin: number;
   readonly fileBytesMax: number;
   /** Appended bytes are passed to the volume in pieces of this size. */
@@ -28,8 +28,8 @@ export interface Disk extends Layout {
 }
 
 /**
- * How long the current file may grow if all files have `bytes`. After many files they grow anyway, so that a small
- * store with many writes doesn't use up the numbers.
+ * The length to which the current file may grow, if all files together have `bytes`. The length also grows with the
+ * file's number, so that a small store with many writes doesn't run out of file numbers.
  */
 export const fileBytesFor = ({ file }: Stream, { fileBytesMin, fileBytesMax }: Layout, bytes: number): number =>
   Math.min(fileBytesMax, Math.max(fileBytesMin, bytes / 16, 4_096 * Math.floor(file / 1_024)));
@@ -91,7 +91,9 @@ export const endFile = (stream: Stream, disk: Disk): void => {
   stream.flushed = 0;
 };
 
-/** Appends bytes that the caller writes into `tail`, at the returned offset. */
+/**
+ * Reserves `length` bytes at the end of the stream. Returns the offset in `tail` at which the caller must write them.
+ */
 export const reserve = (stream: Stream, disk: Disk, length: number): number => {
   if (stream.used + length > stream.tail.length) {
     if (stream.used + length > disk.tailBytesMax) flush(stream, disk);
@@ -120,8 +122,8 @@ export const offsetInTail = ({ file, flushed }: Stream, location: number): numbe
   fileOf(location) === file ? offsetOf(location) - flushed : -1;
 
 /**
- * Reads from this or an earlier file of the stream. The result may share memory with `tail`. It ends early where the
- * tail begins, which is never within one append.
+ * Reads from the stream's current file or an earlier one. The result may share memory with `tail`. A read that starts
+ * before the tail stops where the tail begins. That boundary never lies within the bytes of one append.
  */
 export const readStream = (stream: Stream, { volume }: Disk, location: number, length: number): Uint8Array => {
   const at = offsetInTail(stream, location);

@@ -2,25 +2,25 @@ import { hashText, hashWord } from "../../model/index.ts";
 import type { Bytes } from "../kv/bytes.ts";
 import type { Cell } from "./cell.ts";
 
-/** Sums over entries: the order in which they came does not matter. */
+/** Sums over a set of entries. They don't depend on the order in which the entries were added. */
 export interface Sums {
-  /** Of keys and values, with `keyBytes` for each key. */
+  /** The bytes of keys and values, plus `keyBytes` for each key. */
   bytes: number;
-  /** Of two hashes of each entry. */
+  /** The sums of two different hashes of each entry. */
   hashHigh: number;
   hashLow: number;
 }
 
-/** What a key takes beside its own bytes and those of its value, about. */
+/** The approximate overhead of a key, beyond the bytes of the key and its value. */
 export const keyBytes = 128;
 
-/** Over no entries. */
+/** The sums of an empty set. */
 export const noSums = (): Sums => ({ bytes: 0, hashHigh: 0, hashLow: 0 });
 
-/** What a number has beyond 32 bits. */
+/** The bits of a number above its lowest 32. */
 export const highWord = (number: number): number => ((number | 0) === number ? 0 : Math.floor(number / 0x1_0000_0000));
 
-/** The hash of a key, which goes into that of its entry. */
+/** The hash of a key, which is an input to the hash of its entry. */
 export const keyHash = (key: Bytes): number => hashText(0x1f83_d9ab, key);
 
 /** Adds the entry of a key to sums, or takes it out again. `ofKey` is the hash of the key, `keyLength` its bytes. */

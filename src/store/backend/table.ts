@@ -15,7 +15,7 @@ export const sortable = (number: number): Bytes => number.toString(16).padStart(
 /** The number with which a key begins. */
 export const numberIn = (key: Bytes): number => Number.parseInt(key.slice(0, digits), 16);
 
-/** The number takes the place of the revision, and an optional second one that of the version. */
+/** Sets the row of a key. The cell stores `number` as its `modRevision`, and the optional `second` as its `version`. */
 export const withRow = (table: TreeNode, key: Bytes, number: number, edition: number, second = 0): TreeNode =>
   treeWrite(table, key, () => cellOf(emptyValue, 0, number, second, noLinks), edition);
 

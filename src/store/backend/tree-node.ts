@@ -23,9 +23,9 @@ export interface TreeNode extends Readonly<Sums>, Readonly<Bounds> {
   readonly packed: Uint8Array;
   /** Null in a leaf. */
   readonly children: readonly TreeNode[] | null;
-  /** How many keys are below. */
+  /** The number of keys in this subtree. */
   readonly size: number;
-  /** The edition that may change it. 0 for none. */
+  /** The edition that may change this node in place. 0 if none may. */
   readonly edition: number;
 }
 
@@ -109,7 +109,7 @@ export const innerOf = (keys: string[], children: TreeNode[], edition: number): 
   return own;
 };
 
-/** The node itself if this edition made it, or else a copy that it may change. */
+/** Returns a node that this edition may change: the node itself if this edition made it, and otherwise a copy. */
 export const ownedBy = (node: TreeNode, edition: number): OwnNode => {
   if (node.edition === edition) return node as OwnNode;
   const own = addTotals(blank(edition), node);

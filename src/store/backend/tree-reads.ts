@@ -16,7 +16,10 @@ export const treeFind = (root: TreeNode, key: Bytes): Cell | null => {
 export interface Filter {
   readonly createdBy: number;
   readonly modifiedAfter: number;
-  /** Counts the cells of the leaves that the bounds could not decide. That number differs between replicas. */
+  /**
+   * Counts the cells in leaves that had to be scanned because their bounds were inconclusive. The count differs between
+   * replicas.
+   */
   readonly scanned?: { spent: number };
 }
 
@@ -47,7 +50,7 @@ const lastIn = (node: TreeNode, { end }: Span): number => {
 
 export const everyKey: Span = { from: "", end: null };
 
-/** Visits the keys of a span. Returns false if the visitor ended that. */
+/** Visits the keys of a span. Returns false if the visitor stopped early. */
 export const treeVisit = (
   node: TreeNode,
   span: Span,

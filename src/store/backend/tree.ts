@@ -1,4 +1,4 @@
-// The writes of a tree. Each takes the edition that may be changed in place, and returns the new root.
+// Functions that write to a tree. Each takes the edition whose nodes it may change in place, and returns the new root.
 import { assert } from "../../model/index.ts";
 import { readLatin1 } from "../../model/plain/latin1.ts";
 import { arrayOf, type Bytes } from "../kv/bytes.ts";
@@ -25,7 +25,9 @@ import { treeCount } from "./tree-reads.ts";
 const widthMax = 64;
 /** Below this, a node is joined with a neighbor if both fit into one. */
 const widthMin = 16;
-/** The most bytes of a leaf with several keys. The first write after a view copies them. */
+/**
+ * The most bytes in a leaf with several keys. The limit is low because the first write after a view copies the leaf.
+ */
 const leafBytesMax = 16_384;
 
 /** The right part of a node that has become too large. */
@@ -41,7 +43,10 @@ const separatorOf = (low: Bytes, high: Bytes): Bytes => {
   return readLatin1(arrayOf(high.slice(0, common + 1)), 0, common + 1);
 };
 
-/** Where a full node is cut after a write at `at`. Keys that arrive in ascending order leave full nodes behind. */
+/**
+ * Where a full node is split after a write at position `at`. A write at the end splits at the end, so keys that arrive
+ * in ascending order leave full nodes behind.
+ */
 const cutAt = (width: number, at: number): number => (at === width - 1 ? at : width >>> 1);
 
 /** Replaces the contents of a node, which its parent keeps referring to. */
@@ -115,7 +120,7 @@ const writeIn = (own: OwnNode, write: Write): Split | null => {
   return isLeaf ? splitLeaf(own, at) : split && addChild(own, at, split);
 };
 
-/** Sets the cell of a key to what `next` makes of its present one. */
+/** Sets the cell of a key to the result of `next`, which receives the key's current cell. */
 export const treeWrite = (root: TreeNode, key: Bytes, next: Write["next"], edition: number): TreeNode => {
   const own = ownedBy(root, edition);
   return withSplit(own, writeIn(own, { bytes: 0, hashHigh: 0, hashLow: 0, key, next, cell: null, isNew: false }));
@@ -123,7 +128,7 @@ export const treeWrite = (root: TreeNode, key: Bytes, next: Write["next"], editi
 
 const widthOf = ({ children, size }: TreeNode): number => children?.length ?? size;
 
-/** Joins the child at `at` with the one before it, if one of them is thin and both fit into one node. */
+/** Joins the child at `at` with the child before it, if one of them is below `widthMin` and both fit into one node. */
 const joinChildren = ({ keys, children, edition }: OwnNode, at: number): void => {
   const [left, right] = [children![at - 1], children![at]];
   if (left === undefined || right === undefined) return;
@@ -148,7 +153,7 @@ const cutFromLeaf = (own: OwnNode, { from, end }: Span): void => {
   own.size -= behind - first;
 };
 
-/** Children that lie within the span are dropped without being visited. */
+/** Removes a span from a node. Children that lie entirely within the span are dropped without being visited. */
 const cutOut = (own: OwnNode, span: Span): void => {
   const { keys, children } = own;
   if (children === null) return cutFromLeaf(own, span);

@@ -16,12 +16,12 @@ import {
   viewOfStream,
 } from "./stream.ts";
 
-/** What a file of values is needed for. */
+/** How much of a value file is still in use, and until when. */
 export interface Usage {
   bytes: number;
   /** The bytes of current values. */
   liveBytes: number;
-  /** The store before this revision needs a value in this file that has since been replaced. */
+  /** Reads at revisions before this one may need a value in this file that has since been replaced. */
   neededBefore: number;
   /** The revision of the last append. */
   writtenAt: number;
@@ -31,7 +31,7 @@ export interface Usage {
 export interface ValueFiles {
   readonly stream: Stream;
   readonly usage: Map<number, Usage>;
-  /** Of all files. */
+  /** The total size of all value files. */
   bytes: number;
   /** Only in a draft: the values that it has put, which must not reach a file. Their locations count from 1. */
   readonly drafted?: Uint8Array[];
@@ -69,12 +69,12 @@ export const storeValue = (
   return { location, length: bytes.length, hash: hashOfValue(bytes) };
 };
 
-/** The value has become the current one of its key. */
+/** Counts a value as live, because it has become the current value of its key. */
 export const retainValue = ({ usage, drafted }: ValueFiles, { location, length }: StoredValue): void => {
   if (length > 0 && drafted === undefined) usage.get(fileOf(location))!.liveBytes += length;
 };
 
-/** The value is no longer current. Revisions before `neededBefore` still have it. */
+/** Stops counting a value as live. Reads at revisions before `neededBefore` still need it. */
 export const releaseValue = (
   { usage, drafted }: ValueFiles,
   { location, length }: StoredValue,
@@ -86,7 +86,7 @@ export const releaseValue = (
   own.neededBefore = Math.max(own.neededBefore, neededBefore);
 };
 
-/** What reading a value takes. */
+/** What is needed to read a value. */
 export interface ValueSource {
   readonly values: ValueFiles;
   readonly disk: Disk;

@@ -9,7 +9,7 @@ import {
   newCall,
 } from "./coordinator-state.ts";
 
-/** The fraction of a lease that a client relies on, since the leader's clock may run 1% faster. */
+/** The fraction of a lease's time to live that a client relies on, since the leader's clock may run 1% faster. */
 const trustedShare = 0.99;
 /** How many times the client renews a lease during its time to live. */
 const renewalsPerTtl = 4;

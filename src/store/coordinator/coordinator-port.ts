@@ -51,7 +51,7 @@ export interface Coordinator extends Port {
     readonly changed: (id: number, events: readonly StoreEvent[], until: number) => void;
     /** These watches have had all their events up to the revision `until`. */
     readonly progressed: (ids: readonly number[], until: number) => void;
-    /** A watch has reached a replica that is in touch with the leader, or has lost it. It starts disconnected. */
+    /** Whether a watch is connected to a replica that is in touch with the leader. A watch starts out disconnected. */
     readonly connected: (id: number, isConnected: boolean) => void;
     /** The lease lasts at least until this reading of the monotonic clock. */
     readonly renewed: (id: number, lease: number, untilMs: number) => void;

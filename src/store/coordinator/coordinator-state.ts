@@ -57,7 +57,7 @@ export interface Watcher {
   readonly request: ChangesRequest;
   /** All events up to this revision were delivered. */
   after: number;
-  /** The events of the next revision that have arrived, if it is split. */
+  /** If the next revision is split over several results, its events so far. */
   partial: StoreEvent[];
   isPaused: boolean;
   isConnected: boolean;
@@ -70,7 +70,7 @@ export type Purpose = "user" | "watch" | "renew" | "revoke" | "enqueue" | "read 
 export interface PendingCall {
   readonly id: number;
   readonly purpose: Purpose;
-  /** A replica has pushed a result for it. */
+  /** A replica has pushed at least one result for this call. */
   isPushed?: true;
 }
 

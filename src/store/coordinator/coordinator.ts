@@ -65,7 +65,7 @@ const onResult = (
   const { id, purpose, isPushed = false } = pending;
   if (outcome.kind === "failed") {
     if (purpose === "watch" && outcome.why !== "cancelled") setConnected(s, io, id, false);
-    // A call that has worked can't be part of a busy loop, so it needs no back-off.
+    // A call that has delivered results can't be failing in a busy loop, so its retry needs no back-off.
     if (isPushed) retry(s, io, id);
     else io.timers.retry.set(retryMs, id);
   } else if (purpose === "watch") onChanges(s, io, rules, id, outcome.result);
@@ -73,7 +73,7 @@ const onResult = (
   else onQueue(s, io, id, outcome.result);
 };
 
-/** A result of a watch or waiter, whose call goes on. */
+/** Handles a pushed result for a watch or a waiter. The call stays open. */
 const onPushed = (
   s: CoordinatorState,
   io: CoordinatorIO,

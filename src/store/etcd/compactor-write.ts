@@ -1,5 +1,5 @@
-// kube-apiserver compacts only after this transaction has succeeded: `Compact` in k8s.io/apiserver 0.34,
-// pkg/storage/etcd3/compact.go. A store that refuses it for lack of space stays full.
+// kube-apiserver begins each compaction with a small transaction, and compacts only if that succeeds: see `Compact` in
+// k8s.io/apiserver 0.34, pkg/storage/etcd3/compact.go. If a full store refused this write, it would stay full.
 
 import { closeSegment } from "../history/history.ts";
 import { isEtcdOperation } from "../kv/command-shape.ts";
@@ -9,12 +9,14 @@ import { reservedHistoryBytesMax } from "../leases/queue-rules.ts";
 import { isEtcd } from "./dialect.ts";
 import type { EtcdOperation } from "./etcd-types.ts";
 
-/** Its value is a revision in decimal digits. */
+/** The value that the compactor writes is a revision in decimal digits. */
 const valueBytesMax = 20;
 
 const namesOnlyKey = ({ key, end }: Keys): boolean => key === "compact_rev_key" && !end;
 
-/** Whether a command is the small write with which Kubernetes begins a compaction. It may be anything that a client has sent. */
+/**
+ * Whether a command is the small write with which Kubernetes begins a compaction. The command has not been validated.
+ */
 export const isCompactorWrite = (command: unknown): boolean => {
   const operation = command as EtcdOperation;
   if (!isEtcd(command) || operation.kind !== "transaction" || !isEtcdOperation(command)) return false;
@@ -32,17 +34,25 @@ export const isCompactorWrite = (command: unknown): boolean => {
   );
 };
 
-/** Its share of the history lies above that of the queues, so they can't use it up. */
+/**
+ * How far the history may exceed the quota for the compactor's writes. That is more than the keys of lock queues may
+ * exceed it, so they can't use up this allowance.
+ */
 const excessBytesMax = 2 * reservedHistoryBytesMax;
-/** So that repeated writes don't get a segment each. */
+/**
+ * The compactor's write closes a segment only from this weight on, so that repeated writes don't get a segment each.
+ */
 const segmentWeightMin = 16_384;
 
-/** Makes room for that write in a full store. Returns false if its reserve is used up. */
+/**
+ * Whether a full store accepts the compactor's write: it does until the history exceeds the quota by `excessBytesMax`.
+ */
 export const admitCompactor = (state: KeyValueState, quotaBytes: number): boolean => {
   if (!chargesHistory(state)) return true;
   const history = state.history!;
   if (history.weight > quotaBytes + excessBytesMax) return false;
-  // A compaction frees whole segments, and names a revision before this write. So the write must not hold one open.
+  // A compaction frees only whole segments, and its revision is before this write. So put the write into a new segment,
+  // or it would keep the current one from being freed.
   if (history.open.weight >= segmentWeightMin) closeSegment(history);
   return true;
 };

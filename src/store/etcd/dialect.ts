@@ -1,4 +1,4 @@
-// The store's code handles native requests and etcd's variants together. These are the types of both.
+// The store's code handles native requests and their etcd variants (the *dialect*) together. These types cover both.
 import type { KeyValueState } from "../kv/key-value-state.ts";
 import type { StoreCommand, StoreQuery, StoreResult } from "../leases/coordination-types.ts";
 import type { EtcdCommand, EtcdQuery, EtcdResult } from "./etcd-types.ts";
@@ -15,7 +15,7 @@ export type AnyResult =
   | EtcdResult
   | WithoutRevision<EtcdResult & { readonly kind: "changes" | "lease" | "leases" }>;
 
-/** Whether a request asks for etcd's behaviour. It may be anything that a client has sent. */
+/** Whether a request asks for etcd's behaviour. The request has not been validated. */
 export const isEtcd = (request: unknown): request is { readonly dialect: "etcd" } =>
   (request as { readonly dialect?: unknown } | null | undefined)?.dialect === "etcd";
 

@@ -21,12 +21,15 @@ export interface EtcdPut {
   readonly value: Bytes | Uint8Array;
   readonly previous?: boolean;
   readonly lease?: LeaseId;
-  /** This and `ignoreLease` keep what the key has. The key must exist. */
+  /** Keeps the key's current value, as `ignoreLease` keeps its current lease. The key must exist. */
   readonly ignoreValue?: boolean;
   readonly ignoreLease?: boolean;
 }
 
-/** Its numbers may be negative, as in etcd. With `keysOnly`, entries have no lease unless they are sorted by value. */
+/**
+ * A range request whose numbers may be negative, as in etcd. With `keysOnly`, entries have no lease unless they are
+ * sorted by value.
+ */
 export interface EtcdRange extends RangeRequest {
   /** The request named a field to sort by, but no order. etcd then sorts only the first `limit + 1` keys, unless it filters. */
   readonly isOrderImplied?: boolean;
@@ -119,7 +122,10 @@ export interface EtcdEvent {
   readonly previous?: EtcdKeyValue | null;
 }
 
-/** Each has the store's `revision`. A long range comes in parts, as without the dialect. */
+/**
+ * The result of a query in the dialect. Each has the store's `revision`. A long range comes in parts, as for native
+ * queries.
+ */
 export type EtcdResult = { readonly revision: number } & (
   | { readonly kind: "done"; readonly response: EtcdResponse }
   | {

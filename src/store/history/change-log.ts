@@ -1,7 +1,7 @@
 /*
  * The change log is an undo log: each record has a key and the version that the change replaced. That version links to
  * the record that wrote it, so the records of a key form a chain into the past. Values are in other files, so a watch
- * reads only those that it returns.
+ * reads only the values that it returns.
  */
 
 import { assert } from "../../model/index.ts";
@@ -73,7 +73,9 @@ export const headerAt = ({ log }: History, disk: Disk, location: number): Header
   at: 0,
 });
 
-/** An earlier record of the same key, or 0 if that is no longer kept. */
+/**
+ * The skip link of a record: the location of an earlier record of the same key, or 0 if that record is no longer kept.
+ */
 export const skipOf = (history: History, { bytes, at }: Header): number =>
   keptOrNone(history, readInteger(bytes, at + skipField));
 
@@ -94,7 +96,7 @@ const skipFor = (history: History, disk: Disk, version: number, anchor: number):
   return skip;
 };
 
-/** A segment remembers this much of its lowest and highest key. */
+/** A segment records at most this many bytes of its lowest and of its highest key. */
 const boundLengthMax = 64;
 
 const boundOf = (key: Bytes): Bytes => (key.length > boundLengthMax ? key.slice(0, boundLengthMax) : key);
@@ -147,10 +149,10 @@ export const logChange = (history: History, disk: Disk, key: Bytes, change: Chan
   return { link, anchor: (replaced.version + 1) % anchorEvery === 0 ? link : replaced.anchor };
 };
 
-/** Reading this much of a key takes as long as looking at a change. */
+/** Reading this many bytes of a key takes as long as scanning one change. */
 export const keyBytesPerScan = 512;
 
-/** What looking at a change costs, where one with a short key costs 1. */
+/** The cost of scanning a change of this key. A change with a short key costs 1. */
 export const scanCostOf = (key: Bytes): number => 1 + Math.floor(key.length / keyBytesPerScan);
 
 /** Receives changes until it returns false. */
@@ -159,7 +161,7 @@ export type ChangeVisitor = (key: Bytes, header: Header) => boolean;
 /** The log is read in pieces of this size. */
 const windowBytes = 16_384;
 
-/** Visits the changes of a segment from a location on. Returns false if the visitor ended that. */
+/** Visits the changes of a segment from a location on. Returns false if the visitor stopped early. */
 export const visitSegment = (
   { log }: History,
   disk: Disk,
@@ -182,7 +184,10 @@ export const visitSegment = (
   return true;
 };
 
-/** The first change of a segment at or after this place of a revision. Most readers are close to the end. */
+/**
+ * The location of a segment's first change at or after this place of a revision. It searches backwards, since most
+ * readers are close to the end.
+ */
 const seek = (history: History, disk: Disk, segment: Readonly<Segment>, revision: number, place: number): number => {
   if (segment.first > revision || (segment.first === revision && place === 0)) return segment.start;
   let location = segment.end;

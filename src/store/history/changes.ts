@@ -27,7 +27,10 @@ import { tombstoneFor, type Version, versionAt } from "./versions.ts";
 /** A result ends at the first opportunity after reaching one of these limits. */
 const resultBytesMax = 1_048_576;
 const scannedMax = 16_384;
-/** The most that a result may hold for a reader that doesn't accept split revisions. Release 0.2.0 kept no more. */
+/**
+ * The limits of a result for a client that doesn't accept split revisions. Release 0.2.0 kept no more history than
+ * this.
+ */
 const wholeEventsMax = 110_000;
 const wholeBytesMax = 41_943_040;
 const wholeScannedMax = wholeEventsMax + wholeBytesMax / keyBytesPerScan;
@@ -43,7 +46,7 @@ const writtenAt = (state: KeyValueState, disk: Disk, key: Bytes, revision: numbe
   return versionAt(history, disk, link, revision);
 };
 
-/** A request for changes, with or without the dialect. */
+/** A request for changes, native or in etcd's dialect. */
 export type AnyChangesRequest = ChangesRequest | Extract<EtcdQuery, { readonly kind: "changes" }>;
 
 /** The version that a key had before a revision that changed it. */
@@ -68,7 +71,8 @@ const eventOf = (
   const shown = ({ cell, lease }: Version) =>
     keyValueOf({ values: state.values, disk }, key, cell, shownLease(lease, isEtcd(request)), "array");
   const entry = isDeletion ? null : shown(writtenAt(state, disk, key, revision));
-  // A compaction frees what its own revision replaced.
+  // A compaction at this revision has freed the versions that the revision replaced, so there is no previous entry to
+  // show.
   if (request.previous !== true || revision <= oldestNeeded(state)) return { revision, key, entry };
   // etcd never shows a version that was written and deleted by the same revision.
   const previous =

@@ -8,7 +8,7 @@ import type { KeyValueState } from "../kv/key-value-state.ts";
 import { pastWork, visitWork } from "../kv/range.ts";
 import { versionAt } from "./versions.ts";
 
-/** The hash of the keys before `from`. That is null once the hash is complete. */
+/** A hash in progress: it covers the keys before `from`. `from` is null once the hash is complete. */
 export interface HashCursor {
   readonly hash: number;
   readonly from: Bytes | null;

@@ -5,14 +5,17 @@ import { emptyTree, type TreeNode } from "../backend/tree-node.ts";
 import type { Bytes } from "../kv/bytes.ts";
 import type { CoordinationLimits } from "../leases/coordination-types.ts";
 
-/** What replicas agree on about consecutive changes. A segment is the unit of automatic compaction. */
+/**
+ * The counts of a segment, on which all replicas agree. A segment is a run of consecutive changes, and the unit of
+ * automatic compaction.
+ */
 export interface SegmentCounts {
   changes: number;
-  /** Of the changed keys and the values that were replaced. */
+  /** The bytes of the changed keys and of the values that were replaced. */
   bytes: number;
-  /** What it counts against a limit: about `bytes` plus an overhead for each change. */
+  /** What the segment counts against a byte limit: about `bytes`, plus an overhead for each change. */
   weight: number;
-  /** About the memory of its tombstones. */
+  /** The approximate memory of the segment's tombstones. */
   memory: number;
   /** The service times of its first and last change. 0 without a policy. */
   firstMs: number;
@@ -28,17 +31,17 @@ export interface Segment extends SegmentCounts {
   /** The revision of its last change, and the place of that change within the revision. */
   last: number;
   lastPlace: number;
-  /** The beginnings of its lowest and highest key. */
+  /** Prefixes of the segment's lowest and highest key. */
   lowest: Bytes;
   highest: Bytes;
 }
 
-/** How much history is kept. A bound of 0 is none. Without bounds, the history counts against the quota. */
+/** How much history is kept. A bound of 0 means no bound. Without any bound, the history counts against the quota. */
 export interface Policy {
   readonly ms: number;
   readonly revisions: number;
   readonly bytes: number;
-  /** Whether `changesMax` and `bytesMax` are kept whatever the bounds say. */
+  /** Whether at least `changesMax` changes or `bytesMax` bytes of history are kept, even beyond the bounds. */
   readonly keepsMinimum: boolean;
   /** The store refuses new keys while its index takes more memory. */
   readonly indexBytesMax?: number;
@@ -48,7 +51,7 @@ export interface Policy {
 export interface History {
   /** All changes of this revision and of later ones are known. */
   oldest: number;
-  /** Replaced and never changed, so that views can share them. */
+  /** The closed segments. The array is replaced instead of changed, so that views can share it. */
   closed: readonly Readonly<Segment>[];
   open: Segment;
   /** Sums over all segments. */
@@ -56,11 +59,14 @@ export interface History {
   bytes: number;
   weight: number;
   memory: number;
-  /** That of the revision that is being written. */
+  /** The weight so far of the revision that is being written. */
   revisionWeight: number;
   readonly changesMax: number;
   readonly bytesMax: number;
-  /** Null while replicas of older releases may apply the log. The history is then trimmed exactly as theirs is. */
+  /**
+   * Null while replicas of older releases may apply the log. The history is then trimmed exactly as those releases trim
+   * it.
+   */
   policy: Policy | null;
   readonly log: Stream;
   /** The files of the change log, oldest first. */
@@ -135,10 +141,10 @@ export const addCounts = (
 /** Release 0.2.0 has these bounds for a segment. */
 const releasedBytesMax = 65_536;
 const segmentsMin = 100;
-/** A segment is read in one step for a snapshot. */
+/** The limits of a segment under a policy. They are low because a snapshot reads a segment in one step. */
 const segmentBytesMax = 1_048_576;
 const segmentChangesMax = 1_000;
-/** A bound of a policy is divided into at least this number of segments. */
+/** Each bound of a policy spans at least this many segments, so that history expires in small steps. */
 const segmentsPerBound = 16;
 
 const isFull = ({ open, policy, changesMax }: History, bytes: number, timeMs: number): boolean => {
@@ -152,13 +158,16 @@ const isFull = ({ open, policy, changesMax }: History, bytes: number, timeMs: nu
   );
 };
 
-/** One revision counts as at most this share of the bytes. So no single write can push out what a watch still needs. */
+/**
+ * One revision counts for at most this share of the policy's byte bound. So a single write can't push out history that
+ * a watch still needs.
+ */
 const revisionShareMax = 1 / 4;
 
 const shareOf = (amount: number, bound: number | undefined, ofRevision: number): number =>
   bound ? Math.min(amount, Math.ceil(bound * revisionShareMax) - ofRevision) : amount;
 
-/** The end of a tombstone's row, behind the key. */
+/** The length of the suffix that follows the key in a tombstone's row. */
 export const tombstoneSuffixBytes: number = 2 + integerBytes;
 
 export const tombstoneBytes = (key: Bytes): number => 90 + key.length;
@@ -186,7 +195,10 @@ export const countChange = (history: History, bytes: number, memory: number, tim
   history.memory += memory;
 };
 
-/** Whether deleting `count` keys, with `bytes` of keys and values, clears the history as in 0.2.0. */
+/**
+ * Whether deleting `count` keys, with `bytes` of keys and values, clears the whole history. Without a policy, a
+ * deletion that exceeds the history's limits does that, as in release 0.2.0.
+ */
 export const overflows = (history: History | null, count: number, bytes: number): boolean =>
   history?.policy === null && (count > history.changesMax || bytes > history.bytesMax);
 
@@ -195,7 +207,10 @@ export const clearHistory = (history: History, oldest: number): void => {
   Object.assign(history, { oldest, closed: [], open: emptySegment(), changes: 0, bytes: 0, weight: 0, memory: 0 });
 };
 
-/** The index of the first segment with a change at or after this place of a revision. The open one if there is none. */
+/**
+ * The index of the first segment with a change at or after this place of a revision. If there is none, the index of the
+ * open segment.
+ */
 export const segmentFor = ({ closed }: History, revision: number, place: number): number => {
   let [low, high] = [0, closed.length];
   while (low < high) {
@@ -207,13 +222,19 @@ export const segmentFor = ({ closed }: History, revision: number, place: number)
   return low;
 };
 
-/** At least the number of changes after a revision. Replicas agree on it, if they agree on these changes. */
+/**
+ * An upper bound on the number of changes after a revision. Replicas that agree on those changes compute the same
+ * bound.
+ */
 export const changesSince = (history: History, after: number): number => {
   const later = history.closed.slice(segmentFor(history, after + 1, 0));
   return later.reduce((sum, { changes }) => sum + changes, history.open.last > after ? history.open.changes : 0);
 };
 
-/** The revision from which on the changes take up a quarter of the least that is kept; the oldest one if they take less. */
+/**
+ * The revision at which the recent history begins. Recent means the newest quarter of the amount of history that is
+ * certain to be kept. If the history is shorter than that, returns its oldest revision.
+ */
 export const recentRevision = (history: History): number => {
   const { oldest, changesMax, bytesMax, policy, open } = history;
   let [changes, bytes, weight] = [0, 0, 0];

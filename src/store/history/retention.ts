@@ -15,7 +15,9 @@ export const policyOf = (retention: Retention | undefined, hasFiles: boolean): P
 export const isUnbounded = ({ policy }: History): boolean =>
   policy !== null && policy.ms + policy.revisions + policy.bytes === 0;
 
-/** The changes up to this revision no longer count against the limit on this sum. */
+/**
+ * Sets `sum` to 0 in the segments that end by this revision, so that they stop counting against the limit on that sum.
+ */
 export const dischargeUpTo = (history: History, revision: number, sum: "weight" | "memory"): void => {
   const discharged = (segment: Readonly<Segment>): Segment => {
     if (segment.last > revision || segment[sum] === 0) return segment;
@@ -43,7 +45,7 @@ export const compactHistory = (history: History, revision: number): void => {
   dropWhile(history, ({ last }) => last < revision);
 };
 
-/** What automatic compaction knows of the store. */
+/** The facts about the store that automatic compaction depends on. */
 interface Present {
   readonly revision: number;
   readonly timeMs: number;
@@ -51,8 +53,9 @@ interface Present {
 }
 
 /**
- * Index and tombstones together may take this many times the memory of a full index. A tombstone is up to a sixth larger
- * than its key's row, so even the deletion of all keys fits. It is dropped only as new keys need the room.
+ * The index and the tombstones together may take this many times `indexBytesMax`. A tombstone is up to a sixth larger
+ * than its key's row in the index, so the history of a deletion of all keys still fits. That history is dropped only as
+ * new keys need the memory.
  */
 const memoryShareMax = 5 / 4;
 

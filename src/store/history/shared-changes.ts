@@ -1,11 +1,11 @@
-// For the rows "watch fan-out" of `npm run bench -- etcd-api`.
+// A cache for many watches of the same keys. The rows "watch fan-out" of `npm run bench -- etcd-api` show its effect.
 import { type Meter, newMeter } from "../../replication/apply/work.ts";
 import type { Disk } from "../backend/stream.ts";
 import { type AnyResult, isEtcd } from "../etcd/dialect.ts";
 import { type KeyValueState, oldestNeeded } from "../kv/key-value-state.ts";
 import { type AnyChangesRequest, changesAfter } from "./changes.ts";
 
-/** Each result has about a mebibyte at most. */
+/** The number of cached results. Each has about a mebibyte at most. */
 const resultsMax = 8;
 
 interface Shared {
@@ -24,8 +24,8 @@ const isSame = (one: AnyChangesRequest, other: AnyChangesRequest): boolean =>
   isEtcd(one) === isEtcd(other);
 
 /**
- * `changesAfter` for many watches of the same keys: they get the same result, which is read once. Each is charged the
- * same work, so nothing but the speed depends on what is remembered here.
+ * Wraps `changesAfter` so that equal requests share one result, which is read once. Each request is still charged the
+ * full work, so the cache affects only the speed.
  */
 export const sharedChanges = (
   disk: Disk,
@@ -34,7 +34,7 @@ export const sharedChanges = (
   let source = { history: null as unknown, revision: 0, oldest: 0, needed: 0 };
   let results: Shared[] = [];
   return (state, request, meter) => {
-    // Without `skip`, a result may have a whole revision of any size.
+    // Don't cache a request without `skip`: its result may contain a whole revision of any size.
     if (request.skip === undefined) return changesAfter(state, disk, request, eventsMax, meter);
     const { history, revision } = state;
     const [{ oldest }, needed] = [history!, oldestNeeded(state)];

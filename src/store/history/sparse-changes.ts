@@ -1,6 +1,6 @@
 /*
- * Finds the changes of a span through the index instead of scanning the change log. Without this, each of many watches
- * that resume or fall behind would read the changes of all keys, and would get slower the further it is behind.
+ * Finds the changes of a span through the index instead of scanning the change log. Otherwise every watch that resumes
+ * or falls behind would read the changes of all keys, and would get slower the further it is behind.
  */
 import { assert } from "../../model/index.ts";
 import type { Cell } from "../backend/cell.ts";
@@ -12,10 +12,15 @@ import type { Span } from "../kv/span.ts";
 import { changeOf, type Header, headerAt, placeOf, revisionOf } from "./change-log.ts";
 import { visitTombstones } from "./versions.ts";
 
-/** Each change is a separate read. With more of them, a scan is cheaper. */
+/**
+ * The most changes that are found through the index. Each takes a separate read, so for more of them a scan is cheaper.
+ */
 const sparseMax = 64;
 
-/** The changes of a span after a revision that is in the history, in their order. Null if there are many. */
+/**
+ * The changes of a span after a revision, in their order. The revision must be in the history. Returns null if there
+ * are more than `sparseMax`.
+ */
 export const sparseChanges = (
   { root, history }: KeyValueState,
   disk: Disk,

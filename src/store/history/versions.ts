@@ -1,8 +1,8 @@
 /*
- * Finds the versions that keys had at earlier revisions. A key lives from its creation to its deletion. The index has a
- * cell for each life that goes on, and a tombstone for each that has ended: a cell with the revision of the creation,
- * and with the deletion in place of the last put. So memory alone tells which keys existed at a revision. Their versions
- * are in the change log.
+ * Finds the versions that keys had at earlier revisions. A *life* of a key lasts from its creation to its deletion.
+ * Each current life has a cell in the index. Each ended life has a tombstone: a cell whose `createRevision` is that of
+ * the creation, and whose `modRevision` is that of the deletion. Both are in memory, so finding which keys existed at a
+ * revision needs no disk. The versions of those keys are in the change log.
  */
 
 import { assert } from "../../model/index.ts";
@@ -25,8 +25,8 @@ export interface Version {
 }
 
 /**
- * Tombstones sort by key and then by creation, because one revision can end two lives of a key but begin only one. Zero
- * bytes in the key are escaped, so that two of them can end it.
+ * Tombstones sort by key and then by the revision of the creation. That revision is unique, whereas one revision can
+ * end two lives of a key. Zero bytes in the key are escaped, so that two zero bytes can mark the end of the key.
  */
 const escaped = (key: Bytes): Bytes => (key.includes("\0") ? key.replaceAll("\0", "\0\x01") : key);
 
@@ -52,7 +52,7 @@ export const addTombstone = (
   history.tombstones = treeWrite(history.tombstones, rowOf(key, createRevision), () => tombstone, edition);
 };
 
-/** The revision to read, and a meter for the scans that finding its keys takes. */
+/** A past revision to read, and a meter that counts the cells scanned to find its keys. */
 export interface Past {
   readonly revision: number;
   readonly scanned: Meter;
@@ -64,7 +64,7 @@ const aliveAt = ({ revision, scanned }: Past): Filter => ({ createdBy: revision,
 export const countDeletedAfter = ({ tombstones }: History, span: Span, past: Past): number =>
   treeCount(tombstones, rowsOf(span), aliveAt(past));
 
-/** Visits the tombstones of a span. Returns false if the visitor ended that. */
+/** Visits the tombstones of a span. Returns false if the visitor stopped early. */
 export const visitTombstones = ({ tombstones }: History, span: Span, visit: CellVisitor, filter: Filter): boolean =>
   treeVisit(tombstones, rowsOf(span), (row, tombstone) => visit(keyOf(row), tombstone), false, filter);
 
@@ -85,7 +85,7 @@ export const nextDeletedAfter = (history: History, span: Span, past: Past, desce
   return found;
 };
 
-/** The tombstone of the life in which a key was written at this revision, if that life has ended. */
+/** The tombstone of the life in which a key was written at this revision. That life must have ended. */
 export const tombstoneFor = ({ tombstones }: History, key: Bytes, revision: number): Cell => {
   let found: Cell | undefined;
   const take: CellVisitor = (_row, tombstone) => {
@@ -97,10 +97,13 @@ export const tombstoneFor = ({ tombstones }: History, key: Bytes, revision: numb
   return found;
 };
 
-/** The version at a revision. `link` is a change in the same life of the key that replaced it or a later version. */
+/**
+ * The version that a key had at a revision. The search starts at `link`, which must be a change after that revision, in
+ * the same life of the key.
+ */
 export const versionAt = (history: History, disk: Disk, link: number, revision: number): Version => {
   let header = headerAt(history, disk, link);
-  // Skip links up to this location are known to go too far.
+  // Skip links to this location or an earlier one are known to jump too far back.
   let tooEarly = 0;
   for (;;) {
     const { replaced, lease, revision: changedAt } = changeOf(header);

@@ -1,7 +1,7 @@
 /*
- * Frees files and tombstones that no kept revision needs. Nothing that a record of the change log refers to is ever
- * moved: cleaning moves only current values, which only the index refers to. Their old file goes once the history no
- * longer reaches back to the other values in it.
+ * Frees files and tombstones that no kept revision needs. To empty a file, cleaning moves its current values to the
+ * newest file. Only the index refers to those values, so the records of the change log never need an update. The old
+ * file is removed once the history has dropped the replaced values in it too.
  */
 import { spaceReportsFeature } from "../../replication/entry.ts";
 import { type Cell, cellOf, locationIn } from "../backend/cell.ts";
@@ -15,16 +15,22 @@ import { type History, segmentAt, tombstonesBytes } from "../history/history.ts"
 import type { Bytes } from "./bytes.ts";
 import { type KeyValueState, oldestNeeded } from "./key-value-state.ts";
 
-/** The most bytes that are moved in one step, and in one pass over the index. The latter is the space that it needs. */
+/**
+ * The most bytes that one step moves, and the most files that one pass over the index empties. The second limit bounds
+ * the extra space that a pass needs.
+ */
 const stepBytesMax = 1_048_576;
 const passFilesMax = 16;
 /** Looking at a cell is cheaper than moving or deleting it, by this factor. */
 const looksPerKey = 64;
 /** A pass over the index must free at least this number of bytes for each key. */
 const freedPerKeyMin = 8;
-/** On a full disk, a file is emptied for this share of garbage. */
+/** On a full disk, a file is emptied if at least this share of it is garbage. */
 const fullGarbageShareMin = 1 / 8;
-/** The current file ends early if it is this many times as long as the shrunken store would let it grow. */
+/**
+ * The current file is ended early if it is this many times as long as `fileBytesFor` allows, as after the store has
+ * shrunk.
+ */
 const oversizeFactor = 4;
 
 const removeValueFiles = (state: KeyValueState, disk: Disk): void => {
@@ -38,7 +44,10 @@ const removeValueFiles = (state: KeyValueState, disk: Disk): void => {
   }
 };
 
-/** Only the next put would end the current file, and none may come. Returns whether it has ended. */
+/**
+ * Ends the current file if it is oversized and mostly garbage, so that it can be freed. Otherwise only the next put
+ * would end it, and there may be none. Returns whether it ended the file.
+ */
 const endOversizedFile = ({ values }: KeyValueState, disk: Disk): boolean => {
   const { stream, usage, bytes } = values;
   if (lengthOf(stream) < oversizeFactor * fileBytesFor(stream, disk, bytes)) return false;
@@ -56,7 +65,10 @@ const removeLogFiles = (history: History, { volume }: Disk): void => {
   history.files = history.files.filter((file) => file >= first);
 };
 
-/** The files that are mostly garbage, if a pass is worth its cost. Younger files wait, since more of them will die. */
+/**
+ * Chooses the files to empty: those that are mostly garbage, if that frees enough to justify a pass over the index.
+ * Files with recent writes wait, since more of their values will soon be garbage.
+ */
 const filesToEmpty = (state: KeyValueState): readonly number[] => {
   const { usage, stream } = state.values;
   const oldest = oldestNeeded(state);
@@ -70,7 +82,10 @@ const filesToEmpty = (state: KeyValueState): readonly number[] => {
   return freedBytes >= state.root.size * freedPerKeyMin ? files : [];
 };
 
-/** On a full disk: the files whose live values fit into the room, emptiest first, if emptying them frees them at once. */
+/**
+ * Chooses the files to empty on a full disk, emptiest first. Their live values must fit into `roomBytes`, and the
+ * history must not need the files, so that emptying them frees them at once.
+ */
 const filesToFree = (state: KeyValueState, roomBytes: number): readonly number[] => {
   const { usage, stream } = state.values;
   const oldest = oldestNeeded(state);
@@ -89,7 +104,7 @@ const filesToFree = (state: KeyValueState, roomBytes: number): readonly number[]
   return freedBytes >= state.root.size ? files : [];
 };
 
-/** Returns the length of the value. */
+/** Moves the current value of a key to the newest file. Returns the length of the value. */
 const moveValue = (state: KeyValueState, disk: Disk, key: Bytes): number => {
   const { values } = state;
   const cell = treeFind(state.root, key)!;
@@ -123,7 +138,7 @@ const moveSome = (state: KeyValueState, disk: Disk, files: readonly number[], fr
   return next;
 };
 
-/** Returns whether there may be more to move. */
+/** Moves the next batch of values out of files that are being emptied. Returns whether there may be more to move. */
 const moveValues = (state: KeyValueState, disk: Disk, roomBytes: number): boolean => {
   const { cleaning, values } = state;
   const leftBytes = cleaning.moving?.files.reduce((sum, file) => sum + (values.usage.get(file)?.liveBytes ?? 0), 0);
@@ -139,12 +154,14 @@ const moveValues = (state: KeyValueState, disk: Disk, roomBytes: number): boolea
 };
 
 /**
- * Removes some tombstones that are older than the history. A pass begins once all that survived the last one are that
- * old, or once a third of their memory is of no use. So each is looked at a few times. Returns whether the pass goes on.
+ * Does one step of a pass that removes the tombstones that are older than the history. Returns whether the pass goes
+ * on. A new pass begins once all tombstones that survived the last pass are older than the history, or once a third of
+ * the tombstones' memory is useless. So each tombstone is visited only a few times.
  */
 const pruneTombstones = ({ cleaning, revision, edition }: KeyValueState, history: History, disk: Disk): boolean => {
   const { tombstones, oldest, prunedThrough } = history;
-  // The event of a put finds its value through the tombstone, if the same revision has deleted the key.
+  // At `prunedThrough`, keep the tombstone of a key that the same revision has put and deleted: the event of that put
+  // finds its value through the tombstone.
   const isUnneeded = ({ modRevision, link }: Cell): boolean =>
     modRevision < oldest ||
     (modRevision === prunedThrough && changeOf(headerAt(history, disk, link)).replaced?.modRevision !== modRevision);
@@ -167,8 +184,10 @@ const pruneTombstones = ({ cleaning, revision, edition }: KeyValueState, history
 };
 
 /**
- * An operator deletes many keys and compacts at that revision. Their tombstones would stay until a later revision is
- * compacted, and on a full disk there may be none. Releases before 0.4.0 need them to find the events of the deletion.
+ * Starts to remove the tombstones of the revision at which the store was compacted. To free a full disk, an operator
+ * deletes many keys and compacts at that revision. Their tombstones would normally stay until a later revision is
+ * compacted, and on a full disk there may be no later revision. Releases before 0.4.0 need these tombstones to find the
+ * events of the deletion, so the caller checks for the feature first.
  */
 const pruneCompactedRevision = (state: KeyValueState, history: History, disk: Disk): void => {
   const { oldest, tombstones, prunedThrough } = history;
@@ -177,7 +196,10 @@ const pruneCompactedRevision = (state: KeyValueState, history: History, disk: Di
   state.cleaning.pruning = "";
 };
 
-/** Does a small part of the cleaning, and moves no more than the room, if the host knows it. Returns whether there is more to do. */
+/**
+ * Does a small part of the cleaning. If the host reports its room, moves at most `knownRoomBytes`. Returns whether
+ * there is more to do.
+ */
 export const clean = (
   state: KeyValueState,
   disk: Disk,

@@ -70,8 +70,8 @@ const duplicateRefusal = (operation: EtcdOperation, isDialect: boolean): EtcdRef
     : null;
 
 /**
- * Checks an operation and those nested in it. In the dialect, a nested transaction may have only the operations that the
- * enclosing ones leave, and the caller looks for duplicate keys afterwards.
+ * Checks an operation and those nested in it. In etcd's dialect, each enclosing transaction reduces the number of
+ * operations that a nested one may have, and the caller checks for duplicate keys afterwards.
  */
 const nestedRefusal = (
   operation: EtcdOperation,

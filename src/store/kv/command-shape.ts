@@ -144,7 +144,7 @@ export const isCoordinationCommand = kindsOf<CoordinationCommand>({
 
 type EtcdCoordinationCommand = Extract<EtcdCommand, { readonly kind: CoordinationCommand["kind"] }>;
 
-/** The same for a command of the dialect. A time to live in milliseconds may exceed the safe integers. */
+/** Like `isCoordinationCommand`, for etcd's dialect. A time to live in milliseconds may exceed the safe integers. */
 export const isEtcdCoordinationCommand = kindsOf<EtcdCoordinationCommand>({
   grant: { dialect: anything, ttlMs: Number.isInteger, lease: isLeaseId },
   renew: { dialect: anything, lease: isLeaseId },
@@ -167,7 +167,7 @@ export const isCoordinationQuery = kindsOf<CoordinationQuery>({
   leases: {},
 }) as (value: unknown) => value is CoordinationQuery;
 
-/** The same for a query of the dialect. */
+/** Like `isCoordinationQuery`, for etcd's dialect. */
 export const isEtcdCoordinationQuery: Shape = kindsOf<
   Extract<EtcdQuery, { readonly kind: CoordinationQuery["kind"] | "hash" }>
 >({

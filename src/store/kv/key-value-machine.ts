@@ -125,7 +125,8 @@ export const storeOnVolume = (
         admitsCompactor: features?.includes(clientUrlsFeature) === true,
       };
       context.meter.spent += visitWork;
-      // Older releases refuse the dialect as malformed, so it must change nothing while they may apply the log.
+      // Older releases refuse etcd's dialect as malformed, so such a command must change nothing while they may apply
+      // the log.
       if (context.isEtcd && !(isMetered && isUpgraded(state))) return refusal(state, "not upgraded");
       if (command?.kind === "put") return applyPut(state, command, context);
       const isCoordination = context.isEtcd ? isEtcdCoordinationCommand : isCoordinationCommand;
@@ -150,7 +151,7 @@ export const storeOnVolume = (
 export const storeMachine = (
   limits: Partial<Limits> = {},
 ): StateMachine<KeyValueState, StoreCommand, StoreAnswer, StoreQuery, StoreResult> =>
-  // Requests without the dialect get only these answers.
+  // The cast is safe: native requests never get the answers of etcd's dialect.
   withFiles((volume) => storeOnVolume(volume, limits)) as ReturnType<typeof storeMachine>;
 
 /**

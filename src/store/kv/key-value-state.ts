@@ -34,7 +34,7 @@ export interface Coordination {
 export type Write =
   | { readonly kind: "put"; readonly key: Bytes; readonly value: Bytes | Uint8Array; readonly lease: number }
   | { readonly kind: "delete range"; readonly span: Span }
-  /** The rest of such a range. */
+  /** What is left of a `delete range` that has begun. */
   | { readonly kind: "delete keys"; readonly span: Span; readonly isRecorded: boolean }
   | { readonly kind: "delete leased"; readonly lease: number }
   | { readonly kind: "end revision" }
@@ -47,9 +47,9 @@ export interface Cleaning {
   moving: { readonly files: readonly number[]; readonly from: Bytes } | null;
   /** The next tombstone to look at, while old ones are being removed. */
   pruning: Bytes | null;
-  /** The revision at which that last ended. */
+  /** The revision at which the last pass over the tombstones ended. */
   prunedAt: number;
-  /** The oldest revision of the history when it last began. */
+  /** The oldest revision of the history when the last pass over the tombstones began. */
   prunedBelow: number;
 }
 
@@ -73,10 +73,12 @@ export interface KeyValueState {
   history: History | null;
   /** Null until the coordination feature is enabled. */
   coordination: Coordination | null;
-  /** The writes that the last command has left to do, the next one last. Nothing reads the store until they are done. */
+  /** The writes that the last command has left to do, in reverse order. Nothing reads the store until they are done. */
   unfinished: Write[];
   cleaning: Cleaning;
-  /** During a restore of the history, the links of the keys that it has changed so far. */
+  /**
+   * While the history is restored from a snapshot: the links of each key that the restored changes have touched so far.
+   */
   relinking: TreeNode;
 }
 
@@ -140,8 +142,9 @@ export const oldestReadable = (state: KeyValueState): number => {
 };
 
 /**
- * The oldest revision whose values are kept. Events show what they replaced, so that is the one before the oldest
- * change. A manual compaction gives that up, as in etcd: otherwise it could not free what the last deletion deleted.
+ * The oldest revision whose values are kept. Events show the values that they replaced, so this is normally the
+ * revision before the oldest change. After a manual compaction it is the compacted revision itself, as in etcd.
+ * Otherwise compacting at a deletion could not free the deleted values.
  */
 export const oldestNeeded = ({ history, coordination, revision }: KeyValueState): number => {
   if (history === null) return revision;
@@ -159,7 +162,7 @@ export const chargedBytes = (state: KeyValueState): number =>
 /** The memory that a row of a tree takes beside its key, with the free room in its leaf. */
 export const indexBytesPerKey = 78;
 
-/** An estimate of the memory of keys and leases. Replicas agree on it, so it leaves out the tombstones. */
+/** An estimate of the memory of keys and leases. Replicas must agree on it, so it leaves out the tombstones. */
 export const indexBytes = ({ root, queues, keysLength, coordination }: KeyValueState): number => {
   const copies = root.size + queues.size + 2 * (coordination?.leases.ofKey.size ?? 0);
   return Math.floor(copies * (indexBytesPerKey + keysLength / Math.max(1, root.size)));

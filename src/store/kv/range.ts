@@ -121,7 +121,8 @@ const firstCursor = (reading: PartReader): RangeCursor => {
   const heap = emptyHeap(sort.by, sort.descending, Math.min(left, partsPerPass * entriesMax));
   const keys = isEtcd(request) ? null : queueCandidates(state.queues, request);
   const cells = keys?.map((key) => treeFind(state.root, key)) ?? [null];
-  // The index of a draft still has the keys that the draft has deleted.
+  // Fall back to a scan if the queue index can't help, or names a missing key: a draft doesn't remove its deleted keys
+  // from that index.
   if (cells.includes(null)) return { span: spanOf(request), heap, left, unsorted };
   for (const [at, key] of keys!.entries()) pushKey(heap, key, cells[at]!, reading);
   meter.spent += cells.length * keyBytes;

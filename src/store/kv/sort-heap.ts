@@ -9,7 +9,7 @@ import { compareValues, readWork, valueRank } from "./value-order.ts";
 interface Row {
   readonly key: Bytes;
   readonly rank: number;
-  /** Only if the rows are sorted by it. */
+  /** The key's cell, if the rows are sorted by value. Otherwise null. */
   readonly value: Cell | null;
 }
 

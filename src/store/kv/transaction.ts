@@ -43,9 +43,9 @@ import { readWork } from "./value-order.ts";
 import { endRevision, put, remove } from "./writes.ts";
 
 /*
- * Applies operations and transactions atomically. Most commands can be shown in advance to be short and not to fail, and
- * write the store at once. The others run on a copy-on-write draft, which only gives the answer and a list of writes. If
- * the command succeeds, these are left for `unfinished.ts`.
+ * Applies operations and transactions atomically. For most commands it is clear in advance that they are short and
+ * can't fail, so they write to the store directly. The others first run on a copy-on-write *draft* of the store, which
+ * yields only the answer and a list of writes. If the command succeeds, `unfinished.ts` then performs those writes.
  */
 
 /** The limits and the meter for one command. */
@@ -59,7 +59,7 @@ export interface CommandContext {
    * then has no work limit, and the rules in `queue-rules.ts` do not apply.
    */
   readonly isMetered: boolean;
-  /** Whether the command has the dialect. */
+  /** Whether the command is in etcd's dialect. */
   readonly isEtcd: boolean;
   /** Whether every replica lets Kubernetes' compactor exceed the quota. Releases before 0.4.0 don't. */
   readonly admitsCompactor?: boolean;
@@ -101,7 +101,9 @@ const performPut = (state: KeyValueState, command: EtcdPut, attempt: Attempt): E
   return previous === undefined ? putDone : { kind: "put", previous };
 };
 
-/** A deletion is charged for at most this many keys, so that none is too large. */
+/**
+ * A deletion is charged for at most this many keys, so that no deletion is refused as too large for its number of keys.
+ */
 const deletedKeysCountedMax = 100_000;
 
 const performDelete = (
@@ -132,7 +134,8 @@ const performRange = (present: KeyValueState, request: EtcdRange, attempt: Attem
   const oldest = (): number => (draft!.hasClearedHistory ? state.revision + 2 : oldestReadable(state));
   const refused = revision === 0 ? null : revisionRefusal(state, revision, oldest());
   if (refused !== null) return refused;
-  // Counting may look at the leaf of each key that was created or deleted since.
+  // Charge for counting the keys at a past revision, which may scan the leaf of each key that was created or deleted
+  // since.
   if (revision !== 0 && end) {
     const changes = changesSince(state.history!, revision);
     meter.spent += changes + Math.min(state.root.size, leafKeys * changes);
@@ -147,7 +150,10 @@ const hasEndedLease = ({ coordination }: KeyValueState, { lease = 0 }: EtcdPut, 
 
 const keepsSomething = ({ ignoreValue, ignoreLease }: EtcdPut): boolean => ignoreValue === true || ignoreLease === true;
 
-/** The put with the value and the lease that it keeps, or why the stored keys and leases rule it out. */
+/**
+ * Fills in the value and the lease that a put keeps from the existing key. Returns a refusal instead if the stored keys
+ * or leases rule the put out.
+ */
 const resolvePut = (state: KeyValueState, command: EtcdPut, context: CommandContext): EtcdPut | EtcdRefusal => {
   if (hasEndedLease(state, command, context)) return "lease ended";
   if (!keepsSomething(command)) return command;
@@ -188,7 +194,8 @@ const perform = (state: KeyValueState, operation: EtcdOperation, context: Attemp
     return typeof resolved === "string" ? refusalFor(state, resolved) : performPut(state, resolved, context);
   }
   if (operation.kind === "delete") return performDelete(state, operation, context);
-  // In the dialect, conditions see no write of their command. Without a draft, none precedes them.
+  // In etcd's dialect, conditions see the store as it was before the command. A command without a draft has written
+  // nothing before its conditions, so the store itself will do.
   const compared = context.isEtcd ? (context.draft?.base ?? state) : state;
   const succeeded = operation.compare.every((compare) => holds(compared, compare, context));
   if (isExhausted(meter)) return refusalFor(state, "too large");

@@ -1,6 +1,7 @@
 /*
- * A command that deletes many keys only decides its answer and its writes. Those are then done in parts, between which
- * the replica sends its heartbeats. Later commands and queries wait, so they see all of the writes or none.
+ * A command that deletes many keys first only determines its answer and a list of writes. The writes are then done in
+ * parts, between which the replica sends its heartbeats. Later commands and queries wait, so they see all of the writes
+ * or none.
  */
 import { isExhausted, type Meter } from "../../replication/apply/work.ts";
 import type { Disk } from "../backend/stream.ts";
@@ -15,7 +16,7 @@ import type { KeyValueState, Write } from "./key-value-state.ts";
 import type { Span } from "./span.ts";
 import { endRevision, put, removeKeys } from "./writes.ts";
 
-/** A batch of long keys ends early. */
+/** The most bytes of keys in one batch of deletions, so a batch of long keys has fewer of them. */
 const batchBytesMax = 1_048_576;
 
 /** Leaves writes for `proceed`, in their order. They follow those that were left before. */
@@ -23,7 +24,10 @@ export const leave = (state: KeyValueState, writes: readonly Write[]): void => {
   state.unfinished = [...writes.toReversed(), ...state.unfinished];
 };
 
-/** The tree without the keys of a span, and whether their deletion clears this history. It may change `root`. */
+/**
+ * Returns the tree without the keys of a span, and whether deleting them would clear `history`. May change `root` in
+ * place.
+ */
 export const withoutSpan = (
   root: TreeNode,
   span: Span,

@@ -1,4 +1,5 @@
-// The writes of single keys. Each keeps the index, the leases, the queues, the history and the use of files in step.
+// Writes of single keys. Each keeps the index, the leases, the queues, the history and the usage of value files
+// consistent.
 
 import { type Cell, cellOf, type Links, noLinks } from "../backend/cell.ts";
 import type { Disk } from "../backend/stream.ts";
@@ -26,11 +27,14 @@ const record = ({ history, coordination }: KeyValueState, disk: Disk, key: Bytes
   return logChange(history, disk, key, change);
 };
 
-/** A change at this revision has replaced a version. If the same revision wrote it, the event of that put needs it. */
+/**
+ * Releases the value of a version that a change at `revision` has replaced. If the same revision wrote that version,
+ * the value is kept for one more revision, because the event of that put needs it.
+ */
 export const releaseReplaced = ({ values }: KeyValueState, replaced: Cell, revision: number): void =>
   releaseValue(values, replaced, replaced.modRevision === revision ? revision + 1 : revision);
 
-/** Does what a new key needs beside its cell. */
+/** The bookkeeping for a new key, apart from writing its cell. */
 export const addKey = (state: KeyValueState, key: Bytes, createRevision: number): void => {
   state.keysLength += key.length;
   state.queues = withQueued(state.queues, key, createRevision, state.edition);
@@ -58,7 +62,7 @@ export const put = (
   state.root = treeWrite(state.root, key, next, edition);
 };
 
-/** Does what the deletion of a key needs beside removing it from `root` and from its lease. */
+/** The bookkeeping for a deleted key. The caller removes the key from `root` and from its lease. */
 const bury = (
   state: KeyValueState,
   disk: Disk,
@@ -101,6 +105,7 @@ export const endRevision = (state: KeyValueState): void => {
   state.revision++;
   if (history === null) return;
   history.revisionWeight = 0;
-  // With a policy, that waits for the next entry: the watches must first see the changes of this one.
+  // With a policy, the history is trimmed only at the next entry, because the watches must first see this entry's
+  // changes.
   if (history.policy === null) trimHistory(history, { revision: state.revision, timeMs: 0, indexBytes: 0 });
 };

@@ -40,7 +40,10 @@ export const enableCoordination = (state: KeyValueState): void => {
   closeSegment(state.history!);
 };
 
-/** Follows the leader's policy of retention. Every replica supports that by now, and so leases and watches too. */
+/**
+ * Adopts the leader's retention policy. Every release that supports policies supports leases and watches too, so this
+ * enables those as well.
+ */
 export const adoptPolicy = (state: KeyValueState, policy: Policy, timeMs: number): void => {
   enableCoordination(state);
   const [history, coordination] = [state.history!, state.coordination!];
@@ -114,7 +117,7 @@ const compact = (state: KeyValueState, command: Command & { readonly kind: "comp
   const compacted = compactedRevision(state);
   const oldest = Math.max(0, compacted);
   if (revision <= (isEtcd(command) ? compacted : oldest)) return compactedBefore(state, oldest);
-  // A restore or an upgrade leaves no earlier history, although nothing was compacted.
+  // After a restore or an upgrade, the earlier history is missing although nothing was compacted.
   const readable = oldestReadable(state);
   if (isEtcd(command) && revision > 0 && revision < readable) return compactedBefore(state, readable);
   if (revision === 0) coordination.isCompactedAtZero = true;

@@ -15,7 +15,7 @@ import { queueOf } from "./queue-index.ts";
  * queue forever.
  */
 export const leaseAfter = (state: KeyValueState, { key, lease = 0 }: EtcdPut): number => {
-  // A draft still has the leases of the keys that it has deleted.
+  // Check that the key exists, because a draft still has the leases of the keys that it has deleted.
   const keepsLease = lease === 0 && queueOf(key) !== null && treeFind(state.root, key) !== null;
   return leaseNumberOf(keepsLease ? leaseOfKey(state, key) : lease);
 };
@@ -25,7 +25,7 @@ const reservedKeysMax = 10_000;
 /** Maximum bytes of key and value for a lock's key that is accepted over the quota. */
 const reservedKeyBytesMax = 4_096;
 
-/** How far their history may exceed the quota, if it counts against that. */
+/** How far the history may exceed the quota for writes of such keys, if the history counts against the quota. */
 export const reservedHistoryBytesMax = 16_777_216;
 
 /** Whether a command may exceed the quota because it only joins a queue: a job that frees space may need a lock. */

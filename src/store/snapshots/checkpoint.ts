@@ -29,10 +29,13 @@ type Chunk =
   | { readonly kind: "segments"; readonly segments: readonly Readonly<Segment>[] }
   | { readonly kind: "leaves"; readonly tree: TreeName; readonly leaves: readonly SavedLeaf[] };
 
-/** A replica takes its next checkpoint after 256 commands for each chunk, so this size also bounds the log to replay. */
+/**
+ * The size of a chunk. It also bounds the log to replay, because the interval between checkpoints is 256 commands for
+ * each chunk.
+ */
 const chunkBytesMax = 131_072;
 const chunkSegmentsMax = 1_024;
-/** Upper estimates of what a checkpoint has for a lease without keys, and for a segment of the history. */
+/** Upper estimates of the bytes in a checkpoint for a lease without keys, and for a segment of the history. */
 const leaseBytes = 256;
 const segmentBytes = 256;
 
@@ -96,7 +99,10 @@ const restoreHead = (
   state.coordination = numbers && { ...numbers, leases: noLeases() };
 };
 
-/** The trees take no more in a checkpoint than in memory. The head has the tails of two files. */
+/**
+ * Estimates the size of a checkpoint. The trees take no more there than in memory. The head chunk contains the
+ * unwritten tails of the value file and of the change log.
+ */
 export const checkpointBytes = (state: KeyValueState): number => {
   const { history, values, coordination } = state;
   const leasesBytes = (coordination?.leases.ttlMs.size ?? 0) * leaseBytes;

@@ -18,8 +18,9 @@ import { joinLeaseId, leaseNumberOf, upperBitsOf } from "../leases/lease-id.ts";
 export interface SavedSegment {
   readonly keys: readonly Bytes[];
   /**
-   * Six numbers for each change: its revision, negated for a deletion; and of the replaced version the end of its value,
-   * both revisions, the version (0 if there was none) and the lease.
+   * Six numbers for each change. The first is its revision, negated for a deletion. The others describe the replaced
+   * version: where its value ends, its creation and modification revisions, its version (0 if there was none), and its
+   * lease.
    */
   readonly slots: readonly number[];
   /** The upper bits of each lease. Absent if all are 0, as they are until the history has a policy. */
@@ -33,7 +34,10 @@ export interface SavedSegment {
 
 const slotWidth = 6;
 
-/** Whether the value that a change replaced is kept. A segment may begin before the history does. */
+/**
+ * Whether the value that a change replaced is still kept. It may not be, since a segment may begin before the oldest
+ * revision of the history.
+ */
 const isKept = (state: KeyValueState, { revision, replaced }: Change): boolean =>
   revision > oldestNeeded(state) || (replaced?.modRevision === revision && revision >= state.history!.oldest);
 
@@ -67,7 +71,10 @@ export const savedSegment = (state: KeyValueState, disk: Disk, segment: Readonly
     : { ...saved, counts: { changes, bytes, weight, memory, firstMs, lastMs } };
 };
 
-/** The change at an index. The version that it replaced is stored, and linked to the earlier change of its key. */
+/**
+ * Restores the change at an index of a saved segment. Stores the version that it replaced, and links that version to
+ * the key's earlier change.
+ */
 const restoredChange = (state: KeyValueState, disk: Disk, saved: SavedSegment, index: number): Change => {
   const field = (number: number): number => saved.slots[index * slotWidth + number] ?? 0;
   const [revision, isDeletion] = [Math.abs(field(0)), field(0) < 0];

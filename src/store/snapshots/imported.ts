@@ -15,7 +15,10 @@ export interface ImportedLease {
   readonly remainingMs: number;
 }
 
-/** The store gets the revision of the last chunk. A lease comes no later than its first key. */
+/**
+ * A chunk of imported keys and leases. The store gets the revision of the last chunk. A lease must be in the chunk of
+ * its first key, or in an earlier one.
+ */
 export interface ImportedChunk {
   readonly imported: {
     readonly revision: number;

@@ -14,7 +14,7 @@ import { addKey } from "../kv/writes.ts";
 export interface LeafValues {
   /** Six numbers for each key: the offset and length of its value, both revisions, the version, the value's hash. */
   readonly slots: readonly number[];
-  /** The offsets count through `base` and then through `fresh`. */
+  /** The bytes of the values. Offsets refer to `base` followed by `fresh`. */
   readonly base: Uint8Array;
   readonly fresh: Uint8Array;
   /** How much of `fresh` is written. */
@@ -34,7 +34,9 @@ export interface StoreChunk {
   readonly leaves: readonly StoreLeaf[];
 }
 
-/** Older releases make each leaf a node of their tree, which has these limits. */
+/**
+ * The limits of a saved leaf. Older releases turn each leaf into a node of their tree, whose nodes have these limits.
+ */
 const leafKeysMax = 32;
 const leafBytesMax = 16_384;
 const chunkBytesMax = 65_536;

@@ -24,7 +24,10 @@ import { type Section, sliceOfSections } from "./sections.ts";
 /** A chunk with leases or history. */
 type Part =
   | {
-      /** Release 0.3.0 fails on the second kind. It would restore such a state, but could not check its passwords. */
+      /**
+       * The second kind exists to make release 0.3.0 fail. That release would otherwise restore the state, but could
+       * not check its passwords.
+       */
       readonly kind: "head" | "head with hash costs";
       readonly numbers: Omit<Coordination, "leases">;
       readonly oldest: number;
@@ -39,8 +42,8 @@ const headKind = ({ hasHashCosts }: Omit<Coordination, "leases">) =>
   hasHashCosts === true ? "head with hash costs" : "head";
 
 /**
- * The first chunk of a copy of etcd with users. Release 0.3.0 obeys or refuses a head. It would skip a new field of the
- * imported chunks, and then serve every client.
+ * The first chunk of a copy of etcd that has users. The rules go into a head chunk, which release 0.3.0 either obeys or
+ * refuses. If they were a new field of the imported chunks, that release would skip them, and serve every client.
  */
 export const importedRules = (revision: number, rules: Rules): unknown => {
   const hasPassword = rowsOf(rules.users.byName).some(([, { password }]) => password !== null);

@@ -80,7 +80,7 @@ export class HostedStore {
     this.state = this.machine.init();
   }
 
-  /** As at the first epoch. */
+  /** Adopts the store's policy, as a replica does at the first epoch. */
   adopt(memoryBytes?: number): this {
     const { propose, adopt } = this.machine.policy!;
     adopt(this.state, propose({ hasFiles: true, memoryBytes }), this.#timeMs);

@@ -19,7 +19,7 @@ export const watchPolling = (disk: Disk): LongPolling<KeyValueState, AnyQuery, A
   position: ({ revision }) => revision,
   resumed(query, after) {
     const request = query as AnyChangesRequest;
-    // A request that skips a part of the next revision must keep doing so until that revision is behind it.
+    // Keep `skip` while `after` doesn't advance: the request is still in the middle of the next revision.
     if (request.after !== "now" && after <= request.after) return request;
     return request.skip === undefined ? { ...request, after } : { ...request, after, skip: 0 };
   },
@@ -47,7 +47,8 @@ export const watchPolling = (disk: Disk): LongPolling<KeyValueState, AnyQuery, A
       horizon,
       concern(query) {
         const { keys, after } = query as AnyChangesRequest;
-        // A long poll of quiet keys learns the revision in time, or it could not resume at another replica.
+        // Wake a long poll whose keys haven't changed once it falls behind the horizon. It then learns a newer
+        // revision, without which it could not resume at another replica.
         if (after !== "now" && after + 1 < horizon) return true;
         sorted ??= changed.toSorted();
         const first = sorted[countBelow(sorted, keys.key)];
@@ -56,7 +57,7 @@ export const watchPolling = (disk: Disk): LongPolling<KeyValueState, AnyQuery, A
     };
   },
   following: {
-    // Clients omit `skip`, since they don't know yet whether this replica accepts it.
+    // Add `skip`. Clients omit it, since they don't know yet whether this replica accepts it.
     first: (query) => ((query as AnyChangesRequest | null)?.kind === "changes" ? { skip: 0, ...query } : query),
     next(query, result, revision) {
       if (result.kind !== "changes") return null;
