@@ -6,7 +6,7 @@ import { atMostOnceClient } from "./at-most-once-client.ts";
 import { type AtMostOnceServerRules, atMostOnceServer } from "./at-most-once-server.ts";
 import type { Serving } from "./calls.ts";
 import { everyClientCallsTwice, server, serverAndClients } from "./clients.setup.ts";
-import { rpcLabels } from "./labels.setup.ts";
+import { renumberedRpcLabels } from "./labels.setup.ts";
 import { marshalling } from "./marshalling.ts";
 import { answeredWasExecuted, everyCallEnds, executedAtMostOnce } from "./properties.ts";
 import { ofRenumbered, renumbered } from "./renumbered-calls.setup.ts";
@@ -20,7 +20,7 @@ export const atMostOnceScenario: AnyScenario = scenario({
   about:
     "The client retries until its deadline, and the server remembers the requests that it executed. This memory is volatile. After a restart the server refuses old requests, and the client learns that its call may or may not have run.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },
-  labels: rpcLabels,
+  labels: renumberedRpcLabels,
   parameters: {
     clients: integer("clients", 2, 1, 10),
     calls: integer("calls of each client in each of its two threads", 3, 1, 100),

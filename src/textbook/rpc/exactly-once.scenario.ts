@@ -6,7 +6,7 @@ import { atLeastOnceClient } from "./at-least-once-client.ts";
 import type { Serving } from "./calls.ts";
 import { everyClientCallsTwice, server, serverAndClients } from "./clients.setup.ts";
 import { type ExactlyOnceRules, exactlyOnceServer } from "./exactly-once-server.ts";
-import { rpcLabels } from "./labels.setup.ts";
+import { renumberedRpcLabels } from "./labels.setup.ts";
 import { acknowledgedSurvives, answeredWasExecuted, executedAtLeastOnce, executedAtMostOnce } from "./properties.ts";
 import { ofRenumbered, renumbered } from "./renumbered-calls.setup.ts";
 import { type Likes, likes } from "./services.setup.ts";
@@ -19,7 +19,7 @@ export const exactlyOnceScenario: AnyScenario = scenario({
   about:
     "Retrying until the reply arrives executes a request at least once. A table of executed requests makes it at most once, if the table survives crashes as the effects do. So each effect and its table entry are written in one log record.",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },
-  labels: rpcLabels,
+  labels: renumberedRpcLabels,
   parameters: {
     clients: integer("clients", 2, 1, 10),
     calls: integer("calls of each client in each of its two threads", 3, 1, 100),

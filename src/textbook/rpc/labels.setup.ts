@@ -22,3 +22,19 @@ export const rpcLabels: Labels = {
   "note another version: refused": "refuses version {1} of {0:process}",
   call: "call {call}: {invocation.method:text}({invocation.args.0?}, {invocation.args.1?})",
 };
+
+/**
+ * Diagram labels for scenarios with `renumbered` clients, in which a call has two numbers. The workload's number is
+ * shown as "call N", and the number that the client puts into its messages as "id N".
+ */
+export const renumberedRpcLabels: Labels = {
+  ...rpcLabels,
+  call: "id {call}: {invocation.method:text}({invocation.args.0?}, {invocation.args.1?})",
+  reply: "reply to id {call}: {answer}",
+  "timeout silence": "for id {0}",
+  "timeout deadline": "deadline of id {0}",
+  "indication executed": "executed({2:text}, id {1} of {0:process})",
+  "note under way": "under way: id {1} of {0:process}",
+  "note rejects a late duplicate": "rejects a late duplicate: id {1} of {0:process}",
+  "note deadline passed: not executed": "deadline passed: skips id {1} of {0:process}",
+};
