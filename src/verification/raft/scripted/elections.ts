@@ -35,7 +35,7 @@ export const elections: readonly Situation[] = [
   },
   {
     name: "campaign-learner-must-vote",
-    title: "A learner grants its vote: the candidate may already know that it is a voter",
+    title: "A learner grants its vote, because it may have been promoted to voter without knowing it yet",
     like: "etcd-io/raft campaign_learner_must_vote",
     servers: 3,
     options: { voters: [0, 1], learners: [2] },
@@ -87,7 +87,7 @@ export const elections: readonly Situation[] = [
   },
   {
     name: "prevote",
-    title: "A server whose log is behind gets no pre-votes and does not increase the term; an up-to-date one wins",
+    title: "A server whose log is behind gets no pre-votes and does not increase the term; an up-to-date server wins",
     like: "etcd-io/raft prevote; here a follower refuses pre-votes as long as it hears from its leader",
     servers: 3,
     play: `
@@ -113,7 +113,7 @@ export const elections: readonly Situation[] = [
   },
   {
     name: "prevote-checkquorum",
-    title: "A server grants a pre-vote only if it has lost its leader too",
+    title: "A server grants a pre-vote only if it has also stopped hearing from the leader",
     like: "etcd-io/raft prevote_checkquorum",
     servers: 3,
     play: `
@@ -145,7 +145,7 @@ export const elections: readonly Situation[] = [
     name: "forget-leader",
     title:
       "A follower whose session with the leader ends forgets the leader, and may vote or start an election at once",
-    like: "etcd-io/raft forget_leader; here the end of the session replaces the request to forget",
+    like: "etcd-io/raft forget_leader; here the session ends where etcd's test tells the follower to forget",
     servers: 4,
     options: { voters: [0, 1, 2], learners: [3] },
     play: `
@@ -175,7 +175,7 @@ export const elections: readonly Situation[] = [
   {
     name: "forget-leader-prevote-checkquorum",
     title: "A server that forgot its leader grants pre-votes, but not to a candidate whose log is behind",
-    like: "etcd-io/raft forget_leader_prevote_checkquorum; the end of a session replaces the request",
+    like: "etcd-io/raft forget_leader_prevote_checkquorum; here a session ends, as in forget-leader",
     servers: 3,
     play: `
       (s1 starts an election; settle)
@@ -202,7 +202,8 @@ export const elections: readonly Situation[] = [
   },
   {
     name: "forget-leader-lease",
-    title: "With leases, a follower keeps its promise to the leader after their session has ended",
+    title:
+      "While the leader's lease lasts, a follower votes for no other server, even if its session with the leader ends",
     like: "etcd-io/raft forget_leader_read_only_lease_based",
     servers: 3,
     options: { lease: { partsPerMillion: 0 } },
@@ -235,7 +236,7 @@ export const elections: readonly Situation[] = [
   {
     name: "late-pre-vote",
     title: "A late reply to a pre-vote does not count as a vote",
-    like: "raft/R11 of the known bugs",
+    like: "known bug raft/R11",
     servers: 3,
     play: `
       s1 starts an election

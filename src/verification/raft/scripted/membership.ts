@@ -5,7 +5,7 @@ export const membership: readonly Situation[] = [
   {
     name: "confchange-add-single",
     title:
-      "A server is added as a learner, becomes a voter in a joint configuration, and the leader leaves that by itself",
+      "A server joins as a learner and becomes a voter in a joint configuration, which the leader ends automatically",
     like: "etcd-io/raft confchange_v1_add_single; here every change of voters is joint, and new servers start as learners",
     servers: 2,
     options: { voters: [0] },
@@ -22,7 +22,7 @@ export const membership: readonly Situation[] = [
   },
   {
     name: "confchange-remove-leader",
-    title: "A leader that is being removed does not count itself for later entries",
+    title: "A leader that is being removed does not count itself towards the majority of the new voters",
     like: "etcd-io/raft confchange_v1_remove_leader; with a joint configuration",
     servers: 3,
     play: `
@@ -45,7 +45,7 @@ export const membership: readonly Situation[] = [
   },
   {
     name: "confchange-remove-leader-stepdown",
-    title: "A removed leader names its successor, which commits what the old leader no longer could",
+    title: "A removed leader hands over to a successor, which commits the old leader's remaining entries",
     like: "etcd-io/raft confchange_v1_remove_leader_stepdown",
     servers: 3,
     play: `
@@ -77,7 +77,7 @@ export const membership: readonly Situation[] = [
   {
     name: "confchange-add-double-auto",
     title:
-      "Two servers are added and two removed at once; the joint configuration is left once, whatever is proposed in it",
+      "Two servers are added in one change and removed in another; the joint configuration ends exactly once, even if commands arrive during it",
     like: "etcd-io/raft confchange_v2_add_double_auto",
     servers: 3,
     options: { voters: [0] },
@@ -128,8 +128,8 @@ export const membership: readonly Situation[] = [
   },
   {
     name: "confchange-add-single-auto",
-    title: "If the rule allows it, one server is added without a joint configuration",
-    like: "etcd-io/raft confchange_v2_add_single_auto; only with the rule changed: by default every change is joint",
+    title: "With single-server changes enabled, one server is added without a joint configuration",
+    like: "etcd-io/raft confchange_v2_add_single_auto; this script changes a rule, because by default every change is joint",
     servers: 2,
     options: { voters: [0], rules: { goesJoint: () => false } },
     play: `
@@ -147,8 +147,8 @@ export const membership: readonly Situation[] = [
   {
     name: "confchange-add-single-explicit",
     title:
-      "No other change starts in a joint configuration; the leader leaves it by itself, then the next change may start",
-    like: "etcd-io/raft confchange_v2_add_single_explicit; here no request is needed to leave it",
+      "The leader refuses a second change during a joint configuration, and accepts it once that configuration has ended",
+    like: "etcd-io/raft confchange_v2_add_single_explicit; here the joint configuration ends without a request",
     servers: 3,
     options: { voters: [0] },
     play: `
@@ -186,7 +186,8 @@ export const membership: readonly Situation[] = [
   },
   {
     name: "confchange-replace-leader",
-    title: "A new server replaces the leader: as a voter at once, as the leader once the change is complete",
+    title:
+      "A new server replaces the leader as a voter, and can take over leadership only after that change is complete",
     like: "etcd-io/raft confchange_v2_replace_leader; here leadership can't be transferred in the joint configuration",
     servers: 4,
     options: { voters: [0, 1, 2] },
@@ -212,7 +213,7 @@ export const membership: readonly Situation[] = [
   },
   {
     name: "confchange-replace-leader-stepdown",
-    title: "If the last message of a removed leader is lost, the first server that times out starts an election",
+    title: "If a removed leader's message to its successor is lost, the first server that times out starts an election",
     like: "etcd-io/raft confchange_v2_replace_leader_stepdown",
     servers: 4,
     options: { voters: [0, 1, 2] },

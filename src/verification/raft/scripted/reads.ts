@@ -5,7 +5,7 @@ export const reads: readonly Situation[] = [
   {
     name: "stale-read",
     title: "A leader that was replaced without noticing answers no reads",
-    like: "reads/L1 of the known bugs",
+    like: "known bug reads/L1",
     servers: 3,
     play: `
       (s1 starts an election; settle)
@@ -34,7 +34,7 @@ export const reads: readonly Situation[] = [
   {
     name: "read-of-a-new-leader",
     title: "A new leader answers no reads before it has committed an entry of its term",
-    like: "reads/L2 of the known bugs; Ongaro 2014, section 6.4",
+    like: "known bug reads/L2; Ongaro 2014, section 6.4",
     servers: 3,
     play: `
       (s1 starts an election; settle)
@@ -59,8 +59,8 @@ export const reads: readonly Situation[] = [
   },
   {
     name: "read-waits-for-its-state",
-    title: "A follower answers a read once it has applied the index that the leader names",
-    like: "reads/L4 of the known bugs",
+    title: "A follower answers a read only after it has applied the log up to the leader's read index",
+    like: "known bug reads/L4",
     servers: 3,
     play: `
       (s1 starts an election; settle)
@@ -80,7 +80,7 @@ export const reads: readonly Situation[] = [
   {
     name: "late-answer-to-a-read-round",
     title: "A reply to an earlier heartbeat does not confirm a later read",
-    like: "reads/any-answer-confirms of the known bugs; Ongaro 2014, section 6.4",
+    like: "known bug reads/any-answer-confirms; Ongaro 2014, section 6.4",
     servers: 3,
     play: `
       (s1 starts an election; settle)
@@ -120,8 +120,8 @@ export const reads: readonly Situation[] = [
   },
   {
     name: "lease-ends-with-the-hand-over",
-    title: "A leader that transfers its leadership stops answering reads by its lease",
-    like: "reads/lease-after-transfer of the known bugs; Ongaro 2014, section 6.4.1",
+    title: "A leader that transfers its leadership stops using its lease to answer reads",
+    like: "known bug reads/lease-after-transfer; Ongaro 2014, section 6.4.1",
     servers: 3,
     options: { lease: { partsPerMillion: 0 }, electionTimeoutMs: 150 },
     play: `

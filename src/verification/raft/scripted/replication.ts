@@ -5,7 +5,7 @@ import type { Situation } from "./situation.ts";
 export const replication: readonly Situation[] = [
   {
     name: "probe-and-replicate",
-    title: "The leader of figure 7 finds where each log diverges from its own, and repairs it",
+    title: "The leader in figure 7 finds where each follower's log diverges from its own, and repairs that log",
     like: "etcd-io/raft probe_and_replicate; Ongaro and Ousterhout 2014, figure 7",
     servers: 7,
     options: { rules: figure2Rules, entriesPerMessageMax: 1 },
@@ -52,7 +52,8 @@ export const replication: readonly Situation[] = [
   },
   {
     name: "figure-8",
-    title: "An entry of an earlier term is stored on a majority, is not committed by that, and is overwritten",
+    title:
+      "An entry of an earlier term is not committed although a majority stores it, and a later leader overwrites it",
     like: "Ongaro and Ousterhout 2014, figure 8, a to d; the commit rule of section 5.4.2",
     servers: 5,
     options: { rules: figure2Rules, entriesPerMessageMax: 1 },
@@ -137,8 +138,8 @@ export const replication: readonly Situation[] = [
   },
   {
     name: "heartbeat-resp-recovers-from-probing",
-    title: "A follower that is up to date and is probed again returns to replication after a heartbeat",
-    like: "etcd-io/raft heartbeat_resp_recovers_from_probing; the end of a session replaces the report",
+    title: "If the leader probes a follower that is up to date, one heartbeat is enough to resume normal replication",
+    like: "etcd-io/raft heartbeat_resp_recovers_from_probing; here the end of a session starts the probing",
     servers: 3,
     play: `
       (s1 starts an election; settle)
@@ -152,8 +153,9 @@ export const replication: readonly Situation[] = [
   },
   {
     name: "commit-no-further-than-vouched",
-    title: "A follower commits only entries that the message has confirmed, whatever the leader has committed",
-    like: "raft/R17 of the known bugs",
+    title:
+      "A follower commits only entries that are known to match the leader's log, even if the leader has committed more",
+    like: "known bug raft/R17",
     servers: 3,
     options: { entriesKept: 0 },
     play: `
@@ -175,8 +177,8 @@ export const replication: readonly Situation[] = [
   },
   {
     name: "full-message",
-    title: "Once a message is full, no later entry is added, however small",
-    like: "raft/R31 of the known bugs",
+    title: "If an entry does not fit into a message, the leader does not add a later, smaller entry instead",
+    like: "known bug raft/R31",
     servers: 3,
     options: { bytesOf: (command) => command.length, bytesPerMessageMax: 3 },
     play: `
@@ -189,8 +191,8 @@ export const replication: readonly Situation[] = [
   },
   {
     name: "commits-in-pages",
-    title: "Committed entries are applied a few at a time, until all are",
-    like: "raft/R29 of the known bugs",
+    title: "A server applies committed entries in small batches, until none is left",
+    like: "known bug raft/R29",
     servers: 3,
     options: { appliedPerStepMax: 2 },
     play: `

@@ -4,7 +4,7 @@ import type { Situation } from "./situation.ts";
 export const requests: readonly Situation[] = [
   {
     name: "read-during-a-removal",
-    title: "A read that waits for the last other voter is answered when that voter is removed",
+    title: "Of two voters, one is being removed; the leader still answers a read that was waiting for that voter",
     like: "tikv/raft-rs#368",
     servers: 2,
     play: `
@@ -19,8 +19,8 @@ export const requests: readonly Situation[] = [
   },
   {
     name: "follower-read-at-a-hand-over",
-    title: "A leader that steps down refuses the reads of its followers",
-    like: "requests/follower-waits-for-old-leader of the known bugs",
+    title: "A leader that steps down refuses the pending reads that its followers have forwarded",
+    like: "known bug requests/follower-waits-for-old-leader",
     servers: 3,
     play: `
       (s1 starts an election; settle)
@@ -37,8 +37,8 @@ export const requests: readonly Situation[] = [
   },
   {
     name: "follower-read-without-its-leader",
-    title: "A follower refuses its reads when it loses its session with the leader, or learns of a new term",
-    like: "requests/follower-waits-for-old-leader of the known bugs",
+    title: "A follower refuses its pending reads when it loses its session with the leader, or learns of a new term",
+    like: "known bug requests/follower-waits-for-old-leader",
     servers: 3,
     play: `
       (s1 starts an election; settle)
@@ -53,7 +53,7 @@ export const requests: readonly Situation[] = [
   },
   {
     name: "read-of-a-removed-server",
-    title: "A removed server gets no more entries, so its reads are refused",
+    title: "A removed server gets no more entries, so it refuses reads",
     like: "Ongaro 2014, sections 4.2 and 6.4",
     servers: 3,
     play: `
@@ -74,7 +74,7 @@ export const requests: readonly Situation[] = [
   },
   {
     name: "successor-loses-its-election",
-    title: "A transfer fails if another server than the successor is elected",
+    title: "A leadership transfer fails if a server other than the chosen successor is elected",
     like: "ArcadeData/arcadedb#4809",
     servers: 5,
     play: `
@@ -90,8 +90,9 @@ export const requests: readonly Situation[] = [
   },
   {
     name: "successor-is-late",
-    title: "A transfer that times out certainly has no effect only if the successor was not told",
-    like: "requests/late-transfer-refused of the known bugs",
+    title:
+      "If a leadership transfer times out after the successor was told to start an election, its outcome is unknown",
+    like: "known bug requests/late-transfer-refused",
     servers: 3,
     play: `
       (s1 starts an election; settle)
@@ -107,7 +108,7 @@ export const requests: readonly Situation[] = [
   {
     name: "change-outlives-its-leader",
     title: "A leader that steps down during a membership change reports that the outcome is unknown",
-    like: "requests/change-refused-too-late of the known bugs",
+    like: "known bug requests/change-refused-too-late",
     servers: 3,
     play: `
       (s1 starts an election; settle)

@@ -44,7 +44,7 @@ const withoutAndWithFix = (
   return [
     {
       name: `${name}-as-published`,
-      title: `${title}: two majorities that do not intersect`,
+      title: `${title}: without the fix, two leaders commit with majorities that do not intersect`,
       like,
       servers,
       options: { rules: asPublished, voters: [0, 1, 2, 3], learners },
@@ -60,7 +60,7 @@ const withoutAndWithFix = (
     },
     {
       name,
-      title: `${title}: the leader waits until it has committed an entry of its term`,
+      title: `${title}: with the fix, a new leader first commits an entry of its own term`,
       like,
       servers,
       options: { rules: oneAtATime, voters: [0, 1, 2, 3], learners },

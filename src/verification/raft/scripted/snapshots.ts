@@ -25,7 +25,7 @@ export const snapshots: readonly Situation[] = [
   },
   {
     name: "snapshot-succeed-via-app-resp",
-    title: "A follower that is up to date after a snapshot goes straight to replication",
+    title: "If a snapshot brings a follower up to date, the leader resumes normal replication at once",
     like: "etcd-io/raft snapshot_succeed_via_app_resp",
     servers: 3,
     options: { entriesKept: 0 },
@@ -47,8 +47,8 @@ export const snapshots: readonly Situation[] = [
   },
   {
     name: "snapshot-succeed-via-app-resp-behind",
-    title: "A snapshot older than the leader's log is enough if the log continues from it",
-    like: "etcd-io/raft snapshot_succeed_via_app_resp_behind; the leader continues while chunks are in transit",
+    title: "A follower needs no second snapshot if the leader still has the entries that follow the first",
+    like: "etcd-io/raft snapshot_succeed_via_app_resp_behind; here the leader commits more during the transfer",
     servers: 3,
     options: { entriesKept: 0, chunksInFlightMax: 1 },
     play: `
@@ -73,8 +73,8 @@ export const snapshots: readonly Situation[] = [
   },
   {
     name: "below-the-snapshot",
-    title: "Entries before a follower's snapshot are committed, so they match",
-    like: "raft/R23 of the known bugs",
+    title: "A follower treats entries that its snapshot covers as matching, because they are committed",
+    like: "known bug raft/R23",
     servers: 3,
     options: { entriesKept: 0 },
     play: `

@@ -5,7 +5,7 @@ import type { Situation } from "./situation.ts";
 export const storage: readonly Situation[] = [
   {
     name: "async-storage-writes",
-    title: "Entries are replicated while all disks are writing; only durable ones are acknowledged and counted",
+    title: "Replication goes on while disk writes are pending, but only durable entries are acknowledged and counted",
     like: "etcd-io/raft async_storage_writes",
     servers: 3,
     play: `
@@ -41,7 +41,8 @@ export const storage: readonly Situation[] = [
   },
   {
     name: "async-storage-writes-append-aba-race",
-    title: "A slow disk writes three versions of one entry, and each leader gets the reply for its own",
+    title:
+      "Three leaders in turn send an entry for one index to a follower with a slow disk; each gets the reply for its own entry",
     like: "etcd-io/raft async_storage_writes_append_aba_race",
     servers: 7,
     options: { rules: figure2Rules },
@@ -84,8 +85,8 @@ export const storage: readonly Situation[] = [
   },
   {
     name: "leader-counts-itself",
-    title: "A leader counts itself only once its own disk has stored the entry",
-    like: "raft/R24 of the known bugs",
+    title: "A leader counts itself towards a majority only once its own disk has stored the entry",
+    like: "known bug raft/R24",
     servers: 3,
     play: `
       (s1 starts an election; settle)

@@ -32,7 +32,7 @@ export const agreementLessons: readonly Lesson[] = [
   },
   {
     name: "follower-failure",
-    title: "With one of two followers the leader commits, with none it does not",
+    title: "The leader commits if it reaches one of its two followers, but not if it reaches neither",
     servers: 3,
     plan: [partition(3, [2], 300, 1_200), partition(3, [1], 700, 1_200)],
     windowMs: 1_200,
@@ -59,7 +59,7 @@ export const agreementLessons: readonly Lesson[] = [
   },
   {
     name: "fail-no-agree",
-    title: "A leader with one follower of four commits nothing",
+    title: "A leader that reaches only one of its four followers commits nothing",
     servers: 5,
     plan: [partition(5, [2], 300, 900), partition(5, [3], 300, 900), partition(5, [4], 300, 900)],
     windowMs: 900,

@@ -22,7 +22,7 @@ export const electionLessons: readonly Lesson[] = [
   },
   {
     name: "re-election",
-    title: "A leader that is cut off is replaced, by a majority",
+    title: "A leader that is cut off is replaced, but only if a majority is connected",
     servers: 3,
     plan: [partition(3, [0], 200, 900), partition(3, [0], 1_200, 1_900), partition(3, [1], 1_200, 1_900)],
     windowMs: 1_900,
@@ -37,7 +37,7 @@ export const electionLessons: readonly Lesson[] = [
   },
   {
     name: "many-elections",
-    title: "Of seven servers any four are enough",
+    title: "Any four of seven servers can elect a leader",
     servers: 7,
     plan: [
       partition(7, [0, 1, 2], 200, 1_000),

@@ -8,7 +8,7 @@ const all5 = others(5);
 export const failureLessons: readonly Lesson[] = [
   {
     name: "persist-1",
-    title: "All servers crash and recover, then one after the other; nothing is lost",
+    title: "The servers crash and recover, first all at once and then one by one; nothing is lost",
     servers: 3,
     plan: [
       ...all3.map((node) => crash(node, 400, 450)),
@@ -22,7 +22,7 @@ export const failureLessons: readonly Lesson[] = [
   },
   {
     name: "persist-2",
-    title: "Minorities crash in turn, and once all servers do",
+    title: "Two of five servers crash and recover, then the other three, then all five",
     servers: 5,
     plan: [
       ...[1, 2].map((node) => crash(node, 300, 600)),
@@ -44,7 +44,7 @@ export const failureLessons: readonly Lesson[] = [
   },
   {
     name: "figure-8",
-    title: "Leaders crash after they append; what is committed stays",
+    title: "Servers crash at random while leaders append entries; no committed entry is lost",
     servers: 5,
     faults: { crashes: 14 },
     windowMs: 1_500,
@@ -179,7 +179,7 @@ export const snapshotLessons: readonly Lesson[] = [
 export const memberLessons: readonly Lesson[] = [
   {
     name: "late-members",
-    title: "Two servers that start later join",
+    title: "Two servers are added to the cluster before they have started, and become voters",
     servers: 5,
     late: { 3: 500, 4: 700 },
     windowMs: 1_000,
