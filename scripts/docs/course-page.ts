@@ -32,14 +32,13 @@ const legend = `  »         │     request          ├───────�
   ◇         │     timeout          │m1┄┄┄┄┄┄▸●     m1 arrives
   ✕         │     crash            │m1══════▸●     m1 arrives again
   ╳         │     is down          ├───────✕ │     a message is lost
-  ▲         │     recovers         ├┄▸       │     is sent, and does not arrive in this run
+  ▲         │     recovers         ├┄▸       │     a message that does not arrive in this run
   ‖         │     is paused        ◆         │     another fault
   ·         │     a note           ○         │     another event`;
 
 /** The text of docs/learn/course.md. */
 export const coursePage = (): string => {
   const concepts = course.flatMap((chapter) => chapter.concepts);
-  const shown = concepts.filter((concept) => commandOf(concept) !== undefined).length;
   const chapters = course.map(({ title, concepts: taught }) =>
     [
       `## ${title}`,
@@ -65,24 +64,32 @@ ${lessonRows.join("\n")}
 
 ## Concepts
 
-The tables below have the concepts of a course on distributed systems, in the order in which they are taught. ${shown} of ${concepts.length} have a command that shows
-them. Many commands run a protocol outside of its assumptions or with a known bug, and print the shortest run in which it
-fails, with exit code 1; ✘ names the violated property. If all properties hold, \`--story\` adds the captioned example that the studio opens on, with its own settings and violations; on a terminal that is
-the default. \`npx quorate lab WORDS\` searches lessons and scenarios, as the studio's page “Lab” does. It forgives extra words and typos.
+The tables below list ${concepts.length} concepts of a course on distributed systems, in the order in which they are taught. The
+column “see it” has a command that demonstrates the concept. Many of these commands break a protocol on purpose, by running
+it outside its assumptions or with a known bug. Such a command prints a minimal counterexample and exits with code 1, and
+the column “verdict” names the violated property after a ✘.
+
+If a search finds no violation (✔), \`quorate run\` also prints the scenario's *story*: the short example run with captions
+that the studio shows first. The story has its own settings, so it may violate a property although the search did not. If the
+output is not a terminal, add \`--story\` to get it.
+
+\`npx quorate lab WORDS\` searches the lessons and scenarios, as the studio's page “Lab” does. The search tolerates extra
+words and typos. After “Also”, the tables list related terms that you can search for.
 
 The lab does not have distributed hash tables, MapReduce, distributed file systems, Zab, Fast Paxos, EPaxos or Tendermint.
 
 ## How to read a diagram
 
-Each process has a column, and time runs down. Numbered rows are steps; what follows from a step has no number.
+Each process has a column, and time runs down. A numbered row is an event such as a request, the arrival of a message or a
+crash. The rows without a number show the effects of such an event.
 
 \`\`\`text
 ${legend}
 \`\`\`
 
-A **request** is what a user asks of the protocol, an **indication** what the protocol reports to its user. \`!\` marks the
-events that violate the property. ✔ means that no violation was found, ✘ that there is one, and ? that the search could
-not decide.
+A **request** goes from a user to the protocol, and an **indication** goes from the protocol to its user. \`!\` marks the
+events that violate the property. In front of a property, ✔ means that the search found no violation, ✘ that it found one,
+and ? that it could not decide.
 
 ${chapters.join("\n")}`;
 };

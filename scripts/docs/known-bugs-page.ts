@@ -39,11 +39,14 @@ export const knownBugsPage = (place: Place = "repository"): string => {
 
 *Generated from the lab by \`npm run docs:lab\`. Do not edit.*
 
-The lab has ${bugs.length} faulty versions of its protocols. \`npx quorate run SCENARIO --bug NAME\` shows the changed line
-and a minimal counterexample. The ${mutants.length} that have an id are also those of
-[\`quorate mutants\`](../internals/mutants.md). A change that violates nothing is *equivalent*: no search may report it.
+A *known bug* is a deliberate change to one of the lab's protocols. The lab has ${bugs.length} of them.
+\`npx quorate run SCENARIO --bug NAME\` injects a bug, and shows the changed line and a minimal counterexample.
 
-${whereTopicsAre(place)}, with each bug's change and the properties that it violates.
+Besides a name, ${mutants.length} of the bugs have an id, such as \`raft/R11\`. [\`quorate mutants\`](../internals/mutants.md) injects
+each bug that has an id, and checks that a search finds it. A few of the changes are *equivalent*: they violate no property,
+so the command checks that no search reports a violation for them.
+
+${whereTopicsAre(place)}, which lists what each bug changes and which properties it violates.
 \`npx quorate lab SCENARIO\` lists the bugs of one scenario.
 
 | topic | known bugs |

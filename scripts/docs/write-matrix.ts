@@ -41,18 +41,27 @@ const text = `# Protocol × model, by search
 
 Computed by \`quorate models --markdown --seconds ${seconds}\`, with the code and on the machine named below.
 
+For each problem, the search weakens the system model step by step until a property is violated. "Must be up" (how many
+processes must keep running) and "timing" describe the weakest model without a violation, and "holds in" counts the random runs
+in that model. "One step weaker" says what breaks next, with a command that shows it.
+
 ${minimum.stdout.trim()}
 
 ## Every scenario
 
-Each scenario runs in the model that it claims, and in each model that is one step weaker in network, nodes or timing.
+A scenario's *claimed model* is the weakest [system model](../verify/writing-a-protocol.md#the-scenario) in which its properties
+must hold, written as network × nodes × timing. The column "there" has the result of random runs in that model, one run for
+each seed. The column "outside" has the results in the models that are one step weaker on one of the three axes. Each
+of these results begins with the values that differ from the claimed model.
 
-- "Holds": in a claimed model, these seeds found no violation. That is not a proof.
-- "Violated" names the property and the length of its minimized counterexample. If the search misses a violation that theory
-  expects, the cell shows a stored run, with the settings that it needs.
-- "Not refuted": outside the claim, these seeds found no violation. The cell says whether theory expects one, and why.
-- "Unknown": the runs decided neither.
-- "Never faulty" names the processes that a scenario spares from crashes, pauses and lies.
+- "Holds": the properties must hold in this model, and the runs found no violation. That is not a proof.
+- "Violated" gives the id of the property and the length of its minimal counterexample. The id \`protocol\` means that a handler
+  threw an exception. If the random runs miss a violation that theory expects, the cell reports a stored counterexample instead,
+  followed by any settings that it needs.
+- "Not refuted": the runs found no violation, but the properties are not guaranteed in this model. The cell then says either
+  "Theory expects a violation" or, if theory predicts nothing, "No claim", and gives the reason.
+- "Unknown": the runs could not tell whether the properties hold.
+- "Never faulty" names the processes that never crash, pause or lie in this scenario.
 
 | | |
 | --- | --- |
@@ -60,8 +69,8 @@ Each scenario runs in the model that it claims, and in each model that is one st
 | date | ${new Date().toISOString().slice(0, 10)} |
 | code | ${codeVersion()} |
 | machine | ${availableParallelism()} × ${cpus()[0]?.model ?? "unknown"}, ${process.platform}-${process.arch}, Node ${process.versions.node} |
-| other load | load average ${loadBefore.toFixed(1)} before, ${loadAfter.toFixed(1)} after; the search itself is about 2 of it |
-| strength | at most 1,000 seeds a cell, and an equal share of the time; what was not reached is unknown |
+| other load | load average ${loadBefore.toFixed(1)} before, ${loadAfter.toFixed(1)} after; the search itself adds about 2 |
+| strength | each cell gets at most 1,000 seeds and an equal share of the time; a cell that the search did not reach is unknown |
 | cells | ${count(/\bholds \(/g)} hold, ${count(/\*\*violated\*\* \(/g)} are violated, ${count(/\bnot refuted \(/g)} are not refuted, ${count(/\bunknown(?: \(|\b(?= \|))/g)} are unknown |
 
 ${stdout.trim()}

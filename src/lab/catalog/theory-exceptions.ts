@@ -26,7 +26,7 @@ const needs = (set: Parameters): TheoryException => ({ kind: "run", set });
 const restartBreaks = (violates: string) => ({ "crash-recovery": { kind: "run", set: {}, violates } }) as const;
 const endless = (reason: string): TheoryException => ({
   kind: "endless",
-  reason: `${reason} Only an endless run shows that.`,
+  reason: `${reason} Only an endless run can show this violation.`,
 });
 
 const timeless = noClaim("No property of this scenario depends on how long a message takes.");
@@ -34,14 +34,16 @@ const anyDelay = { "eventually-synchronous": timeless, "unknown-bound": timeless
 const onlySafety = noClaim("A lost message or a restart can stop progress, but this scenario checks only safety.");
 const safetyOnly = { "fair-loss": onlySafety, "crash-recovery": onlySafety };
 const retransmits = { "fair-loss": noClaim("In this model the scenario adds links that retransmit and deduplicate.") };
-const overHotStuff = { "fair-loss": noClaim("It runs on HotStuff, which tolerates loss.") };
-const ownClock = noClaim("Each process relies only on its own clock, so another one's lies can't mislead it.");
+const overHotStuff = { "fair-loss": noClaim("The protocol runs on HotStuff, which tolerates lost messages.") };
+const ownClock = noClaim("Each process relies only on its own clock, so a traitor can't mislead it.");
 const durablePaxos = {
   "crash-recovery": noClaim("Paxos keeps its promises and votes on disk, so a restart doesn't break agreement."),
 };
 const detector = {
-  "fair-loss": endless("Loss that never ends causes false suspicions that never end."),
-  "crash-recovery": noClaim("A restarted process is trusted again. The restarts end with the fault window."),
+  "fair-loss": endless("If messages keep getting lost, correct processes keep being suspected."),
+  "crash-recovery": noClaim(
+    "The detector trusts a process again after its restart, and restarts stop when the fault window ends.",
+  ),
 };
 /** Default timeouts grow with the delays, so the run sets a probe period that is shorter than its delays. */
 const slowerThanProbes = { asynchronous: needs({ delayMsMin: 30, delayMsMax: 40, periodMs: 12 }) };
@@ -59,7 +61,9 @@ export const theoryExceptions: { readonly [scenario: string]: { readonly [W in W
   "fallacies/homogeneous": { ...safetyOnly, ...anyDelay },
   "models/reduction": { ...retransmits, ...durablePaxos },
   "clocks/stopwatch": { byzantine: ownClock },
-  "clocks/leap-second": { "crash-recovery": noClaim("A restart ends a measurement, and doesn't change a clock.") },
+  "clocks/leap-second": {
+    "crash-recovery": noClaim("A restart only aborts the current measurement. It doesn't change any clock."),
+  },
   "clocks/ntp": { byzantine: needs({ offsetMs: 0 }) },
   "clocks/ntp-symmetric": safetyOnly,
   "clocks/ntp-discipline": {
@@ -82,7 +86,9 @@ export const theoryExceptions: { readonly [scenario: string]: { readonly [W in W
   "mutex/fencing": { asynchronous: needs({ delayMsMin: 9, delays: "uniform", leaseMs: 10, clients: 8 }) },
   "membership/swim": {
     ...slowerThanProbes,
-    "crash-recovery": noClaim("A restarted member refutes its death with a higher incarnation: see membership/gossip."),
+    "crash-recovery": noClaim(
+      "A restarted member that was declared dead rejoins with a higher incarnation number: see membership/gossip.",
+    ),
   },
   "membership/gossip": slowerThanProbes,
   "broadcast/fifo": retransmits,
@@ -104,13 +110,13 @@ export const theoryExceptions: { readonly [scenario: string]: { readonly [W in W
   },
   "replication/by-broadcast": retransmits,
   "replication/primary-backup": {
-    asynchronous: endless("It stays safe, but late pings can change the view forever."),
+    asynchronous: endless("The protocol stays safe, but late pings can cause one view change after another."),
   },
   "replication/cap": { "fair-loss": onlySafety },
   "consensus/hierarchical-uniform": restartBreaks("UC4"),
   "consensus/paxos-led": durablePaxos,
   "consensus/raft-stale-read": {
-    "eventually-synchronous": noClaim("Raft is safe under any delays, and live once they are short again."),
+    "eventually-synchronous": noClaim("Raft is safe under any delays, and makes progress once they are short again."),
     "unknown-bound": needs({ boundFactorMax: 500 }),
   },
   "byzantine/hotstuff": moreForgery,
@@ -123,10 +129,10 @@ export const theoryExceptions: { readonly [scenario: string]: { readonly [W in W
   "commit/total-order": retransmits,
   "transactions/snapshot-isolation": {
     "crash-recovery": noClaim(
-      "Only clients may crash in this scenario. The store has no disk, and would lose its data.",
+      "Only clients may crash in this scenario. The server has no disk, so it would lose its data in a crash.",
     ),
   },
   "convergence/merkle-anti-entropy": {
-    arbitrary: noClaim("Replicas converge on forged versions too: no property asks who wrote a version."),
+    arbitrary: noClaim("Replicas also converge on forged versions, and no property checks who wrote a version."),
   },
 };

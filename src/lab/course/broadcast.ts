@@ -22,7 +22,7 @@ export const broadcast: Chapter = {
     },
     {
       name: "Uniform reliable broadcast",
-      text: "What even a crashed process delivered, all correct ones deliver.",
+      text: "If any process delivers a message, even one that then crashes, all correct processes deliver it.",
       scenarios: ["broadcast/uniform-all-ack", "broadcast/uniform-majority-ack"],
       command: "run broadcast/uniform-majority-ack --bug on-first-receipt",
       violates: "URB4",
@@ -37,7 +37,7 @@ export const broadcast: Chapter = {
     },
     {
       name: "Causal broadcast",
-      text: "No message is delivered before one that led to it, such as a reply before its question.",
+      text: "A message is delivered after all messages that led to it, so a reply never comes before its question.",
       scenarios: ["broadcast/causal-waiting", "broadcast/causal-no-waiting", "broadcast/causal-garbage-collecting"],
       command: "run broadcast/causal-waiting --bug no-wait",
       violates: "CRB5",
@@ -55,7 +55,7 @@ export const broadcast: Chapter = {
     },
     {
       name: "FIFO-total order broadcast",
-      text: "One order for all that also keeps the order of each sender.",
+      text: "All processes deliver in the same order, which also keeps each sender's messages in the order of sending.",
       scenarios: ["broadcast/fifo-total-order"],
     },
     {

@@ -32,7 +32,7 @@ export const byzantineFaults: Chapter = {
     },
     {
       name: "HotStuff",
-      text: "A chain of certified blocks, with a new leader for each.",
+      text: "Replicas that may lie agree on a chain of blocks. Each block has a new leader, and a quorum of votes certifies it.",
       scenarios: ["byzantine/hotstuff"],
       keywords: ["blockchain", "pacemaker", "quorum certificate", "three-chain", "view synchronization"],
     },

@@ -13,7 +13,7 @@ export const consensus: Chapter = {
     },
     {
       name: "FLP impossibility",
-      text: "Without timing, no deterministic algorithm decides in every run if one process may crash.",
+      text: "If delays have no bound and one process may crash, no deterministic consensus algorithm decides in every run.",
       scenarios: ["consensus/flp"],
       violates: "C1",
       keywords: ["fischer lynch paterson", "bivalence", "bivalent", "valency", "adversary"],
@@ -27,7 +27,7 @@ export const consensus: Chapter = {
     },
     {
       name: "Regular and uniform consensus",
-      text: "Uniform agreement also binds a process that decides and then crashes.",
+      text: "In regular consensus, only correct processes must agree. In uniform consensus, so must a process that decides and then crashes.",
       scenarios: ["consensus/flooding-uniform", "consensus/hierarchical-uniform"],
       command: "run consensus/hierarchical --set uniform=true",
       violates: "UC4",
@@ -47,7 +47,7 @@ export const consensus: Chapter = {
     },
     {
       name: "Multi-Paxos",
-      text: "One decision after the other makes a replicated log.",
+      text: "A sequence of Paxos decisions, one for each slot, forms a replicated log.",
       scenarios: ["consensus/multi-paxos"],
       alsoIn: ["broadcast/total-order-consensus"],
       keywords: ["multi paxos", "multi-decree", "stable leader", "holes", "no-op"],
@@ -62,7 +62,7 @@ export const consensus: Chapter = {
     },
     {
       name: "Raft: log replication",
-      text: "The leader copies its log, and committed entries are never lost.",
+      text: "The leader copies its log to the followers, and committed entries are never lost.",
       scenarios: ["consensus/raft", "consensus/raft-safety"],
       command: "run consensus/raft-safety --bug figure-8",
       violates: "ElectableIsComplete",
@@ -97,7 +97,7 @@ export const consensus: Chapter = {
     },
     {
       name: "Viewstamped Replication",
-      text: "Primaries take turns, and a restarted replica recovers its log from the others.",
+      text: "Replicas take turns as the primary, and a restarted replica recovers its log from the others.",
       scenarios: ["consensus/viewstamped"],
       keywords: ["vr", "vsr", "view change", "diskless recovery"],
     },

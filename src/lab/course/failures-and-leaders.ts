@@ -6,7 +6,7 @@ export const failuresAndLeaders: Chapter = {
   concepts: [
     {
       name: "Perfect failure detector",
-      text: "With bounded delays a timeout tells a crashed process from a slow one.",
+      text: "If delays are bounded, a timeout can distinguish a crashed process from a slow one.",
       scenarios: ["detectors/perfect"],
       command: "run detectors/perfect --timing eventually-synchronous",
       violates: "PFD2",
@@ -39,7 +39,7 @@ export const failuresAndLeaders: Chapter = {
     },
     {
       name: "Group membership and view synchrony",
-      text: "All processes see the same views, and the same messages in each view.",
+      text: "All processes see the same sequence of member lists (views), and deliver the same messages in each view.",
       scenarios: ["membership/group", "membership/view-synchrony"],
       keywords: ["virtual synchrony", "view-synchronous communication", "group communication", "flush"],
     },
@@ -51,13 +51,13 @@ export const failuresAndLeaders: Chapter = {
     },
     {
       name: "Bully and ring election",
-      text: "Elections among processes with ids.",
+      text: "Two algorithms that elect the process with the highest id.",
       scenarios: ["election/bully", "election/chang-roberts"],
       keywords: ["chang-roberts", "bully algorithm", "ring algorithm", "garcia-molina", "lcr"],
     },
     {
       name: "Split-brain, leases and fencing",
-      text: "Two processes act as leader at once, and what leases and fencing tokens do about it.",
+      text: "Two processes may act as leader at once. Leases prevent that if clocks are reliable, and fencing tokens let storage refuse the old leader.",
       scenarios: ["clocks/lease", "mutex/fencing"],
       alsoIn: ["detectors/leader-election", "consensus/raft-lease"],
       command: 'run clocks/lease --set "clock=time of day"',

@@ -6,7 +6,7 @@ export const modelsAndLinks: Chapter = {
   concepts: [
     {
       name: "System models",
-      text: "What the network, the processes and time may do decides what is possible.",
+      text: "Assumptions about the network, process failures and timing. They determine which problems can be solved.",
       scenarios: ["models/assumptions"],
       command: "matrix models/assumptions",
       keywords: [
@@ -22,7 +22,7 @@ export const modelsAndLinks: Chapter = {
     },
     {
       name: "Partial failure and nondeterminism",
-      text: "Some parts fail while others go on. A seed repeats the run exactly.",
+      text: "Some parts fail while others go on, so runs differ. The simulator can repeat any run from its seed.",
       scenarios: ["models/partial-failure"],
       command: "run models/partial-failure --seed 7 --runs 1",
       keywords: ["seed", "replay", "determinism"],
@@ -35,7 +35,7 @@ export const modelsAndLinks: Chapter = {
     },
     {
       name: "Packets, windows and regions",
-      text: "Over a long distance, the window limits throughput before the bandwidth does.",
+      text: "Over a long distance, throughput is limited by the sender's window rather than by the bandwidth.",
       scenarios: ["links/packets"],
       command: "measure throughput",
       keywords: ["throughput", "fragmentation", "bandwidth-delay product", "round trip", "flow control"],
@@ -64,7 +64,7 @@ export const modelsAndLinks: Chapter = {
     },
     {
       name: "Stubborn links",
-      text: "Retransmit forever, and the message arrives.",
+      text: "The sender retransmits each message forever, so it eventually arrives.",
       scenarios: ["links/stubborn"],
       keywords: ["retransmission", "retry"],
     },
@@ -76,13 +76,13 @@ export const modelsAndLinks: Chapter = {
     },
     {
       name: "FIFO links",
-      text: "Sequence numbers restore the order.",
+      text: "Sequence numbers let the receiver deliver messages in the order of sending.",
       scenarios: ["links/fifo", "links/durable-fifo"],
       keywords: ["sequence numbers", "ordered delivery"],
     },
     {
       name: "Logged links",
-      text: "What was delivered is still known after a crash.",
+      text: "The receiver logs each message that it delivers, so it still has them after a crash.",
       scenarios: ["links/logged"],
       keywords: ["crash recovery", "write-ahead log"],
     },
@@ -94,7 +94,7 @@ export const modelsAndLinks: Chapter = {
     },
     {
       name: "Session links",
-      text: "What TCP guarantees, and what it does not when a connection breaks.",
+      text: "As in TCP, messages arrive in order, but the last ones may be lost when a connection breaks.",
       scenarios: ["links/session"],
       keywords: ["tcp", "connection"],
     },
@@ -106,7 +106,7 @@ export const modelsAndLinks: Chapter = {
     },
     {
       name: "Remote procedure calls and marshalling",
-      text: "Values cross the network as bytes and must come back unchanged.",
+      text: "Values cross the network as bytes, and the receiver must decode the same values.",
       scenarios: ["rpc/marshalling"],
       keywords: ["rpc", "serialization", "stub"],
     },
@@ -119,7 +119,7 @@ export const modelsAndLinks: Chapter = {
     },
     {
       name: "At-most-once, at-least-once, exactly-once",
-      text: "What a retry may do to a request.",
+      text: "How often a request may be executed when the client retries it.",
       scenarios: ["rpc/at-most-once", "rpc/at-least-once", "rpc/exactly-once", "rpc/deadlines"],
       command: "run rpc/at-least-once --set service=counter",
       violates: "one-like-each",
@@ -127,7 +127,7 @@ export const modelsAndLinks: Chapter = {
     },
     {
       name: "Idempotence",
-      text: "A request that may safely be executed twice, and when that is not enough.",
+      text: "An idempotent request may be executed twice, but a late retry can still undo another client's write.",
       scenarios: ["rpc/idempotent-retry", "rpc/add-remove"],
       command: 'run rpc/add-remove --set "set=elements only"',
       violates: "removed-stays-removed",
@@ -135,7 +135,7 @@ export const modelsAndLinks: Chapter = {
     },
     {
       name: "Two generals",
-      text: "Over a lossy link no protocol makes two parties sure of each other.",
+      text: "Over a lossy link, no protocol can guarantee that two parties act together.",
       scenarios: ["generals/two"],
       command: "run generals/two --network fair-loss",
       violates: "TG1",

@@ -6,7 +6,7 @@ export const replication: Chapter = {
   concepts: [
     {
       name: "Quorums",
-      text: "A read sees the latest write only if their quorums intersect.",
+      text: "A read is sure to see the latest write only if read quorums and write quorums intersect.",
       scenarios: ["registers/quorums"],
       command: "run registers/quorums --set n=2 --set R=1 --set W=1 --set writes=1",
       violates: "ONRR2",
@@ -20,7 +20,7 @@ export const replication: Chapter = {
     },
     {
       name: "Safe, regular and atomic registers",
-      text: "What a read may return while a write is running.",
+      text: "Three guarantees, from weak to strong, for what a read may return during a write.",
       scenarios: ["registers/majority-voting", "registers/read-one-write-all"],
       command: "run registers/majority-voting --set claim=atomic --set writes=1",
       violates: "ONAR3",
@@ -44,7 +44,7 @@ export const replication: Chapter = {
     },
     {
       name: "Shared memory and sequential consistency",
-      text: "Operations take effect in one order that may lag behind real time.",
+      text: "All processes see the operations in one order, but that order need not match real time.",
       scenarios: ["registers/sequential-consistency", "registers/ivy"],
       command: "run registers/sequential-consistency --set claim=linearizable",
       violates: "LIN",
@@ -61,7 +61,7 @@ export const replication: Chapter = {
     },
     {
       name: "Compare-and-set",
-      text: "Only one of several clients wins, which a register cannot guarantee.",
+      text: "If several clients try to replace the same value, only one succeeds. Reads and writes alone cannot guarantee that.",
       scenarios: ["replication/compare-and-set", "replication/compare-and-set-consensus"],
       command: "run replication/compare-and-set --set on=register --set workload=race",
       violates: "LIN",
@@ -77,7 +77,7 @@ export const replication: Chapter = {
     },
     {
       name: "Client sessions and overload",
-      text: "Each command takes effect once, and a busy replica refuses more in time, instead of failing later.",
+      text: "Each command takes effect once. A busy replica refuses new commands before it is overloaded.",
       scenarios: ["service/forwarded", "service/limits", "service/session-limits", "service/requests"],
       command: "run service/limits",
       keywords: ["exactly once", "back-pressure", "admission control", "load shedding"],
@@ -100,14 +100,14 @@ export const replication: Chapter = {
     },
     {
       name: "Replication by weaker broadcasts",
-      text: "The more operations commute, the less order their broadcast must keep.",
+      text: "If updates commute, replicas can use a broadcast with weaker ordering guarantees.",
       scenarios: ["replication/by-broadcast"],
       command: "bounds --broadcasts",
       keywords: ["commutative", "replication using broadcast"],
     },
     {
       name: "Primary-backup replication",
-      text: "One replica decides, another copies it and takes over if it fails.",
+      text: "The primary executes all operations. The backup copies its state, and takes over if the primary fails.",
       scenarios: ["replication/primary-backup"],
       command: "run replication/primary-backup --bug primary-reads-locally",
       violates: "LIN",

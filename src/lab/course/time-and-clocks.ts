@@ -34,14 +34,14 @@ export const timeAndClocks: Chapter = {
     },
     {
       name: "Happens-before and causality",
-      text: "Which events can have influenced which.",
+      text: "An event happens before another if it can have influenced that other event.",
       scenarios: ["clocks/happens-before", "snapshots/causal-history"],
       command: "run snapshots/causal-history",
       keywords: ["happened before", "causal order", "concurrent events", "potential causality"],
     },
     {
       name: "Lamport clocks",
-      text: "Numbers that respect happens-before.",
+      text: "Counters that give an event a higher timestamp than every event that happens before it.",
       scenarios: ["clocks/lamport", "clocks/ticking"],
       command: "run clocks/lamport --set converse=true",
       violates: "LC1-converse",
@@ -57,7 +57,7 @@ export const timeAndClocks: Chapter = {
     },
     {
       name: "Hybrid clocks and TrueTime",
-      text: "Timestamps close to real time, and waiting out the uncertainty of clocks.",
+      text: "Hybrid clocks keep logical timestamps close to real time. With TrueTime, a commit waits until its timestamp is certainly in the past.",
       scenarios: ["clocks/hybrid", "clocks/commit-wait"],
       command: "run clocks/commit-wait --bug no-wait",
       violates: "EC1",

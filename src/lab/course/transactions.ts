@@ -23,7 +23,7 @@ export const transactions: Chapter = {
     },
     {
       name: "Fault-tolerant commit",
-      text: "Consensus on the votes replaces the coordinator.",
+      text: "The participants reach consensus on their votes, so no crashed coordinator can block them.",
       scenarios: ["commit/total-order", "commit/paxos"],
       keywords: ["non-blocking atomic commit", "nbac", "paxos commit"],
     },
@@ -69,7 +69,7 @@ export const transactions: Chapter = {
     },
     {
       name: "Eventual consistency",
-      text: "Replicas accept writes alone and agree once they have heard from each other.",
+      text: "Each replica accepts writes without waiting for the others. Replicas agree once they have exchanged their writes.",
       scenarios: ["convergence/last-writer-wins"],
       keywords: ["strong eventual consistency", "convergence", "lww", "conflict"],
     },
@@ -81,7 +81,7 @@ export const transactions: Chapter = {
     },
     {
       name: "Multi-value registers and maps",
-      text: "Concurrent writes stay side by side, or one of them wins.",
+      text: "After concurrent writes, a replica either keeps all their values or picks one.",
       scenarios: ["convergence/multi-value-register", "convergence/map", "convergence/map-by-operations"],
       keywords: ["crdt", "mvr", "siblings", "version vector", "or-map", "shopping cart"],
     },
@@ -99,7 +99,7 @@ export const transactions: Chapter = {
     },
     {
       name: "Tombstones",
-      text: "Without a mark for what was deleted, it comes back.",
+      text: "A tombstone records a deletion. Without it, a merge brings the deleted element back.",
       scenarios: ["convergence/observed-remove-set"],
       command: "run convergence/observed-remove-set --bug early-collection",
       violates: "CRDT1",
@@ -107,7 +107,7 @@ export const transactions: Chapter = {
     },
     {
       name: "Session guarantees",
-      text: "A client reads its own writes and never goes back in time.",
+      text: "A client sees its own writes, and never reads older data than it has read before.",
       scenarios: [
         "convergence/read-your-writes",
         "convergence/monotonic-reads",
@@ -142,14 +142,14 @@ export const transactions: Chapter = {
     },
     {
       name: "Scalability",
-      text: "Throughput grows with the number of groups, if the load is spread.",
+      text: "Throughput grows with the number of replica groups, if the load is spread over them.",
       scenarios: ["sharding/throughput"],
       command: "measure sharding",
       keywords: ["scale out", "horizontal scaling", "hot spot"],
     },
     {
       name: "Consistent hashing",
-      text: "When a group joins, only its share of the data moves.",
+      text: "When a replica group joins, only its share of the data moves.",
       command: "measure rebalancing",
       keywords: ["rebalancing", "hash ring", "virtual nodes", "partitioning"],
     },
