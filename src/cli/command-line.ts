@@ -22,7 +22,7 @@ const helpAsked = (program: Command, args: readonly string[]): Command | null =>
   let command = program;
   for (const word of before) {
     const inner = command.commands.find((one) => one.name() === word);
-    // The word `help` is an argument of a command here.
+    // The words before `help` name no command, so `help` is an ordinary argument, as in `quorate kv get help`.
     if (inner === undefined) return null;
     command = inner;
   }
@@ -45,7 +45,7 @@ const helpAsked = (program: Command, args: readonly string[]): Command | null =>
 const pathOf = (command: Command): string =>
   command.parent === null ? command.name() : `${pathOf(command.parent)} ${command.name()}`;
 
-/** The program with the command that the arguments call. `completion` describes all commands. */
+/** Builds the program, and loads only the command that the arguments name. For `completion` it loads all commands. */
 export const programFor = (args: readonly string[], finish: Finish): Promise<Command> => {
   const called = args.find((word) => word !== helpWord && !word.startsWith("-"));
   return makeProgram(finish, (name) => name === called || called === "completion");

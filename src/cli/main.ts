@@ -18,7 +18,7 @@ const endWithoutReader = (): void => {
   });
   // If stderr cannot be written either, only the exit code is left.
   process.stderr.on("error", () => {
-    // A closed terminal also sends SIGHUP, after which a search still writes its files.
+    // Don't exit if stderr is a closed terminal: SIGHUP follows, and a search then still writes its files.
     if (!process.stderr.isTTY) process.exit(process.exitCode ?? exitFault);
   });
 };

@@ -39,6 +39,6 @@ export const junitOption = (): Option => new Option("--junit <FILE>", "write the
 
 export const cacheOption = (): Option => new Option("--no-cache", "ignore cached results of earlier searches");
 
-/** A released spelling of a flag: it keeps working, and --help does not show it. `key` is the flag's name in camel case. */
+/** An old name of a flag, which keeps working but is hidden from --help. `key` is the current name in camel case. */
 export const deprecatedAlias = (flag: string, key: string): Option =>
   new Option(flag).hideHelp().implies({ [key]: true });

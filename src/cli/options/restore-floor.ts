@@ -10,14 +10,18 @@ export interface FloorFlags {
   readonly revision?: number;
 }
 
-/** The lowest floor that comes from a clock. One that shows an earlier time was never set. */
+/**
+ * The lowest revision floor that may be taken from the clock, in microseconds. A clock that shows an earlier time was
+ * never set.
+ */
 export const clockFloorMin = 1_000_000_000_000_000;
 
 /**
- * A restore above a known revision. The lost revisions are unknown, and a fixed jump would repeat them if one backup is
- * restored twice. So the floor is the time in microseconds: no cluster makes a million revisions a second.
+ * Chooses the floor of a restore: the revision at which the store continues, which must be above `after`. The revisions
+ * issued since the backup are unknown, and a fixed jump would repeat revisions if one backup is restored twice. So the
+ * default floor is the time in microseconds: no cluster makes a million revisions a second.
  *
- * @throws CliError if the clock or the option is not above that revision.
+ * @throws CliError if the clock or the option is not above `after`.
  */
 export const restoreAfter = (after: number, { revision }: FloorFlags, nowMs: number = Date.now()): Restore => {
   const floor = revision ?? nowMs * 1_000;
@@ -31,7 +35,7 @@ export const restoreAfter = (after: number, { revision }: FloorFlags, nowMs: num
   );
 };
 
-/** Lua's cjson writes numbers with 14 significant digits. */
+/** Lua's cjson rounds revisions from this value on, since it writes numbers with 14 significant digits. */
 const roundedMin = 100_000_000_000_000;
 
 /** What the operator must know about the revision at which a restore continues. */

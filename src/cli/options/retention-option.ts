@@ -3,7 +3,7 @@ import { usage } from "../../runners/cli-error.ts";
 import { parseRetention, retentionSyntax } from "../../server/config/retention-text.ts";
 import type { ReplicaConfiguration } from "../../server/index.ts";
 
-/** The option's value is the text, which is valid. */
+/** The option `--retention`. Its value is validated, but stays a string. */
 export const retentionOption = (scope: string): Option =>
   new Option(
     "--retention <BOUNDS>",

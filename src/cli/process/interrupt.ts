@@ -7,7 +7,9 @@ const graceMs = 3_000;
 
 let interruptedBy: NodeJS.Signals = "SIGINT";
 
-/** Makes the exit code of an interrupted search 128 plus the number of its signal, as if that had ended the process. */
+/**
+ * Makes the exit code of an interrupted search 128 plus the signal's number, as if the signal had killed the process.
+ */
 export const withSignalNumber = (exitCode: number): number =>
   exitCode === exitInterrupted ? exitCodeOfSignal(interruptedBy) : exitCode;
 

@@ -24,7 +24,10 @@ export const finishReport = (
   return exitCodeOfSearch(outcomeOf(report), interrupted);
 };
 
-/** The same for real processes. Their violations cannot be replayed, so the trace of one is always kept. */
+/**
+ * Like `finishReport`, for runs on real processes. Their violations cannot be replayed, so the trace of a violation is
+ * always kept.
+ */
 export const finishOnProcesses = (
   report: RunReport,
   interrupted: boolean,

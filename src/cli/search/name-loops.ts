@@ -6,8 +6,8 @@ import { parseReplay } from "../../simulate/index.ts";
 import { search } from "./search.ts";
 
 /**
- * Names the line of a handler that loops: replays the run in a worker that is alone, since the debugger cannot tell several
- * apart.
+ * Adds the line of a looping handler to a cell. It replays the run in a single worker, since the debugger cannot tell
+ * several workers apart.
  */
 export const withLine = async (
   cell: CellReport,

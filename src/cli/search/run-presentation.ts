@@ -45,6 +45,6 @@ export const runPresentation = (report: RunReport, file?: FileArguments): Presen
 /** What follows the string in the command that replays a run of a user's file. */
 export type FileArguments = string | readonly string[];
 
-/** A file, with the old one if the run is of an upgrade. */
+/** The arguments that name a user's file, and also its old version if the run tests an upgrade. */
 export const fileArguments = (file: string, upgradeFrom: string | undefined): FileArguments =>
   upgradeFrom === undefined ? file : [file, "--upgrade-from", upgradeFrom];

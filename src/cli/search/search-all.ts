@@ -23,7 +23,10 @@ export interface Searches<Job, Report> {
   readonly onReport: (job: Job, report: Report) => void;
   /** Milliseconds that one step of a job may take; a minute when absent. */
   readonly silenceMsMaxOf?: (job: Job) => number;
-  /** Explains the loss of a job's worker. Absent or undefined: an internal error. Throws to end the search. */
+  /**
+   * Returns the report for a job whose worker was lost, or throws to end the search. Without a report, the loss is an
+   * internal error.
+   */
   readonly onLost?: (
     job: Job,
     task: SearchTask,
@@ -35,7 +38,7 @@ export interface Searches<Job, Report> {
   readonly workers?: number | undefined;
   /** The progress text if there is only one job. */
   readonly progressOf?: (job: Job, pulse: Int32Array, elapsedSeconds: number) => string;
-  /** What must not wait for the other jobs, such as an unexpected violation. */
+  /** A finding to show at once, without waiting for the other jobs, such as an unexpected violation. */
   readonly findingOf?: (job: Job, report: Report) => string | undefined;
   /** What a job has found so far, oldest first. Each is shown at once, and `findingOf` doesn't repeat it. */
   readonly findingsIn?: (job: Job, note: SearchNote) => readonly string[];
@@ -46,7 +49,7 @@ export interface Searches<Job, Report> {
 /** The workers for a number of jobs. */
 export const workersFor = (jobs: number, most: number = defaultWorkers()): number => Math.max(1, Math.min(most, jobs));
 
-/** One run over all jobs. */
+/** The workers that run all jobs of one `searchAll` call. */
 class Crew<Job, Report> {
   readonly #searches: Searches<Job, Report>;
   readonly #pool: ReturnType<typeof searchPool>;
@@ -155,7 +158,7 @@ class Crew<Job, Report> {
       return reportOf<Report>(await this.#pool.run(task, { pulse, silenceMsMax, onNote, ...locating }));
     } catch (thrown) {
       if (!(thrown instanceof WorkerLostError)) throw thrown;
-      // What was found before a signal stays found.
+      // After a signal, the job still gets a report if it had already found something.
       if (this.stopped && note?.found === undefined) return undefined;
       const report = onLost?.(job, task, thrown, pulse, note);
       if (report === undefined) throw new CliError(exitFault, `a search was lost: ${thrown.message}`);

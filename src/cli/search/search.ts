@@ -119,7 +119,8 @@ const recovered = async (
 ): Promise<RunReport> => {
   const { note, interrupted } = ended;
   const run = (replay: ReplayTask): Promise<RunReport | undefined> => replayed(replay, stepSeconds);
-  // Its runs were too long to stop in time, so a replay for each diagram would take as long again.
+  // The search did not stop in time because its runs are long. Replaying a run for each diagram would take as long
+  // again, so use the interim report.
   if (interrupted && note?.interim !== undefined) return withTrace(note.interim, task, run);
   const report = afterLoss(ended, task, stepSeconds);
   return note?.found === undefined ? report : withFoundViolations(report, task, note, run);

@@ -23,7 +23,7 @@ export interface ShardRecord extends Shard {
   readonly search: string;
   readonly interrupted: boolean;
   readonly result: ShardResult;
-  /** Code that was required during the search, which `search` does not cover. */
+  /** Code that was loaded while the search ran, and that the hash in `search` therefore does not cover. */
   readonly lateCode: readonly LoadedCode[];
 }
 

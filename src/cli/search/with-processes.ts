@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Supervisor } from "../../runners/processes/supervisor.ts";
 import type { ProcessSite } from "../../runners/workers/search-task.ts";
 
-/** A process that takes a step for this long is given up, unless --step-seconds allows more. */
+/** A process counts as stuck if one step takes this long, unless --step-seconds allows more. */
 const silenceSecondsMin = 10;
 
 /** Runs an action that starts real processes. Afterwards none of them and none of their files are left. */

@@ -34,7 +34,10 @@ export class ProgressLine {
     this.#timer = setInterval(() => this.update(), everyMs);
   }
 
-  /** Prints a line that stays. If the task ends before it would show progress, its report alone has the finding. */
+  /**
+   * Prints a finding on a line that is not overwritten. If the task ends before progress is first shown, the finding
+   * appears only in its report.
+   */
   announce(finding: string): void {
     this.#findings.push(finding);
     this.update();

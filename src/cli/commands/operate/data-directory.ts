@@ -3,7 +3,10 @@ import { join } from "node:path";
 import { usage } from "../../../runners/cli-error.ts";
 import { readReplicaConfiguration } from "../../../server/index.ts";
 
-/** The path itself, or the directory in a replica's configuration file. It must have one of `names`. */
+/**
+ * The data directory that a path names, either directly or through a replica's configuration file. The directory must
+ * contain one of `names`.
+ */
 export const dataDirectoryOf = (path: string, names: readonly string[]): string => {
   let isDirectory: boolean;
   try {

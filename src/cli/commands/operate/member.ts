@@ -65,7 +65,7 @@ export const list = (flags: ClusterFlags): Promise<number> =>
     else for (const { id, kind } of members) print(`${id}\t${kind}\n`);
   });
 
-/** Updates the cluster file, so that new clients can follow the member when it leads. */
+/** Updates the cluster file, so that new clients can reach the member if it becomes the leader. */
 const tellClients = (flags: ClusterFlags, id: number, client: string | null): void => {
   const file = clusterFileOf(flags);
   try {
@@ -81,7 +81,7 @@ const tellClients = (flags: ClusterFlags, id: number, client: string | null): vo
  */
 const add = (id: number, flags: ClusterFlags & { readonly peer: string; readonly client: string }): Promise<number> =>
   withConnection(flags, async (connection) => {
-    // For an existing member this would change its address, and demote a voter.
+    // Refuse an existing member: adding it again would change its address, and demote a voter to a learner.
     if ((await membersOf(connection)).some((member) => member.id === id))
       throw usage(`replica ${id} is already a member: give a new replica an id that was never used`);
     await connection.setAddress(id, { peer: flags.peer, client: flags.client });
@@ -102,7 +102,10 @@ const move = (id: number, flags: ClusterFlags & { readonly peer: string; readonl
     );
   });
 
-/** A learner that the leader refuses, or whose disk is too small, never catches up, so a retry does not help. */
+/**
+ * Explains why a learner lags. If the leader refuses it or its disk is too small, it never catches up, and a retry does
+ * not help.
+ */
 const explainLag = async (connection: Connection, id: number, error: unknown): Promise<unknown> => {
   if (!(error instanceof OperatorError) || error.why !== "lags") return error;
   if ((await connection.status()).get(id)?.behindForSpace === true)
@@ -131,8 +134,8 @@ const promote = (id: number, flags: ClusterFlags): Promise<number> =>
 
 const remove = (id: number, flags: ClusterFlags): Promise<number> =>
   withConnection(flags, async (connection) => {
-    // If an earlier removal was interrupted, the replica may only be left in the cluster file. Then this completes the
-    // removal.
+    // After an interrupted removal, the replica may have left the cluster but still be in the cluster file. In that
+    // case, complete the removal.
     if (!readClusterFile(clusterFileOf(flags)).members.some((member) => member.id === id))
       await memberAt(connection, id);
     await connection.changeMembers({ removed: [id] });

@@ -8,7 +8,10 @@ import { etcdReplicaNodeOptions, readReplicaConfiguration, replicaNodeOptions } 
 /** Starts the built command directly: bin/quorate.mjs would check again whether a clone is built. */
 const command = fileURLToPath(builtFile("cli/main.js"));
 const killAfterMs = 10_000;
-/** The delay before a restart doubles up to the maximum, until the replica runs longer than that. */
+/**
+ * The delay before a restart. It doubles up to `restartMsMax`, and is reset once the replica has run for longer than
+ * that.
+ */
 const restartMs = 500;
 const restartMsMax = 30_000;
 

@@ -16,14 +16,18 @@ import { startCommandOf } from "./start-command.ts";
 const hashText = (hash: number): string => hash.toString(16).padStart(14, "0");
 
 const pauseMs = 50;
-/** Under load the replicas may never be at one index, and a silent replica makes each attempt slow. */
+/**
+ * Limits the retries: under load the replicas may never be at the same index, and a silent replica makes each attempt
+ * slow.
+ */
 const lookMsMax = 1_000;
 
 const areAtOneIndex = (reports: readonly (ReplicaReport | null)[]): boolean =>
   new Set(reports.filter((report) => report !== null).map(({ hashedAt }) => hashedAt)).size <= 1;
 
 /**
- * The status of all replicas. Retries until all respond, at the same index: only there hashes are comparable.
+ * The status of all replicas. Retries until all respond and are at the same index, since only then can their hashes be
+ * compared.
  */
 const look = async (
   connection: ServiceConnection<unknown, unknown, unknown, unknown>,

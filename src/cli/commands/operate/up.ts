@@ -56,7 +56,9 @@ type Consensus = "raft" | "pbft";
 type Connection = ServiceConnection<unknown, unknown, unknown, unknown>;
 
 const replicasDefault: { readonly [K in Consensus]: number } = { raft: 3, pbft: 4 };
-/** Other numbers tolerate no more failures than the next smaller one. */
+/**
+ * The allowed numbers of replicas. Any other number tolerates no more failures than the next smaller one in the list.
+ */
 const replicasOf: { readonly [K in Consensus]: readonly number[] } = { raft: [1, 3, 5], pbft: [4, 7] };
 const consensusNames: { readonly [K in Consensus]: string } = { raft: "Raft", pbft: "PBFT" };
 const leaderMs = 30_000;
@@ -189,7 +191,10 @@ const clusterText = (
   return `${paint(`Cluster ${file.cluster}`, "bold")}, ${counted(file.members.length, "replica")}, data in ${relativePath(directory)}\n\n${rows.join("")}\n`;
 };
 
-/** The status of running replicas, once one responds and the others had a moment to; empty after a timeout. */
+/**
+ * Waits until one running replica responds, briefly waits for the others, and returns their status; empty after a
+ * timeout.
+ */
 const awaitReports = async (connection: Connection): Promise<readonly ReplicaReport[]> => {
   let until = performance.now() + answerMs;
   for (let isFirst = true; ; ) {
@@ -336,7 +341,10 @@ const run = async (cluster: LocalCluster, flags: UpFlags): Promise<number> => {
   }
 };
 
-/** Whether replicas run here without an `up`. Those of a killed `up` get time to stop. */
+/**
+ * Whether replicas are running in this directory without an `up` process. If an `up` was killed, its replicas first get
+ * time to stop.
+ */
 const hasOwnReplicas = async (directory: string): Promise<boolean> => {
   if (!hasLocalCluster(directory)) return false;
   const until = performance.now() + orphansMs;

@@ -10,7 +10,7 @@ export interface KeyValueFlags extends ClusterFlags {
   readonly timeout?: number;
 }
 
-/** The key does not exist, or has another value. */
+/** The exit code if the key does not exist, or does not have the expected value. */
 export const exitNot = 1;
 
 /** Runs a command with a client of the cluster that its options name. */

@@ -21,7 +21,7 @@ export interface MergeFlags extends OutputFlags {
 
 const missingNamedMax = 20;
 
-/** The shards of one search have one kind. */
+/** Merges the results of shards. They belong to one search, so they are all of the same kind. */
 const merged = (results: readonly ShardResult[], markdown: boolean): Presentation => {
   const first = results[0]!;
   if (first.kind === "run")

@@ -70,7 +70,10 @@ const referenceOf = (scenario: string, file: string | undefined): ScenarioRefere
   return { kind: "file", path, name: reference.kind === "file" ? reference.name : undefined };
 };
 
-/** The string of an upgrade names the new file and the old one. */
+/**
+ * The scenario of a replay string, which may be of an upgrade. The string then names two files: the new one and the old
+ * one.
+ */
 const referenceWithUpgrade = (
   { scenario }: Replay,
   file: string | undefined,

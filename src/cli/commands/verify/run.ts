@@ -62,14 +62,19 @@ export interface RunFlags {
   readonly junit?: string;
   /** Name of a known bug to inject; true: list them. */
   readonly bug?: string | true;
-  /** Show the telling run of a scenario that holds, or the one with this name; absent: on a terminal. */
+  /**
+   * Whether to show the story of a scenario that holds, or the name of the story to show. By default it is shown on a
+   * terminal.
+   */
   readonly story?: boolean | string;
 }
 
 const runsDefault = 1_000;
 const secondsDefault = 10;
 const secondsExhaustiveDefault = 60;
-/** A search for a known bug ends soon after the bug is found, and some take long. */
+/**
+ * Searches for a known bug get larger limits: some bugs take long to find, and the search ends soon after it finds one.
+ */
 const runsForBug = 10_000;
 const secondsForBug = 60;
 const runsOnProcesses = 8;
@@ -97,7 +102,7 @@ const changeOf = ({ network, nodes, timing }: RunFlags): Partial<SystemModel> =>
 /** The part of the seeds that `--shard` names. */
 const shardOf = ({ shard, seed, runs }: RunFlags): Partial<Pick<RunTask, "seed" | "runs">> => {
   if (shard === undefined) return {};
-  // Fewer runs would not inject each fault.
+  // With fewer runs, a shard would not inject every kind of fault.
   const runsMin = runsToCover * shard.count;
   if (runs === undefined || runs < runsMin)
     throw usage(`--shard needs the number of runs of all shards together: give --runs with at least ${runsMin}.`);
@@ -161,7 +166,7 @@ export const run = async (text: string, flags: RunFlags): Promise<number> => {
   // A misspelt name fails at once, without a search. The bugs of a file are known once it is loaded.
   if (flags.bug !== undefined && scenario.kind === "id") bugNamed(scenarioOf(scenario.id), flags.bug);
   if (typeof flags.story === "string" && scenario.kind === "id") storyNamed(scenarioOf(scenario.id), flags.story);
-  // Before the search, since the file may be edited while it runs.
+  // Describe the scenario before the search, since the user may edit the file while the search runs.
   const described = flags.shard && (await describeReference(scenario, {}, flags.stepSeconds));
   const file = scenario.kind === "file" ? fileArguments(text, flags.upgradeFrom) : undefined;
   const { report, interrupted, loaded } = await watchLoadedCode(() =>

@@ -23,7 +23,10 @@ const nameOf = ({ faults, signatures, model }: BoundedSystem): string => {
 
 const isExhaustive = ({ report }: FoundCell): boolean => report?.strength.by === "exhaustive";
 
-/** The cells of one row, by n; undefined where there is nothing to agree on. */
+/**
+ * Groups the cells into rows, each ordered by n. An entry is undefined if n is so small that no two correct processes
+ * could disagree.
+ */
 const rowsOf = (
   cells: readonly FoundCell[],
   ns: readonly number[],

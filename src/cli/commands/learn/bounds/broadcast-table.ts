@@ -29,7 +29,9 @@ const cells = updateKinds.flatMap((kind) =>
 type Cell = (typeof cells)[number];
 type Found = Cell & { readonly verdict: Outcome; readonly report: CellReport | undefined };
 
-/** If a search finds nothing with a broadcast that is too weak, it has missed the counterexample. */
+/**
+ * The result of a cell. If the broadcast is too weak and the search found nothing, it has missed the counterexample.
+ */
 const foundOf = (cell: Cell, report: CellReport | undefined): Found => {
   const verdict = report?.verdict ?? "unknown";
   return { ...cell, report, verdict: verdict === "holds" && !cell.isEnough ? "unknown" : verdict };

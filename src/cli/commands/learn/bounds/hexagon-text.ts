@@ -32,7 +32,7 @@ const runOf = ({ trace, violated }: StoryResult): Run => {
 const lanes: readonly NodeId[] = [0, 1, 2];
 const laneWidth = 6;
 const runWidth = 2 * laneWidth + 1;
-/** A run with the space after it. */
+/** The width of one run's drawing, including the space after it. */
 const columnWidth = 20;
 
 const nameOf = (node: NodeId): string => `g${node + 1}`;
@@ -56,7 +56,7 @@ const resultOf = ({ obeyed, isBroken }: Run, at: number, terminal: Terminal): st
   const judged = at === 2 ? [...obeyed.keys()] : [at + 1];
   const orders = new Set(judged.map((node) => obeyed.get(node)!));
   const text = `${judged.map(nameOf).join(" and ")} obey${judged.length === 1 ? "s" : ""} ${[...orders].join(" and ")}`;
-  // The mark may have a colour, which has no width.
+  // Only the text is padded, since the mark may contain colour codes, which take no space on the screen.
   return `${markOf(isBroken ? "violated" : "holds", terminal)} ${text.padEnd(columnWidth - 2)}`;
 };
 

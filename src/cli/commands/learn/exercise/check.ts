@@ -33,7 +33,7 @@ const checkArguments = (files: readonly string[], { exercise, csv, junit }: Chec
   if (exercise !== undefined) exerciseNamed(exercise);
   for (const path of [csv, junit]) {
     checkOutputFile(path);
-    // In `--csv *.ts`, the first hand-in is the option's value.
+    // If the user types `--csv *.ts`, the shell makes the first hand-in the value of the option.
     if (path !== undefined && isModulePath(path))
       throw usage(`the grades would overwrite the source file ${path}: name a .csv or .xml file.`);
   }

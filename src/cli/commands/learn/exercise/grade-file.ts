@@ -13,7 +13,7 @@ import type { Grading } from "./grade-stage.ts";
 
 /** What all files of one command have in common. */
 export interface GradingSite extends Omit<Grading, "file"> {
-  /** The marker of the supervisor. */
+  /** The marker of the `Supervisor`, which ends the graders' processes with this one. */
   readonly marker: string;
   /** The exercise that every file must solve. */
   readonly exercise: string | undefined;

@@ -30,9 +30,9 @@ export interface Grading {
 type Judged = Omit<StageGrade, "stage">;
 type Report = Pick<RunReport, "verdicts" | "violations">;
 
-/** Only the length of a counterexample depends on this time. */
+/** The time limit for shrinking. It affects the length of a counterexample, but never the grade. */
 const shrinkSeconds = 5;
-/** States bound the search, so its time must never be used up. */
+/** So long that the exhaustive search always reaches its limit on states first. */
 const exploreSeconds = 86_400;
 const exploreMegabytes = 1_024;
 const processRuns = 2;
@@ -80,10 +80,10 @@ const searchStates = async (grading: Grading, timeouts: number): Promise<Explore
   return reports[0]!;
 };
 
-/** A variable or an empty container at the top level. */
+/** Matches a top-level declaration of a variable or of an empty container. */
 const variable = /^(?:(?:let|var) |const \w+(?:: [^=]+)? = (?:new (?:Map|Set)(?:<.*>)?\(\)|\[\]|\{\}))/;
 
-/** No diagram shows that a variable has lost its value. */
+/** A hint that top-level variables are reset before each event, which no diagram shows. Empty if the file has none. */
 const variableHint = (file: string, width: number): string => {
   const line =
     handInText(file)
@@ -93,7 +93,7 @@ const variableHint = (file: string, width: number): string => {
   return line === 0 ? "" : wrapText(hint, width);
 };
 
-/** The first violation. `again` is the command that repeats a search without replay strings. */
+/** Reports the first violation, if any. `again` is the command that repeats a search which yields no replay string. */
 const failure = ({ verdicts, violations }: Report, { file, drawing }: Grading, again = ""): Judged | undefined => {
   const violated = verdicts.filter(({ verdict }) => verdict === "violated");
   const [violation] = violations;
@@ -127,7 +127,10 @@ const randomGrade = async (grading: Grading, stage: Stage, runs: number): Promis
   return failure(report, grading) ?? undecided(report.verdicts) ?? passed(summary, notesOf(report));
 };
 
-/** Every run of a protocol whose messages multiply would last until the event limit, so one run looks for that first. */
+/**
+ * Uses a single run to detect messages that multiply without bound. Otherwise every run of the search would last until
+ * the event limit.
+ */
 const stormGrade = async (grading: Grading): Promise<Judged | undefined> => {
   const { events = 0, violations } = await searchRuns(grading, runTask(grading, "no-faults", 1));
   if (events <= eventsMaxDefault || violations.length > 0) return undefined;
@@ -135,7 +138,7 @@ const stormGrade = async (grading: Grading): Promise<Judged | undefined> => {
   return { outcome: "violated", summary };
 };
 
-/** For a solution that waits for a timer before it does anything: one for each of two rivals. */
+/** Extra timeouts for a solution that does nothing until a timer fires: one for each of two competing processes. */
 const startingTimeouts = 2;
 
 const isIdle = ({ verdicts, violations, cut }: ExploreReport): boolean =>
@@ -178,7 +181,10 @@ const exhaustiveGrade = async (grading: Grading, { exhaustive, model }: Exercise
   );
 };
 
-/** One run needn't give every property a case, but it must complete: an idle protocol sends few messages. */
+/**
+ * Counts the messages of one run. The run need not check every safety property, but it must satisfy the liveness
+ * properties: otherwise an idle protocol would meet the budget.
+ */
 const messageGrade = async (grading: Grading, { budget }: Exercise): Promise<Judged> => {
   const report = await searchRuns(grading, { ...runTask(grading, "budget", 1), trace: true });
   const isComplete = ({ kind }: Verdict): boolean => kind === "liveness" || report.trace === undefined;

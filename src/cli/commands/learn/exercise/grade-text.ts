@@ -16,7 +16,7 @@ export const stageText = (
   const { paint, width } = terminal;
   const title = `${stages.indexOf(stage) + 1}. ${stageTitles[stage]}`;
   const result = outcome === "holds" ? "" : ` ${resultWords[outcome]}.`;
-  // The counterexample follows, and begins with the violation.
+  // The summary is left out if a counterexample follows, since that begins with the same violation.
   const isRepeated = counterexample !== undefined && stage !== "budget";
   const text = wrapText(`${title}:${result}${isRepeated ? "" : ` ${summary}`}`, width, indent).slice(
     indent.length + title.length,
@@ -35,7 +35,7 @@ export const closingText = (grade: Grade, { paint, width }: Terminal): string =>
   return `\n${counterexample === undefined ? "" : `${counterexample}\n\n`}${score}`;
 };
 
-/** One file of several. */
+/** The grade of one file, when several files are graded. */
 export const fileText = (grade: Grade, terminal: Terminal): string => {
   const { paint, width } = terminal;
   const name = paint(escapeControls(grade.file).replaceAll("\n", "\\n"), "bold");

@@ -25,5 +25,5 @@ for (const stage of stages) {
   await new Promise((resolve) => process.stdout.write(`${JSON.stringify(grade)}\n`, resolve));
   if (grade.outcome === "violated") break;
 }
-// A search for a loop leaves a timer behind.
+// Exit explicitly: locating an infinite loop leaves a timer behind, which would keep the process alive.
 process.exit();

@@ -20,7 +20,7 @@ const rangeText = (definition: ParameterDefinition): string =>
 
 const headWidthMin = 14;
 
-/** Names, each with its words beside it. */
+/** Formats a list in two columns: names, and their descriptions. */
 const listed = (entries: readonly (readonly [string, string])[], width: number): string => {
   const headWidth = Math.max(headWidthMin, ...entries.map(([head]) => head.length + 2));
   const indent = " ".repeat(headWidth + 2);
@@ -35,7 +35,7 @@ const parameterEntries = (parameters: DescribedParameters): readonly (readonly [
     `${definition.text}: ${definition.default} (${definition.type}, ${rangeText(definition)})`,
   ]);
 
-/** A command to copy. A long one goes on in the next line, between two options, as shells read it. */
+/** Formats a command for copying. A long command is broken between two options, with the shell's line continuation. */
 export const commandText = (command: string, width: number, indent: string): string => {
   const parts = `npx quorate ${command}`.split(/ (?=--)/);
   const lines: string[] = [];
@@ -85,7 +85,7 @@ const storiesText = ({ stories }: ScenarioDescription, paint: Paint, width: numb
     )
     .join("\n");
 
-/** How many known bugs there are beside those under "Breaks when". */
+/** The number of known bugs that are not already listed under "Breaks when". */
 const moreBugs = ({ id, counterexamples }: ScenarioDescription): number => {
   const scenario = findScenario(id);
   if (scenario === undefined) return 0;
@@ -96,7 +96,7 @@ const moreBugs = ({ id, counterexamples }: ScenarioDescription): number => {
 const moreBugsText = (description: ScenarioDescription): string | undefined =>
   moreBugs(description) === 0 ? undefined : `  npx quorate run ${description.id} --bug`;
 
-/** The dials have the same parameters everywhere: only those that this scenario sets are worth a line. */
+/** Lists only the dials whose defaults this scenario changes, since every scenario has the same dials. */
 const dialsText = (dials: DescribedParameters, width: number): string => {
   const own = Object.entries(dials).filter(([name, { default: value }]) => {
     const usual = dialDefinitions[name as keyof typeof dialDefinitions];

@@ -87,7 +87,7 @@ export const measure = (name: string | undefined, { set = {}, json }: MeasureFla
   }
   const settings = Object.entries(parameters).map(([key, value]) => `${key}=${JSON.stringify(value)}`);
   const head = [found.title, settings.join(" ")].map((line) => wrapText(line, terminal.width)).join("\n");
-  // The head comes first: a thousand runs take seconds.
+  // Print the heading before measuring, since a thousand runs take seconds.
   print(head);
   for (const table of tables()) print(`\n${tableText(table, terminal)}`);
   return exitHolds;

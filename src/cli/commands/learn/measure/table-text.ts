@@ -40,7 +40,9 @@ const linearAxis = (top: number): Axis => ({
   valueAt: (level) => (top * level) / plotHeight,
 });
 
-/** Every second level is a power of ten, or its root if the values are close. Zero lies below all levels. */
+/**
+ * Every second level is a power of ten, or a power of √10 if the values span few decades. Zero lies below all levels.
+ */
 const logarithmicAxis = (values: readonly number[]): Axis => {
   const exponents = values.filter((value) => value > 0).map(Math.log10);
   const top = Math.ceil(Math.max(0, ...exponents));

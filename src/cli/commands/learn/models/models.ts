@@ -27,12 +27,16 @@ const commandOf = ({ scenario, model, set }: ModelStep): string => {
   return counterexampleCommand(scenario, { model: Object.fromEntries(changed), parameters: set });
 };
 
-/** Fewer runs may never crash two processes in time, and would name a model that is too weak. */
+/**
+ * The runs needed for "holds". Fewer runs may never crash two processes at the right time, and the table would then
+ * name a model that is too weak.
+ */
 const runsMin = 100;
 
 const verdictOf = (report: CellReport | undefined): Outcome => {
   if (report?.verdict !== "holds") return report?.verdict ?? "unknown";
-  // Random schedules terminate where an adversary's does not, so they don't show that asynchrony is enough.
+  // A protocol may terminate under random schedules although an adversary can keep it from terminating. Random runs
+  // then don't show that an asynchronous model is enough.
   return report.adversaryIn === undefined && (report.strength.runs ?? 0) >= runsMin ? "holds" : "unknown";
 };
 
@@ -46,7 +50,8 @@ const foundOf = (step: ModelStep, report: CellReport | undefined): FoundStep => 
 export const models = async ({ json, markdown, seconds }: ModelsFlags): Promise<number> => {
   const code = codeVersion();
   const rows = new Map(problems.map((problem) => [problem, [] as FoundStep[]]));
-  // A fixed share each: adversaries and shrinking take longer than theirs, and must not starve later searches.
+  // Each search gets a fixed share of the time. Adversaries and shrinking overrun their share, and later searches must
+  // not pay for that.
   const shareSeconds = (seconds * workersFor(problems.length)) / (stepsMax * problems.length);
   let interrupted = false;
   for (let round = 0; round < stepsMax; round++) {

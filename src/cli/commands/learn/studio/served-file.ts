@@ -9,9 +9,15 @@ export type FileState = { readonly version: string } & (
   | { readonly kind: "broken"; readonly sentence: string }
 );
 
-/** A page that could not run the latest versions still needs the code of the run that it shows. */
+/**
+ * How many compiled versions are kept. If the newer versions fail, the page still needs the code of the run that it
+ * shows.
+ */
 const versionsMax = 64;
-/** The cause of an error may be a file that no build has listed yet, so a broken file is compiled again. */
+/**
+ * A broken file is compiled again after this time even if it seems unchanged, because the error may be in an imported
+ * file that no build has listed yet.
+ */
 const retryMs = 1_000;
 
 const stampOf = (path: string): string => {

@@ -10,7 +10,7 @@ import { withEsbuild } from "../../../../runners/user-files/esbuild-service.ts";
 /** The text of each file, by its path in the site. */
 export type SiteFiles = ReadonlyMap<string, string>;
 
-/** Where the page looks for them: see index.html. */
+/** The path from which the page loads a lecturer's lessons: see index.html. */
 export const ownLessonsPath = "studio/own-lessons.json";
 
 const pageEntries = ["studio/page/main.js", "studio/engine/worker.js"];

@@ -46,7 +46,7 @@ export const compileScenarioFile = async (argument: string): Promise<CompiledFil
   try {
     const exercise = exerciseOf(path);
     const bundle = await (exercise === undefined ? buildBundle(path) : handInBundle(path, exercise));
-    // A save during the build can give a hash that is newer than the code.
+    // The version covers the code too: if the file is saved during the build, the hash can be newer than the code.
     const version = digestOf(bundle.hash + bundle.code);
     const url = `/file/${version}/${encodeURIComponent(basename(path))}`;
     const [id, sourceLines] = [`file:${bundle.hash}`, sourceLinesOf(bundle)];

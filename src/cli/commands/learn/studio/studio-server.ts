@@ -35,7 +35,10 @@ const headersOf = (type: keyof typeof types): { readonly [name: string]: string 
 /** Modules of the build, by their paths in it. */
 const served = /^\/(?:studio|chunks|entries)\/(?:[\w-]+\/)*[\w.-]+\.(js|css)$/;
 
-/** A page of another site could use its own name for this address, so only local names are answered. */
+/**
+ * Only requests for a local host name are answered, since another site could point its own name at this address (DNS
+ * rebinding).
+ */
 const isLocal = ({ headers: { host = "" } }: IncomingMessage): boolean =>
   /^(?:localhost|127\.0\.0\.1|\[::1\])(?::\d+)?$/.test(host);
 

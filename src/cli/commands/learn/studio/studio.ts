@@ -139,7 +139,7 @@ const startOf = async (
   );
 };
 
-/** Writes the static site. It opens every page by its address, so it takes nothing that selects one. */
+/** Writes the static site. The site contains all pages, so arguments that select a single page are refused. */
 const writeStudio = async (
   text: string | undefined,
   out: string,

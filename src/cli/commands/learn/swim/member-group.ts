@@ -22,12 +22,15 @@ interface Parts {
   readonly periodMs: number;
 }
 
-/** Members on real processes. It follows their lists by their indications. Times are those of the run. */
+/**
+ * A group of SWIM members on real processes. It tracks their membership lists through their indications. Times are
+ * measured from the start of the run.
+ */
 export class MemberGroup {
   /** Receives each change of a list. */
   onChange: (change: ListChange) => void = () => undefined;
   readonly #parts: Parts;
-  /** By member; null while it is down. */
+  /** The membership list of each member; null while the member is down. */
   readonly #lists: (Map<NodeId, Belief> | null)[];
   #crashedAtMs = 0;
 
@@ -67,7 +70,7 @@ export class MemberGroup {
     await this.kill(node);
   }
 
-  /** Whether all running members have the same entry for this one, with one of these statuses. */
+  /** Whether all running members have the same entry for `member`, with one of the given statuses. */
   agreeOn(member: NodeId, ...statuses: readonly MemberStatus[]): boolean {
     const beliefs = this.#lists.flatMap((list) => (list === null ? [] : [list.get(member)]));
     return beliefs.every(

@@ -33,7 +33,10 @@ export interface ListChange {
   readonly incarnation: number;
 }
 
-/** The host without a disk offers a port of sessions. Datagrams need only its messages. */
+/**
+ * Adapts the host's `Sessions` port to the `Links` port that SWIM uses: it passes messages on and ignores session
+ * events.
+ */
 const datagrams: Module<{
   provides: Links<SwimMessage>;
   uses: { host: Sessions<SwimMessage> };

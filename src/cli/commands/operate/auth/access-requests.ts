@@ -53,14 +53,15 @@ const accepted = <Reply extends AccessAnswer>(reply: Reply): Reply & { readonly 
   throw usage(text ?? "this cluster runs a custom state machine: only the key-value store has users and roles");
 };
 
-/** Makes a change and reports it. A function is called once the user has logged in. */
+/** Makes a change and reports it. If `what` is a function, it is called after the user has logged in. */
 export const change = async (
   flags: KeyValueFlags,
   what: AccessChange | ((connection: Connection) => Promise<AccessChange>),
   done: string,
 ): Promise<number> => {
   await using connection = await connectionOf(flags);
-  // A custom state machine must not get a command that it may take for one of its own.
+  // Check first that the service has access control. A custom state machine could mistake the change for one of its
+  // commands.
   accepted(await connection.query({ kind: "access", question: { kind: "status" } }));
   accepted(
     await connection.execute({ kind: "access", change: typeof what === "function" ? await what(connection) : what }),

@@ -16,7 +16,10 @@ const certificateIn = (path: string): X509Certificate => {
   }
 };
 
-/** Refuses certificates whose revocation would promise more than it does. */
+/**
+ * The serial number from an argument: the number itself, or a certificate file. Refuses the certificate of a replica,
+ * and the revocation of an authority, since revoking them would not lock anyone out.
+ */
 const serialIn = (argument: string, action: "revoke" | "reinstate"): string => {
   if (!existsSync(argument) && /^[0-9a-f]{1,64}$/i.test(argument.replaceAll(":", ""))) return serialOf(argument);
   const { serialNumber, subjectAltName, ca } = certificateIn(argument);

@@ -45,14 +45,16 @@ const checkWayIn = ({ accessControl, login }: SnapshotHeader, all: readonly Repl
     );
 };
 
-/** A copy of etcd has lost no revisions, so it needs no jump. */
+/**
+ * The revision at which the restored store continues. A copy of etcd has lost no revisions, so it needs no jump ahead.
+ */
 const restoreOf = ({ source }: SnapshotHeader, after: number, flags: FloorFlags): Restore =>
   restoreAfter(after, source === "etcd" ? { revision: flags.revision ?? after + 1 } : flags);
 
 const oldCopyText =
   "release 0.3.0 made this copy without users and roles, so the cluster will serve every client. If etcd has users, copy it again";
 
-/** What the state needs, and the configuration lacks. */
+/** Warns if the configuration lacks something that the restored state needs: TLS, or a large enough quota. */
 const warningsOf = ({ security }: ReplicaConfiguration, size: StateSize | null): readonly string[] => {
   const { bytes = 0, bytesMax = Number.POSITIVE_INFINITY, counts } = size ?? {};
   const warnings = counts?.["accessControl"] === 1 && security.kind !== "tls" ? [accessWithoutTlsText] : [];

@@ -63,7 +63,10 @@ const exportKeys = async (flags: ExportFlags): Promise<number> => {
   return 0;
 };
 
-/** Raises the revisions before the first key, so that no key gets an old one, and ends the leases again after the last. */
+/**
+ * Imports a backup as a restore. Before the first key it raises the store's revision, so that no key gets a revision
+ * that was used before. After the last key it ends all leases again.
+ */
 const restoreBackup = async (
   backup: Backup,
   client: KeyValueClient,
@@ -75,7 +78,8 @@ const restoreBackup = async (
   warnOf(floorWarnings(raisedTo, flags, target.servesEtcd));
   complain("Restoring. If this is interrupted, repeat it with --overwrite --restore.");
   const count = await importBackup(backup, client, "--overwrite --restore");
-  // A client that took a lock meanwhile has seen only a part of the keys, and its writes may be replaced.
+  // End the leases again: a client that took a lock during the import has seen only some of the keys, and the import
+  // may have overwritten its writes.
   const { revision } = await client.range("\0", { countOnly: true });
   await raiseRevisions(client, revision, { revision: revision + 1 });
   complain(`Revisions continue above ${revision}. All leases and watches have ended.`);

@@ -5,9 +5,10 @@ import { CliError, failureOf } from "../../../../runners/cli-error.ts";
 import { asSentence } from "../../../terminal/say-failure.ts";
 
 /**
- * Writes the keys of a backup in order. Returns their number. Leased keys are skipped: a restored lock would never expire.
+ * Writes the keys of a backup in order, and returns their number. Leased keys are skipped: a restored lock would never
+ * expire.
  *
- * @throws CliError that says how many keys were written, and names the options `again` for another attempt.
+ * @throws CliError that says how many keys were written, and suggests a retry with the options in `again`.
  */
 export const importBackup = async (
   { count, entries }: Backup,
@@ -22,7 +23,8 @@ export const importBackup = async (
   } catch (error) {
     const { exitCode, message } = failureOf(error);
     const how = `stopped after the first ${writer.written} of ${count} keys; some later ones may have been written too`;
-    // The refusal speaks only of its own batch, and would recur.
+    // "Nothing was changed" is true only of the refused batch, so it is removed. A refusal would recur, so the user
+    // must correct its cause first.
     const why = asSentence(message.replace(/ Nothing was changed\.?/i, ""));
     const next = error instanceof KeyValueError ? "correct that, then import again" : "import again";
     throw new CliError(exitCode, `${how}. ${why} To write all of them, ${next} with ${again}.`, { cause: error });

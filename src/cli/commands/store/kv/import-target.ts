@@ -27,13 +27,17 @@ export const inspectTarget = async (client: KeyValueClient, cluster: string): Pr
     revision,
     keys,
     origin: reports.find((report) => report?.origin !== undefined)?.origin,
-    // Replicas of release 0.3.0 don't report a restore, but theirs have the floor of a clock.
+    // Replicas of release 0.3.0 don't report a restore. It shows in their revision, which a restore takes from the
+    // clock.
     isRestored: reports.some((report) => report?.isRestored) || revision >= clockFloorMin,
     servesEtcd: reports.some((report) => report?.servesEtcd),
   };
 };
 
-/** Whether the store takes the place of the one that was exported. Otherwise the import must not disturb its clients. */
+/**
+ * Whether the target store replaces the store that was exported. If not, the import must not disturb the target's
+ * clients.
+ */
 const isReplacement = (
   { cluster, origin, revision, keys, isRestored }: ImportTarget,
   header: BackupHeader | null,
@@ -43,7 +47,7 @@ const isReplacement = (
   if (header.origin !== undefined && header.origin === origin) return isBehind;
   if (keys === "none") return true;
   if (header.prefix !== undefined) return false;
-  // A successor that was restored already is in use.
+  // A replacement cluster that has already been restored is in use, so this import is not another restore.
   return isBehind || (header.origin !== undefined && !isRestored);
 };
 
@@ -56,14 +60,17 @@ export interface TargetFlags extends FloorFlags {
 /** Whether an import is a restore. @throws CliError if the store has keys that the user may not know of. */
 export const isRestore = (target: ImportTarget, header: BackupHeader | null, flags: TargetFlags): boolean => {
   const restores = flags.restore ?? (flags.revision !== undefined || isReplacement(target, header));
-  // Running clients take their locks again as soon as a new cluster is up.
+  // A restore tolerates leased keys, because running clients take their locks again as soon as a new cluster is up.
   if (flags.overwrite === true || target.keys === "none" || (restores && target.keys === "leased")) return restores;
   throw usage(
     "the store already has keys; nothing was written. With --overwrite, keys in the file replace existing ones, and others stay",
   );
 };
 
-/** Raises the revisions above a known one, and ends leases and watches. Returns the new revision, if the cluster can. */
+/**
+ * Raises the store's revision above a given one, and ends all leases and watches. Returns the new revision, or null if
+ * the cluster can't do this.
+ */
 export const raiseRevisions = async (
   client: KeyValueClient,
   known: number,

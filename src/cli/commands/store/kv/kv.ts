@@ -108,7 +108,7 @@ const newline = Buffer.from("\n");
 /** Lists all keys with a prefix at one revision, in bounded memory. */
 const listKeys = async (client: KeyValueClient, prefix: string, flags: GetFlags): Promise<number> => {
   const { revision } = flags;
-  // This enables old revisions, or says why the cluster has none.
+  // This request enables reads at old revisions, or fails with the reason why the cluster can't serve them.
   if (revision !== undefined) await client.range(prefix || "\0", { revision, countOnly: true });
   const request = {
     ...prefixKeys(bytesOf(Buffer.from(prefix))),

@@ -24,7 +24,7 @@ const targets = ["exists", "value", "version", "createRevision", "modRevision", 
 
 const conditionAt = (fields: JsonFields): KeyValueCompare => {
   const keys = keysAt(fields, "key");
-  // `has` stops at the first, so that `noOthers` refuses a second target.
+  // `has` marks a field as read. The search stops at the first target, so that `noOthers` refuses a second one.
   const target = targets.find((name) => fields.has(name));
   if (target === undefined) throw fields.wrong("key", `compared by one of the fields ${targets.join(", ")}`);
   if (target === "exists") return fields.boolean(target) ? compare.exists(keys) : compare.missing(keys);

@@ -54,7 +54,7 @@ const hold = async (
     print(json === true ? JSON.stringify({ token, lease, key }) : `acquired with token ${token}`);
     if (!signal.aborted) await once(signal, "abort");
   }
-  // Also if the command succeeded: another holder may have run beside it.
+  // A lost lock is an error even if the command succeeded: another holder may have run at the same time.
   if (!held.isHeld) throw held.signal.reason;
   if (finished === undefined) return exitInterrupted;
   if (stop.aborted) return finished.exitCode;

@@ -8,7 +8,10 @@ import { ProcessTree } from "../../../../runners/processes/process-tree.ts";
 import { Supervisor } from "../../../../runners/processes/supervisor.ts";
 import { exitCodeOfSignal } from "../../../process/signals.ts";
 
-/** Ctrl-C and service managers signal the command too, and its exit may be noticed this long before the signal. */
+/**
+ * Ctrl-C and service managers signal both this process and the command. This process may notice the command's exit up
+ * to this long before its own signal.
+ */
 const signalDelayMsMax = 500;
 const suspendingSignals = ["SIGTSTP", "SIGTTIN", "SIGTTOU"] as const;
 
@@ -42,7 +45,7 @@ const suspendTogether = (tree: ProcessTree): Disposable => {
     process.off(signal, suspend);
     process.kill(process.pid, signal);
     process.on(signal, suspend);
-    // After overdue timers: if the lock was lost, the command gets SIGTERM first.
+    // Resume the command only after overdue timers have run, so that it gets SIGTERM first if the lock was lost.
     setTimeout(() => tree.signal("SIGCONT"));
   };
   for (const signal of suspendingSignals) process.on(signal, suspend);

@@ -3,7 +3,7 @@ import type { Command } from "commander";
 /** The arguments of `lock` or `elect`, with `--` before the command that they run. */
 export interface SeparatedArguments {
   readonly args: readonly string[];
-  /** Options of quorate that stood behind the command. */
+  /** Options of quorate that the user put after the command. */
   readonly trailing: readonly string[];
 }
 

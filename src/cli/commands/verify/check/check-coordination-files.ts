@@ -14,7 +14,9 @@ import { print, printJson, terminalOf } from "../../../terminal/terminal.ts";
 
 export const guaranteeIds = Object.keys(guarantees) as readonly GuaranteeId[];
 
-/** Whether a record shows that the test is about a guarantee. */
+/**
+ * Whether a record is of the kind that a guarantee is about, which shows that the test meant to check that guarantee.
+ */
 const concerns = (record: CoordinationRecord, id: GuaranteeId): boolean => {
   if (id === "LOCK3") return record.kind === "fenced write";
   if (id === "LEASE3") return record.kind === "lease seen" && record.overdue === true;

@@ -61,7 +61,9 @@ const stepsText = ({ steps = [], operations }: ToldCulprit, width: number): stri
     .join("\n");
 };
 
-/** The unread fields of the calls. They often show that a recorder meant something else than was read. */
+/**
+ * Lists the fields of the calls that the parser ignored. They often show that the recorder's output was misunderstood.
+ */
 const unreadValuesText = ({ operations }: ToldCulprit, width: number): string | undefined => {
   const lines = operations.flatMap((operation) => {
     const values = Object.entries(operation.unread ?? {}).map(

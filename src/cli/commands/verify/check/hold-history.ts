@@ -24,7 +24,7 @@ export interface Claim {
   /** Undefined if the model is only a transaction workload. */
   readonly object: HistoryModel | undefined;
   readonly consistency: string;
-  /** Why a weaker model was chosen than the functions suggest. */
+  /** Explanations, if the chosen model is weaker than the one that the history's functions suggest. */
   readonly notes: readonly string[];
 }
 
@@ -42,7 +42,7 @@ export interface Budget {
   readonly linearizableKeys: boolean;
 }
 
-/** Maelstrom's workloads of replicas that converge. It stores a run under store/WORKLOAD/TIME. */
+/** Matches the folder of a Maelstrom run (store/WORKLOAD/TIME) whose workload only requires replicas to converge. */
 const convergingRun = /(?:^|[\\/])(g-counter|pn-counter|g-set)[\\/](?:\d{8}T[^\\/]+|latest)(?:[\\/][^\\/]+)?$/;
 
 const realPathOf = (path: string): string => (existsSync(path) ? realpathSync(path) : path);

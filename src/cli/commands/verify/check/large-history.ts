@@ -10,7 +10,7 @@ import { historyFileOf } from "./read-history-files.ts";
 
 /** Histories of at least this size are checked in a child process. */
 const largeBytes = 24 * 1024 * 1024;
-/** A check with a higher memory limit than this is expected to need it. */
+/** If the user sets a memory limit above this, the check is assumed to need that much memory. */
 const usualMegabytes = 1_024;
 /** Typical compression ratio of a history. */
 const compression = 10;
@@ -31,7 +31,10 @@ export interface HistoryInput {
 /** Deflate compresses no better than this: a file that claims more is truncated. */
 const compressionMax = 1_032;
 
-/** The size of text; a gzip file ends with the size of what it holds, which counts for its last part only. */
+/**
+ * Estimates the size of a file's text. A gzip file ends with its uncompressed size, but that covers only the last of
+ * several concatenated parts.
+ */
 const textSize = (size: number, head: Buffer, tail: Buffer): number => {
   if (head[0] !== 0x1f || head[1] !== 0x8b || tail.length < 4) return size;
   return Math.max(compression * size, Math.min(compressionMax * size, tail.readUInt32LE(tail.length - 4)));

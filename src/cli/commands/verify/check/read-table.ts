@@ -35,7 +35,7 @@ const cellsOf = (line: string, delimiter: string): readonly string[] => {
 interface Header {
   readonly offset: number;
   readonly delimiter: string;
-  /** The number of lines before it that are not blank. */
+  /** The number of non-blank lines before the header. */
   readonly skipped: number;
 }
 
@@ -49,8 +49,9 @@ const headerOf = (text: string, candidates: readonly string[]): Header | undefin
 };
 
 /**
- * PostgreSQL writes null as nothing, and the empty text as "". Programs that quote every cell write "" for both. A blank
- * line or a separator at the end of each row does not tell which kind a table is.
+ * Whether a table has an unquoted empty cell. PostgreSQL writes null that way, and the empty text as "", whereas
+ * programs that quote every cell write "" for both. Blank lines and a separator at the end of each row don't count,
+ * since both kinds of table may have them.
  */
 const hasBareEmptyCell = ([header, ...rows]: readonly TableRow[]): boolean =>
   rows.some(
@@ -95,7 +96,10 @@ const hasPadding = (text: string, { offset, delimiter }: Header): boolean =>
     text.slice(offset).replace(/"[^"]*"/g, '""'),
   );
 
-/** Two stray quotes turn the rows between them into one cell. Between tabs, that is far more likely than real quoting. */
+/**
+ * Notes on cells that span lines. Two stray quotes turn all rows between them into one cell, and in a tab-separated
+ * file that is far more likely than intended quoting.
+ */
 const spanningNotes = (source: SourceText, rows: readonly TableRow[], delimiter: string): readonly string[] => {
   const spanning = rows.filter(({ cells }) => cells.some((cell) => cell?.includes(delimiter) && /[\r\n]/.test(cell)));
   const [first] = spanning;

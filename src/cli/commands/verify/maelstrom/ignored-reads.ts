@@ -8,8 +8,8 @@ const writesOf = (operations: readonly Operation[]): readonly string[] =>
   operations.flatMap(([f, key, value]) => (f === "r" ? [] : `${key} ${value}`));
 
 /**
- * Returns a function that removes the reads which Elle does not hold against weak models: those that follow another
- * operation on their key, and those that show what no other transaction wrote.
+ * Returns a function that removes the reads that Elle ignores under weak consistency models. These are reads that
+ * follow another operation on the same key in their transaction, and reads of a value that no other transaction wrote.
  */
 export const withoutIgnoredReads = (events: readonly HistoryEvent[]): ((event: HistoryEvent) => HistoryEvent) => {
   const invocations = events.filter(({ type }) => type === "invoke");
@@ -36,7 +36,10 @@ export const withoutIgnoredReads = (events: readonly HistoryEvent[]): ((event: H
   };
 };
 
-/** Describes a read of what its own transaction appends only later. Elle counts that as G1c, and so does not ignore it. */
+/**
+ * Describes a read that sees an element which its own transaction appends only later. Elle counts that as G1c, and so
+ * does not ignore it.
+ */
 export const futureRead = (events: readonly HistoryEvent[]): string | undefined => {
   for (const event of events.filter(({ type }) => type === "ok")) {
     const operations = operationsOf(event);

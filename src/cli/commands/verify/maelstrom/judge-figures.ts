@@ -17,13 +17,15 @@ export interface Finding {
   readonly sentence?: string | undefined;
 }
 
-/** A runner that stalls this long has taken a relevant part of a timeout from the nodes. */
+/**
+ * A stall of the test runner counts from this length on, since it uses up a significant part of the nodes' timeouts.
+ */
 export const stallMsMin = 1_000;
 
 export const lagSentence = ({ median, p99, max }: Lag): string =>
   `The runner itself was late by ${median.toFixed(1)} ms in the median, ${p99.toFixed(1)} ms at p99 and ${grouped(max)} ms at most.`;
 
-/** A violation that the runner's lag may have caused decides nothing. */
+/** Turns a violation into "unknown", for cases in which the test runner's own lag may have caused it. */
 export const excusedByLag = (finding: Finding, lag: Lag): Finding =>
   finding.outcome !== "violated"
     ? finding
@@ -69,7 +71,10 @@ const below = (id: string, what: string, measured: number, limit: number, unit: 
   return { ...rule, outcome: "violated", sentence: `${what}: ${figure} is not under ${grouped(limit)}${unit}.` };
 };
 
-/** The limits of challenges 3d and 3e. On each hop a message waits for the runner, and about as long for its node. */
+/**
+ * Checks the limits of challenges 3d and 3e. To allow for lag, it assumes that on each hop a message waits for the test
+ * runner, and about as long again for the receiving node.
+ */
 export const judgeThresholds = (
   limits: Thresholds,
   statistics: Statistics,
@@ -85,7 +90,8 @@ export const judgeThresholds = (
     "",
     0,
   );
-  // A runner that stalls sends fewer requests, while periodic messages go on.
+  // A stalled runner sends fewer requests while the nodes' periodic messages continue, which inflates the messages per
+  // operation.
   const lacksRequests =
     lag.max >= stallMsMin / 2 && messages.servers.sent < (limits.messagesPerOperation * rate * timeLimitMs) / 1_000;
   const latency = (id: string, what: string, quantile: number, limit: number, lagOver: (hops: number) => number) => {

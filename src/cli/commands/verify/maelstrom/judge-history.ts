@@ -52,7 +52,10 @@ const hasFinalAnswer = (events: readonly HistoryEvent[]): boolean =>
   events.some(({ final, type }) => final === true && type === "ok");
 const same: MaelstromVerdict = ({ strict }) => strict;
 
-/** Maelstrom ignores what a read shows twice, what no client added, the errors of additions, and reads without an answer. */
+/**
+ * Maelstrom ignores duplicates in a read, elements that no client added, errors of additions, and reads without an
+ * answer.
+ */
 const ofSet: MaelstromVerdict = ({ events, recheck }) => {
   const added = new Set<unknown>();
   const verdict = recheck((event) => {
@@ -105,11 +108,14 @@ const ofLogs: MaelstromVerdict = ({ strict, events }) => {
   return { verdict: "unknown", reason: `the time for the final polls ended before they had read every log: ${remedy}` };
 };
 
-/** The anomalies that Elle does not hold against this model. */
+/** The anomalies that `quorate check` reports under this consistency model, but Elle ignores. */
 const stricterAnomalies = (consistency: string): readonly AnomalyKind[] =>
   /atomic|snapshot|serializable/.test(consistency) ? [] : ["unexpected-element", "own-write", "internal"];
 
-/** Elle passes a history in which it finds no anomaly, and takes mutual overwrites for a cycle of versions. */
+/**
+ * Converts a verdict to the one that Elle would give. Elle passes a history in which it finds no anomaly, even if the
+ * order of versions is unknown. It fails transactions that overwrite each other, as a cycle of versions.
+ */
 const byElle = (checked: RecordedVerdict): RecordedVerdict => {
   const { verdict, reason = "" } = checked;
   if (reason.startsWith("a write was dirty")) return { verdict: "violated", reason };
@@ -124,7 +130,7 @@ const ofTransactions: MaelstromVerdict = ({ strict, consistency, events, recheck
   if (other !== undefined) return { verdict: "violated", reason: other.sentence };
   const future = forbidden.has("G1c") ? futureRead(events) : undefined;
   if (future !== undefined) return { verdict: "violated", reason: future };
-  // The check ended at the ignored anomaly, before its last steps.
+  // The strict check stopped at the ignored anomaly and skipped its last steps, so check again without those reads.
   const rest = byElle(recheck(withoutIgnoredReads(events)));
   if (rest.verdict !== "unknown") return rest;
   return { verdict: "unknown", reason: `${strict.culprit!.sentence}. Without such reads, ${rest.reason}` };

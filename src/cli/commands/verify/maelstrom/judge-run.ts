@@ -63,7 +63,7 @@ const historyFinding = (
 };
 
 const figureFindings = (settings: TestSettings, flags: TestFlags, run: TestRun, statistics: Statistics): Finding[] => {
-  // Maelstrom takes an echo without a reply for a wrong one.
+  // Every echo must succeed, since Maelstrom counts an echo without a reply as a wrong reply.
   const share = settings.workload === "echo" ? 1 : flags.availability;
   const thresholds = challenges[flags.challenge ?? ""]?.thresholds;
   return [

@@ -27,7 +27,10 @@ const verdictOf = ({ id, title, outcome, cases, sentence }: Finding): Verdict =>
   ...(sentence === undefined ? {} : { clause: sentence }),
 });
 
-/** `verdictLines` appends an id that is not a word, which says nothing here. */
+/**
+ * Replaces the id with a plain word, because `verdictLines` prints any other id, and these ids mean nothing to the
+ * user.
+ */
 const shownVerdict = (finding: Finding): Verdict => ({ ...verdictOf(finding), property: "rule" });
 
 /** What the run left out. */

@@ -88,7 +88,10 @@ const programOf = (bin: string, args: readonly string[]): Pick<TestSettings, "co
   return { command: bin, args: absolute };
 };
 
-/** Web pages turn `--` into a dash. Such a word would go to the program, and the test would run without the option. */
+/**
+ * Refuses arguments that begin with a typographic dash, into which web pages turn `--`. Such an argument would be
+ * passed to the program, and the test would run without the option.
+ */
 const refuseDashes = (args: readonly string[]): void => {
   const word = args.find((one) => /^-?[\u2010-\u2015\u2212]-?[a-z]/.test(one));
   if (word === undefined) return;

@@ -24,11 +24,17 @@ export const evidence = ({ verdict, strength, property, clause, error }: CellRep
   return `${property ?? ""} ${why} in ${counted(strength.runs ?? 0, "run")}`.trim();
 };
 
-/** What a handler did wrong, with its line: no counterexample of a property, but an error in the code. */
+/**
+ * The error of a faulty handler, with its line; undefined if the cell has none. It is a bug in the code, not a violated
+ * property.
+ */
 const faultOf = ({ verdict, property, clause }: CellReport): string | undefined =>
   verdict === "violated" && property === thrownId ? clause : undefined;
 
-/** What a reader needs beside the verdict: why a cell is not violated, or the settings with which it is. */
+/**
+ * Remarks on a verdict. For a violated cell they give the settings of the counterexample, and otherwise the reason why
+ * none was found.
+ */
 const remarksOn = (cell: MatrixCell, code: (text: string) => string): readonly string[] => {
   const { verdict, settings, adversaryIn } = cell;
   if (verdict === "violated") {

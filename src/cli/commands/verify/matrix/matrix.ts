@@ -109,7 +109,9 @@ const keyOf = ({ subject: { reference, description }, model: { network, nodes, t
   return JSON.stringify([description.replayId, ...name, network, nodes, timing, Object.entries(set).sort()]);
 };
 
-/** Theory and the stored runs are about the lab's scenarios with their default settings. */
+/**
+ * Whether theory and the stored runs apply to a cell. They cover only the lab's scenarios with their default settings.
+ */
 const hasTheory = ({ subject, set }: Place): boolean =>
   subject.reference.kind === "id" && Object.keys(set).length === 0;
 
@@ -131,7 +133,10 @@ const unreached = ({ subject: { description }, model }: Place): CellReport => ({
 /** A cell whose search failed. The other cells are not affected. */
 const failed = (place: Place, { message }: CliError): CellReport => ({ ...unreached(place), error: message });
 
-/** Cached cells that were searched at least as long as the time now allows. */
+/**
+ * The cached cells that can be reused: those with a counterexample, and those searched for about as long as this search
+ * would take.
+ */
 const fromCache = (
   cache: ResultCache<Kept>,
   places: readonly Place[],
@@ -218,7 +223,8 @@ const searchPlaces = async (
       },
     });
   const { interrupted, loaded } = await watchLoadedCode(async () => ({ interrupted: await search() }));
-  // No hash covers all that a user's file may depend on, such as data files and the environment.
+  // Results for a user's file are not cached, since it may depend on things that no hash covers, such as data files and
+  // the environment.
   for (const [place, report] of cells)
     if (given.has(place) && report.verdict !== "unknown" && place.subject.reference.kind === "id")
       cache.set(keyOf(place), { report, seconds: given.get(place)! });

@@ -15,7 +15,10 @@ type Login = EtcdOptions["login"];
 /** In the order of etcd's enumeration. */
 const permissionTypes = ["read", "write", "readwrite"] as const;
 
-/** etcd 3.4 has no `AuthStatus`. It tells only in its answer to a login. */
+/**
+ * Whether etcd has authentication enabled. etcd 3.4 has no `AuthStatus`, and reveals this only in its answer to a
+ * login.
+ */
 const isEnabledIn = async (source: EtcdSource, login: Login): Promise<boolean> => {
   if (login !== null) return true;
   try {
@@ -33,7 +36,10 @@ const isEnabledIn = async (source: EtcdSource, login: Login): Promise<boolean> =
   return true;
 };
 
-/** etcd may list a range twice, and then allows what either entry does. Its older releases accept ranges without keys. */
+/**
+ * Converts the permissions of a role. etcd may list a range twice, and then allows what either entry allows. Its older
+ * releases also accept ranges that contain no keys.
+ */
 export const permissionsOf = (listed: readonly Decoded<"Permission">[]): readonly Permission[] => {
   const byRange = new Map<string, Permission>();
   for (const { key: first, range_end, permType } of listed) {
@@ -73,7 +79,12 @@ const rolesIn = async (source: EtcdSource): Promise<ReadonlyMap<string, readonly
   return roles;
 };
 
-/** The user of `login` keeps its password, so that the operator can set the others. @throws CliError. */
+/**
+ * Reads the users and roles. Only the user of `login` keeps its password, so that the operator can log in and set the
+ * other passwords.
+ *
+ * @throws CliError.
+ */
 export const rulesOfEtcd = async (source: EtcdSource, login: Login): Promise<Rules> => {
   const rules: Rules = {
     ...noAccess.rules,

@@ -28,7 +28,10 @@ export const currentState = async (source: EtcdSource): Promise<EtcdState> => {
   return { clusterId: header!.cluster_id.toString(16), revision: countOf(header!.revision), keys: countOf(count) };
 };
 
-/** etcd has no history of leases. One that has ended since the revision expires at the start, and deletes its keys. */
+/**
+ * Stands in for a lease that has ended since the copied revision, because etcd keeps no history of leases. It expires
+ * as soon as the new cluster starts, which deletes its keys.
+ */
 const endedLease = (lease: LeaseId): ImportedLease => ({ lease, ttlMs: etcdTtlMs.min, remainingMs: 0 });
 
 const leaseOf = async (source: EtcdSource, lease: LeaseId): Promise<ImportedLease> => {
@@ -83,7 +86,8 @@ export async function* chunksOfEtcd(source: EtcdSource, revision: number): Async
   }
   for await (const page of pagesOf(source, revision)) {
     const entries = page.map(entryOf);
-    // A member that lags may have left a lease out of its list, so these are looked up too.
+    // A lagging etcd member may have left a lease out of its list, so the leases that the keys refer to are looked up
+    // too.
     const leases: ImportedLease[] = [];
     for (const { lease = 0 } of entries) if (isNew(lease)) leases.push(await leaseOf(source, lease));
     yield { imported: { revision, leases, entries } };

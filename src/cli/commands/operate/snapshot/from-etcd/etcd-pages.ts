@@ -3,14 +3,17 @@ import { countOf } from "../../../../../server/frontends/etcd/schema/integers.ts
 import type { Decoded } from "../../../../../server/frontends/etcd/schema/message-types.ts";
 import { type EtcdSource, isTooLong } from "./etcd-source.ts";
 
-/** etcd builds a whole page in memory, and the values after small ones may be of any size. */
+/**
+ * Pages stay short even while values are small, because the next values may be large and etcd builds a whole page in
+ * memory.
+ */
 const pageKeysMax = 64;
 const firstPageKeys = 16;
 const pageBytes = 8_388_608;
 /** etcd counts all keys of the range for each page. Longer ranges are bisected, or the time would be quadratic. */
 const rangeKeysMax = 4_096;
 
-/** The first key, and as the end of a range, no end. */
+/** The lowest possible key. As the end of a range, it means that the range has no upper limit. */
 const zero = Uint8Array.of(0);
 
 /** The range from the next key to `end`. */

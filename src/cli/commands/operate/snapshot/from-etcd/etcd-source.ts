@@ -36,7 +36,10 @@ export const statusIn = (error: unknown): Status | undefined =>
 /** Whether an error of `EtcdSource.call` says that the response was too long. */
 export const isTooLong = (error: unknown): boolean => statusIn(error)?.message.includes("larger than max") === true;
 
-/** The advice for a handshake that has failed because of a certificate, which no retry can mend; otherwise null. */
+/**
+ * Advice for a handshake that failed because of a certificate, in which case a retry can't help; null for other
+ * failures.
+ */
 const certificateFaultOf = ({ code, message }: Status): string | null => {
   if (code !== noStatus) return null;
   if (/alert certificate required/.test(message)) return "requires a client certificate: give --cert and --key";

@@ -61,7 +61,7 @@ export const correctHistory = (
     } else {
       own.hasRun = true;
       if (own.call.outcome === "ok") own.call.answer = apply(own.call, process);
-      // A client that goes on has closed its old connection, so a late poll cannot move it any more.
+      // A poll that timed out never takes effect late: its client has closed the old connection before it continues.
       else if (own.call.outcome === "info" && own.call.f !== "poll") late.push(own.call);
     }
   }
@@ -147,7 +147,10 @@ export const convergingHistory = (
   return calls;
 };
 
-/** Whether some choice of the updates that timed out explains all final reads, and suffices for the earlier ones. */
+/**
+ * Whether some subset of the timed-out updates, together with the acknowledged ones, explains the reads. A final read
+ * must see all of these updates, and an earlier read any subset of those that began before it returned.
+ */
 export const converges = (merge: Merge, history: readonly Call[]): boolean => {
   const updates = history.filter(({ f }) => f !== "read");
   return subsetsOf(updates.filter(({ outcome }) => outcome === "info")).some((some) => {
@@ -160,7 +163,10 @@ export const converges = (merge: Merge, history: readonly Call[]): boolean => {
   });
 };
 
-/** Whether each read alone shows the updates answered before it, and any of those called before it returned. */
+/**
+ * Whether each read, taken alone, sees all updates that were answered before it began, plus some subset of the other
+ * updates that were called before it returned.
+ */
 export const fitsIntervals = (merge: Merge, history: readonly Call[]): boolean =>
   history.every((read) => {
     const updates = history.filter(({ f, outcome, start }) => f !== "read" && outcome !== "fail" && start < read.end);
@@ -171,7 +177,10 @@ export const fitsIntervals = (merge: Merge, history: readonly Call[]): boolean =
     return read.f !== "read" || views.some((view) => textOf(view) === textOf(read.answer));
   });
 
-/** Whether each answer of a set says of its element what some call before it may have caused. */
+/**
+ * Whether each answer of a set, that an element is present or absent, can be explained by the calls that began before
+ * it.
+ */
 export const fitsMembership = (history: readonly Call[]): boolean =>
   history.every((call) => {
     if (typeof call.answer !== "boolean") return true;

@@ -126,7 +126,10 @@ export const unorderedQueue: ReferenceObject<readonly number[]> = {
 export const subsetsOf = <Item>(items: readonly Item[]): readonly (readonly Item[])[] =>
   items.reduce<readonly (readonly Item[])[]>((all, item) => all.flatMap((some) => [some, [...some, item]]), [[]]);
 
-/** It may deliver an element again, and may find nothing at any time. Only a drain must return all that is due. */
+/**
+ * A queue that may deliver an element again, and may appear empty at any time. Only a drain must return all undelivered
+ * elements.
+ */
 export const totalQueue: ReferenceObject<readonly [due: readonly number[], ever: readonly number[]]> = {
   starts: [[[], []]],
   request: queueRequest,
@@ -165,7 +168,10 @@ export const scales = {
 
 const unitsOf = (scale: Scale, amount: unknown): number => Math.round((amount as number) / scale.amount(1));
 
-/** With `answersAdds`, it begins at 100, so that no sum looks like the echo of an argument. */
+/**
+ * A counter. If adds return the sum (`answersAdds`), it starts at 100, so that no sum can be mistaken for an echoed
+ * argument.
+ */
 export const counter = (scale: Scale, answersAdds: boolean): ReferenceObject<number> => ({
   starts: [answersAdds ? 100 : 0],
   request: (draw) => (draw(2) === 0 ? query("read") : { f: "add", argument: scale.amount(1 + draw(3)) }),

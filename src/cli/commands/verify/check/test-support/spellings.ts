@@ -11,8 +11,8 @@ export interface Spelled {
 }
 
 /**
- * Returns `undefined` if the format cannot express the history. A new number after a timeout begins a new session, so
- * `mayRenumber` must be false if the order within sessions matters.
+ * Writes a history in one format, or returns `undefined` if the format cannot express it. A client that takes a new
+ * number after a timeout begins a new session, so `mayRenumber` must be false if the order within sessions matters.
  */
 type Spelling = (calls: readonly Call[], draw: Draw, mayRenumber: boolean) => Spelled | undefined;
 
@@ -85,15 +85,18 @@ const errorFor = ({ f, key, answer }: Call, draw: Draw): string | undefined => {
 /** Errors that leave the outcome unknown, although some resemble an answer or a success. */
 const failures = ["timeout", "leader not found", "commit_unknown_result", "no result from leader: timed out", "210"];
 
-/** Errors of calls that timed out, which begin with the phrase for an answer. */
+/** Errors of timed-out calls that begin with a phrase which otherwise reports a definite answer. */
 const misleading = ["object not found: backend is restarting", "compare failed: context canceled", "queue empty: EOF"];
 
-/** A doubtful answer leaves many histories undecided, so it is rare. */
+/** Draws the error of a failed call. Misleading errors are rare, since they leave many histories undecided. */
 const failureOf = (draw: Draw): string | undefined => pick(draw, draw(8) === 0 ? misleading : [undefined, ...failures]);
 
 const isLookup = ({ f }: Call): boolean => f === "read" || f === "get";
 
-/** The flag that says whether a read found a value. A recorder may write its default into a read without an answer. */
+/**
+ * The flag that says whether a read found a value. For a read without an answer, a recorder may write the flag's
+ * default.
+ */
 const foundOf = (call: Call, draw: Draw): boolean | undefined => {
   if (!isLookup(call)) return undefined;
   return call.outcome === "ok" ? call.answer !== null : pick(draw, [undefined, false]);
@@ -209,7 +212,8 @@ const resultWords =
   (calls, draw) => {
     if (!usesOnly(calls, "read", "write", "get", "put", "append", "enqueue", "dequeue")) return undefined;
     const words = { ok: pick(draw, ["ok", "OK", "success"]), fail: "failed", info: pick(draw, ["timeout", "error"]) };
-    // Without an answer in `value`, nothing shows that `result` is not the answer, and a write's word is invalid input.
+    // The parser can tell that `result` holds outcomes only if some `value` holds an answer. Otherwise it takes
+    // `result` for the answer, and refuses the word in a write.
     if (!calls.some(({ answer = null }) => answer !== null)) return undefined;
     const records = calls.map(({ process, f, key, argument, answer, outcome, start, end }) => ({
       client: process,
@@ -252,7 +256,8 @@ const goStructs: Spelling = (calls, draw) => {
   if (!usesOnly(calls, "read", "write", "cas", "get", "put", "append")) return undefined;
   const { nameOf, functions } = codesOf(calls, draw);
   const style = pick(draw, ["Exists", "Err", "Ok"]);
-  // A struct has its fields even if the program never sets them. Only a value beside the flag can show that.
+  // A struct is written with all its fields, even those that the program never sets. The parser can tell that a flag is
+  // unused only if some read has a value beside it.
   const hasValue = calls.some((call) => isLookup(call) && Boolean(call.answer));
   const unused = hasValue ? pick(draw, [{}, { Exists: false }, { Exists: false, Unknown: false }]) : {};
   const records = calls
