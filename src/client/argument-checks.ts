@@ -80,7 +80,9 @@ export const checkRevision = (value: unknown, argument: string): void =>
 export const checkFlag = (value: unknown, argument: string): void =>
   check(value === undefined || typeof value === "boolean", argument, "true or false", value);
 
-/** The time to drain in the options of `close`, which gets a signal's name if it is used as a signal handler. */
+/**
+ * Reads `drainMs` from the options of `close`. They may be a string: a signal handler is called with the signal's name.
+ */
 export const drainMsOf = (options: unknown): number => {
   warnOfUnknownOptions("close", options, closeOptions);
   const { drainMs = 0 } = Object(options) as { readonly drainMs?: number };
@@ -115,7 +117,7 @@ export const plainCopy = <T>(value: T, name: string): T => {
   if (refusal !== undefined) throw new PlainDataError(refusal);
   if (typeof value !== "object" || value === null) return value;
   const copy = clone(value);
-  // A Proxy may return different values each time.
+  // Check the copy too, since a Proxy may return different values each time it is read.
   const changed = refusalOf(copy, name);
   if (changed !== undefined) throw new PlainDataError(changed);
   return copy;

@@ -12,7 +12,10 @@ export interface ConnectOptions {
   readonly password?: string;
   /** Closes the client: pending calls fail, and the error says whether they may have happened. */
   readonly signal?: AbortSignal;
-  /** A module of the client took a rare path that it declares, such as switching to another replica. */
+  /**
+   * Called when a module of the client takes one of the rare paths that it declares, such as switching to another
+   * replica.
+   */
   readonly onMark?: (module: string, name: string) => void;
 }
 

@@ -40,10 +40,10 @@ const connectOptions: KnownOptions<ConnectMachineOptions<unknown>> = {
 /** Validates the options of a client. @throws ArgumentError. */
 export const checkConnectOptions = (call: string, options: unknown): void => {
   checkFields(call, options, connectOptions, `${call}({ cluster: "cluster.json" })`);
-  // One name for all ways to open a client, since they call each other.
+  // Always warn under the name `connect`, since the functions that open a client call each other.
   warnOfUnknownOptions("connect", options, connectOptions);
   const { cluster, user, password } = options as { readonly [name: string]: unknown };
-  // The message must not show the value, as that of `checkFields` would.
+  // Not checked by `checkFields`, whose message would show the password.
   if (user !== undefined && typeof password !== "string")
     throw new ArgumentError("password", "a string if there is a user", typeof password, call);
   if (user === undefined && password !== undefined)

@@ -7,7 +7,7 @@ import { KeyValueClient } from "./kv/key-value-client.ts";
 
 /** Opens a client of the key-value store. @throws ConfigurationError, CertificateError, ArgumentError. */
 export function connect(options: ConnectOptions): Promise<KeyValueClient>;
-/** Opens a client that takes its types from a state machine, or from what `replicate` made of it. */
+/** Opens a client that takes its types from a state machine, or from the service that `replicate` returned for it. */
 export function connect<State, Command, Answer, Query, Result>(
   service:
     | StateMachine<State, Command, Answer, Query, Result>

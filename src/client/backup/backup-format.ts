@@ -14,9 +14,12 @@ export interface BackupHeader {
   readonly format: typeof formatName;
   readonly version: number;
   readonly cluster: string;
-  /** Tells that cluster from a later one with the same name. Absent if it had replicas before 0.3.0. */
+  /**
+   * Distinguishes the exported cluster from a later one with the same name. Absent if a replica ran a release before
+   * 0.3.0.
+   */
   readonly origin?: number | undefined;
-  /** Absent if all keys were exported, and before 0.3.0. */
+  /** The prefix of the exported keys. Absent if all keys were exported, and in backups of releases before 0.3.0. */
   readonly prefix?: string | undefined;
   /** The revision of the store at which the backup was taken. */
   readonly revision: number;
@@ -27,7 +30,7 @@ export interface BackupHeader {
 export interface BackupEnd {
   readonly end: true;
   readonly count: number;
-  /** Over all bytes before this line, in hexadecimal digits. */
+  /** The hash of all bytes before this line, in hexadecimal. */
   readonly sha256: string;
 }
 

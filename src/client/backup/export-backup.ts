@@ -32,7 +32,7 @@ export const exportBackup = async (options: ExportOptions, output: Output): Prom
   const { cluster, prefix, consistency, ...connect } = options;
   await using client = await KeyValueClient.open({ cluster, ...connect });
   const keys = prefixKeys(bytesOf(Buffer.from(prefix)));
-  // Unlike a request for the status, a read waits for the cluster as long as the user wants.
+  // Wait for the cluster with a read: it honours the user's timeout, whereas the status request below does not.
   await client.range(prefix || "\0", { consistency, countOnly: true });
   const source = { cluster: cluster.cluster, origin: await originOf(client), prefix: prefix || undefined };
   const hash = createHash("sha256");
@@ -58,6 +58,9 @@ export interface Output {
   readonly write: (bytes: string | Uint8Array) => Promise<void>;
 }
 
-/** Tells this cluster from others with its name; undefined while it has replicas before 0.3.0. */
+/**
+ * The number that distinguishes this cluster from others with its name; undefined while a replica runs a release before
+ * 0.3.0.
+ */
 const originOf = async ({ connection }: KeyValueClient): Promise<number | undefined> =>
   [...(await connection.status()).values()].find((report) => report?.origin !== undefined)?.origin;

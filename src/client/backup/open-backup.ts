@@ -7,7 +7,7 @@ import { readLines } from "./read-lines.ts";
 
 /** A backup whose checksum is correct. */
 export interface Backup {
-  /** Null for a list of keys. */
+  /** Null for the output of `quorate kv get --json`, which has no header. */
   readonly header: BackupHeader | null;
   readonly count: number;
   readonly entries: AsyncIterable<BackupEntry> | Iterable<BackupEntry>;

@@ -3,15 +3,15 @@ import { shownEncoding } from "../../host/files/text-encoding.ts";
 import { BackupError } from "./backup-error.ts";
 
 const readBytes = 1024 * 1024;
-/** More than the largest command takes as JSON, with six characters for each byte. */
+/** Exceeds the size of the largest command as JSON, even if each byte takes six characters. */
 const lineLengthMax = 32 * 1024 * 1024;
 
 const withContent = (lines: readonly string[]): readonly string[] =>
   lines.map((line) => line.trim()).filter((line) => line !== "");
 
 /**
- * The lines of a file, some at a time, without what editors, shells and Git change: line ends, blank lines, white space
- * around a line, a byte order mark, UTF-16. Holds the longest line and one chunk in memory.
+ * Yields the lines of a file in batches. It undoes the changes that editors, shells and Git may make: line ends, blank
+ * lines, white space around a line, a byte order mark, UTF-16. Holds the longest line and one chunk in memory.
  */
 export async function* readLines(path: string, file: FileHandle): AsyncGenerator<readonly string[], void> {
   const buffer = Buffer.allocUnsafe(readBytes);

@@ -19,7 +19,7 @@ import { SnapshotReader, type VerifiedSnapshot } from "./snapshot-reader.ts";
 export interface SaveOptions extends LoginOptions {
   readonly cluster: ClusterFile;
   readonly consistency: Consistency;
-  /** How long to wait for a replica that begins, and then for each further piece. */
+  /** How long to wait for some replica to start sending, and then for each further piece. */
   readonly timeoutMs: number;
   /** The only replica to ask. */
   readonly member?: NodeId | undefined;
@@ -34,10 +34,16 @@ interface Source {
 }
 
 const retryMs = 200;
-/** A replica has this share of the timeout to begin, so that one that hangs leaves time for others. */
+/**
+ * The share of the timeout that one replica gets to start sending, so that a hanging replica leaves time for the
+ * others.
+ */
 const firstShare = 1 / 3;
 
-/** Followers first, which spares the leader. Without a read index, the replica with the most data comes first. */
+/**
+ * The replicas to ask, in order. Followers come first, to spare the leader. For a serializable snapshot, the replica
+ * that has applied the most entries comes first.
+ */
 const sourcesAmong = (reports: readonly ReplicaReport[], options: SaveOptions): readonly Source[] => {
   const { cluster, consistency, member: only, avoided } = options;
   const rankOf = ({ member, role, leader }: ReplicaReport): number => {
@@ -56,7 +62,9 @@ const sourcesAmong = (reports: readonly ReplicaReport[], options: SaveOptions): 
     });
 };
 
-/** Writes the bytes while it verifies them. Returns a failure that came before the first byte, and throws a later one. */
+/**
+ * Writes the bytes while it verifies them. A failure before the first byte is returned, and a later failure is thrown.
+ */
 const copy = async (
   download: AsyncGenerator<Uint8Array>,
   member: NodeId,
@@ -92,9 +100,9 @@ const failuresText = (failures: ReadonlyMap<NodeId, DownloadError>): string =>
   [...failures.values()].map(({ message }) => message).join("; ");
 
 /**
- * Writes a snapshot file in bounded memory, from the first replica that begins one.
+ * Writes a snapshot file in bounded memory, from the first replica that starts to send a snapshot.
  *
- * @throws DownloadError if a transfer breaks; OperatorError if no replica begins in time; BackupError if none can.
+ * @throws DownloadError if a transfer breaks; OperatorError if no replica starts in time; BackupError if none can.
  */
 export const saveSnapshot = async (options: SaveOptions, output: Output): Promise<VerifiedSnapshot> => {
   const { cluster, consistency, timeoutMs, member: only } = options;

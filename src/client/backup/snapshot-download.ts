@@ -70,7 +70,7 @@ const openLink = async (connector: Connector, options: DownloadOptions, inbox: I
     { member, address, signal: new AbortController().signal, timeoutMs: firstMs },
     {
       onOpen(features) {
-        // An older release would close the connection.
+        // A replica of an older release would close the connection on a request for a snapshot.
         if (!features.includes(snapshotFilesFeature))
           return fail(inbox, new DownloadError(member, "unsupported", "runs a release before 0.3.0"));
         link.send({ kind: "save snapshot", consistency } satisfies SnapshotRequest);

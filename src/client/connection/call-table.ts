@@ -3,10 +3,12 @@ const slotsMin = 2;
 const slotsMax = 4_096;
 
 /**
- * Pending calls by number. Numbers increase, so each of the latest calls has a slot in an array; only older ones that
- * are still pending go into a `Map`. A `Map` alone would reallocate its table every few hundred calls. An old table,
- * once promoted, retains the promises and answers in it until the next full garbage collection: a quarter of a client's
- * allocations.
+ * Pending calls by number. Numbers increase, so each of the latest calls has a slot in an array, and only older calls
+ * that are still pending go into a `Map`.
+ *
+ * A `Map` alone would reallocate its table every few hundred calls. Once a discarded table is in V8's old generation,
+ * it keeps its promises and answers alive until the next full garbage collection. That would affect a quarter of a
+ * client's allocations.
  */
 export class CallTable<T> {
   #numbers: number[] = new Array<number>(slotsMin).fill(0);

@@ -6,13 +6,17 @@ export interface Follower<Result> {
   /** The caller's number for the query. */
   readonly call: number;
   readonly onResult: (call: number, result: Result) => void;
-  /** Called once for each report, with all its queries. So the followers of a connection must share this function. */
+  /**
+   * Called once for each progress report, with all queries that the report covers. So all followers of a connection
+   * must pass the same function.
+   */
   readonly onProgress: (calls: readonly number[], position: number) => void;
 }
 
 /**
- * The calls of a connection, without validating and copying each command and query, which takes a tenth of a client's
- * CPU time. Only for clients of this package that build plain data from validated arguments and never modify it.
+ * The calls of a connection, without the validation and copying of each command and query, which take a tenth of a
+ * client's CPU time. Only for this package's own clients: they build plain data from validated arguments, and never
+ * modify it.
  */
 export interface CheckedCalls<Command, Answer, Query, Result> {
   /** A command that `waits` has no timeout. */
@@ -33,6 +37,9 @@ export interface CheckedCalls<Command, Answer, Query, Result> {
   readonly stopped: AbortSignal;
 }
 
-/** By connection. Not exported by the package: a command that is not plain data would crash the client. */
+/**
+ * The `CheckedCalls` of each connection. The package does not export them, since a command that is not plain data would
+ * crash the client.
+ */
 // biome-ignore lint/suspicious/noExplicitAny: connections to any state machine.
 export const checkedCalls: WeakMap<object, CheckedCalls<any, any, any, any>> = new WeakMap();

@@ -24,9 +24,12 @@ export const sessionsOfClient = <M>(): Bound<Sessions<M>> => hostSessions<M>(cli
 
 /** Sends a client's messages to replicas. */
 export interface ClientCarrier {
-  /** Sends a message to a replica. Dropped if it is not connected; the module has been notified of that. */
+  /**
+   * Sends a message to a replica. If the replica is not connected, the message is dropped; the module knows that the
+   * session has ended.
+   */
   readonly send: (to: NodeId, message: unknown) => void;
-  /** Sends buffered messages, at the end of a turn. */
+  /** Sends buffered messages, at the end of an iteration of the event loop. */
   readonly flush: () => void;
 }
 
@@ -44,7 +47,7 @@ export interface ClientHostOptions<Stack extends AnyBound> {
   readonly on: PortOf<Stack>["indications"];
   /** A handler threw: an internal error. */
   readonly onFailure: (error: unknown) => void;
-  /** A module took a rare path that it declares. */
+  /** Called when a module takes one of the rare paths that it declares. */
   readonly onMark?: ((module: string, name: string) => void) | undefined;
 }
 

@@ -16,14 +16,14 @@ const othersMs = 1_000;
 /** Interval between two requests for the member list. */
 const refreshMs = 10_000;
 /**
- * If replicas name a leader that is unreachable, wait this long before asking for its address: after a crash another
- * one leads by then. Each status request makes a replica hash its state, and all clients would send one at the same
- * time.
+ * If replicas name a leader that is unreachable, the client waits this long before it asks for the leader's address. If
+ * the leader has crashed, another replica leads by then. Asking at once would be costly: each status request makes a
+ * replica hash its state, and all clients would send one at the same time.
  */
 const missingMs = 2_000;
 /**
- * Number of addresses kept for each replica, besides the one in the client's own file: the latest that replicas
- * reported.
+ * How many reported addresses are kept for each replica, besides the address in the client's own file. The latest are
+ * kept.
  */
 const reportedMax = 3;
 
@@ -56,13 +56,13 @@ export class ConnectedCluster {
   #missing: { readonly leader: NodeId; readonly sinceMs: number } | null = null;
   readonly #pending = new Map<number, Pending>();
   #last = 0;
-  /** Members and addresses are those of the client's file. */
+  /** If true, the client ignores what replicas report, and uses only the members and addresses in its own file. */
   readonly #isFixed: boolean;
   /** Set when the client is closed. */
   #closed: ClientClosedError | null = null;
 
   constructor({ members, consensus }: ClusterFile, connector: Connector, { onSession, onMessage }: ClusterListener) {
-    // One of the replicas may lie about the others.
+    // With PBFT, a replica may lie about the other members.
     this.#isFixed = consensus === "pbft";
     this.#own = new Map(members.map(({ id, client }) => [id, client]));
     this.members = [...this.#own.keys()].sort((one, other) => one - other);
@@ -82,7 +82,8 @@ export class ConnectedCluster {
     this.#refreshTimer = setInterval(() => {
       const [member] = this.connections.open;
       if (member !== undefined) this.#refreshMembers(member);
-      // A restore may have brought members back that were removed.
+      // No replica is reachable, so try all members ever known: a restore may have brought back members that were
+      // removed.
       else this.#setMembers([...this.members, ...this.#own.keys(), ...this.#reported.keys()]);
     }, refreshMs).unref();
   }
@@ -138,7 +139,8 @@ export class ConnectedCluster {
     });
     const all = Promise.allSettled(answered);
     let late: NodeJS.Timeout | undefined;
-    // A paused replica delays the result by at most this long.
+    // Once one replica has answered, wait only `othersMs` for the rest, so that a paused replica can't hold up the
+    // result.
     const enough = Promise.any(answered).then(
       () =>
         new Promise((resolve) => {
@@ -183,7 +185,8 @@ export class ConnectedCluster {
   #updateMembers({ applied, configuration, endpoints, role, leader }: ReplicaReport): void {
     if (this.#closed !== null || this.#isFixed || endpoints.length === 0) return;
     for (const { id, client } of endpoints) this.#addAddress(id, addressOf(client));
-    // After a restore the current list has a lower index than the one that this client knows.
+    // A newer index alone is not a sufficient test: after a restore, the current member list has a lower index than the
+    // list that this client knows.
     if (applied >= this.#membersAt || role === "leader" || (leader !== null && !this.members.includes(leader))) {
       this.#membersAt = applied;
       const { voters, votersOutgoing, learners } = configuration;

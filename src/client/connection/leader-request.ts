@@ -47,7 +47,10 @@ const reportsOf = (cluster: OperatedCluster): Promise<readonly (ReplicaReport | 
     () => [],
   );
 
-/** The latest leader after a term that any replica knows of. The client itself may not reach it. */
+/**
+ * The latest leader that any replica reports for a term after `term`. The client itself may be unable to reach that
+ * leader.
+ */
 const successorIn = (reports: readonly (ReplicaReport | null)[], term: number): NodeId | null => {
   let latest = { term, leader: null as NodeId | null };
   for (const report of reports)
@@ -66,7 +69,10 @@ const failureOf = (answer: OperatorAnswer | "unsent" | "lost"): Failure => {
   return answer.kind === "failed" ? answer.why : null;
 };
 
-/** Before release 0.4.0, a leader that steps down may never answer, and a transfer is "done" whoever leads next. */
+/**
+ * Sends a request to a leader of a release before 0.4.0. Such a leader may never answer if it steps down, and reports a
+ * transfer as "done" no matter which replica leads next.
+ */
 const askOlderLeader = async (
   cluster: OperatedCluster,
   { member, term }: ReplicaReport,
@@ -112,7 +118,10 @@ const transferError = (why: "not elected" | "outcome unknown", to: NodeId): Oper
     why === "not elected" ? "no" : "maybe",
   );
 
-/** A transfer may have begun in this term. Another attempt could cost another election, so the next leader decides. */
+/**
+ * Waits for the outcome of a transfer that may have begun in `term`. Repeating the transfer could cost another
+ * election, so the outcome is read from which replica leads next.
+ */
 const awaitSuccessor = async (cluster: OperatedCluster, to: NodeId, term: number, untilMs: number): Promise<void> => {
   for (;;) {
     const reports = await reportsOf(cluster);
@@ -124,7 +133,10 @@ const awaitSuccessor = async (cluster: OperatedCluster, to: NodeId, term: number
   }
 };
 
-/** Whether to retry after a failure. The change that is in progress may be an earlier copy of this request. */
+/**
+ * Whether to retry after a failure. "busy" counts if this request may have been sent before, since the change in
+ * progress may then be that earlier copy.
+ */
 const isTransient = (why: string, happened: Happened): boolean =>
   ["not leader", "too early", "outcome unknown"].includes(why) || (why === "busy" && happened === "maybe");
 

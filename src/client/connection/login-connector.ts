@@ -3,7 +3,10 @@ import type { LoginRequest, LoginResponse } from "../../wire/login-protocol.ts";
 import type { LoginOptions } from "../client-options.ts";
 import type { Connector, ReplicaLink } from "./replica-link.ts";
 
-/** A client repeats its login, so it recovers if its user is added later, or gets the same password anew. */
+/**
+ * The interval at which a client repeats its login, by the last outcome. So the client recovers if its user is added
+ * later, or if the same password is set again.
+ */
 const repeatMs = { accepted: 30_000, "wrong password": 3_000, unavailable: 3_000 } as const;
 
 /** Wraps a connector, so that each link opens only after the replica has checked the password, if there is one. */
@@ -24,7 +27,7 @@ export const withLogin = (connector: Connector, { user, password }: LoginOptions
     };
     const link: ReplicaLink = await connector(target, {
       onOpen(features) {
-        // Beside an older release, access control cannot be enabled.
+        // Skip the login: access control cannot be enabled while a replica runs an older release.
         if (!features.includes(usersFeature)) return events.onOpen(features);
         announced = features;
         logIn();

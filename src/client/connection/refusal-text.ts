@@ -1,6 +1,6 @@
 import type { AccessRefusal, OperationRefusal } from "../../replication/index.ts";
 
-/** The same for every kind of request. */
+/** The texts for refusals by access control, which are the same for every kind of request. */
 export const accessRefusalTexts: { readonly [K in AccessRefusal]: string } = {
   "permission denied":
     "permission denied: the user does not exist, or none of its roles allows this. Log in as another user, or have root grant a role",

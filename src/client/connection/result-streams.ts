@@ -61,8 +61,8 @@ export class ResultStreams<Result> {
   }
 
   /**
-   * Stops a long result whose reader has left, or gets it from another replica. It may have gigabytes, and a replica drops it
-   * only when the connection ends.
+   * Stops a replica from sending a long result that is unwanted, because the reader has left or gets the result from
+   * another replica. A result may have gigabytes, and a replica stops sending it only when the connection ends.
    */
   stopUnwanted(
     from: NodeId,

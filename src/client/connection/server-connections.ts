@@ -34,9 +34,15 @@ interface Server {
 }
 
 const backOffMsMin = 20;
-/** Short, since the network may recover at any time. The actual delay is up to twice as long. */
+/**
+ * The longest back-off. It is short, since the network may recover at any time. The actual delay is up to twice as
+ * long.
+ */
 const backOffMsMax = 350;
-/** For replicas that accept connections and then close them, since each attempt costs them a handshake. */
+/**
+ * The longest back-off for a replica that accepts connections and then closes them, since each attempt costs it a
+ * handshake.
+ */
 const refusedBackOffMsMax = 1_000;
 /** Time limit of an attempt if there are other addresses. */
 const dialMsOfSeveral = 2_000;
@@ -125,7 +131,10 @@ export class ServerConnections {
     return true;
   }
 
-  /** Stops reading from a replica, unless it runs release 0.1.0: that announces no features, and disconnects slow readers. */
+  /**
+   * Stops reading from a replica, unless it runs release 0.1.0, which disconnects slow readers. That release is
+   * recognized by announcing no features.
+   */
   pause(member: NodeId): void {
     if (this.featuresOf(member).length > 0) this.#servers.get(member)?.link?.pause();
   }
@@ -140,7 +149,7 @@ export class ServerConnections {
     this.#servers.get(member)?.link?.destroy(new Error("reconnecting"));
   }
 
-  /** Sends buffered messages now, at the end of a turn. */
+  /** Sends buffered messages now, at the end of an iteration of the event loop. */
   flush(): void {
     for (const { link } of this.#servers.values()) link?.flush();
   }

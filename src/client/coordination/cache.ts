@@ -59,7 +59,7 @@ class WatchedCache implements KeyValueCache {
   readonly #waiters = new Set<() => void>();
   #entries = new Map<Bytes, Entry>();
   #revision = 0;
-  /** Until then the caller doesn't have the cache, and its callbacks are not called. */
+  /** False until the caller has received the cache. No callbacks are called before that. */
   #isStarted = false;
   #isConnected = false;
 
@@ -122,7 +122,7 @@ class WatchedCache implements KeyValueCache {
         (error) => this.#closed.abort(error),
       );
       await this.#waitFor(() => this.#isConnected, signal);
-      // Events that came with the connection must not reach a callback before the caller has the cache.
+      // Let pending events be applied first: they must not reach a callback before the caller has received the cache.
       await nextTurn();
       this.#isStarted = true;
     });
@@ -168,7 +168,10 @@ class WatchedCache implements KeyValueCache {
     this.#advance(revision, changed);
   }
 
-  /** Ends when the cache or its client is closed. Each further round needs another compaction. */
+  /**
+   * Follows the changes until the cache or its client is closed. If changes were lost to a compaction, it reloads the
+   * keys.
+   */
   async #run(): Promise<void> {
     const { signal } = this;
     const onConnectionChange = (isConnected: boolean): void => this.#setConnected(isConnected);

@@ -27,7 +27,7 @@ type Reply =
 
 const spareMax = 16_384;
 
-/** The process that stands for the connection. */
+/** The process id under which the coordinator module addresses the connection. */
 const connection = 0;
 
 /** Hands the calls of the coordinator to its host. */
@@ -77,19 +77,25 @@ interface Listener {
   readonly connected?: (isConnected: boolean) => void;
   readonly renewed?: (untilMs: number) => void;
   readonly acquired?: (grant: Grant) => void;
-  /** `revision` is that of the store, if it refused something. */
+  /** If the store refused a request, `revision` is the store's current revision. */
   readonly ended: (end: End, revision?: number) => void;
   /** The client is closing: the listener must release what it has. */
   readonly closing: () => void;
 }
 
-/** Runs the module for watches, leases and locks beside a connection, so that plain puts and gets do not pass it. */
+/**
+ * Runs the module for watches, leases and locks. It is separate from the connection's stack, so that plain puts and
+ * gets don't pass through it.
+ */
 export class CoordinatorHost {
   readonly store: StoreCalls;
   #host: ClientHost<Bound<Coordinator>> | null = null;
   readonly #listeners = new Map<number, Listener>();
   readonly #pending = new Map<number, AbortController>();
-  /** Controllers of finished calls, for reuse: with thousands of waiters, making them takes much of a client's time. */
+  /**
+   * Controllers of finished calls, for reuse: with thousands of waiters, creating controllers takes much of a client's
+   * time.
+   */
   readonly #spare: AbortController[] = [];
   readonly #follower: Omit<Follower<StoreResult>, "call"> = {
     onResult: (call, result) =>
@@ -120,12 +126,17 @@ export class CoordinatorHost {
     return this.#pending.size;
   }
 
-  /** Waits through outages until the store is ready for a waiting call, or the signal is aborted. @throws UnsupportedError. */
+  /**
+   * Waits, also through outages, until the store supports watches, leases and locks, or the signal is aborted.
+   *
+   * @throws UnsupportedError.
+   */
   ready(signal: AbortSignal | undefined): Promise<void> {
     return retryDuringOutages(
       () => this.store.enabled(signal),
       ({ message }) => {
-        // A wrong address or certificate looks like an outage, and must not make a program hang in silence.
+        // Warn once: a wrong address or certificate looks like an outage, and the program would otherwise hang
+        // silently.
         if (!this.#hasWarned) process.emitWarning(`waiting for the cluster: ${message}`, { code: "QUORATE_WAITING" });
         this.#hasWarned = true;
       },
@@ -176,7 +187,7 @@ export class CoordinatorHost {
     });
   }
 
-  /** Listeners make requests and run code of users, so they are called after the step. */
+  /** Calls a listener after the current step, because listeners make requests and run users' code. */
   #notify(id: number, call: (listener: Listener) => void): void {
     const listener = this.#listeners.get(id);
     if (listener !== undefined) queueMicrotask(() => call(listener));

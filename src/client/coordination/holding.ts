@@ -31,7 +31,7 @@ const tryToAcquire = (
   new Promise((resolve) => {
     const lost = new AbortController();
     let isAcquired = false;
-    // An error costs a stack trace, and only a holder has the signal.
+    // Before the acquisition no caller has the signal, so skip the error, whose stack trace is costly.
     const lose = (why: string): void => {
       if (isAcquired && !lost.signal.aborted) lost.abort(lostError(why));
     };
@@ -72,7 +72,10 @@ const tryToAcquire = (
     const forgetSignal = signal && onAbort(signal, () => void release());
   });
 
-/** Of a call that does not wait for a lock. A grant that takes longer than the lease, as during an election, is lost. */
+/**
+ * The attempts of a call that does not wait for a lock. An attempt fails if the grant takes longer than the lease
+ * lasts, as it may during an election.
+ */
 const attemptsMax = 3;
 
 /** Acquires a lease or lock; null if the lock is taken. A waiter that loses its place in an outage queues up again. */

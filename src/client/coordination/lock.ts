@@ -56,7 +56,12 @@ export const queuePrefix = (folder: "_locks" | "_elections", name: string): Byte
   return toBytes(`${folder}/${name.replace(/[%/]/g, encodeURIComponent)}/`, "name");
 };
 
-/** Keeps the key of a holder on its lease. Without it the key would stay first in the queue forever. @throws ArgumentError. */
+/**
+ * Makes every put of the holder's own key keep the lock's lease. Without a lease, the key would stay first in the queue
+ * forever.
+ *
+ * @throws ArgumentError.
+ */
 const keepingLease = (operation: KeyValueOperation, grant: Grant): KeyValueOperation => {
   if (operation.kind === "transaction") {
     const keep = (inner: KeyValueOperation) => keepingLease(inner, grant);
@@ -68,7 +73,9 @@ const keepingLease = (operation: KeyValueOperation, grant: Grant): KeyValueOpera
   return { ...operation, lease };
 };
 
-/** Becomes the first in a queue; null if another client is, and the request does not wait. */
+/**
+ * Joins a queue and waits to become its head. Returns null if another client is the head and the request does not wait.
+ */
 export const headOfQueue = async (
   host: CoordinatorHost,
   name: string,

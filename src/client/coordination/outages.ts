@@ -13,7 +13,7 @@ const transientCauses: ReadonlySet<string> = new Set([
   "transferring",
 ]);
 
-/** Some calls fail at once. */
+/** The pause between attempts, since some calls fail at once. */
 const retryMs = 100;
 
 /** Whether a call failed for a reason that passes when the cluster is available again. */
@@ -22,8 +22,8 @@ export const isOutage = (error: unknown): error is Error =>
   transientCauses.has(error.why);
 
 /**
- * Retries a call for as long as the cluster is unavailable. The call must be safe to repeat, and must end differently once its
- * signal is aborted or its client is closed: only that limits the attempts.
+ * Retries a call for as long as the cluster is unavailable. The call must be safe to repeat. Attempts are not limited,
+ * so once its signal is aborted or its client is closed, the call must end with something other than an outage error.
  */
 export const retryDuringOutages = async <T>(call: () => Promise<T>, onOutage?: (error: Error) => void): Promise<T> => {
   for (;;) {

@@ -97,7 +97,10 @@ class LeasedKey implements Registration {
     await this.#lease?.revoke();
   }
 
-  /** Returns the revision of the put. Only the signal, a closed client or a lasting error limits the attempts. */
+  /**
+   * Puts the key, and returns the revision of the put. It retries until the signal is aborted, the client is closed, or
+   * an error is permanent.
+   */
   async #register(isRetried: (error: unknown) => boolean): Promise<number> {
     const { signal } = this;
     for (;;) {
@@ -117,7 +120,10 @@ class LeasedKey implements Registration {
     }
   }
 
-  /** Returns when the key may be gone. A revoked lease shows as a deletion before a renewal fails. */
+  /**
+   * Returns when the key may be gone. It watches the key, since a revoked lease shows as a deletion sooner than as a
+   * failed renewal.
+   */
   async #waitForLoss(revision: number): Promise<void> {
     const options = { fromRevision: revision + 1, only: "delete", signal: this.#lease!.signal } as const;
     try {
@@ -134,7 +140,7 @@ class LeasedKey implements Registration {
       if (this.#host.isClosed) throw new ClientClosedError("no");
       this.signal.throwIfAborted();
       this.#onChange(false);
-      // Unlike the first attempt, later ones have no caller who could react to a full store.
+      // Retry even if the store is full: only the first attempt has a caller that could handle that error.
       revision = await this.#register((error) => isTransient(error) || isFull(error));
     }
   }

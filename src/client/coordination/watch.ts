@@ -96,7 +96,7 @@ class BufferedWatch implements Watch {
   readonly #host: CoordinatorHost;
   readonly #closed = new AbortController();
   readonly #buffer: Arrived[] = [];
-  /** A watch of a client that was closed before is a mistake, and fails. */
+  /** Whether the client was open when the watch was created. Watching with a closed client is a mistake, and fails. */
   readonly #wasClientOpen: boolean;
   readonly #onConnectionChange: (isConnected: boolean) => void;
   #bytes = 0;
@@ -160,8 +160,8 @@ class BufferedWatch implements Watch {
     const { signal } = this.#closed;
     const read = { ...keys, countOnly: true };
     try {
-      // As a command it precedes the writes that this client makes after `watch()`. A retry would come after
-      // them, so it waits without a timeout.
+      // The read is sent as a command, so that it is ordered before the writes that this client makes after `watch()`.
+      // A retry would be ordered after those writes, so the command has no timeout.
       if (isOrdered) return replyOf("done", await execute({ kind: "range", ...read }, signal, true)).revision;
     } catch (error) {
       if (!(error instanceof CommandError && error.why === "disk full")) throw error;
@@ -186,7 +186,7 @@ class BufferedWatch implements Watch {
       },
       ended: (end, current) => {
         if (!isError(end)) return this.close();
-        // A store that is behind a position that it has given out was set back.
+        // If the store has not reached a revision that it reported earlier, it was set back, for example by a restore.
         const isSetBack = end instanceof KeyValueError && end.why === "future revision" && first <= revision + 1;
         this.#fail(isSetBack ? new CompactedError(current! + 1) : end);
       },

@@ -4,13 +4,19 @@ import type { RawCalls } from "./store-calls.ts";
 import { failCommand } from "./store-calls.ts";
 import { replyOf } from "./store-errors.ts";
 
-/** After this many conflicts, each attempt takes half as many keys. No new key fits into the range of a single one. */
+/**
+ * After this many conflicts, each further attempt takes half as many keys. That ends the conflicts, since no new key
+ * can appear within a range of one key.
+ */
 const fullAttemptsMax = 3;
 const attemptsMax = 100;
 
-/** Deletes from `first` to `last` inclusive, unless a key was created between them after a revision. */
+/**
+ * A transaction that deletes from `first` to `last` inclusive, unless a key between them was created after `revision`.
+ */
 const deletionOf = (first: Bytes, last: Bytes, revision: number): KeyValueOperation => {
-  // The last key stands apart, since its successor may be longer than a key can be.
+  // The last key is handled separately: a range that includes it would end at its successor, which may exceed the
+  // maximum length of a key.
   const before: Keys[] = first === last ? [] : [{ key: first, end: last }];
   return {
     kind: "transaction",
@@ -21,8 +27,8 @@ const deletionOf = (first: Bytes, last: Bytes, revision: number): KeyValueOperat
 };
 
 /**
- * Deletes the first keys of a range at one revision: at most `limit`, and none only if the range is empty. It reads them and
- * then deletes them by a transaction, which replicas of every release understand.
+ * Deletes the first keys of a range, all at one revision. It deletes at most `limit` keys, and at least one unless the
+ * range is empty. It reads the keys and then deletes them in a transaction, which replicas of every release understand.
  */
 export const deleteFirst = async (
   { query, execute }: Pick<RawCalls, "query" | "execute">,

@@ -72,6 +72,6 @@ export const toKeys = (keys: KeySelector): Keys => {
   const key = toBytes(from!, "from") || "\0";
   if (to === undefined) return { key, end: "\0" };
   const end = toBytes(to, "to");
-  // To the store, the two smallest ends mean "one key" and "no end".
+  // An empty range gets fixed bounds, because the store takes the ends "" and "\0" to mean "one key" and "no end".
   return end > key ? { key, end } : { key: "\x01", end: "\x01" };
 };

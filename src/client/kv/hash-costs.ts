@@ -15,7 +15,8 @@ export const enableHashCosts = async (connection: object): Promise<boolean> => {
     query,
     lead,
   }: CheckedCalls<unknown, unknown, AccessQuery, AccessResult<Status>> = checkedCalls.get(connection)!;
-  // The state decides first: after a restart the leader has forgotten the features of members that are down.
+  // Ask the replicated state before the leader: after a restart, the leader has forgotten the features of members that
+  // are down.
   const status = await query({ kind: "access", question: { kind: "status" } }, "linearizable", undefined);
   if (status.kind !== "access" || lead === null) return false;
   if (status.hasHashCosts === true) return true;

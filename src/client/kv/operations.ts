@@ -89,7 +89,8 @@ export const putOf = (
   options?: PutOptions,
 ): KeyValueOperation & { readonly kind: "put" } => {
   const put = { kind: "put", key: toBytes(key, "key"), value: toValue(value) } as const;
-  // It would pass for options, since it has a signal, and the key would never expire.
+  // Refuse a lease that is passed in place of `{ lease }`. It has a `signal`, so it would be taken for options, and the
+  // key would never expire.
   if (options !== undefined) check(!("ttlMs" in options), "options", "{ lease }, with a lease from lease()", options);
   return options?.lease === undefined ? put : { ...put, lease: leaseIdOf(options.lease) };
 };
@@ -126,7 +127,10 @@ export const rangeResultOf = ({ entries, count, more }: RangeResponse): RangeRes
   more,
 });
 
-/** Requests are sent without another check, so a transaction takes only parts that were made here. */
+/**
+ * The operations and conditions that `op` and `compare` have created. A transaction accepts no others, because requests
+ * are sent without further validation.
+ */
 const made = { op: new WeakSet<object>(), compare: new WeakSet<object>() };
 
 const madeBy = <T extends object>(maker: keyof typeof made, parts: readonly T[]): T[] => {

@@ -38,13 +38,16 @@ interface Progress {
   readonly lastKey: Bytes;
 }
 
-/** Attempts in a row that bring no new key. */
+/** The maximum number of consecutive attempts that yield no new key. */
 const attemptsMax = 3;
 
 const revisionGone = ({ revision }: Progress): Error =>
   new RangeBrokenError(`the replica that took over does not have revision ${revision}`);
 
-/** The request for the rest of a range. It starts at the last key, whose successor may be longer than a key can be. */
+/**
+ * The request for the rest of a range. It starts at the last key that was read, because that key's successor may exceed
+ * the maximum length of a key.
+ */
 const restOf = async (
   calls: RawCalls,
   range: StreamedRange,
@@ -54,7 +57,8 @@ const restOf = async (
   const { lastKey: key, read, revision } = progress;
   const { limit = 0 } = range;
   const rest = { ...range, key, limit: limit === 0 ? 0 : limit - read + 1 };
-  // A store without a history refuses every revision, but can continue if it has not changed.
+  // A store without a history refuses every read at a given revision. Reading without one still works if the store has
+  // not changed.
   const probe = await calls.query({ key, revision, countOnly: true }, consistency, undefined);
   return probe.kind === "done" ? { ...rest, revision } : rest;
 };

@@ -49,7 +49,7 @@ export class StoreCalls {
     if (!this.#isEnabled) await this.#confirm(signal);
   }
 
-  /** Asks the cluster again. It may be a new one, which has replaced the one in which the feature was enabled. */
+  /** Asks the cluster again whether the feature is enabled, since a new cluster may have replaced the earlier one. */
   async #confirm(signal: AbortSignal | undefined): Promise<void> {
     if (signal?.aborted === true) return;
     this.#enabling ??= this.#enable().finally(() => {
@@ -62,7 +62,7 @@ export class StoreCalls {
 
   /** Executes a command that needs the feature. */
   async execute(command: StoreCommand, signal: AbortSignal | undefined): Promise<StoreAnswer> {
-    // Once it is enabled nothing is awaited, so that commands keep their order.
+    // Once the feature is enabled, nothing is awaited here, so that commands keep their order.
     if (!this.#isEnabled) await this.#confirm(signal).catch(failCommand);
     const answer = await this.raw.execute(command, signal);
     if (answer?.kind !== "refused" || answer.why !== "malformed") return answer;
@@ -84,7 +84,7 @@ export class StoreCalls {
     if (!this.#isEnabled) await this.#confirm(signal);
     const result = await read();
     if (result?.kind !== "refused") return result;
-    // A store without the feature tells every watch that it has no history.
+    // This refusal says that the store has no history, which may mean that the feature is not enabled.
     if (result.oldest === result.revision + 1) await this.#confirm(signal).catch(() => undefined);
     if (result.why !== "malformed") return result;
     await this.#confirm(signal);
@@ -100,7 +100,8 @@ export class StoreCalls {
     if (lead === null) throw new UnsupportedError("this cluster uses PBFT, and they need Raft");
     let failure = new OperatorError("no leader", "the leader changed repeatedly: try again");
     for (let attempt = 0; attempt < enableAttemptsMax; attempt++) {
-      // No lease has this id. Without the feature, the query is malformed.
+      // Probe with a lease id that never exists. A store with the feature answers "lease ended", and any other store
+      // "malformed".
       const { why } = replyOf("refused", await query({ kind: "lease", lease: 0 }, "linearizable", undefined));
       this.#isEnabled = why === "lease ended";
       if (this.#isEnabled) return;

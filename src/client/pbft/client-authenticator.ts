@@ -39,14 +39,17 @@ const newIdentity = (key: ClientKey): Identity => {
 };
 
 /**
- * Proves the requests of a client, and verifies the replies. The first time a request has codes. If the client has to
- * repeat it, some replica may lack a secret, or lie, so the request is signed. So is the client's first request: the client
- * doesn't know the primary yet, and the primary takes only signed requests from a single backup.
+ * Authenticates the requests of a client, and verifies the replies. A request first carries message authentication
+ * codes (MACs). If the client has to repeat it, some replica may lack its secret or may lie, so the repetition is
+ * signed.
+ *
+ * The client's very first request is signed too: the client doesn't know the primary yet, and the primary accepts a
+ * request that a single backup forwards only if it is signed.
  */
 export class ClientAuthenticator implements Authenticator {
   readonly #key: ClientKey;
   #identity: Identity;
-  /** By replica, in the order of their ids. */
+  /** The secret that the client shares with each replica, in the order of the replicas' ids. */
   readonly #secrets: ReadonlyMap<NodeId, Uint8Array>;
   #lastTimestamp = 0;
 
@@ -61,12 +64,12 @@ export class ClientAuthenticator implements Authenticator {
     return new ClientAuthenticator(await keyOf(security, cluster), replicas);
   }
 
-  /** The number of this client. */
+  /** The id of this client. */
   get self(): NodeId {
     return this.#identity.self;
   }
 
-  /** Signs under a new number from now on, and returns it. */
+  /** Signs under a new client id from now on, and returns that id. */
   renew(): NodeId {
     this.#identity = newIdentity(this.#key);
     this.#lastTimestamp = 0;

@@ -4,8 +4,8 @@ import type { Links, Module, NodeId, Sessions } from "../../model/index.ts";
 type Message = ClientMessage<Uint8Array, Uint8Array>;
 
 /**
- * Links of a client over its connections. It introduces itself at the start of each: a replica that was restarted does
- * not know the client's secret, nor where its replies go.
+ * Provides a client's links on top of its connections. The client introduces itself at the start of each connection,
+ * because a restarted replica knows neither the client's secret nor where to send its replies.
  */
 export const clientSessions = (): Module<{
   provides: Links<Message>;

@@ -10,7 +10,7 @@ import { storeClient } from "./store-client.ts";
 /** Milliseconds until a request without a result goes to all replicas. */
 const retryMs = 400;
 
-/** What runs in a client of a PBFT cluster, and how it proves its requests. */
+/** The modules of a client of a PBFT cluster, and the authenticator of its requests. */
 export interface PbftClientParts {
   readonly stack: Bound<Service<unknown, unknown, unknown, unknown>>;
   readonly authenticator: ClientAuthenticator;

@@ -23,9 +23,9 @@ interface Call {
 interface ClientState {
   /** Calls for the next request, in the order in which they came. */
   waiting: Map<number, Call>;
-  /** Calls of the request that is under way, in its order. */
+  /** The calls of the request that is in flight, in their order. */
   sent: readonly Call[];
-  /** Those among them that still wait for their answer. */
+  /** The ids of the sent calls that still wait for their answer. */
   open: Set<number>;
   isTicking: boolean;
 }
@@ -55,7 +55,7 @@ const fail = (io: ClientIO, { id, kind }: Call, why: CommandFailure & QueryFailu
   else io.up.outcome(id, { kind: "failed", why, happened: wasSent ? "maybe" : "no" });
 };
 
-/** The calls for the next request, which no longer wait. */
+/** Removes the calls for the next request from the waiting calls, and returns them. */
 const takeCalls = (s: ClientState): readonly Call[] => {
   const calls: Call[] = [];
   let bytes = 0;
@@ -71,12 +71,13 @@ const takeCalls = (s: ClientState): readonly Call[] => {
 const contentsOf = (calls: readonly Call[], kind: Call["kind"]): readonly unknown[] =>
   calls.filter((call) => call.kind === kind).map(({ content }) => content);
 
-/** Sends everything that waits as one request, once the last one has its answer. */
+/** Sends the waiting calls as one request, once the previous request has its answer. */
 const sendNext = (s: ClientState, io: ClientIO): void => {
   while (s.sent.length === 0 && s.waiting.size > 0) {
     const calls = takeCalls(s);
     const bytes = bytesOfOperation({ commands: contentsOf(calls, "command"), queries: contentsOf(calls, "query") });
-    // Replicas close a connection that sends more. Only a single call can be so large.
+    // Fail an oversized request here, since replicas would close the connection. Only a request with a single call can
+    // be this large.
     if (bytes.length > commandBytesMax) for (const call of calls) fail(io, call, "too large", false);
     else {
       s.sent = calls;
@@ -103,7 +104,10 @@ const onReturned = (s: ClientState, io: ClientIO, { sequence, commands, queries 
   sendNext(s, io);
 };
 
-/** The result was not kept. Commands may have taken effect; queries are asked again. */
+/**
+ * Handles a request whose result the replicas did not keep. Its commands may have taken effect, and its queries are
+ * sent again.
+ */
 const onForgotten = (s: ClientState, io: ClientIO): void => {
   const before = s.waiting;
   s.waiting = new Map();
@@ -117,7 +121,10 @@ const onForgotten = (s: ClientState, io: ClientIO): void => {
   sendNext(s, io);
 };
 
-/** Ends a call whose user waits no longer. The request with it stays under way: it may be executed all the same. */
+/**
+ * Fails a call that the user has stopped waiting for. If the call was sent, its request stays in flight and may still
+ * be executed.
+ */
 const end = (s: ClientState, io: ClientIO, call: Call, why: CommandFailure & QueryFailure): void => {
   const wasSent = !s.waiting.delete(call.id);
   s.open.delete(call.id);
@@ -130,8 +137,8 @@ const pendingCalls = (s: ClientState): readonly Call[] => [
 ];
 
 /**
- * The key-value store as its user sees it, on a client of PBFT. One request is under way at a time; what is asked in the
- * meantime goes with the next one.
+ * Provides the key-value store's interface on top of a PBFT client. One request is in flight at a time, and calls that
+ * arrive in the meantime are batched into the next request.
  */
 export const storeClient = (timeoutMs: number): Module<ClientSpec> => {
   const add = (s: ClientState, io: ClientIO, kind: Call["kind"], id: number, content: unknown): void => {
