@@ -20,7 +20,7 @@ const reportTo =
   (stream: NodeJS.WriteStream, member: NodeId) =>
   (event: HostEvent | ReplicaEvent): void => {
     const text = eventText(event);
-    // A console ignores errors. The stream may be a file on the disk that has just filled.
+    // Write through a console, which ignores errors: the stream may be a file on the disk that has just become full.
     if (text !== null) new Console(stream).log("%s", `replica ${member}: ${text}`);
   };
 
@@ -52,7 +52,8 @@ export const serve = async (service: ServedService, options: ServeOptions): Prom
       if (!isStarting && onFailure === undefined) throw error;
     },
   });
-  // By now an earlier timer has started to restore the snapshot, which shows whether this program can read it.
+  // Wait for the replica's first timers. One of them starts to restore the snapshot, which shows whether this program
+  // can read it.
   await sleep(firstTimersMs);
   isStarting = false;
   if (failure === null) return server;

@@ -69,7 +69,7 @@ const answer = (
   const refusal = request.url?.startsWith("/health/") === true ? null : browserRefusalOf(request, names);
   if (refusal !== null) return respond(response, 403, "text/plain", refusal);
   switch (request.url) {
-    // Live means that this process works, whatever the state of the others: restarting it would not help them.
+    // Liveness depends only on this process, because restarting it would not help if other replicas have failed.
     case "/health/live":
       return respond(response, 200, "text/plain", "live\n");
     case "/health/ready":

@@ -72,7 +72,9 @@ const storeMetrics = ({
 const metric = (name: string, help: string, value: number, labels = ""): string =>
   `# HELP ${name} ${help}\n# TYPE ${name} ${name.endsWith("_total") ? "counter" : "gauge"}\n${name}${labels} ${value}\n`;
 
-/** Other names are not valid in Prometheus, or would repeat one of `storeMetrics`. */
+/**
+ * Whether a count can become a metric: its name must be valid in Prometheus, and must not repeat one of `storeMetrics`.
+ */
 const isCountName = (name: string): boolean =>
   /^[a-z][a-zA-Z0-9]*$/.test(name) && !["entries", "bytes", "quotaBytes"].includes(name);
 

@@ -6,7 +6,7 @@ import { waitingText } from "../replica/waiting-replica.ts";
 import type { AdminPages } from "./admin-listener.ts";
 import { metricsText, type ServiceMetrics } from "./metrics.ts";
 
-/** A replica whose disk takes longer for a write is not ready. */
+/** A replica is not ready if a write to its disk takes longer than this. */
 const diskMsMax = 3_000;
 
 type ObservedReplica = Pick<ReplicaNode, "host" | "status" | "isSpaceLow" | "removedBy" | "damageFound">;
@@ -34,7 +34,10 @@ const whyNotReady = (replica: ObservedReplica): string => {
 
 const isReady = (status: ReplicaStatus): boolean => status.leader !== null && !showsStandstill(status);
 
-/** A leader with a stalled disk steps down, but its new status waits for that disk. It must not count as a leader. */
+/**
+ * The status to show in the metrics. A leader with a stalled disk steps down, but can't report its new status until the
+ * disk responds, so it must not be shown as a leader.
+ */
 const statusForMetrics = (replica: ObservedReplica): ReplicaStatus => {
   const status = replica.status();
   return status.role === "leader" && isDiskStalled(replica) ? { ...status, role: "follower" } : status;

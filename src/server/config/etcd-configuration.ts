@@ -26,7 +26,7 @@ interface Served {
 
 const progressMsMin = 100;
 const progressMsMax = 3_600_000;
-/** It is part of each greeting between replicas. */
+/** The URL is limited, because it is part of each greeting between replicas. */
 const urlLengthMax = 300;
 
 export const isLoopback = (host: string): boolean =>

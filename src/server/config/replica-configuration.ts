@@ -33,7 +33,7 @@ export interface ReplicaConfiguration {
   readonly member: NodeId;
   /** Its data directory. */
   readonly directory: string;
-  /** All members including this one, as of its start. Later changes come from the log. */
+  /** All members at the time of this replica's start, including this replica. Later changes come from the log. */
   readonly members: readonly MemberAddresses[];
   /** The initial voters of the cluster. A member that is added later is not among them. */
   readonly voters: readonly NodeId[];
@@ -71,8 +71,8 @@ const quotaBytesDefault = 2 * 1024 ** 3;
 const snapshotEveryMax = 1_000_000_000;
 
 /**
- * The shortest timeout must span several heartbeats. With more than the longest, a cluster without a leader would seem
- * dead.
+ * The range of the election timeout. The minimum must span several heartbeats. Above the maximum, a cluster without a
+ * leader would seem dead.
  */
 const electionTimeoutMsMin = 300;
 const electionTimeoutMsMax = 60_000;
@@ -89,7 +89,7 @@ const publicKeyAt = (fields: JsonFields): KeyObject => {
   throw fields.wrong("publicKey", "an Ed25519 public key, SPKI in base64");
 };
 
-/** What Raft offers and PBFT does not. */
+/** The fields that only a replica on Raft may have. */
 const onlyRaft = ["joins", "electionTimeoutMs", "machine", "quotaBytes", "retention", "snapshotEvery"] as const;
 
 /** Reads the keys of a replica on PBFT. */
@@ -118,13 +118,16 @@ const memberAt = (fields: JsonFields): MemberAddresses => {
     peer: addressAt(fields, "peer"),
     client: addressAt(fields, "client"),
   };
-  // Read with the other keys of PBFT.
+  // Mark the field as known. `pbftAt` reads it.
   fields.has("publicKey");
   fields.noOthers();
   return member;
 };
 
-/** Otherwise the replica would report that another process uses its port, and a supervisor would restart it forever. */
+/**
+ * Refuses a replica that uses one address twice. Otherwise it would report that another process uses its port, and a
+ * supervisor would restart it forever.
+ */
 const checkOwnAddresses = ({ file, member, members, admin, etcd }: ReplicaConfiguration): void => {
   const { peer, client } = members.find(({ id }) => id === member)!;
   const own = [peer, client, admin, etcd?.address].flatMap((address) => (address?.port ? [addressText(address)] : []));
@@ -135,7 +138,10 @@ const checkOwnAddresses = ({ file, member, members, admin, etcd }: ReplicaConfig
     );
 };
 
-/** Otherwise one of the members would be mistaken for the other, and refused on every connection. */
+/**
+ * Refuses two members with the same address. Otherwise one would be mistaken for the other, and refused on every
+ * connection.
+ */
 const checkAddressesOfMembers = ({ file, members }: ReplicaConfiguration): void => {
   const owners = new Map<string, NodeId>();
   for (const { id, peer, client } of members)

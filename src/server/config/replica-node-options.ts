@@ -1,8 +1,11 @@
-/** Node options for a replica process, for the rows "puts per second" and "memory of a replica" of `npm run bench`. */
+/**
+ * Node options for a replica process. The rows "puts per second" and "memory of a replica" of `npm run bench` measure
+ * their effect.
+ */
 export const replicaNodeOptions: readonly string[] = [
   // Objects are either garbage at once or long-lived, so a larger young generation only displaces the CPU's cache.
   "--max-semi-space-size=4",
-  // So few objects survive that waking other threads costs more than they save.
+  // So few objects survive a scavenge that waking other threads would cost more than it saves.
   "--no-parallel-scavenge",
   // Values lie outside the heap, but count towards its limit. With a small heap, every few megabytes of them would
   // start a full collection.

@@ -37,7 +37,7 @@ export class FrontEnds {
       member,
       messages: pbft && isClientMessage,
       handler,
-      // A request of PBFT has a proof beside the commands.
+      // PBFT needs a higher limit, since a request carries its authentication as well as the commands.
       limits: pbft === undefined ? limits : { messageBytesMax: pbftMessageBytesMax, ...limits },
       onHttp: (socket, identity) => this.#serveHttp(socket, identity),
       onRefused,

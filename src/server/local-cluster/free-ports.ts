@@ -13,9 +13,9 @@ const reservationsMax = 128;
 const reservations: Socket[] = [];
 
 /**
- * Seconds pass before a replica listens on its port, and it gives the port up at each restart. So this process holds the
- * UDP port of the same number, which keeps other callers of `freePorts` away and doesn't hinder the replica. Returns
- * false if the port is reserved already. A system that forbids UDP has no reservations.
+ * Reserves a TCP port by binding the UDP port with the same number. Returns false if the port is reserved already. The
+ * TCP port itself is unbound for seconds before a replica starts, and during each restart. The UDP port keeps other
+ * callers of `freePorts` away, and doesn't hinder the replica. A system that forbids UDP has no reservations.
  */
 const reserve = (port: number): Promise<boolean> =>
   new Promise((resolve) => {

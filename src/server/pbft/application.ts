@@ -19,9 +19,15 @@ const endOf = (answer: () => unknown): End => {
   }
 };
 
-/** A message to a client, without room for its envelope. Clients of 0.2.0 fail on deferred queries, so all of it is used. */
+/**
+ * The largest message to a client, minus room for its envelope. The limit is as high as possible, because clients of
+ * 0.2.0 fail on deferred queries.
+ */
 const answerBytesMax = 64 * 1024 * 1024 - 64 * 1024;
-/** A smaller result defers nothing. Small results are replicated state, and must equal those of 0.2.0. */
+/**
+ * No query is deferred while the result is smaller than this. Small results are part of the replicated state, so they
+ * must equal those that 0.2.0 computes.
+ */
 const deferringBytesMin = 8 * 1024 * 1024;
 
 /** Answers the queries that fit beside the answers to the commands, and defers the rest. */
@@ -44,7 +50,10 @@ const answerQueries = (
   return queries.map((_query, at) => ends[at] ?? { kind: "deferred" });
 };
 
-/** Checkpoints hold no history, so replicas would disagree on it. */
+/**
+ * The initial state, with the history disabled. PBFT's checkpoints don't include the history, so replicas would
+ * disagree on it.
+ */
 const withoutHistory = (machine: StoreMachine): KeyValueState => ({ ...machine.init(), history: null });
 
 const diskOf = (state: KeyValueState): Disk => ({ ...defaultLayout, volume: volumeInMemory(state) });
@@ -55,7 +64,7 @@ export const storeApplication = (machine: StoreMachine): Application<KeyValueSta
   apply(state, bytes, { sequence, place }) {
     const operation = operationIn(bytes);
     if (operation === null) return bytesOfResult({ sequence, commands: [], queries: [] });
-    // There is no leader whose quota applies, so it is the same everywhere.
+    // With Raft the leader's quota applies. PBFT has no such leader, so all replicas use one fixed quota.
     const turn = { index: sequence, place, timeMs: 0, setting: pbftStoreBytesMax };
     const commands = operation.commands.map((command) => endOf(() => machine.apply(state, command, turn)));
     const queries = answerQueries(machine, state, operation.queries, commands);

@@ -9,23 +9,26 @@ import type { Identity } from "../requests/caller.ts";
 const clientAuth = "1.3.6.1.5.5.7.3.2";
 
 /**
- * The clients that a PBFT replica trusts: exactly those that TLS trusts. That is a client whose connection TLS has
- * accepted, while that connection lasts, and a client whose certificate TLS would accept now.
+ * Decides which clients a PBFT replica trusts: exactly those that TLS trusts. There are two rules. A client is trusted
+ * while a connection that TLS has accepted from it lasts. A client is also trusted if TLS would accept its certificate
+ * now.
  *
- * The first rule keeps a running client working after its certificate was replaced: its number, and so its signatures,
- * stay bound to the certificate with which it started. The second covers requests that other replicas pass on.
+ * The first rule keeps a running client working after its certificate was replaced: its id, and so its signatures, stay
+ * bound to the certificate with which it started. The second rule covers requests that other replicas pass on.
  */
 export class ClientTrust {
   readonly #cluster: string;
   readonly #authorities: () => readonly X509Certificate[];
   readonly #onRefused: (error: Error) => void;
-  /** By connection with a client certificate, the client that introduced itself on it. */
+  /** For each connection with a client certificate, the client that introduced itself on that connection. */
   readonly #clients = new Map<number, NodeId | null>();
-  /** By client, the number of these connections. */
+  /** For each client, the number of connections on which it has introduced itself. */
   readonly #connections = new Map<NodeId, number>();
-  /** By greeting, the connection on which it arrived. */
+  /** For each greeting, the connection on which it arrived. */
   readonly #arrivals = new WeakMap<Signed<unknown>, number>();
-  /** By set of authorities, the chains of certificates. Each link costs a verification. */
+  /**
+   * Caches the chain of each certificate for each set of authorities, since every link of a chain costs a verification.
+   */
   readonly #chains = new WeakMap<object, WeakMap<X509Certificate, readonly X509Certificate[] | null>>();
 
   constructor(cluster: string, authorities: () => readonly X509Certificate[], onRefused: (error: Error) => void) {
@@ -45,7 +48,7 @@ export class ClientTrust {
     if (message.kind === "hello") this.#arrivals.set(message.hello, connection);
   }
 
-  /** A greeting is for this replica, and its signature is right. */
+  /** Called for a greeting that is addressed to this replica and has a valid signature. */
   greeted(hello: Signed<unknown>): void {
     const connection = this.#arrivals.get(hello);
     if (connection === undefined || !this.#clients.has(connection)) return;
@@ -64,7 +67,7 @@ export class ClientTrust {
     else this.#connections.set(client, others);
   }
 
-  /** Whether a certificate is trusted without a connection, and so by the other replicas too. */
+  /** Whether a certificate is trusted even without a connection. If so, the other replicas trust it too. */
   isValid(certificate: X509Certificate): boolean {
     return this.#whyNot(certificate) === null;
   }
@@ -80,7 +83,7 @@ export class ClientTrust {
     return why === null;
   }
 
-  /** A member must not act as a client: one that lies could write what it likes. */
+  /** A member's certificate doesn't count as a client's: a Byzantine member could otherwise write whatever it likes. */
   #isClient(identity: Identity | null): boolean {
     return identity?.kind === "client" && identity.cluster === this.#cluster;
   }

@@ -12,13 +12,13 @@ import type { ReplicaPort } from "../replica/waiting-replica.ts";
 import type { StoreMachine } from "./application.ts";
 
 interface AdapterState {
-  /** By client, the connection over which it introduced itself last. */
+  /** For each client, the connection on which it last introduced itself. */
   connections: Map<NodeId, number>;
-  /** The other way round. */
+  /** The inverse of `connections`. */
   clients: Map<number, NodeId>;
 }
 
-/** The status in the terms that all clusters share: the primary leads, and its view is the term. */
+/** Converts PBFT's status to the form that Raft uses too: the primary is the leader, and the view is the term. */
 const statusOf = (
   { view, isInView, primary, executed, stable, waiting }: PbftStatus,
   self: NodeId,
@@ -44,7 +44,7 @@ const statusOf = (
   };
 };
 
-/** Connects a replica of PBFT with the server that also runs replicas of Raft. */
+/** Adapts a PBFT replica to the server's interface, which Raft replicas use too. */
 export const pbftAdapter = (
   machine: StoreMachine,
   replicas: readonly NodeId[],
@@ -63,7 +63,8 @@ export const pbftAdapter = (
         if (!isClientMessage(message)) io.note("ignores an invalid message");
         else if (message.kind === "hello") io.replica.greet(connection, message.hello);
         else if (message.kind === "request") {
-          // A faulty replica can connect like a client, and could spoil the other replicas' codes in a request.
+          // Accept an unsigned request only from its own client. A faulty replica can connect like a client, and could
+          // corrupt the MACs that are meant for the other replicas.
           const { request } = message;
           if (hasSignature(request) || s.clients.get(connection) === request.signer) io.replica.request(request);
           else io.note("ignores codes that do not come from their client", request.signer);
@@ -75,7 +76,7 @@ export const pbftAdapter = (
         if (client !== undefined && s.connections.get(client) === connection) s.connections.delete(client);
       },
       askStatus: (_s, io) => io.replica.askStatus(),
-      // The server refuses operators itself.
+      // The server itself refuses operators' requests, so none arrives here.
       operate: () => undefined,
       keepsUp: () => undefined,
       takeCommands: () => undefined,

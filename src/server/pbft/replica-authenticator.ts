@@ -17,18 +17,21 @@ import {
 import type { ReplicaConfiguration } from "../config/replica-configuration.ts";
 import type { ClientTrust } from "./client-trust.ts";
 
-/** Clients whose keys and secrets are remembered. Those that were silent for longest introduce themselves again. */
+/**
+ * The number of clients whose keys and secrets are cached. Those that were silent for longest are evicted, and must
+ * introduce themselves again.
+ */
 const clientsMax = 10_000;
 
 /**
- * Verified signatures of replicas that are remembered. A view change shows again what came as prepares: without this a
- * new view would wait for thousands of verifications.
+ * The number of verified signatures of replicas that are cached. A view change presents the signed prepares again, so
+ * without the cache a new view would wait for thousands of verifications.
  */
 const signaturesMax = 8_192;
 /** Bytes of a signature with Ed25519. */
 const signatureBytes = 64;
 
-/** Adds an entry behind the others, and forgets the first if there are too many. */
+/** Adds an entry at the end of a map, and evicts the oldest entry if there are too many. */
 const remember = <K, V>(map: Map<K, V>, key: K, value: V, sizeMax: number): void => {
   map.delete(key);
   map.set(key, value);
@@ -38,9 +41,9 @@ const remember = <K, V>(map: Map<K, V>, key: K, value: V, sizeMax: number): void
 /** The content of a client's credential. */
 interface Credential {
   readonly key: KeyObject;
-  /** Never cached: authorities are replaced, and certificates expire. */
+  /** Whether the client is trusted now. Never cached: authorities are replaced, and certificates expire. */
   readonly isTrusted: (client: NodeId) => boolean;
-  /** Whether it is trusted without a connection. */
+  /** Whether the credential is trusted even without a connection. */
   readonly isValid: () => boolean;
 }
 
@@ -76,20 +79,20 @@ const signingKeyOf = (file: string): KeyObject => {
 };
 
 /**
- * Proves what a replica says, and verifies what replicas and clients say: Ed25519 signatures between replicas, codes in
- * replies, and codes or signatures in requests.
+ * Authenticates the messages of a replica, and verifies those of other replicas and of clients. Messages between
+ * replicas have Ed25519 signatures, replies have message authentication codes (MACs), and requests have either.
  */
 export class ReplicaAuthenticator implements Authenticator {
   readonly #self: NodeId;
-  /** The place of this replica's code in requests. */
+  /** The index of this replica's MAC among the MACs of a request. */
   readonly #place: number;
   readonly #replicas: Authenticator;
   readonly #trust: ClientTrust | undefined;
-  /** By their bytes. */
+  /** The parsed credentials, by their bytes. */
   readonly #credentials = new Map<string, Credential>();
-  /** By proof, the hash of what it proves. */
+  /** For each verified signature, the hash of the signed message. */
   readonly #verified = new Map<string, string>();
-  /** By client. */
+  /** The secret that each client shares with this replica. */
   readonly #secrets = new Map<NodeId, { readonly secret: Uint8Array; readonly credential: Credential }>();
 
   /** @throws ConfigurationError. */
@@ -105,7 +108,8 @@ export class ReplicaAuthenticator implements Authenticator {
   sign<T>(body: T): Signed<T> {
     const { client, outcome } = body as { readonly client?: NodeId; readonly outcome?: unknown };
     if (client === undefined || outcome === undefined) return this.#replicas.sign(body);
-    // A client without a secret here has no connection either.
+    // A reply may go without a MAC if the secret is unknown, since that client has no connection to this replica
+    // either.
     const secret = this.#secrets.get(client)?.secret;
     const signed = { signer: this.#self, body };
     return secret === undefined ? signed : { ...signed, proof: proofOfCodes([codeOf(secret, hashForCodes(signed))]) };
@@ -122,7 +126,10 @@ export class ReplicaAuthenticator implements Authenticator {
     );
   }
 
-  /** Whether every replica can verify a request that this one can: it is signed, under a certificate that is valid now. */
+  /**
+   * Whether the other replicas can verify a request too. That is the case if it is signed under a certificate that is
+   * valid now.
+   */
   isTransferable(request: Signed<unknown>): boolean {
     const signature = signatureIn(request);
     return signature !== null && this.#credentialOf(signature.credential)?.isValid() === true;

@@ -14,16 +14,16 @@ import { ReplicaAuthenticator } from "./replica-authenticator.ts";
 const requestTimeoutMs = 1_000;
 /** Batches between two checkpoints, each of which copies the whole store. */
 const checkpointEvery = 256;
-/** Batches that are under way at a time. Meanwhile further requests gather for the next one. */
+/** The number of batches in flight at a time. Meanwhile, further requests are collected for the next batch. */
 const pipelineMax = 1;
 const gatherMs = 2;
 /** Clients whose last result is kept. */
 const clientsMax = 1_000;
 const batchBytesMax = 262_144;
-/** Larger results are not kept: a client that lost one has to ask again. */
+/** Larger results are not kept, so a client that has lost such a result has to ask again. */
 const resultBytesMax = 32_768;
 
-/** A whole store with the last results of all clients must fit. */
+/** A frame must hold the whole store, together with the last results of all clients. */
 const frameBytesMax = 128 * 1024 * 1024;
 
 /**

@@ -11,7 +11,10 @@ export interface SigningKey {
   readonly publicKey: string;
 }
 
-/** Makes an Ed25519 key for each replica. The keys never change: proofs on disks refer to them. */
+/**
+ * Creates an Ed25519 key for each replica. The keys never change, because the replicas' disks hold signatures made with
+ * them.
+ */
 export const makeSigningKeys = async (
   directory: string,
   replicas: readonly NodeId[],

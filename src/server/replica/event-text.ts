@@ -8,7 +8,10 @@ import { waitingText } from "./waiting-replica.ts";
 const thrownText = (error: unknown): string =>
   isError(error) ? `${error.message} (${/\n\s*(at .*)/.exec(error.stack ?? "")?.[1] ?? error.name})` : String(error);
 
-/** `quorate auth enable` refuses this state, but a restore or a changed configuration can lead to it. */
+/**
+ * The warning about access control without TLS. `quorate auth enable` refuses that combination, but a restore or a
+ * changed configuration can lead to it.
+ */
 export const accessWithoutTlsText =
   "access control is enabled, but the cluster has no TLS: any process that reaches a replica can pose as another replica, and read or change all keys. Give the replicas certificates: see `quorate certs`";
 

@@ -16,7 +16,10 @@ import { featuresIfWhole, writeMarker } from "./restore-marker.ts";
 
 const lentBytes = 16_384;
 
-/** The floor of the last restore in a log, committed or not; 0 without one, and null for a log without entries. */
+/**
+ * The revision floor of the last restore in a log, committed or not. It is 0 if there is no restore, and null if the
+ * log has no entries.
+ */
 const lastFloorIn = async (directory: string): Promise<number | null> => {
   let floor: number | null = null;
   for await (const line of readLog(directory, { values: true }))
@@ -24,7 +27,7 @@ const lastFloorIn = async (directory: string): Promise<number | null> => {
   return floor;
 };
 
-/** On a full disk, the reserve gives the few blocks that the work needs. */
+/** Runs `work`. If the disk is full, the reserve frees the few blocks that the work needs. */
 const withRoom = async (directory: string, work: () => Promise<void>): Promise<void> => {
   const reserve = await ReserveFiles.open(nodeFiles, join(directory, "reserve"));
   const fullDisk = new FullDiskWait((_error, shortage) => reserve.lend(lentBytes, shortage));
@@ -37,15 +40,16 @@ const writeMarks = async (
   restore: Restore,
   acceptsLoss: boolean,
 ): Promise<void> => {
-  // Read anew, since an attempt that met a full disk may have changed it.
+  // Read the superblock again, since an earlier attempt that failed on a full disk may have changed it.
   const superblock = await Superblock.open(nodeFiles, directory, await findSuperblock(nodeFiles, directory));
   try {
     const files = new CopiedFiles(nodeFiles, directory, superblock);
     const { features = [] } = identity;
-    // An older release would ignore the marker.
+    // Require the feature, so that an older release refuses the directory instead of ignoring the marker.
     if (!features.includes(epochsFeature)) await needFeatures(files, directory, identity, [...features, epochsFeature]);
     await writeMarker(files, directory, restore);
-    // Only after the marker, since a start with a shorter log would repeat revisions.
+    // Accept the loss only after the marker is written: a start with a shorter log and no marker would repeat
+    // revisions.
     if (!acceptsLoss) return;
     superblock.replaceRecords([]);
     await superblock.pending;
@@ -56,8 +60,9 @@ const writeMarks = async (
 };
 
 /**
- * Marks the directory of a stopped replica as restored. `restoreAfter` gets the floor of the last restore in its log. With
- * `acceptsLoss`, the next start takes the log as it is. Otherwise it still finds and repairs the loss of synced writes.
+ * Marks the directory of a stopped replica as restored. `restoreAfter` is called with the revision floor of the last
+ * restore in the log. With `acceptsLoss`, the next start takes the log as it is. Otherwise that start still detects and
+ * repairs the loss of synced writes.
  *
  * @throws DirectoryRefusedError, DirectoryLockedError, LogCorruptError.
  */

@@ -27,9 +27,9 @@ interface Known {
   readonly removed: readonly NodeId[];
   /** The member that reported this replica's removal; null if it is a member. */
   readonly removedBy?: NodeId | null;
-  /** Absent until the log records them, since older releases would take the file for damaged. */
+  /** Absent until the log records URLs, since older releases would consider a file with this field damaged. */
   readonly urls?: readonly KnownUrl[];
-  /** All other members are learners. Absent otherwise, for the same reason. */
+  /** Present only if all other members are learners, since older releases don't know this field either. */
   readonly isSoleVoter?: true;
 }
 
@@ -56,8 +56,8 @@ const knownIn = (bytes: Uint8Array | null): Known => {
 
 /**
  * The addresses of the members, from two sources: this replica's configuration file, and the log, which records joins,
- * moves and removals. What the log says is also stored separately, because after a restart a replica must find the
- * others before it knows what is committed.
+ * moves and removals. The addresses from the log are also saved in `members.json`, because after a restart a replica
+ * must find the other replicas before it knows which entries are committed.
  */
 export class MemberRegistry {
   #files: Pick<SmallFiles, "writeSmall"> = nodeFiles;
@@ -93,7 +93,9 @@ export class MemberRegistry {
     return new MemberRegistry(self, directory, members, knownIn(await files.readSmall(join(directory, fileName))));
   }
 
-  /** The addresses of the other replicas. The file may be newer or older than the log, so both are used. */
+  /**
+   * The addresses of the other replicas. The configuration file may be newer or older than the log, so both are used.
+   */
   get peers(): { readonly addresses: ReadonlyMap<NodeId, Address> } & Required<AddressOptions> {
     const addresses = new Map<NodeId, Address>();
     const alternates = new Map<NodeId, Address>();
@@ -110,8 +112,8 @@ export class MemberRegistry {
   }
 
   /**
-   * The member that reported this replica's removal; null if it is a member. Stored, since after a restart the others
-   * no longer connect to it.
+   * The member that reported this replica's removal; null if this replica is still a member. It is saved, since the
+   * other replicas don't connect to a removed replica, and so would not report it again after a restart.
    */
   get removedBy(): NodeId | null {
     return this.#removedBy;
@@ -123,13 +125,19 @@ export class MemberRegistry {
     this.#setRemovedBy(peer);
   }
 
-  /** Only the member that reported the removal can withdraw it this way: another may not have applied it yet. */
+  /**
+   * A new session with the member that reported the removal shows that this replica was added again. A session with
+   * another member does not, since that member may not have applied the removal yet.
+   */
   onSessionOpened(peer: NodeId): void {
     if (peer === this.#removedBy) this.#setRemovedBy(null);
     else if (this.#removedBy !== null) this.#connectedSinceRemoval.add(peer);
   }
 
-  /** A leader that connects after the removal has added this replica again. The reporting member may be gone by then. */
+  /**
+   * If the leader has connected since the removal, this replica was added again. This covers the case that the member
+   * which reported the removal is gone.
+   */
   onLeader(leader: NodeId): void {
     if (this.#connectedSinceRemoval.has(leader)) this.#setRemovedBy(null);
   }
@@ -161,11 +169,12 @@ export class MemberRegistry {
   }
 
   /**
-   * Takes over the addresses of a committed log entry. A member of the file counts as removed if it is not in the
-   * configuration and the log has no address for it: `member remove` deletes the address as its last step.
+   * Adopts the addresses of a committed log entry. A member in the configuration file counts as removed if it is not in
+   * Raft's configuration and the log has no address for it: `member remove` deletes the address as its last step.
    *
-   * After a restart the log has the addresses of its last snapshot, and repeats later joins and moves only once there is
-   * a leader. Those members may be needed to elect one, so until then the stored addresses count.
+   * After a restart, the log yields only the addresses of its last snapshot, and replays later joins and moves once
+   * there is a leader. The members that joined or moved may be needed to elect that leader, so until then the saved
+   * addresses take precedence.
    */
   learn(addresses: ReadonlyMap<NodeId, MemberAddress>, configuration: Configuration, hasLeader: boolean): void {
     const members = membersIn(configuration);
@@ -184,13 +193,16 @@ export class MemberRegistry {
     return this.#urls;
   }
 
-  /** Takes over the URLs of the log. As in `learn`, the stored ones may be newer until there is a leader. */
+  /**
+   * Adopts the URLs in the log. As in `learn`, the saved URLs take precedence until there is a leader, since they may
+   * be newer.
+   */
   learnUrls(urls: ClientUrls, hasLeader: boolean): void {
     this.#urls = hasLeader ? withUrls(this.#urls, urls) : withUrls(urls, this.#urls);
     if (hasLeader) this.#save();
   }
 
-  /** Removed members are back in the configuration. Returns whether there are any. */
+  /** Clears the removal of members that are back in the configuration. Returns whether there were any. */
   readmit(configuration: Configuration): boolean {
     const members = membersIn(configuration);
     const removed = new Set([...this.#removed].filter((id) => !members.has(id)));

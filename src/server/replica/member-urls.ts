@@ -10,7 +10,10 @@ export interface MemberUrls {
   readonly client: string | undefined;
 }
 
-/** `features` are those that the member has announced. They count until the log has its URL. */
+/**
+ * The URLs of a member. Until the log has its etcd URL, that URL is taken from the `features` that the member has
+ * announced.
+ */
 export const memberUrlsOf = (
   id: NodeId,
   configuration: ReplicaConfiguration,

@@ -9,7 +9,7 @@ import { indexBytesPerKey } from "../../store/kv/key-value-state.ts";
 
 const mebibyte = 1_048_576;
 const keyBytes = 32;
-/** What one such key takes: of the quota, of the heap, and of all memory. */
+/** What one short key without a value costs: in quota, in heap, and in total memory. */
 const chargedBytes = 128 + keyBytes;
 const heapBytes = 8;
 const indexBytes = indexBytesPerKey + keyBytes;

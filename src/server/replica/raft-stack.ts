@@ -16,7 +16,10 @@ import type { ReplicaPort } from "./waiting-replica.ts";
 import { watchedMachine } from "./watched-machine.ts";
 
 const electionTimeoutMsDefault = 1_000;
-/** More than Raft has in flight to a follower or keeps behind a snapshot, so a healthy cluster never reads its log. */
+/**
+ * How much of the log stays in memory. It exceeds what Raft has in flight to a follower or keeps behind a snapshot, so
+ * a healthy cluster never reads its log from the disk.
+ */
 const residentBytesMax = 12 * 1024 * 1024;
 
 /**
@@ -26,12 +29,12 @@ const residentBytesMax = 12 * 1024 * 1024;
 const raftTimes = (electionTimeoutMs: number) =>
   ({
     electionTimeoutMs,
-    // A leader with a stalled disk is replaced while its clients still wait. Their default timeout is 10 s.
+    // Short enough that a leader with a stalled disk is replaced before its clients time out, by default after 10 s.
     diskPatienceMs: 3 * electionTimeoutMs,
     heartbeatMs: 100,
     commitPatienceMs: 5,
-    // Delay between elections of different replicas after a leader's connections closed, so that the first candidate
-    // can win. If the next one starts an election nevertheless, it yields.
+    // When a leader's connections close, the replicas start their elections this far apart, so that the first candidate
+    // can win. If the next replica starts an election nevertheless, it yields.
     hastyStepMs: 10,
     // Longer, since a process that has just started is slow.
     startStepMs: 100,

@@ -5,7 +5,7 @@ import type { RepairOptions } from "../../host/repair/repair-options.ts";
 import { superblockNames } from "../../host/repair/superblock-format.ts";
 import type { FileDamage } from "../../model/files/file-store.ts";
 
-/** A disk that fails more often than this within a minute needs a person. */
+/** A disk that causes more restarts than this within a minute needs an operator. */
 const restartsMax = 10;
 const restartWindowMs = 60_000;
 
@@ -34,7 +34,8 @@ export class Repairs {
   /** The damage that has ended an incarnation, if the next one may repair it; otherwise null. */
   repairableIn(error: Error): string | null {
     const damage = damageIn(error, this.#directory);
-    // Without its identity, a single replica would start as a new, empty cluster.
+    // Restart only if the directory still has its identity. Without it, a single replica would start as a new, empty
+    // cluster.
     const isThere = ["replica.json", ...superblockNames].some((name) => existsSync(join(this.#directory, name)));
     const now = performance.now();
     this.#restartsAtMs = [...this.#restartsAtMs.filter((atMs) => now - atMs < restartWindowMs), now];

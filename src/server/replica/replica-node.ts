@@ -20,7 +20,7 @@ import { absentReplica, type ReplicaPort, waitingReplica } from "./waiting-repli
 /** Receives the indications that answer requests. */
 export interface ReplicaListener {
   readonly onReply: ReplicaPort["indications"]["reply"];
-  /** A status has arrived, from which `report` is now made. */
+  /** Called when a new status has arrived, which `report` uses from then on. */
   readonly onStatus: () => void;
   readonly onOperated: ReplicaPort["indications"]["operated"];
   readonly onBackup: NonNullable<ReplicaPort["indications"]["backedUp"]>;
@@ -86,7 +86,10 @@ export class ReplicaNode {
     return this.#host;
   }
 
-  /** The stack, or a stand-in: clients may send messages while it stops, and the disk reports events before it starts. */
+  /**
+   * The requests of the stack, or a stand-in while the stack is not running. Clients may send messages while the stack
+   * stops, and the disk reports events before it starts.
+   */
   get requests(): ReplicaPort["requests"] {
     if (this.#isDetached || this.#host === undefined) return absentReplica;
     return this.#host.waitsFor === null ? this.#host.requests : this.#waiting;
@@ -279,7 +282,8 @@ export class ReplicaNode {
       this.#isSpaceLow = event.kind === "space low";
       this.requests.takeCommands(!this.#isSpaceLow);
     } else if (event.kind === "disk damaged") {
-      // Old, large entries are not in memory, so only a checkpoint replaces them.
+      // The host repairs the log from memory, but old, large entries are not in memory. Only a checkpoint replaces
+      // those.
       if (event.source === "memory") this.requests.freeSpace?.();
     } else if (event.kind === "session opened") {
       const { peer, features } = event;
@@ -296,11 +300,15 @@ export class ReplicaNode {
     this.requests.askStatus();
   }
 
-  /** Catches the stack up if it boots after `start`, which happens when the cluster is founded only then. */
+  /**
+   * Brings the stack up to date if it boots after `start`, which happens if the replica had to wait for the cluster to
+   * be founded.
+   */
   #onBoot(late: readonly NodeId[], own: readonly string[]): void {
     if (this.#host === undefined) return;
     this.requests.learnFeatures(this.#options.configuration.member, own);
-    // The stand-in dropped what the voters announced meanwhile. A late one has no data, so it can run this program.
+    // The stand-in has dropped the features that the voters announced meanwhile. A `late` voter has no data yet, so it
+    // is assumed to start with this release's features.
     for (const peer of this.#options.configuration.voters) {
       const features = late.includes(peer) ? own.filter((name) => !isEtcdFeature(name)) : this.#host.featuresOf(peer);
       if (features.length > 0) this.requests.learnFeatures(peer, features);
@@ -333,7 +341,8 @@ export class ReplicaNode {
   }
 
   #updateMembers({ configuration, leader, repair }: ReplicaStatus): void {
-    // A replica that gets its log again passes through old configurations, in which today's members look removed.
+    // While a replica fetches its log again, it passes through old configurations, in which current members appear to
+    // be removed.
     if (repair === "log") return;
     if (leader !== null) this.#members.onLeader(leader);
     if (this.#newUrls !== null) this.#members.learnUrls(this.#newUrls, leader !== null);

@@ -43,7 +43,7 @@ export interface ReplicaServerOptions {
   readonly onEvent?: (event: HostEvent | ReplicaEvent) => void;
   /** The replica has stopped because of an error. */
   readonly onFailure: (error: Error) => void;
-  /** A module took a rare path that it declares. */
+  /** Called when a module takes one of the rare paths that it declares. */
   readonly onMark?: (module: string, name: string) => void;
   /** Stops the replica, also during its start. */
   readonly signal?: AbortSignal;

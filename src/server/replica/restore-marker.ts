@@ -9,12 +9,15 @@ import { restoreShape } from "../../wire/client-protocol.ts";
 /** The replica declares this restore at every start. The file can stay, since a restore takes effect only once. */
 const markerName = "restored.json";
 
-/** Stands among the features of a directory until `quorate snapshot restore` has written all of it. */
+/** Listed among the features of a directory until `quorate snapshot restore` has written the whole directory. */
 export const unfinishedRestore = "an unfinished restore";
 
 /** What a replica must know about its directory before it has applied its log. */
 export interface DirectoryMarks {
-  /** Peers that lack epochs are refused, so a leader need not wait until it has reached every member. */
+  /**
+   * If true, peers that don't support epochs are refused. So a leader can log an epoch before it has reached every
+   * member.
+   */
   readonly needsEpochs: boolean;
   readonly restore: Restore | null;
 }

@@ -23,7 +23,7 @@ import { restoreState } from "./restored-state.ts";
 /** What a replica keeps in its directory, beside `replica.json`. */
 const dataNames: readonly string[] = ["log", "files", "members.json", "restored.json", "damaged", ...superblockNames];
 
-/** What the replicas of one restore have in common. `id` tells two restores of the same file apart. */
+/** A digest that all replicas of one restore share. `id` distinguishes two restores of the same file. */
 const digestOf = (id: string, sha256: string, voters: readonly NodeId[]): string =>
   createHash("sha256")
     .update(JSON.stringify([id, sha256, [...voters].sort((one, other) => one - other)]))
@@ -31,14 +31,16 @@ const digestOf = (id: string, sha256: string, voters: readonly NodeId[]): string
     .slice(0, 16);
 
 /**
- * Each restored replica knows the directories of all voters in advance. So it refuses a replica of the old cluster, an
- * empty one, and one that was restored from another file or at another time: their logs could agree in index and term, and differ in state.
+ * The id of a restored directory. It is derived from the restore, so each restored replica knows the ids of all voters
+ * in advance. It can then refuse a replica of the old cluster, an empty replica, and a replica that was restored from
+ * another file or at another time. The logs of such replicas could agree in index and term, but differ in state.
  */
 const directoryId = (restoreId: string, member: NodeId): string => `${restoredPrefix}${restoreId}-${member}`;
 
 /**
- * A data directory that is being restored from a snapshot file. From `begin` until `commit`, its `replica.json` names a
- * feature that no release has. So after a crash it starts neither with a part of the data, nor as a new, empty replica.
+ * A data directory that is being restored from a snapshot file. From `begin` until `commit`, its `replica.json`
+ * requires a feature that no release has. So after a crash, no replica starts from it, either with partial data or as a
+ * new, empty replica.
  */
 export class RestoredDirectory implements AsyncDisposable {
   /** Set by `write`, if the state machine reports it. */
@@ -78,7 +80,11 @@ export class RestoredDirectory implements AsyncDisposable {
     this.#isUnfinished = true;
   }
 
-  /** `restoreAfter` gets the revision of the snapshot. @throws BackupError, and the errors of disks. */
+  /**
+   * Writes the snapshot into the directory. `restoreAfter` is called with the snapshot's revision.
+   *
+   * @throws BackupError, and the errors of disks.
+   */
   async write(
     reader: SnapshotReader,
     machine: ServedService["machine"],

@@ -20,7 +20,7 @@ const batchBytes = 4_194_304;
 
 /** Writes a new log that holds one Raft snapshot and no entries, as if a leader had sent it. */
 export class RestoredLog implements AsyncDisposable {
-  /** What a release needs to read the chunks. */
+  /** The features that a release needs in order to read the chunks. */
   readonly features: Set<string> = new Set();
   readonly #log: WriteAheadLog;
   readonly #pending: Write[] = [];
@@ -33,7 +33,7 @@ export class RestoredLog implements AsyncDisposable {
   }
 
   static async create(directory: string, files: Files): Promise<RestoredLog> {
-    // `writeDurably` reports both.
+    // No callbacks are needed, since `writeDurably` reports success and failure itself.
     const events = { onDurable: () => undefined, onFailure: () => undefined };
     const storage = { ...defaultStorage, files, residentBytesMax: batchBytes };
     return new RestoredLog(await WriteAheadLog.open({ directory: join(directory, "log"), ...storage, ...events }));

@@ -1,6 +1,7 @@
 /*
- * Builds the first snapshot of a restored replica, without running it. The state machine restores the portable chunks and
- * slices its state again. With files that is a checkpoint, so that the log stays small and no start copies the content.
+ * Builds the first snapshot of a restored replica, without running the replica. The state machine loads the portable
+ * chunks of the snapshot file, and then splits its state into chunks again. If the state machine keeps files, the new
+ * snapshot is a checkpoint, so that the log stays small and no start has to copy the content.
  */
 
 import { setTimeout as sleep } from "node:timers/promises";
@@ -21,7 +22,7 @@ import { type SnapshotChunk, slicingOf } from "../../replication/index.ts";
 import { type StateSize, sizeOrNull } from "../../replication/state-machine.ts";
 import type { ServedService } from "./replica-options.ts";
 
-/** Replicas begin the names of their folders with a digit. */
+/** Can't collide with the folders of a running replica, whose names begin with a digit. */
 const folder = "snapshot";
 
 export interface RestoreTarget {
@@ -33,7 +34,7 @@ export interface RestoreTarget {
 }
 
 export interface RestoredState {
-  /** Durable. Undefined if the state machine keeps none. */
+  /** The state machine's files, which are durable. Undefined if it keeps none. */
   readonly files: LocalFiles | undefined;
   /** The revision of the state, or the floor of its last restore if that is higher; 0 if it has neither. */
   readonly revision: number;
@@ -45,7 +46,7 @@ const awaitStore = async ({ checkStore }: RestoreTarget, isDone: () => boolean):
   for (checkStore(); !isDone(); checkStore()) await sleep(diskPollMs);
 };
 
-/** Runs the state machine's code, whose errors are not internal ones. */
+/** Runs the state machine's code, and reports its errors as a BackupError instead of an internal error. */
 const blamingMachine = <T>({ machine, checkStore }: RestoreTarget, run: () => T): T => {
   try {
     return run();

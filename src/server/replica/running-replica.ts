@@ -188,7 +188,9 @@ export class RunningReplica {
     else this.#accessCheck = setTimeout(() => this.#warnOfAccessControl(), accessCheckMs).unref();
   }
 
-  /** Before the log is read: that may be what exhausts the memory. */
+  /**
+   * Warns if the quota exceeds the memory. This runs before the log is read, since reading it may exhaust the memory.
+   */
   #compareQuota(): void {
     const { name, setting: quotaBytes } = this.#options.service.machine;
     if (name !== "key-value store" || quotaBytes === undefined) return;

@@ -7,7 +7,7 @@ import type { StoredAccess } from "../requests/rights-gate.ts";
 
 const changesAccess = (run: CommandRun): boolean => {
   const { buffer, byteOffset, length } = run.commands;
-  // Decoding every command would slow the start down.
+  // Search the bytes first, since decoding every command would slow the start down.
   if (!Buffer.from(buffer, byteOffset, length).includes("access")) return false;
   return commandsOf(run, true)?.some(isAccessCommand) === true;
 };
@@ -17,7 +17,10 @@ const isAboutAccess = (entry: RaftEntry<unknown>): boolean => {
   return command?.kind === "execute" && command.runs.some(changesAccess);
 };
 
-/** Raft, which reports what its disk holds when it boots. The report has no effect on the protocol. */
+/**
+ * Wraps Raft, so that at boot it reports whether its log may change access rights. The report has no effect on the
+ * protocol.
+ */
 export const reportingAccess = (
   raft: Raft<unknown, unknown>,
   report: (stored: StoredAccess) => void,
@@ -26,7 +29,7 @@ export const reportingAccess = (
   start(s, io) {
     raft.start!(s, io);
     const { entries } = io.disk;
-    // The lost entries may have changed rights.
+    // If the replica may have lost entries, assume that they changed rights.
     let hasChanges = s.doubt !== undefined;
     for (let index = entries.end - 1; index > s.lastIncludedIndex && index >= entries.first && !hasChanges; index--)
       hasChanges = isAboutAccess(entries.at(index));

@@ -40,7 +40,7 @@ const verifySmallFiles = async (directory: string, superblock: FoundSuperblock, 
   }
 };
 
-/** Adds the damage that `work` meets to the verdict, and then resolves with null. */
+/** Runs `work`. If it finds damage, adds the damage to the verdict and resolves with null. */
 const noting = async <T>(verdict: DirectoryVerdict, path: string, work: () => Promise<T>): Promise<T | null> => {
   try {
     return await work();

@@ -9,8 +9,8 @@ type AnyMachine = StateMachine<any, any, any, any, any>;
 const reportEveryMs = 1_000;
 
 /**
- * Wraps a state machine to report its errors. Replicas only replicate "machine failed", since the text of an error
- * depends on the engine, but the author of the state machine needs it.
+ * Wraps a state machine to report its errors. The replicated answer is only "machine failed", since the text of an
+ * error depends on the JavaScript engine. But the author of the state machine needs that text.
  */
 export const watchedMachine = (
   machine: AnyMachine,

@@ -21,7 +21,7 @@ interface AskedReplica {
   status(): ReplicaStatus;
 }
 
-/** The way to the leader. Each request resolves to null if it gets no answer. */
+/** Sends requests to the leader. Each request resolves to null if it gets no answer. */
 export interface AskedLeader {
   query(leader: NodeId, query: unknown, principal: Principal, consistency: Consistency): Promise<unknown>;
   report(leader: NodeId): Promise<ReplicaReport | null>;
@@ -33,11 +33,14 @@ type May = AccessQuestion & { readonly kind: "may" };
 type Silence = "no state" | "no answer";
 
 /**
- * Asks this replica's store about users and rights, for requests that the store itself never sees. If the replica stands
- * still, the leader's store answers instead.
+ * Asks this replica's store about users and rights, for requests that the store itself never sees. During a standstill,
+ * the leader's store answers instead.
  */
 export class AccessQuestions {
-  /** The number by which the replica knows these queries. Connections are numbered from 1. */
+  /**
+   * The client number under which the replica receives these queries. It is free, since connections are numbered from
+   * 1.
+   */
   static readonly client: number = 0;
   readonly #replica: AskedReplica;
   readonly #gate: RightsGate;
@@ -63,8 +66,8 @@ export class AccessQuestions {
   }
 
   /**
-   * Asks for a right without a read index. Without an answer, a principal may only connect, and only where access control
-   * can't have been enabled.
+   * Checks a right against the local state, without a read index. If the state gives no answer, the only right that is
+   * granted is "connect", and only if access control can't have been enabled.
    */
   async askLocally(act: May["act"], principal: Principal, timeoutMs: number): Promise<AccessResult<May> | null> {
     const result = await this.#ask<May>({ kind: "may", act }, principal, "serializable", timeoutMs);
@@ -115,15 +118,15 @@ export class AccessQuestions {
     const query: AccessQuery = { kind: "access", question };
     const result = (await this.#leader.query(leader, query, principal, consistency)) as AccessResult<Question> | null;
     if (result?.kind !== "refused" || (question.kind !== "password" && question.kind !== "token")) return result;
-    // Without TLS, the leader can't tell a replica from a client, so it discloses no password hashes or tokens. That
-    // refusal says nothing about the client's login, unless no login is needed.
+    // Without TLS, the leader can't tell a replica from a client, so it refuses to disclose password hashes or tokens.
+    // That refusal says nothing about the client's login, so it is passed on only if access control is disabled.
     const status = await this.#relay(leader, { kind: "status" }, principal, consistency);
     return status?.kind === "access" && !status.isEnabled ? result : null;
   }
 
   /** Resolves to the result, or to a text that says why there is none. */
   #askOwn(query: AccessQuery, principal: Principal, consistency: Consistency, timeoutMs: number): Promise<unknown> {
-    // Another state machine must not get a query that it does not know.
+    // A state machine without access control must not receive this query, which it does not know.
     if (!this.#replica.hasAccessControl) return Promise.resolve({ kind: "refused", why: "not enabled", revision: 0 });
     const id = ++this.#lastId;
     return new Promise((resolve) => {

@@ -5,7 +5,7 @@ import { passwordIdOf, replicaPrincipal, wrongLogin } from "../../store/auth/pri
 import { absentHash, hashPassword, matchesHash } from "../../wire/passwords.ts";
 import type { AccessQuestions } from "./access-questions.ts";
 
-/** About fifteen seconds of work. */
+/** The number of passwords that may wait to be hashed: about fifteen seconds of work. */
 const waitingMax = 64;
 const rememberedMax = 10_000;
 
@@ -13,7 +13,7 @@ export type LoginOutcome =
   | { readonly kind: "accepted"; readonly login: Login }
   /** The store refuses this login, if access control is enabled. */
   | { readonly kind: "wrong password"; readonly login: Login; readonly isEnabled: boolean }
-  /** The replica has no leader, as after its removal, or too many passwords to hash. */
+  /** The replica has no leader, for example after its removal, or it has too many passwords to hash. */
   | { readonly kind: "unavailable"; readonly why: "no leader" | "overloaded" };
 
 /** Hashes and checks passwords. They never leave this process, and only keyed digests of them stay in its memory. */
@@ -37,8 +37,8 @@ export class Logins {
   }
 
   /**
-   * The local state suffices to accept a password, since the store checks with each request that it is still the user's.
-   * Only the current state can show that it is wrong.
+   * Checks a password. The local state, which may be stale, suffices to accept it, since the store verifies with each
+   * request that it is still the user's password. Rejecting it takes a linearizable read.
    */
   async check(user: string, password: string): Promise<LoginOutcome> {
     if (this.#hasStaleRights()) return { kind: "unavailable", why: "no leader" };
@@ -50,7 +50,7 @@ export class Logins {
       if (stored === null) return { kind: "unavailable", why: "no leader" };
       if (stored.kind === "refused") break;
       isEnabled = stored.isEnabled;
-      // A native client sends only a hash, so the store can't refuse an empty password.
+      // Reject an empty password here. The store can't do so when it is set, since a native client sends only its hash.
       const hash: PasswordHash | null = (password === "" ? null : stored.password) ?? (isEnabled ? absentHash : null);
       if (hash === null || hash === refuted) continue;
       const matches = await this.#matches(password, hash);

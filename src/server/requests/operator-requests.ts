@@ -7,9 +7,12 @@ import type { ReplicaPort } from "../replica/waiting-replica.ts";
 import type { AccessQuestions } from "./access-questions.ts";
 import { type RightsGate, showsAccessControl } from "./rights-gate.ts";
 
-/** An operator gets the last known status if a new one is not available within this time because of the disk. */
+/** If the disk delays a new status for longer than this, the operator gets the last known status. */
 const statusMsMax = 500;
-/** A leader with a stalled disk is replaced, but its answers wait for that disk. So they are given up after this time. */
+/**
+ * A leader with a stalled disk is replaced, but its answers still wait for that disk. Pending requests are given up
+ * after this time.
+ */
 const stalledMsMax = 3_000;
 const stallCheckMs = 500;
 
@@ -59,8 +62,9 @@ interface Pending {
 
 interface PendingOperation extends Pending {
   /**
-   * Clients before release 0.4.0 take every failure for one without effect. Without an answer they look for the next
-   * leader and ask again, which is right for all requests but transfers.
+   * Whether the client understands that an outcome may be unknown. Clients before release 0.4.0 assume that a failed
+   * request had no effect, so they get no answer instead. They then look for the next leader and retry, which is right
+   * for all requests but transfers.
    */
   readonly hearsUnknown: boolean;
 }
@@ -101,7 +105,7 @@ export class OperatorRequests {
     if (principal === undefined) return this.#operate(pending, request);
     void this.#questions.ask(mayOperate, principal, "linearizable").then((result) => {
       if (result?.kind === "access") return this.#operate(pending, request);
-      // Without a read index this replica is not the leader, or not for long.
+      // If this replica gets no read index, it is not the leader, or is about to step down.
       this.#respond(connection, { kind: "failed", id: request.id, why: result?.why ?? "not leader", leader: null });
     });
   }
@@ -145,7 +149,10 @@ export class OperatorRequests {
     }, stallCheckMs).unref();
   }
 
-  /** Every client needs the status to find the members. But with the hash of the state it could test guesses of values. */
+  /**
+   * The status as a principal may see it. Every client needs the status to find the members, but only operators get the
+   * hash of the state, with which a client could test guesses of values.
+   */
   async #shown(report: ReplicaReport, principal: Principal): Promise<ReplicaReport> {
     const result = await this.#questions.ask(mayOperate, principal, "serializable", statusMsMax / 2);
     return result?.kind === "access" ? report : { ...report, stateHash: null, start: "" };

@@ -96,7 +96,7 @@ export class RequestHandler {
     this.#snapshots = new SnapshotStreams(replica, (connection, response) => this.#respond(connection, response));
   }
 
-  /** The number of open connections to this replica, of the client messages that it has received, and of saves. */
+  /** The numbers of open connections to this replica, of received client messages, and of snapshot saves. */
   get counts(): { readonly clients: number; readonly clientMessages: number; readonly snapshotSaves: number } {
     return {
       clients: this.#clients.size,
@@ -113,12 +113,17 @@ export class RequestHandler {
     );
   }
 
-  /** This replica has learned of its removal. Clients notice that their watches are silent, and move them. */
+  /**
+   * Called when this replica learns of its removal. If its rights are stale it stops serving watches, and clients
+   * notice the silence and move to another replica.
+   */
   onRemoved(): void {
     if (this.hasStaleRights) for (const id of this.#clients.keys()) this.#replica.requests.left(id);
   }
 
-  /** Once the replica has a status: lets it catch up with the rights that it had before its restart. */
+  /**
+   * Lets the replica catch up with the rights that it knew before its restart. Call this once the replica has a status.
+   */
   start(): void {
     void this.gate.catchUp(() => {
       this.#replica.requests.askStatus();

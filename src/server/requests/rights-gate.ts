@@ -15,9 +15,9 @@ export const showsAccessControl = ({ stateSize }: Pick<ReplicaStatus, "stateSize
   stateSize?.counts?.["accessControl"] === 1;
 
 /**
- * Keeps rights from going back. A replica restarts from its last snapshot, and applies its log only as far as a leader
- * confirms it. Until then, its state may grant rights that it has refused before. So if its disk shows any use of access
- * control, all its reads are linearizable until one has succeeded.
+ * Prevents a restart from bringing back revoked rights. A replica restarts from its last snapshot, and applies its log
+ * only as far as a leader confirms it. Until then, its state may grant rights that it refused before the restart. So if
+ * its disk shows any use of access control, all its reads are linearizable until one has succeeded.
  */
 export class RightsGate {
   readonly #lastStatus: () => ReplicaStatus;
@@ -48,14 +48,14 @@ export class RightsGate {
     return this.isOpen ? asked : "linearizable";
   }
 
-  /** Before the first request. */
+  /** Must be called before the first request. */
   onBoot(stored: StoredAccess): void {
     if (stored.hasChanges || stored.snapshotIndex > 0) this.#stored = stored;
   }
 
   /**
-   * Repeats a linearizable read until it succeeds. Waiting for a client's read would not do: the majority may be gone
-   * by then.
+   * Repeats a linearizable read until it succeeds, which opens the gate. It doesn't wait for a client's read, since the
+   * majority may be gone by then.
    */
   async catchUp(read: () => Promise<boolean>): Promise<void> {
     while (!this.#isStopped && !this.isOpen)

@@ -4,7 +4,7 @@ import { type SnapshotHeader, SnapshotWriter } from "../../wire/snapshot-format.
 import type { SnapshotRequest, SnapshotResponse } from "../../wire/snapshot-protocol.ts";
 import type { ReplicaPort } from "../replica/waiting-replica.ts";
 
-/** Each stream keeps an old state, and its files. */
+/** Streams are limited, because each keeps an old state and its files alive. */
 const streamsMax = 4;
 /** A chunk may exceed the limit of a message, so the file is sent in pieces. */
 const pieceBytes = 1_048_576;
@@ -35,14 +35,18 @@ const joined = (parts: readonly Uint8Array[]): Uint8Array => {
 };
 
 /**
- * Sends snapshot files to operators. The replica reads more of its state only when everything before is sent and the
- * client keeps up, and only once in a turn of the event loop. The number of a connection is the id of its backup.
+ * Sends snapshot files to operators. The replica reads more of its state only when all earlier bytes are sent and the
+ * client keeps up, and at most once per iteration of the event loop. The number of a connection also serves as the id
+ * of its backup.
  */
 export class SnapshotStreams {
   readonly #replica: SavedReplica;
   readonly #respond: (connection: number, response: SnapshotResponse) => void;
   readonly #streams = new Map<number, Stream>();
-  /** Connections that have had their stream. A second one could be given late chunks of the first. */
+  /**
+   * The connections that have had a stream. Each gets only one, since a second stream could receive late chunks of the
+   * first.
+   */
   readonly #used = new Set<number>();
 
   constructor(replica: SavedReplica, respond: (connection: number, response: SnapshotResponse) => void) {

@@ -18,7 +18,7 @@ export interface CallerClaim {
 const withToken = (caller: Caller, verdict: Verdict, method: MethodName): Caller => {
   if (verdict === "not needed") return caller;
   if (verdict !== "invalid") return { ...caller, login: verdict };
-  // etcd refuses each watch instead of their stream. Go's client then fetches a new token.
+  // As in etcd, an invalid token fails each watch but not the stream. Go's client then fetches a new token.
   if (method === "Watch") return { ...caller, login: wrongLogin };
   throw statusOfRefusal({ why: "authentication failed" });
 };

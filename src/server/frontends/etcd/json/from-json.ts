@@ -43,7 +43,8 @@ const bytesOf = (value: unknown): Buffer | undefined => {
 
 const enumOf = (field: JsonField, values: readonly string[], value: unknown): number => {
   const number = typeof value === "string" ? values.indexOf(value) : integerOf(value, "enum");
-  // etcd takes an unknown name for the first value, so a misspelt DESCEND or WRITE would go unnoticed.
+  // Refuse an unknown name. etcd takes it for the enum's first value, so that a misspelt DESCEND or WRITE goes
+  // unnoticed.
   if (number === undefined || number === -1) throw invalid(field, `one of ${values.join(", ")}`);
   return Number(number);
 };

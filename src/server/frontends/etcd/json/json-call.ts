@@ -15,7 +15,10 @@ import { JsonPieces, toJson } from "./to-json.ts";
 const jsonBytesMax = 3 * 1024 * 1024;
 /** Each level of a nested transaction takes three levels of JSON. */
 const jsonDepthMax = 64;
-/** Some clients parse each HTTP chunk as one response, so responses are joined only behind this many pending writes. */
+/**
+ * Responses are joined into one write only when this many writes are pending, because some clients parse each HTTP
+ * chunk as one response.
+ */
 const writesMax = 256;
 
 const notOneObject = ownStatus("invalidArgument", "this method takes one request: send one object");

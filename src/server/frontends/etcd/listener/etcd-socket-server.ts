@@ -34,7 +34,7 @@ const verify = (socket: TLSSocket, { cluster, etcd }: ReplicaConfiguration): Ver
       ? { kind: "accepted", certificate: null }
       : { kind: "refused", why: "it has no certificate" };
   if (!socket.authorized) return { kind: "refused", why: handshakeFailureText(new Error("not authorized"), socket) };
-  // One authority may issue the certificates of several clusters.
+  // Check the cluster's name too, since one authority may issue the certificates of several clusters.
   if (etcd?.security === undefined && nameIn(certificate.subjectAltName)?.cluster !== cluster)
     return { kind: "refused", why: `its certificate does not name a client of cluster ${cluster}` };
   return { kind: "accepted", certificate };
