@@ -1,7 +1,8 @@
 import { createRequire } from "node:module";
 import { pathToFileURL } from "node:url";
 
-// Resolved by name: modules of a build are bundled, so their paths differ from those of the sources.
+// The manifest is found through the package's name, since bundling gives the built modules other paths than their
+// sources.
 const manifestFile = createRequire(import.meta.url).resolve("quorate/package.json");
 
 /** URL of this package's manifest. */

@@ -73,10 +73,10 @@ const codeOf = (value: unknown): unknown => (value as { readonly code?: unknown 
 
 const exitCodeOfError = (error: Error): number | undefined => {
   const code = codeOf(error);
-  // File descriptors become free again, whatever operation needed one.
+  // Running out of file descriptors is temporary, whichever operation failed.
   if ([code, codeOf(error.cause)].some((each) => each === "EMFILE" || each === "ENFILE")) return exitUnavailable;
   if (typeof code !== "string") return undefined;
-  // Trying again does not help.
+  // If access was refused, a retry does not help.
   if (code === "OPERATOR" && isAccessRefusal((error as { readonly why?: unknown }).why)) return exitUsage;
   return exitCodesByCause.get(`${code} ${codeOf(error.cause)}`) ?? exitCodes.get(code);
 };

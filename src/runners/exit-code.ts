@@ -23,6 +23,9 @@ export const exitInterrupted = 130;
 export const exitCodeOf = (outcome: Outcome): number =>
   ({ holds: exitHolds, violated: exitViolated, unknown: exitUnknown })[outcome];
 
-/** The exit code of a search that Ctrl-C may have ended early: what was violated until then stays violated. */
+/**
+ * The exit code of a search that Ctrl-C may have ended early. A violation that was found before the interruption still
+ * counts.
+ */
 export const exitCodeOfSearch = (outcome: Outcome, interrupted: boolean): number =>
   interrupted && outcome !== "violated" ? exitInterrupted : exitCodeOf(outcome);

@@ -8,7 +8,10 @@ export interface Source {
   readonly text: string;
 }
 
-/** A name relative to `folder`, or to node_modules, whose layout depends on the package manager. */
+/**
+ * The name of a source: its path relative to `folder`, or for a package to node_modules, whose layout depends on the
+ * package manager.
+ */
 export const sourceName = (folder: string, path: string): string =>
   relative(folder, path).replaceAll("\\", "/").split("node_modules/").at(-1)!;
 

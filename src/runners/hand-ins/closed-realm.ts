@@ -1,12 +1,16 @@
 import vm from "node:vm";
 import { remedies } from "../tasks/forbidden-globals.ts";
 
-/** The host copies states and messages with its own classes, and `instanceof` must hold for the copies too. */
+/**
+ * The classes that the realm shares with the host. The host copies states and messages with its own classes, and
+ * `instanceof` must hold for the copies too.
+ */
 const dataClasses = [Object, Array, Map, Set, Uint8Array];
 
 /**
- * Runs inside the new realm. `console` is silent: a search calls handlers millions of times, and the output belongs to
- * the report. Freezing leaves no global object in which processes could share data.
+ * The script that sets up the new realm. It silences `console`, because a search calls handlers millions of times and
+ * the output is reserved for the report. It freezes the globals, so that simulated processes can't share data through
+ * them.
  */
 const setUp = `"use strict"; ({ time, chance, timers }, clone, outer) => {
   const refusal = (name, remedy) => function () {
@@ -37,8 +41,8 @@ const setUp = `"use strict"; ({ time, chance, timers }, clone, outer) => {
 }`;
 
 /**
- * A realm with the language's own globals, frozen, and none of Node's. It stops accidents and simple tricks. It is not
- * a sandbox: the objects that handlers receive lead back to this realm.
+ * Creates a JavaScript realm that has only the language's own globals, frozen, and none of Node's. It stops accidents
+ * and simple tricks. It is not a sandbox: the objects that handlers receive lead back to the host's realm.
  */
 export const closedRealm = (): vm.Context => {
   // The global object of an ordinary context can't be frozen. The types of Node 20 lack the constant.

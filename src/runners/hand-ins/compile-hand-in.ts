@@ -32,8 +32,8 @@ const oneFile = (path: string): Plugin => ({
 });
 
 /**
- * Compiles a file to the expression of its `TopLevel`, after a prefix. A bundle without exports has none of the getters
- * that would make each evaluation many times slower.
+ * Compiles a file to `prefix` followed by an expression for its `TopLevel`. The bundle has no exports, because their
+ * getters would make each evaluation many times slower.
  */
 export const bundleHandIn = async (
   path: string,
@@ -83,7 +83,7 @@ export const compileHandIn = async (
   realm: vm.Context,
 ): Promise<CompiledHandIn> => {
   const { code, map } = await bundleHandIn(path, names, '"use strict";');
-  // The debugger, which finds the line of an endless loop, reads only a map within the code.
+  // The source map is inline, because the debugger that finds the line of an endless loop reads no other kind.
   const mapped = `${code}\n//# sourceMappingURL=data:application/json;base64,${Buffer.from(map).toString("base64")}`;
   const topLevel = vm.runInContext(mapped, realm, { filename: scriptName }) as TopLevel;
   return { evaluate: () => evaluateHandIn(topLevel), locate: locator(map, basename(path)) };

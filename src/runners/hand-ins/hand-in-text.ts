@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { shownEncoding } from "../../host/files/text-encoding.ts";
 
-/** No larger file is a hand-in. */
+/** A larger file is not treated as a hand-in. */
 export const handInBytesMax = 1_000_000;
 
 /** The source of a hand-in. Some editors and shells on Windows save UTF-16. */

@@ -17,7 +17,9 @@ const definiteErrors: ReadonlyMap<unknown, string> = new Map([
   [30, "txn-conflict"],
 ]);
 
-/** If a timeout is later than this, the reply may be waiting for the runner. */
+/**
+ * If a timeout fires later than this, the runner has stalled, and the reply may have arrived without being read yet.
+ */
 const lateMsMax = 50;
 const shownLengthMax = 200;
 
@@ -26,7 +28,7 @@ const shown = (body: Fields): string => {
   return text.length > shownLengthMax ? `${text.slice(0, shownLengthMax)}…` : text;
 };
 
-/** A request that did not succeed. The message is a predicate about the node. */
+/** A request that did not succeed. The message completes a sentence that begins with the node's name. */
 export class NodeRequestError extends Error {
   override readonly name: string = "NodeRequestError";
   readonly code: "NODE_REQUEST" = "NODE_REQUEST";
@@ -55,7 +57,7 @@ const failureOf = (type: string, shape: ReplyShape | undefined, reply: Fields): 
 
 export interface Request {
   readonly body: Fields & { readonly type: string };
-  /** Without it, only the type of the reply is checked. */
+  /** The expected fields of the reply. If absent, only the type of the reply is checked. */
   readonly reply?: ReplyShape;
   readonly timeoutMs?: number;
 }

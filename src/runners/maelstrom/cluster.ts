@@ -163,7 +163,7 @@ export class Cluster {
     return {
       role: "service",
       receive: (message, _id, event) => {
-        // Services would otherwise answer each other's errors forever.
+        // Ignore messages from services, which would otherwise answer each other's errors forever.
         if (serviceNames.includes(message.src)) return;
         const request = bodyOf(message);
         const { body, newest } = this.services.answer(name, message.src, request);

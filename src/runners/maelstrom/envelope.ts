@@ -23,13 +23,15 @@ export const bodyOf = ({ line }: Envelope): Fields => {
 const form = 'Each line must be one JSON object with "src", "dest" and "body".';
 const depthMax = 500;
 
-/** Recursive code, such as `JSON.stringify`, would overflow the stack on such a value. */
+/** Whether a value is nested so deeply that recursive code, such as `JSON.stringify`, would overflow the stack. */
 const isTooDeep = (value: unknown, depth: number): boolean =>
   typeof value === "object" &&
   value !== null &&
   (depth > depthMax || Object.values(value).some((inner) => isTooDeep(inner, depth + 1)));
 
-/** Reads a line of a node's standard output. If it is not a message, returns a predicate that says why. */
+/**
+ * Reads a line of a node's standard output. If it is not a message, returns the reason as the predicate of a sentence.
+ */
 export const readEnvelope = (line: string, isAddress: (name: string) => boolean): Envelope | string => {
   let message: unknown;
   try {

@@ -10,7 +10,7 @@ export type PlannedFault = { readonly from: number; readonly until: number } & (
 
 const faultsMax = 10_000;
 
-/** Every node reaches a majority, and no two reach the same one. */
+/** A partition in which every node reaches a majority, but no two nodes reach the same majority. */
 const ring = (nodes: readonly string[]): readonly Cut[] => {
   const reach = Math.ceil(Math.floor(nodes.length / 2) / 2);
   return nodes
@@ -18,14 +18,17 @@ const ring = (nodes: readonly string[]): readonly Cut[] => {
     .filter(([, far]) => far.length > 0);
 };
 
-/** One node, less than a third, the largest minority, or a ring, which takes four nodes. */
+/**
+ * Draws a partition. It cuts off one node, less than a third of the nodes, or the largest minority, or it forms a
+ * `ring`, which needs at least four nodes.
+ */
 const drawCuts = (nodes: readonly string[], draws: Draws): readonly Cut[] => {
   const sizes = [1, Math.max(1, Math.floor((nodes.length - 1) / 3)), Math.floor(nodes.length / 2)];
   const size = sizes[draws.below(sizes.length + (nodes.length < 4 ? 0 : 1))];
   return size === undefined ? ring(nodes) : [[nodes.slice(0, size), nodes.slice(size)]];
 };
 
-/** One node, a minority, a majority or all. */
+/** Draws the nodes that a fault affects: one node, a minority, a majority or all. */
 const drawVictims = (nodes: readonly string[], draws: Draws): readonly string[] => {
   const sizes = [1, Math.max(1, Math.ceil(nodes.length / 2) - 1), Math.floor(nodes.length / 2) + 1, nodes.length];
   return nodes.slice(0, sizes[draws.below(sizes.length)]);
@@ -38,7 +41,7 @@ const planOf = (kind: FaultKind, { seed, nodes, faultIntervalMs, timeLimitMs }: 
   const draws = new Draws(seed, kind);
   const pause = (): number => 2 * faultIntervalMs * draws.fraction();
   const plan: PlannedFault[] = [];
-  // The first fault comes early, and lasts, so that even a short run has one that matters.
+  // The first fault starts early and lasts long, so that even a short run has a significant fault.
   let from = Math.min(faultIntervalMs, timeLimitMs / 4) * draws.fraction();
   while (from < timeLimitMs && plan.length < faultsMax) {
     const lengthMs = Math.max(pause(), plan.length === 0 ? faultIntervalMs / 2 : 0);

@@ -3,7 +3,7 @@ import { type Fields, isFields, parseWithBigInts } from "./exact-json.ts";
 
 const journalEventsMax = 300_000;
 const journalLengthMax = 64 * 1024 * 1024;
-/** Of a longer message, the trace has only the beginning. */
+/** The trace has only the beginning of a message that is longer than this. */
 const messageLengthMax = 16 * 1024;
 
 /** An event whose processes are still names, and whose message is still text. */
@@ -20,7 +20,10 @@ export interface Entry {
   readonly sides?: readonly [readonly string[], readonly string[]];
 }
 
-/** Labels name a message by its `kind`. The arrows already show what the message ids say. */
+/**
+ * A message as the trace shows it. Its `type` becomes `kind`, by which diagrams label messages. Its ids are dropped,
+ * since the arrows show the same.
+ */
 const shownMessage = (line: string, isStale: boolean): unknown => {
   if (line.length > messageLengthMax) return { kind: "long message", beginning: line.slice(0, 200) };
   const { body } = parseWithBigInts(line) as Fields;
@@ -30,7 +33,7 @@ const shownMessage = (line: string, isStale: boolean): unknown => {
   return { kind: isStale ? `STALE ${name}` : name, ...(kind === undefined ? {} : { kind_: kind }), ...fields };
 };
 
-/** The beginning of a run, as far as it fits, for its trace file. */
+/** Records the events of a run for its trace file, until it is full. */
 export class Journal {
   readonly #now: () => number;
   readonly #entries: Entry[] = [];
@@ -55,7 +58,7 @@ export class Journal {
     return this.#entries.push(entry) - 1;
   }
 
-  /** Those of the addresses that take part in an event, in their order. */
+  /** The lanes of the trace: the addresses that take part in any event, in their given order. */
   lanes(addresses: readonly string[]): TraceHeader["nodes"] {
     const used = new Set<string | undefined>();
     for (const { node, peer } of this.#entries) used.add(node).add(peer);

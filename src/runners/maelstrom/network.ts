@@ -5,20 +5,20 @@ import type { Journal } from "./journal.ts";
 import type { Scheduler } from "./scheduler.ts";
 import type { NetworkSettings } from "./settings.ts";
 
-/** The characters of all delayed messages, with `messageOverhead` for each. */
+/** The limit on the total characters of all delayed messages, counting `messageOverhead` for each. */
 export const delayedLengthMax: number = 128 * 1024 * 1024;
 const messageOverhead = 256;
 
 /** Something with an address. */
 export interface Endpoint {
   readonly role: "node" | "service" | "client";
-  /** Why it cannot receive from this kind of sender now, if it cannot. */
+  /** Why the endpoint cannot receive from this kind of sender now; undefined if it can. */
   refusal?(from: Endpoint["role"]): string | undefined;
   /** `id` numbers the message in the network, and `event` is its delivery in the trace. */
   receive(message: Envelope, id: number, event: EventId | undefined): void;
 }
 
-/** Each node of one side cannot exchange messages with any of the other. */
+/** Two groups of nodes that cannot exchange messages with each other. */
 export type Cut = readonly [readonly string[], readonly string[]];
 
 export interface MessageCounts {
@@ -33,7 +33,9 @@ export interface NetworkObserver {
   readonly onReceive?: ((message: Envelope) => void) | undefined;
 }
 
-/** Delays, drops and delivers messages. Those of clients are never delayed, and only those between nodes are lost. */
+/**
+ * Delays, drops and delivers messages. Messages of clients are never delayed, and only messages between nodes are lost.
+ */
 export class Network {
   readonly #settings: NetworkSettings;
   readonly #scheduler: Scheduler;
@@ -70,7 +72,7 @@ export class Network {
     this.#endpoints.set(name, endpoint);
   }
 
-  /** Replaces the current partition. No cuts heal it. */
+  /** Replaces the current partition. An empty list heals it. */
   partition(cuts: readonly Cut[]): void {
     for (const sides of this.#cuts) this.#journal.add({ kind: "fault", name: "partition end", sides });
     for (const sides of cuts) this.#journal.add({ kind: "fault", name: "partition begin", sides });

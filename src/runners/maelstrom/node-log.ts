@@ -1,10 +1,10 @@
 import { closeSync, openSync, writeSync } from "node:fs";
 
-/** The characters that a log keeps of its beginning. It keeps at least a quarter as many of its end. */
+/** How many characters are kept from the beginning of a log. At least a quarter as many are kept from its end. */
 const partLengthMax = 4 * 1024 * 1024;
 const bufferLengthMax = 64 * 1024;
 
-/** The standard error of a node, in a file. Of a long log, the middle is left out. */
+/** Saves the standard error of a node in a file. The middle of a long log is left out. */
 export class NodeLog {
   readonly #file: number;
   #buffer = "";

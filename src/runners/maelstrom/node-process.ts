@@ -21,7 +21,7 @@ export interface NodeContext {
   readonly program: Omit<ProcessOptions, "onLine">;
   readonly network: Network;
   readonly journal: Journal;
-  /** The node broke the protocol. `predicate` says how. */
+  /** The node broke the protocol. `predicate` says how, as the rest of a sentence about the node. */
   onFailure(node: NodeProcess, predicate: string, end?: ProcessEnd): void;
   /** The node's input is full. */
   onBacklog(node: NodeProcess, predicate: string): void;
@@ -39,7 +39,7 @@ export class NodeProcess implements Endpoint {
   #lastDelivery: EventId | undefined;
   #state: "down" | "starting" | "restarting" | "running" | "paused" = "down";
   incarnation = 0;
-  /** The characters of all its messages. */
+  /** The total length of the messages that the node has sent, in characters. */
   sentLength = 0;
 
   constructor(name: string, context: NodeContext, log: NodeLog) {
@@ -75,7 +75,7 @@ export class NodeProcess implements Endpoint {
     });
   }
 
-  /** It has answered the requests that set it up. */
+  /** Called when the node has answered the requests that set it up. */
   markReady(): void {
     this.#state = "running";
   }
@@ -88,7 +88,7 @@ export class NodeProcess implements Endpoint {
     await this.#process?.ended;
   }
 
-  /** Returns whether it was running. */
+  /** Kills the node's process. Returns whether it was running. */
   crash(): boolean {
     if (this.isDown) return false;
     if (this.#state === "paused") this.#context.journal.add({ kind: "pause", node: this.name, name: "pause end" });
@@ -97,7 +97,7 @@ export class NodeProcess implements Endpoint {
     return true;
   }
 
-  /** Returns whether that changed anything. */
+  /** Pauses or resumes the node. Returns whether its state changed. */
   setPaused(isPaused: boolean): boolean {
     if (this.#state !== (isPaused ? "running" : "paused")) return false;
     this.#state = isPaused ? "paused" : "running";
@@ -106,7 +106,7 @@ export class NodeProcess implements Endpoint {
     return true;
   }
 
-  /** A restarted node does not hear from its peers before it knows its name and its neighbours. */
+  /** A restarted node receives no messages from its peers until it knows its name and its neighbours. */
   refusal(from: Endpoint["role"]): string | undefined {
     return this.isDown || (this.#state === "restarting" && from === "node") ? "down" : undefined;
   }
@@ -121,7 +121,7 @@ export class NodeProcess implements Endpoint {
   }
 
   #write(text: string): void {
-    // It is not the fault of a paused node that it does not read. It loses what does not fit.
+    // A paused node can't read, so a full input is not its fault. Messages that don't fit are dropped.
     if (this.#process!.write(text) || this.#state === "paused") return;
     this.#context.onBacklog(this, `has left ${megabytes(backlogBytesMax)} of its standard input unread`);
   }
@@ -138,7 +138,8 @@ export class NodeProcess implements Endpoint {
       : `printed more than ${megabytes(lineBytesMax)} without a newline. End each message with one.`;
     this.sentLength += line.length;
     if (typeof message === "string") onFailure(this, message);
-    // The runner cannot see why a node sends. The last delivery is the likeliest cause, and precedes it in any case.
+    // The runner cannot see why a node sends a message. It records the last delivery as the cause: that is the
+    // likeliest one, and happened before the send in any case.
     else network.send(this.name, message, this.#lastDelivery);
   }
 }

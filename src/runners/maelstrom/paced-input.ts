@@ -4,9 +4,9 @@ const gapMs = 0.2;
 const pacedLinesMax = 8;
 
 /**
- * The lines that wait for a node's standard input. Many programs, among them Maelstrom's Raft demo in Python, call
- * `select` and then a buffered `readline`. Of two lines that arrive together, they see the second only when a third
- * arrives. Maelstrom writes its lines some time apart, so this does too.
+ * Writes lines to a node's standard input with short gaps between them, as Maelstrom does. Many programs, among them
+ * Maelstrom's Raft demo in Python, call `select` and then a buffered `readline`. If two lines arrive together, such a
+ * program sees the second only when a third arrives.
  */
 export class PacedInput {
   readonly #write: (text: string) => void;

@@ -2,7 +2,10 @@ import { type Client, NodeRequestError } from "./client.ts";
 import { exactText } from "./exact-json.ts";
 import type { Call } from "./workloads/workload.ts";
 
-/** The characters of a history, with `eventOverhead` for each event. At this size the clients stop early. */
+/**
+ * The limit on the characters of a history, counting `eventOverhead` for each event. At this size the clients stop
+ * early.
+ */
 const historyLengthMax = 64 * 1024 * 1024;
 const eventOverhead = 100;
 const examplesMax = 100;
@@ -74,7 +77,7 @@ export class Recorder {
     record("invoke", value);
     try {
       const result = await perform(client);
-      // The final reads come after the limit, and must not grow without one of their own.
+      // The final reads are made even if the history is full, so they need a higher limit of their own.
       if (this.#length > 4 * historyLengthMax)
         throw new NodeRequestError("not recorded", false, `answered ${f} after the history was full`);
       record("ok", result);

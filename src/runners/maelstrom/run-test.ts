@@ -11,7 +11,7 @@ import type { FaultKind, TestSettings } from "./settings.ts";
 import { makeWorkload } from "./workloads/make-workload.ts";
 import type { Workload } from "./workloads/workload.ts";
 
-/** Requests that had to wait are made up for, but only those of this last span. */
+/** If requests fall behind their schedule, the runner catches up on at most this much time. */
 const catchUpMsMax = 50;
 
 export type Ending =

@@ -1,7 +1,7 @@
 import { createHistogram } from "node:perf_hooks";
 import { EventHeap } from "../../simulate/engine/event-heap.ts";
 
-/** How late the runner did what was due, in milliseconds. */
+/** How late the runner ran its scheduled tasks, in milliseconds. */
 export interface Lag {
   readonly median: number;
   readonly p99: number;

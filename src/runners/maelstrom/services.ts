@@ -13,7 +13,7 @@ const statesKept = 32;
 
 export interface ServiceAnswer {
   readonly body: Fields;
-  /** If the newest state would have given another result: what the key holds there. */
+  /** Present if the answer is stale: the key's value in the newest state. */
   readonly newest?: string;
 }
 
@@ -49,7 +49,10 @@ interface Overwritten {
 export class Services {
   readonly #draws: Draws;
   readonly #linearizable = new Map<string, string>();
-  /** Maelstrom's two replicas never exchange their writes, and solutions were tested against that. */
+  /**
+   * The two replicas of `lww-kv`. As in Maelstrom, they never exchange their writes, since solutions were tested
+   * against that.
+   */
   readonly #replicas = [new Map<string, string>(), new Map<string, string>()];
   readonly #sequential = new Map<string, string>();
   /** The latest writes to `seq-kv`, oldest first. Undoing them gives the earlier states. */
@@ -80,7 +83,10 @@ export class Services {
     store.set(key, value);
   }
 
-  /** A request that would not change a past state may be answered from it. No caller ever moves back. */
+  /**
+   * Answers a request to `seq-kv`. It may be answered from a past state, unless it would change that state. A caller
+   * never sees an older state than it has seen before.
+   */
   #answerSequentially(caller: string, key: string, request: Fields): ServiceAnswer {
     const behindMax = Math.min(this.#version - (this.#positions.get(caller) ?? 0), this.#overwritten.length);
     const behind = this.#draws.below(behindMax + 1);

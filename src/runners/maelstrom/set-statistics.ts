@@ -19,9 +19,9 @@ interface Moment {
 }
 
 interface Element {
-  /** Its acknowledgement, or the end of the first read that showed it. */
+  /** When the element became known: its acknowledgement, or the end of the first read that showed it. */
   known?: Moment;
-  /** The beginnings of the last reads with and without it. */
+  /** The start of the last read that showed the element, and of the last read that lacked it. */
   present?: Moment;
   absent?: Moment;
 }
@@ -42,7 +42,8 @@ const elementsOf = (history: readonly HistoryEvent[]): ReadonlyMap<unknown, Elem
       if (element !== undefined) element.known ??= moment;
     }
   }
-  // Going backwards, an element stays here only while reads show it, so the work is linear in the history.
+  // The reads are visited from last to first, and an element leaves this map at the first read that lacks it. So the
+  // work is linear in the size of the history.
   const neverMissed = new Map(elements);
   for (const { start, members } of reads.sort((a, b) => b.start.index - a.start.index)) {
     const shown = new Set(members);

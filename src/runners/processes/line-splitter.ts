@@ -9,7 +9,7 @@ export class LineSplitter {
   /** The beginning of the current line was reported already, and the rest is skipped. */
   #isSkipping = false;
 
-  /** Of a line longer than `bytesMax`, `onLine` gets only the beginning, as soon as that has arrived. */
+  /** If a line is longer than `bytesMax`, `onLine` gets only its beginning, as soon as that has arrived. */
   constructor(bytesMax: number, onLine: (line: string, isWhole: boolean) => void) {
     this.#bytesMax = bytesMax;
     this.#onLine = onLine;

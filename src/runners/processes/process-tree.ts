@@ -6,7 +6,10 @@ import { type RunningProcess, runningProcesses } from "./process-table.ts";
 /** Time from SIGTERM to SIGKILL. */
 const graceMs = 5_000;
 const pollMs = 100;
-/** SIGKILL is repeated for processes that were started meanwhile. Those of other users never end by it. */
+/**
+ * How often SIGKILL is sent. It is repeated for processes that were started meanwhile, but not forever, since it can't
+ * end processes of other users.
+ */
 const killsMax = 10;
 
 const send = (pid: number, signal: NodeJS.Signals | 0): boolean => {
@@ -19,9 +22,9 @@ const send = (pid: number, signal: NodeJS.Signals | 0): boolean => {
 };
 
 /**
- * A command and every process that it started. A process group is not enough: Node gives a command its own group only
- * together with a session, which has no terminal, and programs such as `timeout` leave their group. So the tree also
- * has all descendants, and the orphans that inherited a marker variable.
+ * A command and every process that it started. A process group is not enough: Node can give a command its own group
+ * only in a new session, which has no terminal, and programs such as `timeout` leave their group. So the tree also
+ * includes all descendants, and orphans that have inherited a marker in their environment.
  */
 export class ProcessTree {
   readonly #root: number | null;
@@ -70,7 +73,7 @@ export class ProcessTree {
     while (performance.now() < dueMs && cancel?.aborted !== true && this.signal(0)) await sleep(pollMs);
   }
 
-  /** Parents come first: a shell that saw its child end would begin the next step. */
+  /** The processes of the tree, parents first: a shell that saw its child end would start its next command. */
   #membersAmong(all: readonly RunningProcess[]): readonly RunningProcess[] {
     const found = all.filter(({ pid, group, isMarked }) => isMarked || group === this.#root || this.#known.has(pid));
     const pids = new Set(found.map(({ pid }) => pid));

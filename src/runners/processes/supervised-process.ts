@@ -4,7 +4,7 @@ import { LineSplitter } from "./line-splitter.ts";
 
 /** A longer line of output is not passed on whole. */
 export const lineBytesMax: number = 16 * 1024 * 1024;
-/** Input that may wait for a process which does not read it. */
+/** The limit on the input that waits for a process to read it. */
 export const backlogBytesMax: number = 32 * 1024 * 1024;
 const lastLinesMax = 12;
 const lastLineLengthMax = 200;
@@ -17,7 +17,7 @@ export type ProcessEnd =
   | { readonly kind: "exited"; readonly code: number }
   | { readonly kind: "signalled"; readonly signal: NodeJS.Signals };
 
-/** The end of a process as a predicate: `exited with code 1`. */
+/** Describes how a process ended, as the predicate of a sentence: `exited with code 1`. */
 export const endText = (end: ProcessEnd): string => {
   switch (end.kind) {
     case "not started":
@@ -55,8 +55,8 @@ export class SupervisedProcess {
     this.#child = spawn(command, args, { cwd, env, detached: process.platform !== "win32", windowsHide: true });
     this.ended = this.#awaitEnd();
     this.#splitters = { stdout: this.#read("stdout", onLine), stderr: this.#read("stderr", onLine) };
-    // A process that has closed its input gives EPIPE. Its caller sees that it ends, or that it does not reply. A
-    // process has no streams at all if the file descriptors have run out.
+    // Ignore EPIPE from a process that has closed its input: the caller notices that the process ends, or does not
+    // reply. `stdin` is missing if the file descriptors have run out.
     this.#child.stdin?.on("error", () => undefined);
   }
 
@@ -106,7 +106,7 @@ export class SupervisedProcess {
     const child = this.#child;
     let closing: NodeJS.Timeout | undefined;
     child.once("exit", () => {
-      // The rest of its group must not go on without it.
+      // End the rest of the process's group with it.
       this.signal("SIGKILL");
       this.#hasExited = true;
       closing = setTimeout(() => {

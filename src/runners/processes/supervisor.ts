@@ -6,11 +6,13 @@ import { builtFile } from "../built-files.ts";
 import { ProcessTree } from "./process-tree.ts";
 
 /**
- * Ensures that no process with its marker outlives this one: disposing kills them, and a watchdog does if this process
- * dies first.
+ * Ensures that no process with the supervisor's marker outlives the current process. Disposing the supervisor kills
+ * them, and a watchdog kills them if the current process dies first.
  */
 export class Supervisor implements AsyncDisposable {
-  /** The name of an environment variable. It is unique, so that a process under two supervisors has both. */
+  /**
+   * The name of an environment variable. It is unique, so that a process under two supervisors can carry both markers.
+   */
   readonly marker: string;
   readonly #watchdog: ChildProcess;
 

@@ -1,5 +1,6 @@
-// A program that ends the processes which quorate started, if quorate dies without doing so, as by SIGKILL. Its standard
-// input is a pipe from quorate: it may bring the id of the first process, and closes when quorate dies.
+// A program that ends the processes which quorate started, if quorate dies without doing so, for example by SIGKILL.
+// Its standard input is a pipe from quorate, which may carry the id of the first process, and which closes when quorate
+// dies.
 import { text } from "node:stream/consumers";
 import { ProcessTree } from "./process-tree.ts";
 

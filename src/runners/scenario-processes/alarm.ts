@@ -13,7 +13,7 @@ export class Alarm {
     clearTimeout(this.#timer);
     if (this.#immediate !== undefined) return;
     if (delayMs > 0) this.#timer = setTimeout(() => this.set(0), Math.ceil(delayMs));
-    // Sockets are read between the phase of timers and this one.
+    // Node reads its sockets after the timers and before `setImmediate`.
     else
       this.#immediate = setImmediate(() => {
         this.#immediate = undefined;

@@ -8,8 +8,8 @@ interface Unsynced {
 }
 
 /**
- * The log file of a process. SIGKILL does not lose what was written, even without a sync. So a frame stays in memory
- * for as long as the scenario's disk takes, and a crash in that time loses it, as a power failure would.
+ * The log file of a process. Written data survives SIGKILL even without a sync. So to imitate a power failure, a frame
+ * stays in memory for as long as the scenario's disk takes to write it, and a crash during that time loses the frame.
  */
 export class DelayedDisk {
   readonly #log: FrameLog;
@@ -32,7 +32,7 @@ export class DelayedDisk {
     return this.#unsynced.length;
   }
 
-  /** Returns when the frame is due: never before an earlier one. */
+  /** Adds a frame, and returns the time at which it is due. Frames become due in order. */
   add(frame: Frame, position: number, earliestUs: number): number {
     const dueUs = Math.max(earliestUs, this.#unsynced.at(-1)?.dueUs ?? 0);
     this.#unsynced.push({ frame, position, dueUs });

@@ -21,7 +21,10 @@ export class FrameWriter<Value> {
     this.#parts.push(length, body);
   }
 
-  /** Resolves when the system has the bytes, so that they arrive even if this process dies, or the socket has failed. */
+  /**
+   * Resolves when the socket has failed, or when the operating system has the bytes, which then arrive even if this
+   * process dies.
+   */
   flush(): Promise<void> {
     if (this.#parts.length === 0) return Promise.resolve();
     const bytes = Buffer.concat(this.#parts);

@@ -18,7 +18,10 @@ export interface StepRoute {
   readonly timing: TimingMonitor;
 }
 
-/** One process as one life of a node. It gives the process its inputs, and records and routes what it reports. */
+/**
+ * One incarnation of a node, running in one real process. It gives the process its inputs, and records and routes the
+ * process's reports.
+ */
 export class Incarnation {
   readonly node: SimulatedNode;
   readonly remote: RemoteProcess;
@@ -29,7 +32,7 @@ export class Incarnation {
   hasWork = true;
   /** When it last reported, by the machine's clock. */
   heardAtMs: number = performance.now();
-  /** Set while it has to crash. */
+  /** Set while a planned crash of the process is pending. */
   crash: { readonly recoverAt: number | undefined } | undefined;
   readonly #route: StepRoute;
   readonly #calls = new Map<number, Call>();
@@ -65,7 +68,7 @@ export class Incarnation {
     this.remote.send({ kind: "call", ticket, dueUs, request: call.request, args: call.args });
   }
 
-  /** The agenda's time must be that of the step. */
+  /** Records a step. The caller must have set the agenda's time to the time of the step. */
   record(begin: StepBegin, effects: readonly Effect[]): void {
     const { outputs, timing } = this.#route;
     this.reachedUs = begin.atUs;
@@ -139,7 +142,7 @@ export class Incarnation {
 
   #send(message: Message, cause: number): void {
     if (message.to !== message.from) return this.#route.outputs.route(this.node, message);
-    // The process has delivered it to itself.
+    // The process has already delivered this message to itself, so only record it.
     message.event = this.#route.world.reporter.send(this.node, message, cause);
     this.#ownMessages.push(message);
   }

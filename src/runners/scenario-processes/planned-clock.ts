@@ -4,7 +4,10 @@ import type { RunInput } from "../../simulate/engine/run-input.ts";
 import { microseconds } from "../../simulate/engine/virtual-time.ts";
 import type { Fault } from "../../simulate/faults/fault.ts";
 
-/** A node's clocks: the time of the run with the offset, drift and steps of the plan. The machine's are not changed. */
+/**
+ * A node's clocks: the time of the run, with the planned offset, drift and jumps. The machine's own clocks are not
+ * changed.
+ */
 export class PlannedClock {
   readonly #clock: NodeClock;
   /** The latest first. */
@@ -20,7 +23,7 @@ export class PlannedClock {
     return this.#at(timeUs).read(which, timeUs);
   }
 
-  /** Converts a duration on this clock to one of the run. */
+  /** Converts a duration on this clock to a duration in the run's time. */
   trueUs(localUs: number, timeUs: number): number {
     return this.#at(timeUs).trueUs(localUs);
   }

@@ -5,9 +5,12 @@ import { ProcessSteps } from "./process-steps.ts";
 import type { Boot, Input, Report } from "./relay-protocol.ts";
 import { msUntil, nowUs, type TimeBase } from "./scaled-clock.ts";
 
-/** An idle process reports this often, since the relay judges events only up to the time that all have reached. */
+/**
+ * An idle process reports this often, since the relay judges events only up to the time that all processes have
+ * reached.
+ */
 const progressMs = 50;
-/** Then input is read again, also if the protocol keeps itself busy. */
+/** After this many steps the process reads its input again, even if the protocol keeps itself busy. */
 const stepsPerTurnMax = 500;
 
 /** Runs the steps of a process when they are due by the machine's clock, and sends its reports. */
@@ -44,11 +47,12 @@ export class ProcessHost {
   async #turn(): Promise<void> {
     const steps = this.#steps;
     this.#isInTurn = true;
-    // Messages that are due later may not have been read yet.
+    // Stop at the current time: messages that are due later may not have been read yet.
     const limitUs = nowUs(this.#time);
     for (let count = 0; count < stepsPerTurnMax && steps.nextDueUs <= limitUs; count++) {
       const work = steps.take();
-      // The trace must have the cause of everything that a later incarnation finds on the disk.
+      // Send the reports before a sync, so that the trace has the cause of everything that a later incarnation finds on
+      // the disk.
       if (work.kind === "sync") await this.#reports.flush();
       if (this.#isStopped) return;
       steps.handle(work, nowUs(this.#time));

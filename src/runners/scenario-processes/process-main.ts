@@ -1,4 +1,5 @@
-// The program of each real process. It loads a scenario, connects to the relay, and becomes the node that it is told to.
+// The program of each real process. It loads a scenario, connects to the relay, and runs the node that the relay
+// assigns to it.
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { createInterface } from "node:readline";

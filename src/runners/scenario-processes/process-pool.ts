@@ -22,7 +22,10 @@ const printedLengthMax = 1_000;
 /** A process that has loaded the scenario, as the relay sees it. */
 export class RemoteProcess {
   readonly child: SupervisedProcess;
-  /** Resolves with a sentence's predicate, after the process has ended and its last report was passed on. */
+  /**
+   * Resolves after the process has ended and its last report was passed on. The value says how it ended, as the
+   * predicate of a sentence.
+   */
   readonly ended: Promise<string>;
   onReport: (report: Report) => void = () => undefined;
   hasEnded = false;
@@ -106,7 +109,10 @@ export class ProcessPool {
     return remote;
   }
 
-  /** Ends the node that a process runs. A process that does not confirm that is killed. */
+  /**
+   * Stops the node that a process runs, so that the process can be reused. A process that does not confirm the stop is
+   * killed.
+   */
   async giveBack(remote: RemoteProcess): Promise<void> {
     const stopped = new Promise<boolean>((resolve) => {
       remote.onReport = ({ kind }) => {

@@ -25,7 +25,9 @@ export interface Findings {
   timeScale: number;
   /** Runs that were repeated more slowly. */
   repetitions: number;
-  /** By property: its violation in a run that does not count, although the model may allow that run. */
+  /**
+   * For each property, a violation from a run that was discarded as too slow, although the model may allow that run.
+   */
   readonly doubts: Map<string, string>;
   /** Why a run could not be judged. */
   undecided: string | undefined;

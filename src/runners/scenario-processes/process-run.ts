@@ -10,7 +10,9 @@ import { TraceJudge } from "./trace-judge.ts";
 import { TraceMerger } from "./trace-merger.ts";
 
 const pollMs = 20;
-/** A protocol that never falls silent gets time for a chain of this many messages, each with the longest lag. */
+/**
+ * If a protocol never stops sending, the run waits for a chain of this many messages, each delayed by the longest lag.
+ */
 const lateHopsMax = 10;
 
 /** One run on real processes. */
@@ -39,9 +41,9 @@ class ProcessRun {
   readonly #isCancelled: () => boolean;
   /** The events before this time have been judged. */
   #judgedUs = 0;
-  /** The relay was last seen with a call or a fault to come at this time. */
+  /** The last time at which the relay still had a call or a fault to come. */
   #busyUs = 0;
-  /** The first time after that at which the messages had arrived. */
+  /** The first time after `#busyUs` at which all messages had arrived, or the wait for them had ended. */
   #settledUs: number | undefined;
   #wasCancelled = false;
   #deliveries = 0;
@@ -77,8 +79,9 @@ class ProcessRun {
   }
 
   /**
-   * In a synchronous model, a late step invalidates the run. Partial synchrony allows delays for a while, and safety must
-   * survive them. But a property that reads the time may assume when they end, and progress requires that they do.
+   * Why the run does not count because the machine was too slow; undefined if it counts. In a synchronous model, any
+   * late step invalidates the run. Partial synchrony allows delays for a while, so a safety violation counts, unless
+   * its property reads the time and may assume when the delays end. Liveness is judged only if the delays did end.
    */
   #tooSlow({ ended, overdue, violations }: Pick<RunResult, "ended" | "overdue" | "violations">): string | undefined {
     const { broken, unstable, overload } = this.#relay.timing;
@@ -107,13 +110,13 @@ class ProcessRun {
     const { recorder } = this.#judge;
     const { workload, input } = this.#relay.world;
     const ended = await this.#follow(deadlineUs(input.setup, 1), () => this.#isQuiescent());
-    // The final checks of properties would take the messages that an abandoned run lacks for lost.
+    // Skip the final checks of an abandoned run: properties would take its undelivered messages for lost ones.
     if (ended === "violated" || this.#isAbandoned()) return this.#result(ended, false);
     const misspelling = ended === "budget" ? undefined : workload.findMisspelling();
     if (misspelling !== undefined) throw new UsageError(misspelling);
     const isJudged = ended !== "budget" && this.#relay.faults.withinTolerance;
     const pending = recorder.finish(this.#prospect, isJudged);
-    // As in the simulator, its `violations` is the recorder's array, and can still grow.
+    // As in the simulator, `result.violations` is the recorder's own array, and can still grow.
     const result = this.#result(ended, isJudged);
     const violated = ended === "patience" && pending.length > 0 ? await this.#neverMet(pending) : pending;
     recorder.breach(violated);
@@ -136,7 +139,10 @@ class ProcessRun {
     return ended === "budget" || keepsCalling ? [] : recorder.stillOwed(remaining, this.#prospect, true);
   }
 
-  /** On a busy machine, the end of the window may come before messages that a final check of a property counts on. */
+  /**
+   * Whether the run may end. It first waits for pending messages, since on a busy machine they may arrive after the
+   * fault window, and the final check of a property may need them.
+   */
   #isQuiescent(): boolean {
     const { isDone, isSilent, nowUs, timing, world } = this.#relay;
     const graceUs = deadlineUs(world.input.setup, 0) + lateHopsMax * timing.lagUs;

@@ -16,13 +16,19 @@ import { type Findings, processReport } from "./process-report.ts";
 import { type ProcessRunResult, runOnProcesses } from "./process-run.ts";
 import { forRealProcesses, inputOf } from "./real-setup.ts";
 
-/** The real lag that a time scale leaves room for, where the model bounds delays. A machine that is not busy has less. */
+/**
+ * If the model bounds delays, the time scale is chosen to tolerate this much real lag. A machine that is not busy lags
+ * less.
+ */
 const lagMsUsual = 50;
 /** A run in which the machine was too slow is repeated more slowly, up to this many times. */
 const repetitionsMax = 2;
 const slowdownFactor = 3;
 const screenedSeedsMax = 2_000;
-/** A run that is stopped after so many times the duration of the longest complete one leaves the verdicts open. */
+/**
+ * If a run is stopped after this many times the duration of the longest complete run, it may hang, and the verdicts are
+ * unknown.
+ */
 const hangingFactor = 3;
 const beatMs = 100;
 
@@ -75,7 +81,10 @@ class ProcessSearch {
     return false;
   }
 
-  /** Most searches with a time limit end in the middle of a run. But that must not hide one that hangs. */
+  /**
+   * Records that a run was stopped. That is normal for a search with a time limit, but a run that may hang makes the
+   * search undecided.
+   */
   #noteCut({ result, elapsedMs }: ProcessRunResult, source: RunSource): void {
     const { findings } = this;
     const seed = source.kind === "seed" ? source.seed : 0;
@@ -117,8 +126,8 @@ class ProcessSearch {
 }
 
 /**
- * A real run takes as long as a thousand simulated ones. For a known bug the simulator therefore picks the seed: the
- * next one whose faults and requests expose it there.
+ * Finds the next seed whose faults and requests expose a known bug in the simulator. The simulator picks the seeds,
+ * because a real run takes as long as a thousand simulated ones.
  */
 const exposingSeed = (prepared: Prepared, from: number, isCancelled: () => boolean): number | undefined => {
   for (let seed = from; seed < from + screenedSeedsMax && !isCancelled(); seed++)
@@ -139,7 +148,8 @@ const runSeeds = async (
     const exposing: number | undefined = isScreening ? exposingSeed(prepared, seed, () => clock.isOver) : undefined;
     isScreening = exposing !== undefined;
     seed = exposing ?? seed;
-    // There is time for few runs, so missing faults are forced from the second on.
+    // There is time for only a few runs, so from the second run on, the kinds of fault that have not occurred yet are
+    // forced.
     const edits = isScreening ? [] : coveringEdits(totals.runs + uneditedRuns - 1, totals, prepared);
     if (!(await search.add({ kind: "seed", seed, edits }))) return;
     clock.progress(totals.runs, 0);

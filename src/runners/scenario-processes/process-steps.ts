@@ -85,7 +85,7 @@ export class ProcessSteps {
     return this.#work.pop()!;
   }
 
-  /** Promises that no later step reads an earlier time. */
+  /** A report which promises that no later step has an earlier time. */
   progress(nowUs: number): Report {
     this.#atUs = Math.max(this.#atUs, Math.min(nowUs - this.#lagUsMax, this.nextDueUs));
     return { kind: "progress", atUs: this.#atUs, hasWork: this.#work.size > 0 };
@@ -174,7 +174,8 @@ export class ProcessSteps {
       },
       clock: (which) => this.#clock.read(which, this.#atUs),
       random: (path, name, below) => this.#draw(`${path}/${name}`, below),
-      // The relay's traitors can then lie with every signature that they could have obtained, and with no other.
+      // Signatures are symbolic, so the relay's traitors can use every signature that they could have obtained, and no
+      // other.
       sign: (body) => signSymbolically(node, body),
       verify: verifySymbolically,
       note: (path, name, args) => this.#report({ kind: "note", path, name, args }),
@@ -184,7 +185,7 @@ export class ProcessSteps {
     };
   }
 
-  /** The first incarnation draws what it would in the simulator. */
+  /** Draws a random number. The first incarnation gets the same numbers as it would in the simulator. */
   #draw(name: string, below: number): number {
     const count = this.#draws.get(name) ?? this.#boot.incarnation << 20;
     this.#draws.set(name, count + 1);

@@ -9,7 +9,10 @@ import { usage } from "../cli-error.ts";
 
 const processesMax = 32;
 
-/** Twins would be two processes with one address. Full, restored and torn disks would need a file system of our own. */
+/**
+ * Removes the faults that real processes can't have. Twins would be two processes with one address, and full, restored
+ * and torn disks would need a custom file system.
+ */
 const realBudget = (budget: FaultBudget = {}): FaultBudget => ({
   ...budget,
   fullDisks: 0,
@@ -71,7 +74,10 @@ export const forRealProcesses = (prepared: Prepared, name: string): Prepared => 
   return { ...prepared, setup: { ...setup, ...withRealFaults(setup, name), properties } };
 };
 
-/** The variant that a seed draws. The relay and each process compute the same. */
+/**
+ * The variant of the scenario that a seed draws. The relay and each process compute it independently, with the same
+ * result.
+ */
 export const inputOf = (prepared: Prepared, source: RunSource): RunInput => {
   const { seed, edits } = source as Extract<RunSource, { readonly kind: "seed" }>;
   return drawSwarmVariant(runInputOf(prepared, source, edited(seeded(seed), edits), { trace: true, cover: "outside" }));

@@ -9,16 +9,19 @@ export interface Entry<Of extends Item = Item> {
   readonly madeUs: number;
 }
 
-/** A process itself waits until these are due. */
+/** Whether an item is an input of a process. Inputs are handed out early, and the process waits until they are due. */
 const isInput = (item: Item): boolean =>
   item.kind === "message" ||
   item.kind === "call" ||
   item.kind === "leave" ||
   (item.kind === "begin" && item.fault.kind === "crash");
 
-/** The agenda of the relay. It hands out inputs early, so that their way to the process does not make them late. */
+/** The agenda of the relay. It hands out inputs early, so that the time to transmit them does not make them late. */
 export class RelayAgenda implements Agenda {
-  /** The time of the report or the item that is being handled. Reports of different processes overtake each other. */
+  /**
+   * The time of the report or the item that is being handled. It may go back, since reports of different processes
+   * overtake each other.
+   */
   now = 0;
   readonly isIdle = true;
   readonly #heap = new EventHeap<Entry>();

@@ -10,7 +10,10 @@ import type { Fault } from "../../simulate/faults/fault.ts";
 import type { RunTask } from "../workers/search-task.ts";
 import type { TimeBase } from "./scaled-clock.ts";
 
-/** What a process loads. The relay's `replayId` differs in a process that loads a file after it was edited. */
+/**
+ * What a process loads. `replayId` is the relay's, so that a process can notice if the file was edited since the relay
+ * loaded it.
+ */
 export type Job =
   | ({ readonly kind: "task"; readonly replayId: string } & Pick<RunTask, "scenario" | "set" | "change" | "mutant">)
   | { readonly kind: "swim group"; readonly set: Parameters };
@@ -23,8 +26,8 @@ export interface Invitation {
 }
 
 /**
- * The first frame of a connection. There is one for each direction: if a process dies with unread input, its system
- * resets that connection, and would discard its last reports.
+ * The first frame of a connection. Each direction has its own connection: if a process dies with unread input, the
+ * operating system resets that connection, which on a shared connection would discard the process's last reports.
  */
 export interface Greeting {
   readonly token: string;
@@ -51,7 +54,7 @@ export interface Boot {
   readonly logFile: string;
 }
 
-/** An input that a process handles at `dueUs`. It names the `ticket` when it does. */
+/** An input that a process handles at `dueUs`. Its report of that step names the input's `ticket`. */
 export type Input = { readonly dueUs: number } & (
   | ({ readonly kind: "message"; readonly ticket: number; readonly from: NodeId } & Envelope)
   | { readonly kind: "call"; readonly ticket: number; readonly request: string; readonly args: readonly unknown[] }
@@ -104,7 +107,7 @@ export type Report =
   | StepBegin
   | Effect
   | { readonly kind: "end" }
-  /** No later step has an earlier time. Without `hasWork`, there is none until the next command. */
+  /** No later step has an earlier time. If `hasWork` is false, no step follows until the next command. */
   | { readonly kind: "progress"; readonly atUs: number; readonly hasWork: boolean }
   | Death
   | { readonly kind: "stopped" };

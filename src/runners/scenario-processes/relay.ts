@@ -29,7 +29,7 @@ export interface RelayOptions {
   readonly input: RunInput;
   readonly source: RunSource;
   readonly plan: readonly Fault[];
-  /** It must have an idle process for each start and restart. */
+  /** The pool must have an idle process for each start and restart. */
   readonly pool: ProcessPool;
   /** An empty directory for the logs. */
   readonly directory: string;
@@ -39,8 +39,8 @@ export interface RelayOptions {
 }
 
 /**
- * Runs a scenario's links, clients and faults around real processes. They are the simulator's, driven by the machine's
- * clock. Its nodes only keep track of the processes, and never take a step.
+ * Runs a scenario's links, clients and faults around real processes. It uses the simulator's code for them, driven by
+ * the machine's clock. The simulator's nodes only keep track of the real processes, and never take a step.
  */
 export class Relay {
   readonly world: World;
@@ -267,9 +267,9 @@ export class Relay {
     const { item: message } = entry;
     const life = this.#running.get(message.to);
     if (life === undefined) {
-      // The receiver may be up again by then.
+      // The receiver is down, but may be up again by the time the message is due.
       if (this.#isEarly(entry)) return this.#agenda.postpone(entry);
-      // If it was still up when the message was due, the message was late.
+      // If the receiver was still up when the message was due, the message was late.
       this.#agenda.now = Math.max(entry.dueUs, this.#downSinceUs.get(message.to) ?? 0);
       this.timing.undelivered(entry, this.#agenda.now);
     }
@@ -278,7 +278,7 @@ export class Relay {
 
   #call({ running: client, next }: CallItem, dueUs: number): void {
     const life = this.#running.get(client.node);
-    // A restart schedules the call again.
+    // If the node is down, its restart schedules the call again.
     if (life === undefined || !this.calls.isDue(client, next)) return;
     const call = this.calls.take(client);
     life.call(call, dueUs);

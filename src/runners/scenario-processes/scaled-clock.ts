@@ -4,7 +4,7 @@ import type { Prepared } from "../../simulate/index.ts";
 export interface TimeBase {
   /** The reading of the machine's clock at the scenario's time 0. */
   readonly originUs: number;
-  /** Real milliseconds for one of the scenario. */
+  /** Real milliseconds per millisecond of the scenario. */
   readonly scale: number;
 }
 
@@ -17,8 +17,9 @@ export const nowUs = ({ originUs, scale }: TimeBase): number => Math.floor((mach
 export const msUntil = (timeUs: number, time: TimeBase): number => ((timeUs - nowUs(time)) * time.scale) / 1_000;
 
 /**
- * Models with a bound on delays assume that steps take no time. There, a step that begins at most this late reads the
- * time at which it was due, so that the machine's lag does not add up. A later step breaks the model.
+ * The lag that a step may have. Models with a bound on delays assume that steps take no time. So a step that begins at
+ * most this late reads the time at which it was due, and the machine's lag does not add up. A step that begins later
+ * breaks the model.
  */
 export const lagUsMaxOf = ({ model, dials }: Pick<Prepared, "model" | "dials">): number =>
   model.timing === "asynchronous" ? 0 : Math.max(1, dials.delayMsMax) * 1_000;

@@ -2,7 +2,10 @@ import type { AnyProperty, Property } from "../../check/index.ts";
 
 const times: ReadonlySet<string | symbol> = new Set(["at", "monotonic", "wall"]);
 
-/** The same property, which adds its id to `readers` when it reads a time. Only such a one can assume a timing. */
+/**
+ * Wraps a property, so that it adds its id to `readers` when it reads a timestamp. Only then can its verdict depend on
+ * timing.
+ */
 export const notingTimeReads = (given: AnyProperty, readers: Set<string>): AnyProperty => {
   const { id, on, end } = given as unknown as Property;
   const watched = <Value extends object>(value: Value): Value =>

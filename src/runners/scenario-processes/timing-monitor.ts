@@ -27,8 +27,8 @@ export class TimingMonitor {
   }
 
   /**
-   * In every model, a lag that uses up much of the liveness timeout makes a run useless. It rarely recovers, since
-   * timeouts then add retries to the load.
+   * Defined if the lag uses up much of the liveness timeout, which makes a run useless in every model. Such a run
+   * rarely recovers, since timeouts then add retries to the load.
    */
   get overload(): string | undefined {
     const limitUs = deadlineUs(this.#world.input.setup, 1) / 4;

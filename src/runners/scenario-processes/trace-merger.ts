@@ -6,8 +6,8 @@ import type { Fault } from "../../simulate/faults/fault.ts";
 import { PlannedClock } from "./planned-clock.ts";
 
 /**
- * Puts events that arrive from several processes into the order of their times, and numbers them anew. An effect is
- * never earlier than its cause, and at the same time it arrives later.
+ * Sorts the events of several processes by their times, and renumbers them. That preserves causality: an effect never
+ * has an earlier time than its cause, and if their times are equal, the effect arrives later.
  */
 export class TraceMerger {
   readonly #waiting = new EventHeap<TraceEvent>();
@@ -28,7 +28,7 @@ export class TraceMerger {
     return this.#ids[event];
   }
 
-  /** The next event, if it is earlier than a time before which no more will arrive. */
+  /** The next event, if it is earlier than `beforeUs`. All events before that time must have arrived. */
   next(beforeUs: number): TraceEvent | undefined {
     if (this.#waiting.nextTime >= beforeUs / microseconds) return undefined;
     const event = this.#waiting.pop()!;

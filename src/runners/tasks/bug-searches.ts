@@ -20,15 +20,17 @@ const prepareSearch = (loaded: Loaded, bug: KnownBug, search: StateSearch, { set
   return prepare(within, { ...settings, ...set }, { ...model, ...change }, { rules, mutant: id });
 };
 
-/** Leaves only the properties that the bug violates: the others would tell more states apart. */
+/**
+ * Keeps only the properties that the bug violates. Checking the others would make the search distinguish more states.
+ */
 const onlyViolated = (prepared: Prepared, { violates }: KnownBug, kind: "safety" | "liveness"): Prepared => {
   const properties = prepared.setup.properties.filter((one) => one.kind === kind && violates.includes(one.id));
   return { ...prepared, setup: { ...prepared.setup, properties } };
 };
 
 /**
- * The searches that `quorate mutants` makes for a known bug. Most bugs are out of reach with the scenario's own
- * parameters, so these are small.
+ * The searches that `quorate mutants` makes for a known bug. They use small parameters, because with the scenario's own
+ * parameters most bugs are out of an exhaustive search's reach.
  */
 export function* bugSearches(loaded: Loaded, bug: KnownBug, task: ExploreTask): Generator<BugSearch> {
   for (const search of loaded.scenario.stateSearches ?? searchesDefault) {

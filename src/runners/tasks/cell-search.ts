@@ -12,7 +12,9 @@ import { SearchClock, shrinkTimeDefault } from "./search-clock.ts";
 const runsMax = 1_000;
 /** Runs of a cell that is searched exhaustively. */
 const exhaustiveRunsMax = 10_000;
-/** Runs after the first violation: a shorter one is a better start for shrinking. */
+/**
+ * The runs after the first violation. They may find a shorter counterexample, which is a better start for shrinking.
+ */
 const runsAfterFirst = 50;
 const shrinkRunsMax = 600;
 const shrinkSecondsMin = 0.5;

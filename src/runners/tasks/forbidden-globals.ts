@@ -42,7 +42,10 @@ export class ForbiddenGlobalError extends Error {
 
 type StandIn = (...args: never[]) => unknown;
 
-/** Packages such as lodash read the clock or draw a number while they load. Constants keep that repeatable. */
+/**
+ * Replacements that apply while a file loads. Packages such as lodash read the clock or draw a random number at that
+ * time, and constants keep their loading repeatable.
+ */
 const standIns: { readonly [name: string]: StandIn } = { "Math.random": () => 0.5, "performance.now": () => 0 };
 let isLoading = false;
 
@@ -70,7 +73,8 @@ const refusal = (name: string, remedy: string, standIn: StandIn | undefined = st
 
 const forbid = (owner: object, ownerName: string, names: readonly string[], remedy: string): void => {
   for (const name of names) {
-    // Some exports of node: modules are read-only. They are the web's own objects, whose methods are replaced instead.
+    // Some exports of node: modules are read-only. Those are the objects of web APIs, whose methods are replaced
+    // instead.
     if (!(name in owner) || Object.getOwnPropertyDescriptor(owner, name)?.configurable === false) continue;
     const refuse = refusal(ownerName === "" ? name : `${ownerName}.${name}`, remedy);
     const value =
@@ -99,7 +103,10 @@ const emitWarningNow = (warning: string | Error, options?: unknown): void => {
 
 let isDecided = false;
 
-/** Leaves the globals of this thread as they are, also for protocols: its sockets need them, and no run is replayed. */
+/**
+ * Keeps the globals of this thread available, even to protocols. For a thread whose sockets need them, and whose runs
+ * are never replayed.
+ */
 export const keepGlobals = (): void => {
   isDecided = true;
 };

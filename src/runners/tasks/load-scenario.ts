@@ -110,7 +110,10 @@ export const loadScenario = async (reference: ScenarioReference): Promise<Loaded
   return { scenario, replayId: scenario.id };
 };
 
-/** Freezing messages costs time. The conformance suite proves that scenarios of the lab never change a sent message. */
+/**
+ * Only a user's file has its messages frozen, which costs time. For scenarios of the lab, the conformance suite shows
+ * that they never change a sent message.
+ */
 export const lawsFor = ({ file }: Loaded): Pick<RunOptions, "laws"> =>
   file === undefined ? { laws: { rebuild: false, freeze: false } } : {};
 

@@ -20,7 +20,10 @@ import { SearchClock } from "./search-clock.ts";
 
 const seedsMaxDefault = 2_000;
 const shrinkRunsMax = 600;
-/** Other known bugs are waiting for their time. Without a time limit, only `shrinkRunsMax` applies, on every machine. */
+/**
+ * Shrinking gets only the time that the search has left, or one second, since other known bugs are waiting. Without a
+ * time limit, only `shrinkRunsMax` applies, so the result is the same on every machine.
+ */
 const shrinkTime = { secondsMin: 1, secondsMax: Number.POSITIVE_INFINITY };
 
 interface Found {

@@ -7,10 +7,12 @@ import { type Mutant, type Prepared, prepare, type StateSearch, UsageError } fro
 import { asReplayable, type Loaded } from "./load-scenario.ts";
 import type { SearchClock } from "./search-clock.ts";
 
-/** Maximum states of one search: a little more than the missing write-back of a register takes. */
+/**
+ * Maximum states of one search: a little more than it takes to find the bug in which a register omits its write-back.
+ */
 const statesMax = 5_000_000;
 
-/** The searches of a scenario without `stateSearches`: with its own parameters. */
+/** The searches for a scenario that declares no `stateSearches`. They use the scenario's own parameters. */
 export const searchesDefault: readonly StateSearch[] = [
   { statesMax: 100_000 },
   { statesMax: 100_000, order: "few interruptions first" },

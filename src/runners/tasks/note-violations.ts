@@ -3,7 +3,7 @@ import { replayString } from "../../simulate/index.ts";
 import type { FoundViolation, SearchNote } from "../workers/search-task.ts";
 
 /**
- * Sends a note for each property that is violated, as soon as it is: the search may be lost in a later step. `options`
+ * Sends a note as soon as a property is violated, because the search's worker may be lost in a later step. `options`
  * are those of the campaign.
  */
 export const notingViolations = (

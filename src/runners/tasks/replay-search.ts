@@ -26,7 +26,10 @@ import { asReplayable, type Loaded } from "./load-scenario.ts";
 import { noteOf } from "./run-search.ts";
 import { SearchClock } from "./search-clock.ts";
 
-/** Strings from programs and tests have an id in place of a hash. The string of an upgrade has two hashes. */
+/**
+ * Refuses to replay a file that has changed. Strings from programs and tests have an id in place of the file's hash,
+ * and the string of an upgrade has two hashes.
+ */
 const checkUnchanged = ({ replayId }: Loaded, { scenario, replay, anyway }: ReplayTask): void => {
   if (anyway === true || scenario.kind !== "file" || !replay.scenario.startsWith("file:")) return;
   const hashesIn = (id: string): readonly string[] => id.replaceAll("file:", "").split(" ");
@@ -165,7 +168,7 @@ export const searchReplay = (
   const { source } = replay;
   const run = runOnce(prepared, source, { trace: true, code: task.code, stopAtViolation: replay.property ?? true });
   const fair = source.kind === "seed" ? withoutUnfairVerdicts(prepared, source.edits, run) : run;
-  // An invariant may be violated earlier, but the string was made for its own property.
+  // Put the string's own property first, although an invariant may be violated earlier in the run.
   const rankOf = ({ property }: { readonly property: string }): number => (property === replay.property ? 0 : 1);
   const result = { ...fair, violations: fair.violations.toSorted((one, other) => rankOf(one) - rankOf(other)) };
   const trace = result.trace!;

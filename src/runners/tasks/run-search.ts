@@ -73,15 +73,21 @@ const savedRunOf = ({ scenario }: Loaded, prepared: Prepared, result: CampaignRe
   }
 };
 
-/** A user's file may reuse the id of a scenario of the lab, whose example would not fit it. */
+/**
+ * The scenario's story, or else its timed example. A user's file gets no example: it may reuse the id of a lab
+ * scenario, whose example would not fit.
+ */
 const storyOf = ({ scenario }: Loaded, task: RunTask, name: string | undefined): RunReport["story"] =>
   tellStory(scenario, task.drawing, task.code, name) ??
   (task.scenario.kind === "id" ? tellExample(scenario, task.drawing, task.code) : undefined);
 
-/** Runs that the search for an example may take. Counted, so that the example is the same on a busy machine. */
+/**
+ * The runs that the search for an example may take. The limit is a count and not a time, so that a busy machine finds
+ * the same example.
+ */
 const exampleRunsMax = 600;
 
-/** The diagram of a short run, for a scenario without a telling run. */
+/** The diagram of a short run, for a scenario without a story. */
 const drawExample = (prepared: Prepared, { drawing }: RunTask, clock: SearchClock): string | undefined => {
   let runs = 0;
   const example = exampleRun(prepared, () => {
@@ -104,7 +110,7 @@ const campaignOf = (loaded: Loaded, task: RunTask, bug: KnownBug | undefined): C
   };
 };
 
-/** Runs after the first that shows a known bug. */
+/** How many more runs are made after the first run that shows a known bug. */
 const runsAfterFound = 20;
 
 /** Ends the search for a known bug soon after finding it. */

@@ -1,8 +1,10 @@
 /*
- * One campaign on several cores. The campaign's worker takes its runs in the order of their seeds, so the report does not
- * depend on the number of workers. The other workers compute runs ahead of it: in each window of seeds they start at the
- * end, and go on until they meet the campaign. The campaign never waits: it computes a missing run itself. So it also
- * meets every run that loops or throws, and reports it as a single worker would.
+ * Runs one campaign on several cores. The campaign's own worker processes the runs in the order of their seeds, so the
+ * report does not depend on the number of workers. The other workers compute runs ahead of it. They work through each
+ * window of seeds backwards from its end, until they meet the campaign.
+ *
+ * The campaign never waits, but computes a missing run itself. So it also executes every run that loops or throws, and
+ * reports that run as a single worker would.
  */
 import { BroadcastChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
 import { runAhead } from "../../simulate/campaign/campaign.ts";
@@ -10,7 +12,7 @@ import type { CampaignOptions } from "../../simulate/campaign/campaign-options.t
 import type { Prepared, RunResult } from "../../simulate/index.ts";
 import { type AheadTask, pulseRuns, type Team } from "../workers/search-task.ts";
 
-/** Runs of a window, for each worker. At most one run per worker and window is computed twice. */
+/** A window has this many runs for each worker. At most one run per worker and window is computed twice. */
 const runsPerWorker = 32;
 /** Bounds the results that wait for the campaign. */
 const windowsAheadMax = 4;

@@ -31,12 +31,12 @@ export interface ScenarioDescription {
   readonly title: string;
   readonly about?: string | undefined;
   readonly model: SystemModel;
-  /** Further weakest models of the claim. */
+  /** Further weakest models in which the properties are claimed to hold. */
   readonly alsoModels: readonly SystemModel[];
   /** What is not promised. */
   readonly notClaimed: readonly NotClaimed[];
   readonly properties: readonly Pick<AnyProperty, "id" | "name" | "kind" | "text">[];
-  /** The scenario's own. */
+  /** The scenario's own parameters. */
   readonly parameters: DescribedParameters;
   /** The parameters of the system model, with the defaults of this scenario. */
   readonly dials: DescribedParameters;
@@ -70,7 +70,7 @@ const describedDials = (parameters: DescribedParameters, { setup }: Prepared): D
       ]),
   );
 
-/** Describes a scenario. Throws a usage error if it has a setting but can't take its value. */
+/** Describes a scenario. Throws a usage error if a setting names one of its parameters, but has an invalid value. */
 export const describeScenario = ({ scenario, replayId, file }: Loaded, set: Settings = {}): ScenarioDescription => {
   const {
     id,

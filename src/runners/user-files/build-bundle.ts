@@ -13,7 +13,7 @@ import { mayImport } from "./module-path.ts";
 /** A user's file and its imports as one ES module for a browser. */
 export interface Bundle {
   readonly code: string;
-  /** Its sources are absolute URLs. */
+  /** The source map, whose sources are absolute URLs. */
   readonly map: SourceMapPayload;
   readonly hash: string;
   /** The paths of the file and of all that it imports. */
@@ -55,14 +55,17 @@ const optionsFor = (path: string, platform: Platform) =>
 const inputsOf = ({ inputs, outputs }: Metafile): readonly string[] => {
   const names = new Set(Object.values(outputs).flatMap(({ entryPoint }) => entryPoint ?? []));
   for (const name of names) for (const { path } of inputs[name]?.imports ?? []) if (path in inputs) names.add(path);
-  // The files that a computed `require` may name are inputs without an importer.
+  // Add the inputs that have no importer: the files that a computed `require` may name.
   for (const name of Object.keys(inputs).sort()) names.add(name);
   return [...names];
 };
 
 const inputPath = (entry: string, name: string): string => resolve(dirname(entry), name.replace(/ with \{.*\}$/, ""));
 
-/** `targets` are what aliases and names of packages resolve to, which the sources alone do not show. */
+/**
+ * The files that a file imports statically. `targets` are the files to which aliases and package names resolve, which
+ * the sources alone do not show.
+ */
 const staticGraph = async (path: string): Promise<Record<"files" | "targets", readonly string[]>> => {
   const { metafile } = await withEsbuild(({ build }) =>
     build({ ...optionsFor(path, "node"), loader: { ".node": "empty" } }),
@@ -77,7 +80,10 @@ const staticGraph = async (path: string): Promise<Record<"files" | "targets", re
 /** A file and all that it imports by literal paths in Node, whether or not those imports run. */
 export const staticFiles = async (path: string): Promise<readonly string[]> => (await staticGraph(path)).files;
 
-/** Native addons differ between platforms, and this package has its own version. */
+/**
+ * Whether a file counts towards the hash. Native addons don't, since they differ between platforms, and neither does
+ * this package, which has its own code version.
+ */
 const isUsersCode = (path: string): boolean =>
   existsSync(path) &&
   !path.endsWith(".node") &&
@@ -91,7 +97,7 @@ export const hashOfProgram = async (path: string, loaded: readonly string[]): Pr
   const known = new Set(graph.files);
   const read = (files: Iterable<string>) =>
     [...files].filter(isUsersCode).map((file) => readSource(dirname(path), file));
-  // The imports of a required ES module pass no hook.
+  // No hook sees the imports of an ES module that was loaded by `require`, so ask the bundler for them.
   const reached = new Set<string>();
   for (const file of loaded.filter((one) => !known.has(one) && isUsersCode(one))) {
     if (!reached.has(file) && mayImport(readSource(dirname(path), file).text))
@@ -111,7 +117,10 @@ const absoluteMap = (text: string, folder: string): SourceMapPayload => {
   return { ...map, sources: map.sources.map((source) => new URL(source, pathToFileURL(folder + sep)).href) };
 };
 
-/** Bundles with esbuild, the compiler of tsx. The hash is that of Node's files, so the studio and the command agree. */
+/**
+ * Bundles with esbuild, which tsx uses too. The hash covers the files that Node would load, so that the studio and the
+ * command line compute the same hash.
+ */
 export const buildBundle = async (given: string): Promise<Bundle> => {
   const path = realpathSync(given);
   const { outputFiles, metafile } = await withEsbuild(({ build }) =>

@@ -16,7 +16,7 @@ export const unusedScheme = "quorate-unused:";
 
 const stripsTypes = Boolean(Reflect.get(process.features, "typescript"));
 
-/** tsx offers these in projects without `"type": "module"`. */
+/** The names of CommonJS that tsx provides in projects without `"type": "module"`. */
 const commonJsNames = {
   __dirname: "import.meta.dirname",
   __filename: "import.meta.filename",
@@ -41,7 +41,10 @@ const compile = async (path: string, options: BuildOptions): Promise<string> => 
   return outputFiles[0]!.text;
 };
 
-/** Code that tests for a name with `typeof` expects that an ES module lacks it. */
+/**
+ * Defines the names of CommonJS for a file, except those that it tests with `typeof`: such code expects an ES module to
+ * lack them.
+ */
 const commonJsDefines = (code: string): Record<string, string> =>
   Object.fromEntries(
     Object.entries(commonJsNames).filter(([name]) => code.includes(name) && !code.includes(`typeof ${name}`)),
@@ -59,7 +62,10 @@ interface Settings {
 
 const asTsx: Settings = { options: {}, banner: "" };
 
-/** Without `keepNames`, esbuild appends a number to the name of a class or function that shadows another name. */
+/**
+ * Warns if a class or function gets another name in replicas. Without `keepNames`, esbuild appends a number to a name
+ * that shadows another name.
+ */
 const renamingWarning = (path: string, plain: string): string | undefined => {
   for (const [, name, number] of plain.matchAll(/\b(?:class|function\*?) ([\w$]+?)(\d+)\b/g))
     if (plain.includes(`__name(this, "${name}")`) || plain.includes(`__name(${name}${number}, "${name}")`))
@@ -67,7 +73,10 @@ const renamingWarning = (path: string, plain: string): string | undefined => {
   return undefined;
 };
 
-/** Legacy decorators need their option. All other options stay off, so classes keep the fields that 0.2.0 gave them. */
+/**
+ * The settings for a file with legacy decorators. Only their option is set, so that classes keep the fields that 0.2.0
+ * gave them.
+ */
 const legacyDecoratorSettings = (path: string): Settings => ({
   options: { tsconfigRaw: { compilerOptions: { experimentalDecorators: true } }, keepNames: stripsTypes },
   banner: "",
@@ -75,8 +84,8 @@ const legacyDecoratorSettings = (path: string): Settings => ({
 });
 
 /**
- * A log must replay to the state that release 0.2.0 computed. That release ignores tsconfig.json, and lets Node strip
- * types if it can, which keeps unused imports.
+ * The compiler settings for a replica. They imitate release 0.2.0, because a log must replay to the state that 0.2.0
+ * computed. That release ignores tsconfig.json, and lets Node strip types if it can, which keeps unused imports.
  */
 const replicaSettings = async (path: string, simulated: string): Promise<Settings> => {
   // JSX doesn't work without tsconfig.json.

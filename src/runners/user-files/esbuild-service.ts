@@ -5,7 +5,9 @@ import { nodeOnlyText } from "./library-imports.ts";
 
 type Esbuild = typeof import("esbuild");
 
-/** After this time without work esbuild's process ends, so that its memory does not stay with a replica. */
+/**
+ * esbuild's process ends after this time without work, so that it doesn't hold memory for as long as a replica runs.
+ */
 const idleMs = 1_000;
 let pending = 0;
 let idleTimer: NodeJS.Timeout | undefined;
@@ -37,7 +39,7 @@ export const withEsbuild = async <Result>(use: (esbuild: Esbuild) => Promise<Res
   pending++;
   clearTimeout(idleTimer);
   try {
-    // With `import`, the module hooks would be called for their own compiler.
+    // Load esbuild with `require`: `import` would call the module hooks, which themselves need esbuild.
     esbuild = createRequire(import.meta.url)("esbuild") as Esbuild;
     return await use(esbuild);
   } catch (thrown) {

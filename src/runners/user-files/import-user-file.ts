@@ -54,7 +54,7 @@ const run = async (path: string, isReplica: boolean): Promise<Exports> => {
   try {
     return await import(pathToFileURL(path).href);
   } catch (thrown) {
-    // Unlike Node, the bundler names the line.
+    // Ask the bundler for the error, since it names the line and Node does not.
     if (thrown instanceof SyntaxError || Object(thrown).code === "ERR_MODULE_NOT_FOUND") callLoader("diagnose", path);
     throw thrown;
   } finally {
@@ -62,7 +62,9 @@ const run = async (path: string, isReplica: boolean): Promise<Exports> => {
   }
 };
 
-/** The fields of `module.exports`, of which Node finds only some. Undefined for an ES module. */
+/**
+ * The fields of `module.exports`, since Node detects only some of them as named exports. Undefined for an ES module.
+ */
 const commonJsExports = (path: string, namespace: Exports): Exports | undefined =>
   path in requireCache && requireCache[path]!.exports === namespace["default"]
     ? { default: namespace["default"], ...Object(namespace["default"]) }
@@ -90,12 +92,13 @@ const hashOfRequired = (specifier: string, importer: string): string => {
     // Native addons differ between platforms.
     if (path.endsWith(".node")) return "native";
     const { text } = readSource(dirname(path), path);
-    // This runs inside a timed step, so only ES modules go to the bundler. CommonJS announces its own dependencies.
+    // This runs inside a step with a time limit, so the slow bundler is used only for ES modules. The dependencies of a
+    // CommonJS module are announced anyway when it requires them.
     if (!mayImport(text)) return sourceHash([{ name: "", text }]);
     callLoader("begin", false);
     return callLoader("hash", path, []);
   } catch {
-    // `require` reports the cause. A verdict may depend on that failure too.
+    // `require` reports the cause. The missing file still gets a hash, since a verdict may depend on that failure.
     return "missing";
   }
 };
@@ -149,7 +152,10 @@ export const importUserFile = (path: string, shown: string): Promise<UserModule>
     return module;
   });
 
-/** Runs the file of a replica's state machine. Returns its exports in Node's order, which decides among several. */
+/**
+ * Runs the file of a replica's state machine. Returns its exports in Node's order, which decides which one is used if
+ * several qualify.
+ */
 export const importStateMachine = (path: string): Promise<readonly unknown[]> =>
   loading(path, path, async (real) => {
     const namespace = await run(real, true);

@@ -45,7 +45,8 @@ export const libraryImports = (platform: Platform): Plugin => ({
         const path = libraryPath(file ?? written, resolveDir);
         if (path === undefined) return file === undefined ? undefined : { path: file };
         if (path.endsWith(".json")) return { path };
-        // Only an import can stay in an ES module, so `require` gets a module that re-exports.
+        // An ES module can leave only an `import` external, so a `require` gets a small module that imports and
+        // re-exports.
         if (kind === "require-call" || kind === "entry-point") return { path, namespace: "library" };
         return { path: urlOf(path), external: true };
       } catch (thrown) {

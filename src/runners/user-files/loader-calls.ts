@@ -24,7 +24,10 @@ export const encodeCall = (value: unknown): string => callScheme + encodeURIComp
 /** The inverse of `encodeCall`. */
 export const decodeCall = <Value>(url: string): Value => JSON.parse(decodeURIComponent(url.slice(callScheme.length)));
 
-/** `require` can't wait for a message, and `import.meta.resolve` is Node's synchronous call to the hooks. */
+/**
+ * Calls the thread of the module hooks synchronously, since `require` can't wait for a message. The call travels
+ * through `import.meta.resolve`, which calls the hooks synchronously.
+ */
 export const callLoader = <Name extends keyof LoaderCalls>(
   name: Name,
   ...args: Parameters<LoaderCalls[Name]>

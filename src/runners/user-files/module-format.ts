@@ -28,7 +28,7 @@ export const isCommonJs = async (path: string, code: string): Promise<boolean> =
   if (path.endsWith(".cts")) return true;
   // CommonJS would refuse these declarations.
   if (declaredCommonJsNames(code).length > 0) return false;
-  // As calls of `require`, its imports could not use top-level `await`.
+  // As CommonJS, its imports would become calls of `require`, and the imported modules could not use top-level `await`.
   if (isDeclaredModule(path) && staticImports(code).length > 0) return false;
   const { metafile } = await withEsbuild(({ build }) =>
     build({ stdin: { contents: code }, format: "esm", metafile: true, write: false, logLevel: "silent" }),

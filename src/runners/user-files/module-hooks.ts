@@ -1,5 +1,5 @@
-// Node links and runs a user's modules, so each has one instance. These hooks add what tsx adds. They have their own
-// thread, which keeps the timers that a simulation forbids.
+// Module hooks that add the features of tsx. Node itself links and runs a user's modules, so each module has one
+// instance. The hooks run in their own thread, which still has the timers that a simulation forbids.
 
 import { isBuiltin, type LoadHook, type ResolveFnOutput, type ResolveHook } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -30,7 +30,10 @@ const compileOnce = async (path: string): Promise<CompiledModule> => {
   return module;
 };
 
-/** With tsx, `paths` of tsconfig.json hide a package of the same name. A replica keeps the package, as 0.2.0 does. */
+/**
+ * The file that a `paths` alias of tsconfig.json names, if the alias hides a package of the same name. The simulator
+ * uses the alias, as tsx does. A replica uses the package, as 0.2.0 does.
+ */
 const aliasOf = async (specifier: string, importer: string, found: string): Promise<string | undefined> => {
   if (!compiled.has(importer) || !isInPackage(found)) return undefined;
   const alias = await resolveAsTypeScript(specifier, importer, "import-statement");
@@ -87,7 +90,7 @@ const resolveImport = async (specifier: string, context: Context, next: Next): P
   return isJson ? { ...found, importAttributes: { type: "json" } } : found;
 };
 
-/** Replaces each specifier by its URL, for a Node that calls no hooks below `require`. */
+/** Replaces each specifier by its URL, for versions of Node that call no hooks for the imports of a required module. */
 const linked = async (path: string, context: Context, next: Next): Promise<ReturnType<LoaderCalls["compile"]>> => {
   let { source, format } = await compileOnce(path);
   const from = { ...context, parentURL: pathToFileURL(path).href };

@@ -7,7 +7,7 @@ import { isModulePath } from "./module-path.ts";
 /** Only saves time: a file without any of these words needs no change. */
 const mayDependOnLocation = /\bimport\s*[.(/]|__dirname|__filename|require\.resolve/;
 
-/** As long as the word `import`, so that the source map stays valid. */
+/** This name has the same length as the word `import`, so that the source map stays valid. */
 const importFunction = "$load$";
 
 const define = {
@@ -22,7 +22,7 @@ const browserContext = `{ meta: { url: globalThis.location.href }, load: async (
 
 const dynamicImport: DynamicImportType = 2;
 
-/** No bundler can follow `import(variable)`, so it throws when it runs. */
+/** Replaces `import(variable)`, which no bundler can follow, by a call that throws when it runs. */
 const deferComputedImports = (code: string): string =>
   parse(code)[0]
     .filter(({ t: type, n: specifier }) => type === dynamicImport && specifier === undefined)

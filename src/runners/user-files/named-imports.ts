@@ -19,7 +19,8 @@ export const importedNames = (code: string, specifier: string): readonly string[
 
 const hasModuleSyntax = (code: string): boolean => {
   const [imports, exports] = parse(code);
-  // Scripts may have `import()`, whose `d` is its position. The lexer does not report an empty `export {}`.
+  // The lexer's `d` is negative except for a dynamic `import()`, which scripts may have too. The lexer does not report
+  // an empty `export {}`.
   return exports.length > 0 || imports.some(({ d }) => d < 0) || /^export\s*\{\s*\}/m.test(code);
 };
 
@@ -33,7 +34,10 @@ export const isScript = (path: string): boolean => {
   }
 };
 
-/** Re-exports the one instance of a CommonJS or JSON module, with these names too. Only `optional` ones may be missing. */
+/**
+ * A module that re-exports the one instance of a CommonJS or JSON module, and adds these named exports. Only the
+ * `optional` names may be missing.
+ */
 export const withNames = (url: string, names: readonly string[], optional: readonly string[] = []): string => {
   const from = JSON.stringify(url) + (url.endsWith(".json") ? ' with { type: "json" }' : "");
   const named = names.map(

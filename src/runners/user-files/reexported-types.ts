@@ -1,4 +1,5 @@
-// A compiler that sees one file keeps `export { Type } from "./a"`, and Node would refuse the missing export.
+// Handles re-exports of types. A compiler that sees only one file keeps `export { Type } from "./a"`, and Node would
+// then refuse the missing export.
 
 import { parse } from "es-module-lexer/minimal";
 import { isDeclaredModule, staticImports } from "./module-format.ts";
@@ -6,12 +7,12 @@ import { inlineModule } from "./named-imports.ts";
 
 /** Access to a program's modules by their URLs. */
 export interface ModuleGraph {
-  /** Undefined unless it is a compiled ES module. */
+  /** The source of a compiled ES module; undefined for any other module. */
   sourceOf(url: string): Promise<string | undefined>;
   resolve(specifier: string, parentUrl: string): Promise<string>;
 }
 
-/** Undefined if they are not all known. */
+/** The names that a module exports; undefined if they are not all known. */
 const exportsOf = async (start: string, graph: ModuleGraph): Promise<ReadonlySet<string> | undefined> => {
   const names = new Set<string>();
   const urls = new Set([start]);

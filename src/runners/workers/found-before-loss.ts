@@ -3,7 +3,7 @@ import type { RunReport } from "../../search/reports.ts";
 import { parseReplay } from "../../simulate/index.ts";
 import type { FoundViolation, ReplayTask, RunTask, SearchNote } from "./search-task.ts";
 
-/** Violations that are replayed to be drawn; of the others the replay string is enough. */
+/** How many violations are replayed for a diagram. The others are reported only with their replay strings. */
 const replaysMax = 3;
 
 const taskFor = ({ scenario, code, drawing, trace }: RunTask | ReplayTask, text: string): ReplayTask => {
@@ -29,8 +29,8 @@ export const withTrace = async (
 };
 
 /**
- * Adds the violations that a search had found before it was lost. `run` replays their runs, which had come to their end, so
- * that they can be drawn; it gives undefined where that fails.
+ * Adds the violations that a search had found before its worker was lost. Their runs were complete, so `run` can replay
+ * them for a diagram. It returns undefined if a replay fails.
  */
 export const withFoundViolations = async (
   report: RunReport,
@@ -43,7 +43,8 @@ export const withFoundViolations = async (
   for (const [at, found] of (note.found ?? []).entries()) {
     const replayed = at < replaysMax ? await run(taskFor(task, found.replay)) : undefined;
     const verdict = verdictOf(note, found, replayed);
-    // A step that does not end has a verdict of the same name as a handler that throws: both stand.
+    // Replace only an unknown verdict. An endless step and a handler that throws have the same property name, and both
+    // verdicts must stay.
     const place = verdicts.findIndex((one) => one.property === found.property && one.verdict === "unknown");
     verdicts = place < 0 ? [...verdicts, verdict] : verdicts.with(place, verdict);
     drawn.push(...(replayed?.violations.filter(({ property }) => property === found.property) ?? []));

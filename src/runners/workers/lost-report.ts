@@ -41,7 +41,7 @@ export const lossError = (lost: WorkerLostError, scenario: ScenarioReference, st
 
 /**
  * Why a search that stopped responding says nothing about the protocol; null if a handler loops. Only the CPU time that
- * the handler got counts against it.
+ * a handler has used counts as evidence of a loop.
  */
 export const whyUndecided = (lost: WorkerLostError, pulse: Int32Array, stepSeconds: number): string | null => {
   if (lost.reason === "stalled")
@@ -179,7 +179,7 @@ export const lostCell = (
   if (stated !== undefined) return foundCell(task, id, stated);
   const isSilent = lost.reason === "silent" || lost.reason === "stalled";
   const why = isSilent ? whyUndecided(lost, pulse, stepSeconds) : "";
-  // That a handler loops says more than that one threw before.
+  // Report an earlier violation only if no handler loops, since a loop says more than an earlier exception.
   if (found[0] !== undefined && why !== null) return foundCell(task, id, found[0]);
   if (!isSilent || Atomics.load(pulse, pulsePhase) === phaseLoading) return undefined;
   if (why !== null)

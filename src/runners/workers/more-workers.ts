@@ -2,12 +2,16 @@ import { searchPool } from "./search-pool.ts";
 import { type AheadTask, pulseRuns, type RunTask, type Team } from "./search-task.ts";
 
 const lookEveryMs = 100;
-/** A worker needs about this long to load and compile the protocol, so a shorter campaign stays alone. */
+/**
+ * A campaign gets more workers only after this time, since a worker needs about as long to load and compile the
+ * protocol.
+ */
 const aloneMsMax = 1_000;
 
 /**
- * Starts the workers that compute runs ahead of a campaign, once it has run for a while. They end when the campaign stops
- * making progress, since their CPU time must not count against a slow step. Returns what ends them.
+ * Starts the workers that compute runs ahead of a campaign, once the campaign has run for a while. They end when the
+ * campaign stops making progress, since their CPU time must not be charged to a slow step. Returns a function that ends
+ * them.
  */
 export const addWorkers = (
   run: RunTask,
@@ -20,7 +24,7 @@ export const addWorkers = (
   const start = (): void => {
     for (let worker = 0; worker < team.workers - 1; worker++) {
       const task: AheadTask = { kind: "ahead", scenario: run.scenario, run, team, worker, tickets, campaign };
-      // The campaign repeats the run in which a worker failed, and reports it.
+      // Ignore a worker's failure: the campaign computes that run itself, and reports the failure.
       pool.run(task, { silenceMsMax: Number.POSITIVE_INFINITY }).catch(() => {});
     }
   };

@@ -61,7 +61,7 @@ export interface RunTask extends Common {
   readonly trace: boolean;
   /** Save the first violation as steps. */
   readonly savesTest?: boolean;
-  /** Show the telling run of the scenario if everything holds. */
+  /** Show the story of the scenario if everything holds. */
   readonly tellsStory?: boolean | string;
   /** Name or id of a known bug to inject. Its model and parameters apply unless the fields above override them. */
   readonly mutant?: string | undefined;
@@ -74,7 +74,7 @@ export interface RunTask extends Common {
 }
 
 export interface ProcessOptions {
-  /** Real milliseconds for one of the scenario. Absent: as few as the timing model and the machine allow. */
+  /** Real milliseconds per millisecond of the scenario. Absent: as few as the timing model and the machine allow. */
   readonly timeScale?: number | undefined;
   /** No run begins after this time. The task's `seconds` also end a run that has begun. */
   readonly newRunsSeconds?: number | undefined;
@@ -90,7 +90,7 @@ export interface ProcessSite extends ProcessOptions {
 
 /** The workers of one campaign. */
 export interface Team {
-  /** Names their channels. */
+  /** The name from which the workers' channels are derived. */
   readonly name: string;
   readonly workers: number;
 }
@@ -104,7 +104,7 @@ export interface AheadTask {
   readonly worker: number;
   /** Shared: counts the runs that the workers have taken. */
   readonly tickets: BigInt64Array;
-  /** The pulse of the campaign. */
+  /** The shared memory in which the campaign reports its progress. */
   readonly campaign: Int32Array;
 }
 
@@ -138,7 +138,7 @@ export interface CellTask extends Common {
 export interface DescribeTask {
   readonly kind: "describe";
   readonly scenario: ScenarioReference;
-  /** Settings whose values it must accept, if it has them. */
+  /** Settings to validate. Those that name no parameter of the scenario are ignored. */
   readonly set: { readonly [name: string]: string };
 }
 

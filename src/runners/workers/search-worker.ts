@@ -13,7 +13,10 @@ import { describeScenario } from "../tasks/scenario-description.ts";
 import { type ExploreTask, pulseActivity, type SearchAnswer, type SearchTask } from "./search-task.ts";
 import { serveTasks, type TaskSite } from "./worker-task.ts";
 
-/** Errors outside a handler (setup, workload, a property) are the author's if the scenario is in a user's file. */
+/**
+ * Attributes an error outside a handler (in the setup, the workload or a property) to the author, if the scenario is in
+ * a user's file.
+ */
 const inTheFile = (loaded: Loaded, thrown: unknown): unknown => {
   const failure = failureOf(thrown);
   if (loaded.file === undefined) return thrown;

@@ -32,8 +32,9 @@ export class WorkerLostError extends Error {
 /** How a task is supervised. */
 export interface TaskOptions {
   /**
-   * Maximum CPU time without a heartbeat, counted from the first heartbeat; then the worker is terminated as silent. On
-   * a busy machine that takes longer: after several times as long by the clock it is terminated as stalled.
+   * Maximum CPU time without a heartbeat, counted from the first heartbeat. After it, the worker is terminated as
+   * silent. A busy machine may give the worker little CPU time, so it is also terminated, as stalled, after several
+   * times as much wall-clock time.
    */
   readonly silenceMsMax: number;
   readonly pulse?: Int32Array;
@@ -85,7 +86,10 @@ const warnOnce = (message: string, code: string): void => {
 };
 
 const lookEveryMs = 25;
-/** Limit by the clock, as a multiple of the allowed CPU time: the machine may give this process little time. */
+/**
+ * The limit on wall-clock time, as a multiple of the allowed CPU time. It is generous, since a busy machine may give
+ * this process little CPU time.
+ */
 const stallFactor = 20;
 /** Time for a worker to start its task. */
 const beginMsMax = 60_000;

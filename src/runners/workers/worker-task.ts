@@ -1,7 +1,7 @@
 import { parentPort } from "node:worker_threads";
 import { pulseBeat, type TaskMessage, type TaskReply } from "./worker-pool.ts";
 
-/** Saved before a protocol is loaded, which takes it away. */
+/** Saved now, because loading a protocol replaces it with a function that throws. */
 const { nextTick } = process;
 
 /** What a task can use besides its input. */
@@ -28,7 +28,8 @@ export const serveTasks = (answer: (input: unknown, site: TaskSite) => Promise<u
       .catch((error: unknown) => {
         // Thrown outside of the promise, so that it ends the worker and the pool receives it.
         nextTick(() => {
-          // A DOMException, as for an answer that can't be copied, would arrive without its message.
+          // Convert a DOMException, such as the one for an answer that can't be cloned: it would arrive without its
+          // message.
           throw error instanceof DOMException ? new Error(error.message) : error;
         });
       });

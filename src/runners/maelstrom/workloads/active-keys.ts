@@ -1,7 +1,10 @@
 import type { Draws } from "../draws.ts";
 import type { TestSettings } from "../settings.ts";
 
-/** The keys in use. Each is twice as likely as the one before, and a new key replaces one that has had its writes. */
+/**
+ * The keys in use. Each key is drawn twice as often as the previous one. A key that has reached its limit of writes is
+ * replaced by a new key.
+ */
 export class ActiveKeys {
   readonly #draws: Draws;
   readonly #writesMax: number;

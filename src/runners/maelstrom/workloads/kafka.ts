@@ -8,7 +8,7 @@ import { ActiveKeys } from "./active-keys.ts";
 import type { Call, MakeWorkload, Perform, Workload } from "./workload.ts";
 
 const assignShare = 1 / 64;
-/** The share of assignments that add the logs with records which no poll has shown. */
+/** The share of assignments that also subscribe to every log with records that no poll has shown yet. */
 const catchUpShare = 1 / 3;
 const finalPollsMs = 10_000;
 const finalPollPauseMs = 200;
@@ -44,7 +44,7 @@ class Kafka implements Workload {
   }
 
   next(): Call {
-    // A short run would otherwise be likely to poll no log at all.
+    // Assign more often at the start, or a short run would probably poll no log at all.
     if (this.#draws.chance(this.#calls++ < 64 ? 1 / 4 : assignShare)) {
       const key = `${this.#keys.read()}`;
       const unseen = this.#draws.chance(catchUpShare) ? this.#behind(this.#polled) : [];
@@ -53,7 +53,9 @@ class Kafka implements Workload {
     return this.#draws.chance(1 / 2) ? this.#send() : this.#poll(new Map());
   }
 
-  /** Reads every log from its beginning. After a failure, only those with records that no client has seen. */
+  /**
+   * Reads every log from its beginning. After a failure, it reads only the logs with records that no client has seen.
+   */
   async finish(perform: Perform, scheduler: Scheduler): Promise<void> {
     const until = scheduler.now + finalPollsMs;
     const seen: Offsets = new Map();
@@ -88,7 +90,10 @@ class Kafka implements Workload {
     return { f: "send", value: [["send", key, msg]], perform };
   }
 
-  /** Like Maelstrom's client, it asks for the committed offsets, and then keeps its position or starts at 0. */
+  /**
+   * Assigns logs to a client. As in Maelstrom, the client asks for the committed offsets, but then keeps its position
+   * or starts at 0.
+   */
   #assign(keys: readonly string[], rewinds: boolean): Call {
     const perform = async (client: Client): Promise<unknown> => {
       if (!rewinds)

@@ -18,7 +18,7 @@ export const uniqueIds: MakeWorkload = () => ({
   }),
 });
 
-/** Half of the calls read. At the end, every client reads once more. */
+/** A workload for replicas that converge. Half of the calls read, and at the end every client reads once more. */
 const converging = (field: string, shape: Shape, isRead: () => boolean, nextUpdate: () => Call): Workload => {
   const read: Call = {
     f: "read",

@@ -10,7 +10,7 @@ export interface Call {
   /** The value of its invocation. */
   readonly value: unknown;
   readonly isFinal?: boolean;
-  /** It moves a consumer to the beginning of its logs. */
+  /** Whether the call moves a consumer to the beginning of its logs. */
   readonly rewinds?: boolean;
   /** Returns the value of its completion. */
   perform(client: Client): Promise<unknown>;
@@ -32,7 +32,7 @@ export interface Workload {
 
 export type MakeWorkload = (settings: TestSettings, draws: Draws) => Workload;
 
-/** A call of one request, whose result is its argument. */
+/** A call that consists of one request, and whose result in the history repeats its argument. */
 export const update = (f: string, value: unknown, request: Request): Call => ({
   f,
   value,
