@@ -11,21 +11,21 @@ import { drawViolation } from "./draw-violation.ts";
 /** Rows of a diagram: the first few steps, and all that repeat. */
 const rowsMax = 72;
 const rowsLast = 60;
-/** Runs with other coins, where the protocol tosses any. */
+/** The number of runs with other coin tosses, if the protocol is randomized. */
 const seeds = 10;
 
-/** What an adversary did to a scenario beside its random schedules. */
+/** The result of letting an adversary order a scenario's events, in addition to the random runs. */
 export interface AdversaryReport {
-  /** Whether it keeps the processes undecided forever. */
+  /** Whether the adversary keeps the processes undecided forever. */
   readonly wins: boolean;
   readonly text: string;
   readonly diagram: string;
   readonly replay: string;
-  /** Of all events, as a replay prints it. */
+  /** The hash of all events of the run, as a replay prints it. */
   readonly hash: string;
 }
 
-/** The same with the run itself. */
+/** An adversary's report, together with the trace of its run. */
 export interface AdversaryFinding {
   readonly report: AdversaryReport;
   readonly trace: Trace;
@@ -45,7 +45,7 @@ const raisedText = ({ raised }: Fairness): string => {
 const stepsText = ({ steps }: Fairness, names: readonly string[]): string =>
   listed(steps.flatMap((count, node) => (count === 0 ? [] : [`${names[node]} takes ${count}`])));
 
-/** Why a run without a decision counts as one. */
+/** Explains why the run never reaches a decision, and why it is fair. */
 const foreverText = (
   fairness: Fairness,
   { steps, loopFrom, crashed }: UndecidedRun,
@@ -98,7 +98,7 @@ const findingOf = (
   };
 };
 
-/** How the adversary fared with other coins; empty where the protocol tosses none. */
+/** Describes how the adversary fared with other coin tosses; empty if the protocol is not randomized. */
 const otherCoins = (prepared: Prepared, beat: () => void): string => {
   const lengths: number[] = [];
   for (let seed = 2; seed <= seeds + 1; seed++) {
@@ -109,7 +109,7 @@ const otherCoins = (prepared: Prepared, beat: () => void): string => {
   return ` With other coins, in ${seeds} more runs, they decide within ${Math.min(...lengths)} to ${Math.max(...lengths)} steps.`;
 };
 
-/** Lets an adversary order the events of a scenario, and says what came of it. */
+/** Lets an adversary order the events of a scenario, and reports the result. */
 export const searchAdversary = (
   prepared: Prepared,
   options: { readonly drawing: Drawing; readonly code: string; readonly beat: () => void },
@@ -130,7 +130,7 @@ export const searchAdversary = (
   return findingOf(prepared, found, `${start} ${decidedText(found, names)}${coins}`, options);
 };
 
-/** Shows a schedule of an adversary again. */
+/** Replays the schedule of an adversary. */
 export const replayAdversary = (
   prepared: Prepared,
   schedule: { readonly steps: readonly number[]; readonly loopFrom: number | null },
@@ -142,7 +142,9 @@ export const replayAdversary = (
   return findingOf(prepared, found, text, options);
 };
 
-/** The verdict on the property that the adversary attacks, with its schedule. */
+/**
+ * If the adversary has won, marks the property that it attacks as violated, with its schedule as the counterexample.
+ */
 export const withAdversary = (
   verdicts: readonly Verdict[],
   adversary: AdversaryReport | undefined,

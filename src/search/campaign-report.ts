@@ -39,7 +39,7 @@ export const hashText = (hash: number): string => (hash >>> 0).toString(16).padS
 const readableFirst = ({ verdicts, counterexamples }: CampaignResult): readonly Verdict[] => {
   const rank = ({ property, kind }: Verdict): number => {
     const events = counterexamples.get(property)?.events ?? Number.MAX_SAFE_INTEGER;
-    // A wrong upgrade is the cause of the other violations, however long its run is.
+    // A violated upgrade property comes first, however long its run is, since it is the cause of the other violations.
     if (events <= rowsShownOfMany || isOfUpgrade(property)) return 0;
     return events + (kind === "safety" ? 0 : 1e9);
   };
@@ -75,7 +75,7 @@ const drawn = (prepared: Prepared, result: CampaignResult, task: Task, bug: Know
     ];
   });
 
-/** Lets the adversary of a scenario order its events, where delays have no bound. */
+/** Lets the scenario's adversary order its events, if the model is asynchronous and the search is random. */
 const againstAdversary = (prepared: Prepared, task: Task, beat: () => void): AdversaryFinding | undefined => {
   const { setup, model } = prepared;
   if (setup.adversary === undefined || model.timing !== "asynchronous" || task.exhaustive) return undefined;
@@ -100,7 +100,7 @@ const runsReport = (
   windowMs: exhaustive ? undefined : result.windowMs,
 });
 
-/** The report on a campaign that still shrinks its violations. It has no diagrams, because they take time. */
+/** The report on a campaign that is still shrinking its violations. It has no diagrams, because they take time. */
 export const interimReport = (
   prepared: Prepared,
   result: CampaignResult,

@@ -15,7 +15,7 @@ export interface CellResult {
   /** The verdict that explains the outcome. */
   readonly deciding: Verdict | undefined;
   readonly neverFaulty: readonly string[];
-  /** The settings of the violating run, if it is a stored one that needs any. */
+  /** The settings that the violating run needs, if that run is a stored counterexample. */
   readonly settings?: Parameters;
 }
 
@@ -27,8 +27,8 @@ export const decidingVerdict = (verdicts: readonly Verdict[], outcome: Outcome):
 };
 
 /**
- * Searches until `runsAfter` runs after a stated property is violated. An exception does not end the search, because a
- * violated property in a later run says more.
+ * Searches a cell, and stops `runsAfter` runs after a stated property is violated. An exception does not end the
+ * search, because a violated property in a later run is more informative.
  */
 export const decideCell = (prepared: Prepared, options: RandomSearchOptions, runsAfter: number): CellResult => {
   const until = { isWanted: (property: string) => property !== thrownId, runsAfter };
@@ -60,8 +60,8 @@ const replayStored = (
 };
 
 /**
- * Decides a cell of the lab with default settings. The stored run of an expected violation stands in if the search misses
- * it, and comes first if it is about one property.
+ * Decides a cell of the lab with default settings. If a counterexample is stored for the cell, it is replayed when the
+ * search finds no violation. If the stored counterexample names its property, it is replayed before the search.
  */
 export const decideLabCell = (prepared: Prepared, options: RandomSearchOptions, runsAfter: number): CellResult => {
   const stored = refutationOf(prepared.scenario as unknown as AnyScenario, prepared.model);
@@ -74,6 +74,8 @@ export const decideLabCell = (prepared: Prepared, options: RandomSearchOptions, 
 
 export type Finding = Outcome | "not refuted";
 
-/** Runs without a violation support only what is expected to hold. */
+/**
+ * Turns "holds" into "not refuted" unless theory expects the cell to hold, since the runs may have missed a violation.
+ */
 export const findingOf = (outcome: Outcome, { expected }: Expectation): Finding =>
   outcome === "holds" && expected !== "holds" ? "not refuted" : outcome;

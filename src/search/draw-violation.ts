@@ -10,7 +10,10 @@ export const rowsShownOfMany = 60;
 /** Rows of a diagram if the user asked for this run. */
 export const rowsShownOfOne = 400;
 
-/** Says how many requests and indications are missing before the violation: a property may have seen them. */
+/**
+ * Says how many requests and indications before the violation the diagram leaves out, since a property may have seen
+ * them.
+ */
 const omittedText = (
   { events }: Trace,
   slice: ReadonlySet<EventId>,
@@ -74,7 +77,7 @@ export interface DrawnViolation {
   readonly replay?: string | undefined;
   /** Replays the first run that violated the property, before shrinking. */
   readonly unshrunkReplay?: string | undefined;
-  /** Of the events of this run alone, where the report is on more: the replay prints the same. */
+  /** The hash of this run alone, if the report covers several runs. A replay prints the same hash. */
   readonly hash?: string | undefined;
   /** The options that the run drew, if the scenario draws some per run. */
   readonly drawn?: DrawnOptions | undefined;

@@ -19,7 +19,8 @@ const noting = (draw: Draw, seen: [string, unknown][]): Draw => {
     chance: (name, probability) => note(name, draw.chance(name, probability)),
     pick: (name, from) => {
       const picked = draw.pick(name, from);
-      // Reports go to other threads and into JSON, where a stack or a function can't follow.
+      // Describe a value that is not data, such as a stack or a function, since reports go to other threads and into
+      // JSON.
       note(name, isData(picked) ? picked : `alternative ${from.indexOf(picked) + 1} of ${from.length}`);
       return picked;
     },
@@ -33,7 +34,8 @@ export const drawnOptions = (prepared: Prepared, source: RunSource): DrawnOption
   const { swarm } = setup;
   if (swarm === undefined || source.kind === "path") return undefined;
   const seen: [string, unknown][] = [];
-  // The options don't depend on harshness, and measuring the timers for it would add the draws of other runs.
+  // Use a plain run, which draws the same options. A harsh run would first measure the timers in other runs, whose
+  // draws would be recorded too.
   const dials = { ...prepared.dials, knobs: "as set" } as const;
   const watched = { ...prepared, dials, setup: { ...setup, swarm: (draw: Draw) => swarm(noting(draw, seen)) } };
   runOnce(watched, source, { eventsMax: 0 });

@@ -11,7 +11,10 @@ export interface ExampleRun {
 
 const id = "example";
 
-/** Events that the search may simulate, which takes a fraction of a second. A count gives the same example everywhere. */
+/**
+ * The events that the search may simulate, which takes a fraction of a second. Unlike a time limit, a count gives the
+ * same example on every machine.
+ */
 const eventsMax = 50_000;
 
 /** Runs of more events take too long to shorten. */
@@ -22,19 +25,19 @@ const eventsShownMax = 26;
 
 interface Seen {
   readonly requested: Set<NodeId>;
-  /** By process: its results so far, as events. */
+  /** For each process, the events of its results so far. */
   readonly results: Map<NodeId, readonly number[]>;
 }
 
-/** Whether the results so far are what an example should show, given the process with the latest one. */
+/** Whether the results so far are what an example should show. `node` is the process with the latest result. */
 type Goal = (seen: Seen, node: NodeId) => boolean;
 
-/** Indications that are not what a user asks for. */
+/** Whether an indication reports a failure instead of a result. */
 const isFailure = (name: string): boolean => /^(?:failed|gaveUp|restored)$/.test(name);
 
 /**
- * The claim that a goal is never reached. The shortest run that violates it is the example: the search that makes
- * counterexamples short finds it.
+ * A property which claims that a goal is never reached. Its shortest counterexample is the example, so shrinking can
+ * find it.
  */
 const neverReaches = (goal: Goal): AnyProperty =>
   property<Seen>({
@@ -89,10 +92,14 @@ const hasMessages = (run: Counterexample): boolean =>
   eventsOf(run).some(({ kind, node, peer }) => kind === "deliver" && node !== peer);
 
 /**
- * Finds a short run in which one request leads to a result at every process, such as a decision; else one in which a
- * process gets the result of its own request, a result of another process's request, or, where there are no requests, a
- * second result, such as a new leader. Undefined if there are no results, or no short run was found before the search
- * expired.
+ * Finds a short run that shows the protocol at work. It tries these goals in order:
+ * - One request leads to a result, such as a decision, at every process.
+ * - A process gets the result of its own request.
+ * - A process gets a result of another process's request.
+ * - If there are no requests, a process gets a second result, such as a new leader.
+ * - A process gets any result.
+ *
+ * Undefined if there are no results, or no short run was found before the search expired.
  */
 export const exampleRun = (prepared: Prepared, expired: () => boolean): ExampleRun | undefined => {
   const survey = surveyOf(prepared);
@@ -106,7 +113,7 @@ export const exampleRun = (prepared: Prepared, expired: () => boolean): ExampleR
   ];
   let { runsMax } = survey;
   for (const [goal, isTelling] of goals) {
-    // Half for each goal leaves something for the next ones.
+    // Each goal gets half of the remaining runs, which leaves some for the later goals.
     const run = shortestTo(prepared, goal, { runsMax: Math.ceil(runsMax / 2), expired });
     if (expired()) return undefined;
     if (run !== undefined && run.events <= eventsShownMax && isTelling(run))

@@ -1,8 +1,8 @@
 import type { CampaignResult, Prepared } from "../simulate/index.ts";
 
 /**
- * The names of the processes that the scenario spared from crashes, pauses and lies in every run. Its `candidates` don't
- * suffice to tell, because its `plan` and its `swarm` can name others.
+ * The names of the processes that the scenario spared from crashes, pauses and lies in every run. The scenario's
+ * `candidates` alone don't tell, because its `plan` and its `swarm` can make other processes faulty.
  */
 export const neverFaultyIn = ({ setup }: Prepared, { faulty }: CampaignResult): readonly string[] =>
   setup.processes

@@ -3,7 +3,10 @@ import type { RunReport } from "./reports.ts";
 
 type Judged = Pick<RunReport, "bug" | "isReplay"> & { readonly verdicts: readonly { readonly verdict: Outcome }[] };
 
-/** Whether a search with a known bug found no violation. The protocol is wrong all the same, so nothing "holds". */
+/**
+ * Whether a search with a known bug found no violation. The protocol is wrong nevertheless, so no verdict may be
+ * "holds".
+ */
 export const missesBug = ({ bug, verdicts, isReplay }: Judged): boolean =>
   bug !== undefined &&
   bug.equivalent === undefined &&

@@ -6,7 +6,7 @@ import type { DrawnViolation } from "./draw-violation.ts";
 import type { BugReport } from "./find-bug.ts";
 import type { DrawnStory } from "./story.ts";
 
-/** The hash in the report on a search that was lost before its runs had ended. */
+/** The placeholder for the hash, if a search's worker was lost before its runs had ended. */
 export const hashUnknown = "00000000";
 
 /** The result of a run, a campaign or a replay. */
@@ -34,7 +34,7 @@ export interface RunReport {
   readonly wasShrinkingCut?: true;
   /** The events of all simulated runs. */
   readonly events?: number;
-  /** The number of runs that were wanted, if the time limit ended the search before. */
+  /** The number of runs that were requested, if the time limit ended the search early. */
   readonly runsWanted?: number;
   /** The run of a replay string, which may never have been shrunk. */
   readonly isReplay?: true;
@@ -46,11 +46,11 @@ export interface RunReport {
   readonly savedRun?: string | undefined;
   /** The known bug that was injected. */
   readonly bug?: BugReport | undefined;
-  /** The telling run, if requested. */
+  /** The scenario's story, if requested. */
   readonly story?: DrawnStory | undefined;
-  /** The diagram of a short run, if all properties hold and the scenario has no telling run. */
+  /** The diagram of a short run, if all properties hold and the scenario has no story. */
   readonly example?: string | undefined;
-  /** What an adversary did that orders the events, where the scenario has one. */
+  /** The result of the scenario's scheduling adversary, if it has one. */
   readonly adversary?: AdversaryReport | undefined;
   /** Present if the runs were on real processes. */
   readonly processes?: ProcessesReport | undefined;
@@ -59,9 +59,9 @@ export interface RunReport {
 /** What is special about runs on real processes. */
 export interface ProcessesReport {
   readonly count: number;
-  /** Of the runs that count. */
+  /** The seeds of the runs that count. */
   readonly seeds: readonly number[];
-  /** Real milliseconds for one of the scenario, in the last run. */
+  /** Real milliseconds per millisecond of the scenario, in the last run. */
   readonly timeScale: number;
   /** Runs that broke a timing assumption, and were repeated more slowly. */
   readonly repetitions: number;
@@ -83,11 +83,11 @@ export interface ExploreReport {
   readonly parameters: Parameters;
   /** The known bug that was injected. */
   readonly bug?: BugReport;
-  /** The search was for the violation of that bug, and found none. */
+  /** The search looked for the violation that `bug` causes, and found none. */
   readonly wasBugMissed?: true;
   /**
-   * Distinct states, and the steps that led to them. With symmetry reduction: of all states that the visited ones
-   * represent.
+   * Distinct states, and the steps that led to them. With symmetry reduction, these counts include all states that the
+   * visited states represent.
    */
   readonly distinct: number;
   readonly generated: number;
@@ -130,13 +130,16 @@ export interface CellReport {
   readonly propertyName?: string | undefined;
   readonly clause?: string | undefined;
   readonly replay?: string | undefined;
-  /** The settings of the violating run, if it is a stored one that needs any. */
+  /** The settings that the violating run needs, if that run is a stored counterexample. */
   readonly settings?: Parameters | undefined;
   /** The processes that the scenario spares from crashes, pauses and lies. */
   readonly neverFaulty?: readonly string[] | undefined;
   /** A handler loops forever. */
   readonly loops?: true;
-  /** An adversary's schedule can violate what holds under random ones: the id of the scenario that shows one. */
+  /**
+   * Set if random runs hold, but an adversary's schedule can violate a property: the id of the scenario that shows such
+   * a schedule.
+   */
   readonly adversaryIn?: string | undefined;
   /** Why the cell could not be searched. */
   readonly error?: string | undefined;
@@ -174,8 +177,8 @@ export interface StatesReport {
   /** False if the time was used up. */
   readonly complete: boolean;
   /**
-   * Why the search is inconclusive although it had enough time: it is bounded, or the protocol needs something that
-   * such a search does not have. Otherwise null.
+   * Why the search is inconclusive although it had enough time: it is bounded, or the protocol needs something that an
+   * exhaustive search does not model. Otherwise null.
    */
   readonly why: string | null;
   readonly seconds: number;

@@ -21,7 +21,7 @@ import { propertyTitle } from "./text/property-title.ts";
 /** Rows of a diagram that fit on a screen beside the captions. */
 const rowsMax = 60;
 
-/** The telling run of a scenario with its diagram. */
+/** The story of a scenario, with its diagram. */
 export interface DrawnStory {
   readonly title: string;
   readonly scenes: readonly NumberedScene[];
@@ -34,11 +34,11 @@ export interface DrawnStory {
   readonly omitted?: string;
 }
 
-/** The telling runs of a scenario. */
+/** The stories of a scenario. */
 export const storiesOf = ({ tellingRun, moreTellingRuns = [] }: Scenario): readonly TellingRun[] =>
   tellingRun === undefined ? moreTellingRuns : [tellingRun, ...moreTellingRuns];
 
-/** The telling run with a name. Throws a usage error if there is none. */
+/** The story with a name. Throws a usage error if there is none. */
 export const storyNamed = (scenario: Scenario, name: string): TellingRun => {
   const stories = storiesOf(scenario);
   const found = stories.find((story) => story.name === name);
@@ -66,7 +66,7 @@ const factsOf = (prepared: Prepared, { violations }: RunResult): Pick<DrawnStory
   }),
 });
 
-/** Runs and draws a telling run of a scenario, the first if no name is given; undefined if it has none. */
+/** Runs and draws a story of a scenario, by default its first; undefined if it has none. */
 export const tellStory = (
   scenario: Scenario,
   drawing: Drawing,

@@ -34,7 +34,10 @@ const omissionText = (reasons: readonly string[]): string => {
   return [...named, ...(others > 0 ? [`others ×${others}`] : [])].join(", ");
 };
 
-/** The messages that a process passes on, unless they are the first with their label to reach their receiver. */
+/**
+ * The redundant copies: messages that a process merely passes on, except those that are the first with their label to
+ * reach their receiver.
+ */
 const copiesIn = (arrows: readonly Transmission[]): ReadonlySet<Transmission> => {
   const knownSince = new Map<string, EventId>();
   const learn = (key: string, id: EventId): unknown => knownSince.set(key, Math.min(id, knownSince.get(key) ?? id));
@@ -51,7 +54,9 @@ const copiesIn = (arrows: readonly Transmission[]): ReadonlySet<Transmission> =>
   return new Set(arrows.filter(isCopy));
 };
 
-/** Leaves out what an example does not speak of, and counts it by its reason. */
+/**
+ * Leaves out the events that an example's captions don't mention, and counts them by the reason for leaving them out.
+ */
 export const excerptOf = (view: TraceView, all: Drawn, excerpt: Excerpt): Drawn => {
   const { first, hides = {}, hidesRoutine = false } = excerpt;
   const endMs = view.events.at(-1)?.at ?? 0;

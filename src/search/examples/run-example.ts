@@ -18,7 +18,7 @@ import type { Excerpt } from "./excerpt.ts";
 
 /** An example shows the beginning of a run. The limit bounds the time until its first frame. */
 const eventsMax = 4_000;
-/** Of the 1,024 quantiles of the delay. */
+/** The delays of usual and of late messages, as indexes among the 1,024 quantiles of the delay. */
 const quantiles = { usual: 400, late: 940 } as const;
 const harmlessDraws: ReadonlySet<string> = new Set(["gst", "bound", "knob", "sync", "deaf for good"]);
 const namedKinds: ReadonlySet<string> = new Set("call answer timer note deliver drop crash recover".split(" "));
@@ -35,7 +35,7 @@ const calmChoices = ({ seed = 1, lost = [], late = [], decisions = [] }: TimedEx
     },
     chance(name, which, count, probability) {
       if (name === "loss") return has(lost, which, count);
-      // The names of a workload's draws have a slash.
+      // Only the workload's draws, whose names have a slash, stay random.
       return probability >= 1 || (name.includes("/") && base.chance(name, which, count, probability));
     },
     forced: () => 0,
@@ -58,7 +58,10 @@ const withCalls = (prepared: Prepared, { calls }: TimedExample): Prepared => {
   return { ...prepared, setup: { ...setup, workload } };
 };
 
-/** The time of the first such moment after an event. Throws if the run has none: its caption would be false. */
+/**
+ * The time at which `moment` first occurs after an event. Throws if it never does, since the caption would then be
+ * false.
+ */
 const timeOf = (trace: Trace, moment: Moment, after: EventId): number => {
   if (typeof moment === "number") return moment;
   const view = viewOf(trace);

@@ -8,7 +8,7 @@ export interface Transmission {
   readonly end: TraceEvent | undefined;
   readonly text: string;
   readonly isDuplicate: boolean;
-  /** A heartbeat, the upkeep of a link, or the periodic repetition of a message with the same fate. */
+  /** Whether it is a heartbeat, the upkeep of a link, or the periodic repetition of a message with the same outcome. */
   readonly isRoutine: boolean;
 }
 
@@ -33,7 +33,10 @@ const endsBySend = ({ events }: TraceView): ReadonlyMap<EventId, readonly TraceE
 
 type Sent = Pick<Transmission, "send" | "text">;
 
-/** Texts are slow to write, so they only decide if the messages differ and their labels don't, as in a retried call. */
+/**
+ * Whether a message repeats another. Their full texts are slow to produce, so they are compared only if the labels are
+ * equal and the messages are not, as in a retried call.
+ */
 const repeats = (one: Sent, other: Sent, view: TraceView): boolean =>
   one.text === other.text &&
   (isSameMessage(one.send, other.send) || comparedText(one.send, view) === comparedText(other.send, view));
@@ -54,7 +57,7 @@ export const transmissionsOf = (view: TraceView): readonly Transmission[] => {
     ).replace(isForgery(send) ? `forged to ${view.nameOf(peer)}: ` : "", "");
     const copies = ends.get(id) ?? [undefined];
     const key = `${node} ${peer} ${copies[0]?.kind} ${nameIn(text)}`;
-    // The same words for a new request of a client are not a repetition.
+    // Only a periodic send counts as a repetition. An equal message for a client's new request does not.
     const cause = view.events[view.indexOf(send.cause ?? -1)];
     const isPeriodic = cause?.kind === "timer" || cause?.kind === "settled" || routine.has(cause?.cause);
     const isRepeated = isPeriodic && latest.has(key) && repeats(latest.get(key)!, { send, text }, view);

@@ -8,8 +8,9 @@ import type { RunReport } from "../reports.ts";
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
 
 /**
- * The lowest rank decides. A run that could not be judged leaves the property undecided, whatever other shards found. A
- * premise or a fault that one shard missed does not: a shard that holds has tried them all, unless it had very few runs.
+ * Ranks the verdicts of shards on one property; the lowest rank decides. If a run could not be judged, the property is
+ * undecided, even if it holds in other shards. If a shard is undecided only because it missed a premise or a fault, a
+ * shard that holds overrules it: that shard has tried them all, unless it had very few runs.
  */
 const rankOf = ({ verdict, strength }: Verdict): number => {
   if (verdict === "violated") return 0;

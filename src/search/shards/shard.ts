@@ -7,11 +7,11 @@ export interface Shard {
 /** The most parts of one search. */
 export const shardsMax = 10_000;
 
-/** The jobs of a shard. They are dealt in turn, since neighbours cost about the same. */
+/** The jobs of a shard. Jobs are assigned round-robin, since neighbouring jobs cost about the same. */
 export const jobsOf = <Job>(jobs: readonly Job[], shard: Shard | undefined): readonly Job[] =>
   shard === undefined ? jobs : jobs.filter((_, at) => at % shard.count === shard.index - 1);
 
-/** Undoes `jobsOf`: the jobs of all shards, in their first order. */
+/** Undoes `jobsOf`: the jobs of all shards, in their original order. */
 export const interleaved = <Job>(shards: readonly (readonly Job[])[]): readonly Job[] => {
   const length = Math.max(...shards.map((jobs) => jobs.length));
   return Array.from({ length }, (_, at) => shards.flatMap((jobs) => jobs.slice(at, at + 1))).flat();

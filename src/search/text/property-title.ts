@@ -8,7 +8,10 @@ const isInWords = (id: string): boolean => /^(?![A-Z]+\d).*[a-z]{2}/.test(id);
 /** The first clause of a sentence, without its full stop. */
 const firstClause = (text: string): string => /^.*?(?=[,;:.]( |$)|$)/.exec(text)![0];
 
-/** The name of a property with its id: `Termination (C1)`. An id in words needs no name, and a name no such id. */
+/**
+ * The name of a property with its id: `Termination (C1)`. If the id is made of words, the title is only the name, or
+ * only the id if there is no name.
+ */
 export const propertyTitle = ({
   property,
   name,

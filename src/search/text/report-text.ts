@@ -63,7 +63,7 @@ const replayText = (replay: string, paint: Paint, file: QuotedWords, hash?: stri
   return `${command}\n${paint("See it in the browser, and change it there:", "dim")}\nnpx quorate studio ${words.join(" ")}`;
 };
 
-/** What an adversary did that did not keep the processes undecided. */
+/** Formats an adversary's schedule that failed to prevent a decision. */
 const adversaryText = (
   { text, diagram, replay, hash }: NonNullable<RunReport["adversary"]>,
   { paint, width }: Terminal,
@@ -115,7 +115,10 @@ const verdictsShown = ({ bug, verdicts }: RunReport): RunReport["verdicts"] => {
   return broken.length > 0 ? broken : verdicts;
 };
 
-/** A search that found nothing says so if it had no time for all its runs, because a rare bug needs many. */
+/**
+ * Says that the time limit ended a search early, if the search found nothing. That matters because a rare bug needs
+ * many runs.
+ */
 const timeLimitText = ({ runs, runsWanted, violations }: RunReport): readonly string[] =>
   runsWanted === undefined || violations.length > 0
     ? []
@@ -157,7 +160,9 @@ export const reportText = (report: RunReport, terminal: Terminal, file: QuotedWo
   return `${parts.join("\n\n")}\n`;
 };
 
-/** The hash of the violating run, where it has its own, and the options that the scenario drew in it, by name. */
+/**
+ * The hash of the violating run, if it is not the report's hash, and the options that the scenario drew for that run.
+ */
 const violatingRunOf = (
   violation: DrawnViolation | undefined,
 ): { readonly hash?: string; readonly drawn?: { readonly [name: string]: unknown } } => ({

@@ -4,7 +4,7 @@ import { type Terminal, wrapText } from "./terminal-text.ts";
 /** Room for the numbers of two rows: `12–15  `. */
 const indent = 9;
 
-/** The captions of a telling run, each with the rows of the diagram that it is about, and the diagram. */
+/** Formats a story: its captions, each with the rows of the diagram that it describes, and then the diagram. */
 export const storyText = (story: DrawnStory, { paint, width, ascii }: Terminal): string => {
   const { title, scenes, diagram, settings, violations, omitted } = story;
   const lines = scenes.map(({ caption, rows }) => {

@@ -38,8 +38,8 @@ const checkedText = (verdict: Verdict, isMinimal: boolean): string => {
 const indent = 4;
 
 /**
- * The verdict on one property: its name, what was checked, and why that decides nothing where it does not. What several
- * properties were not tried with follows once, after all of them.
+ * The verdict on one property: its name, what was checked, and for an undecided property the reason. Entries of
+ * `notTried` that several properties share (`common`) are left out here, and listed once after all verdicts.
  */
 const verdictText = (verdict: Verdict, terminal: Terminal, common: ReadonlySet<string>, isMinimal: boolean): string => {
   const { paint, width } = terminal;
@@ -50,7 +50,7 @@ const verdictText = (verdict: Verdict, terminal: Terminal, common: ReadonlySet<s
     `\n${" ".repeat(indent)}`,
   );
   const head = line.startsWith(title) ? paint(title, "bold") + line.slice(title.length) : line;
-  // A story is drawn by its own command, which the clause names.
+  // A violation in a story has no diagram here, so show the clause, which names the command that draws it.
   const isUndrawn = verdict.story !== undefined;
   const isUndecided = outcome === "unknown" && (exercised > 0 || strength.by === "budget");
   const isExplained = (isUndrawn || isUndecided) && clause !== undefined;
@@ -65,7 +65,7 @@ const verdictText = (verdict: Verdict, terminal: Terminal, common: ReadonlySet<s
   return [`  ${markOf(outcome, terminal)} ${head}`, ...details].join("\n");
 };
 
-/** What several properties were not tried with. */
+/** The entries of `notTried` that several properties share. */
 const commonlyUntried = (verdicts: readonly Verdict[]): ReadonlySet<string> => {
   const all = verdicts.flatMap(({ notTried = [] }) => notTried);
   return new Set(all.filter((text, at) => all.indexOf(text) !== at));
