@@ -6,7 +6,10 @@ export type Cut = ReadonlyMap<NodeId, number>;
 
 /** The messages that cross a cut, as rows. */
 export interface Crossing {
-  /** Received before the cut, but sent after it. With one of these, the cut is no state that the system could be in. */
+  /**
+   * Messages that are received before the cut, but sent after it. If there is any, the cut is not a state that the
+   * system could be in.
+   */
   readonly orphans: ReadonlySet<number>;
   /** Sent before the cut and not yet received: the state of the channels. */
   readonly inTransit: number;
@@ -15,7 +18,7 @@ export interface Crossing {
 /** The same moment everywhere. */
 export const straightCut = ({ processes }: Scene, at: number): Cut => new Map(processes.map((_, node) => [node, at]));
 
-/** Sorts the messages that cross a cut. */
+/** Classifies the messages that cross a cut. */
 export const crossingOf = ({ messages }: Scene, cut: Cut): Crossing => {
   const orphans = new Set<number>();
   let inTransit = 0;

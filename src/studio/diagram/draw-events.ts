@@ -21,7 +21,10 @@ import { contains, firstFrom } from "./visible-rows.ts";
 type Ink = readonly [colour: string, width: number, opacity: number];
 
 const dimmed = 0.3;
-/** Pixels of width for each message in view, from which on labels have all its content, some, or its name. */
+/**
+ * The pixels of width that each visible message needs for its label to show all of its content, some of it, or only its
+ * name.
+ */
 const roomForWhole = 56;
 const roomForContent = 36;
 const roomForName = 9;
@@ -53,7 +56,10 @@ const drawStamps = (pen: Pen, picture: Picture): void => {
 
 const isFalse = (bits: number): boolean => (bits & (traits.forged | traits.lie)) !== 0;
 
-/** The whole label if it has at most `most` characters, then its name. Only a long label is shown in part. */
+/**
+ * The texts to try for a label: the whole label if it has at most `most` characters, and then only its name. A long
+ * label may be shortened to fit.
+ */
 const formsWithin = (whole: string, most: number): readonly string[] => {
   const forms = shorterLabels(whole);
   const first = whole.length <= 56 ? whole : forms.find((form) => form.length <= most);
@@ -121,7 +127,7 @@ const drawMessage = (pen: Pen, picture: Picture, row: number, room: number): voi
 
 const barWidth = 4;
 
-/** How many messages each process sent: what is left of a million arrows. */
+/** Draws how many messages each process sent, for a view with too many arrows to draw one by one. */
 const drawDensity = (pen: Pen, picture: Picture): void => {
   const { sends, lanes, viewport } = picture;
   const { namesWidth } = viewport;

@@ -27,7 +27,7 @@ const drawOperation = (pen: Pen, { scene, viewport, playhead, lanes, marked }: P
   const write = (words: string, x: number): void =>
     pen.label({ ...look, texts: [words], places: [[x, y - 17]], isLeft: true });
   const [start, end] = [Math.max(left - 4, viewport.namesWidth), right - returned.length * characterWidth];
-  // The result stands where the operation returns, unless the bar is too short for two labels.
+  // The result is drawn where the operation returns, unless the bar is too short for two labels.
   const isSplit = isOver && end - start > (called.length + 2) * characterWidth;
   write(isSplit ? called : `${called} ${returned}`, start);
   if (isSplit) write(returned, end);

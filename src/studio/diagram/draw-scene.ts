@@ -34,7 +34,8 @@ const placeOf = (
   const left = xOf(viewport, Math.max(from, viewport.from));
   const right = xOf(viewport, Math.min(until, lastVisible(picture)));
   const y = lanes.processes.get(node);
-  // A walk stops at the very event that elects a leader or crashes a process.
+  // Draw a span that begins at the playhead although it has no width yet: stepping through an example stops exactly at
+  // the event that elects a leader or crashes a process.
   const beginsNow = from === picture.playhead && until > from;
   return y === undefined || (right - left < 0.5 && !beginsNow) ? null : [left, right, y];
 };

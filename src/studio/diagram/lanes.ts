@@ -13,7 +13,7 @@ export interface Lanes {
 /** Pixels above the lanes, for the axis. */
 export const axisHeight = 26;
 const clientHeight = 38;
-/** The most for one lane, and the height that few lanes share. */
+/** For each size, the maximum height of one lane, and the total height that the lanes share if there are few. */
 const sizes = { compact: [72, 330], usual: [104, 330], tall: [128, 400] } as const;
 
 /** Processes from top to bottom, then a row for each client. */

@@ -6,7 +6,7 @@ import { arrowOf, type Picture, type Segment } from "./picture.ts";
 
 type Place = readonly [x: number, y: number];
 
-/** These aids compare every message with every other. */
+/** Only scenes with at most this many messages get these aids, which compare every message with every other. */
 const messagesMax = 40;
 const halfCharacterWidth = 3;
 const halfLabelHeight = 7;
@@ -28,7 +28,10 @@ export const colourOfKind = (scene: Scene, { terms }: Palette, row: number): str
   return kinds.length < 2 ? undefined : colours[kinds.indexOf(kindOf(scene, row)) % colours.length];
 };
 
-/** One label is enough for the copies of a broadcast, and in an example for a round of equal replies. */
+/**
+ * Whether a message can go without its label. One label is enough for all copies of a broadcast, and in an example for
+ * a round of equal replies.
+ */
 export const repeatsLabel = (scene: Scene, row: number): boolean => {
   const { label, from, to, sentAt, outcome, traits } = scene.messages;
   if ([label, from, sentAt, outcome, traits].every((column) => column[row] === column[row - 1])) return true;
@@ -37,7 +40,7 @@ export const repeatsLabel = (scene: Scene, row: number): boolean => {
     (other) => to[other] === to[row] && sentAt[other] === sentAt[row] && kindOf(scene, other) === kindOf(scene, row),
   );
   const isEqual = (other: number): boolean => [label, outcome, traits].every((column) => column[other] === column[row]);
-  // The reply of a process that also broadcasts may have lost its label to that broadcast.
+  // Rely on the label of the first reply only if it is drawn, and not omitted as a copy of a broadcast.
   const isAlone = (other: number): boolean => from[other] !== from[other - 1] || label[other] !== label[other - 1];
   return round[0] !== row && isAlone(round[0]!) && round.every(isEqual);
 };
@@ -48,7 +51,7 @@ const crosses = ([fromX, fromY, toX, toY]: Segment, [x, y]: Place, halfWidth: nu
   return Math.abs(fromX + (y - fromY) * slope - x) < halfWidth + Math.abs(slope) * halfLabelHeight;
 };
 
-/** Sorts the places for a label by the number of arrows with another label that it would cover. */
+/** Sorts the possible places of a label by how many arrows with a different label it would cover there. */
 export const clearestFirst = (
   picture: Picture,
   row: number,

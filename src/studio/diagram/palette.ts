@@ -11,7 +11,7 @@ export interface Palette {
   readonly violation: string;
   readonly good: string;
   readonly shade: string;
-  /** By term: neighbours differ in lightness too. */
+  /** The colours of the terms. Consecutive colours also differ in lightness. */
   readonly terms: readonly string[];
 }
 

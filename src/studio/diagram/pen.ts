@@ -13,7 +13,7 @@ export interface Label {
   /** Lower ranks get their place first. */
   readonly rank: number;
   readonly style?: "bold" | "italic" | "badge";
-  /** Its places are its left edge. */
+  /** If true, the places are positions of the label's left edge instead of its centre. */
   readonly isLeft?: boolean;
 }
 
@@ -62,7 +62,7 @@ export class Pen {
     this.context.fill();
   }
 
-  /** An arrow head, so many pixels before the end of a line. */
+  /** Draws an arrow head, `before` pixels from the end of a line. */
   head([fromX, fromY, toX, toY]: Segment, before = 1): void {
     const length = Math.hypot(toX - fromX, toY - fromY) || 1;
     const [x, y] = [(toX - fromX) / length, (toY - fromY) / length];
@@ -93,7 +93,7 @@ export class Pen {
     this.context.setLineDash([]);
   }
 
-  /** A rounded bar around a height. */
+  /** Draws a horizontal bar with rounded ends, centred on `y`. */
   bar(from: number, until: number, y: number, height: number): void {
     this.context.beginPath();
     this.context.roundRect(from, y - height / 2, until - from, height, 4);

@@ -6,7 +6,7 @@ import { xOf } from "./viewport.ts";
 
 const far = Number.POSITIVE_INFINITY;
 
-/** The item with the least distance below a reach, in pixels. */
+/** The nearest item that is less than `reach` pixels away. */
 const nearest = (items: Iterable<number>, reach: number, distanceOf: (item: number) => number): number | null => {
   let [best, least]: [number | null, number] = [null, reach];
   for (const item of items) {

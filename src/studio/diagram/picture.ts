@@ -14,14 +14,14 @@ export interface Drag {
   readonly latest: number;
 }
 
-/** What keeps a frame independent of the length of the run (bench: studio, time of a frame). */
+/** Indexes that make the time to draw a frame independent of the length of the run (bench: studio, time of a frame). */
 export interface SceneIndex {
   readonly ends: EndIndex;
   readonly sends: SendIndex;
   readonly operationEnds: EndIndex;
   readonly operationStarts: Float64Array;
   readonly stampPositions: Float64Array;
-  /** Calls and replies of operations: the history names them. */
+  /** The calls and replies of operations, which are labelled in the history. */
   readonly inHistory: ReadonlySet<EventId | null>;
 }
 

@@ -16,7 +16,10 @@ export const firstFrom = (column: Float64Array, value: number): number => {
 /** Whether a sorted column has a value. */
 export const contains = (column: Float64Array, value: number): boolean => column[firstFrom(column, value)] === value;
 
-/** For each row the latest end so far: skips messages that ended long before the visible part. */
+/**
+ * Stores for each row the latest end of all rows up to it. That allows skipping the messages that ended before the
+ * visible part.
+ */
 export class EndIndex {
   readonly #latest: Float64Array;
 
@@ -35,7 +38,7 @@ export class EndIndex {
   }
 }
 
-/** How many messages each process sent up to a moment, without a look at each of them. */
+/** Counts how many messages each process has sent up to a moment, without visiting each message. */
 export class SendIndex {
   readonly #times: readonly Float64Array[];
 

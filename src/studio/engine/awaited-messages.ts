@@ -16,7 +16,8 @@ const decisiveTimeouts = (
 
 /**
  * The sends of the lost or late messages that the timeouts in a slice waited for. They are not in the causal past of a
- * timeout, but they explain it. For each peer that is its latest message to the process, or else the latest one to it.
+ * timeout, but they explain it. For each peer, this is the peer's latest message to the process that timed out, or if
+ * that has arrived, the process's latest message to the peer.
  */
 export const awaitedMessages = (
   view: TraceView,

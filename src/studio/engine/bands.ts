@@ -11,7 +11,7 @@ const sidesOf = ({ kind, name, data }: TraceEvent): { left: NodeId[]; right: Nod
   if (kind !== "fault" || name?.startsWith("partition") !== true) return null;
   const { left, right, form } = (data ?? {}) as { readonly [field: string]: unknown };
   if (!Array.isArray(left) || !Array.isArray(right)) return null;
-  // A bridge is on both sides, and reaches all.
+  // Leave out a bridge: a process that is listed on both sides, and reaches all others.
   const only = (side: NodeId[], other: NodeId[]): NodeId[] => side.filter((node) => !other.includes(node));
   return { left: only(left, right), right: only(right, left), isOneWay: form === "one-way" };
 };
@@ -77,7 +77,10 @@ export const sendsAcrossPartitions = ({ events }: TraceView): ReadonlySet<EventI
 
 const textLengthMax = 200;
 
-/** From the first arrival of a payload at a process to its `deliver` indication, if that had to wait for another message. */
+/**
+ * A band for each message that a broadcast held back until another message came: from the payload's first arrival at a
+ * process to its `deliver` indication.
+ */
 export const holdBackBandsOf = (view: TraceView, positionOf: PositionOf): readonly Band[] => {
   const isDelivery = ({ kind, name }: TraceEvent): boolean => kind === "answer" && name === "deliver";
   if (!view.events.some(isDelivery)) return [];

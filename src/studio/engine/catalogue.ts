@@ -52,7 +52,7 @@ export interface ModelRow {
 /** A change under which a property breaks. */
 export interface Break {
   readonly text: string;
-  /** Of a known bug: the rules that it changes. */
+  /** For a known bug, the rules that it changes. */
   readonly changes: readonly ChangedRule[];
   readonly request: RunRequest;
 }
@@ -67,7 +67,7 @@ export interface ScenarioCard {
   readonly breaks: readonly Break[];
   /** An adversary can order its events. */
   readonly hasAdversary: boolean;
-  /** Titles of its telling runs. */
+  /** The titles of its stories. */
   readonly stories: readonly string[];
 }
 
@@ -124,7 +124,10 @@ const controls: { readonly [option: string]: string } = {
   "--seed": "seed",
 };
 
-/** Names the page's controls in place of options. A command gets quotation marks: the page shows plain text. */
+/**
+ * Rewrites a description to name the page's controls instead of command-line options. Commands get quotation marks,
+ * since the page shows plain text.
+ */
 const withControls = (about: string): string =>
   about.replace(/`[^`]*`|--[\w-]+/g, (found) => controls[found] ?? found.replace(/^`(.*)`$/, "“$1”"));
 

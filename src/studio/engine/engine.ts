@@ -14,16 +14,18 @@ import type { Layout } from "./scene.ts";
 import { loadUserScenario } from "./user-scenario.ts";
 import type { Answers, ShownRun } from "./worker-messages.ts";
 
-/** A search ends before the page stops its worker. */
+/** Short enough that a search ends before the page stops its worker. */
 const searchMsMax = 10_000;
 const shrinkMsMin = 5_000;
-/** A table has hundreds of cells. */
+/** The time for one cell is short, since a table has hundreds of cells. */
 const cellMsMax = 1_000;
 
 /** The lab is loaded when it is first needed, so that the first page does not grow with it. */
 const lab = (): Promise<typeof import("./catalogue.ts")> => import("./catalogue.ts");
 
-/** Answers the questions of the page. It keeps the last run, because the page needs few of its details. */
+/**
+ * Answers the questions of the page. It keeps the last run, because the page asks for only a few of the run's details.
+ */
 export class Engine {
   readonly #code: string;
   readonly #nowMs: () => number;
@@ -126,7 +128,8 @@ export class Engine {
     const scenario = await this.#scenario(id);
     if (bug === undefined) return withFaults(prepare(scenario, set, model), faults);
     const found = (await lab()).bugOf(scenario, bug);
-    // The id of a bug in a file contains the file's hash here, and the scenario's id on the command line.
+    // Refer to a bug in a user's file by its name. Its id contains the file's hash here, but the scenario's id on the
+    // command line.
     const mutant = scenario === this.#own ? found.name : found.id;
     return withFaults(prepare(scenario, set, model, { rules: found.rules, mutant }), faults);
   }

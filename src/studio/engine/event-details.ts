@@ -22,7 +22,10 @@ export interface ChainLink {
 
 /** How two events are related. */
 export interface Relation {
-  /** From the earlier event over the deliveries between them to the later one; empty if they are concurrent. */
+  /**
+   * The causal chain: the earlier event, the deliveries between the two, and the later event. Empty if they are
+   * concurrent.
+   */
   readonly chain: readonly ChainLink[];
 }
 
@@ -47,7 +50,7 @@ export const eventSentence = (event: TraceEvent, view: TraceView): string =>
 /** Following the states of longer runs would take too long. */
 const eventsFollowedMax = 200_000;
 
-/** Answers questions about the events of one run. The stamps are computed when the first one is asked. */
+/** Answers questions about the events of one run. The logical clocks are computed at the first question. */
 export class EventBook {
   readonly #messages: MessageControl | null;
   readonly #listen: PerformedRun["listen"];
@@ -102,12 +105,14 @@ export class EventBook {
     if (links === undefined) return { chain: [] };
     const named = (id: EventId): ChainLink => ({ id, text: this.#nameOf(id) });
     if (this.#view.events[this.#view.indexOf(second)]?.cause === first) return { chain: [first, second].map(named) };
-    // Steps of one process in a row say no more than the first and the last of them.
+    // Skip the intermediate steps within one process, which add nothing to the chain.
     const turns = [first, ...links.filter(({ by, to }) => by === "message" || to === second).map(({ to }) => to)];
     return { chain: turns.map(named) };
   }
 
-  /** An event inside a process has the clocks of the one before it there. */
+  /**
+   * Maps an event between the layers of a process to the previous drawn event of that process, whose clocks it shares.
+   */
   #outerOf(id: EventId): EventId {
     const { node } = this.#view.events[this.#view.indexOf(id)]!;
     const found = this.#outer.events.findLast(
@@ -183,10 +188,10 @@ export interface EventDetails {
   readonly wallMs: number | undefined;
   /** Null if it is not a step of a process. */
   readonly clocks: Clocks | null;
-  /** Events that could have influenced it, and those that it could have influenced, in ascending order. */
+  /** The causal past and the causal future of the event, in ascending order. */
   readonly past: Float64Array;
   readonly future: Float64Array;
-  /** The sizes of both in dots, as the logical clocks count. */
+  /** The sizes of the past and the future, counted in dots (see logical-clocks.ts). */
   readonly dotsBefore: number;
   readonly dotsAfter: number;
   /** What may happen to its message; null if it has none. */

@@ -12,12 +12,15 @@ export type ListedExercise = Pick<Exercise, "name" | "title">;
 export const exercisesOf = (id: string): readonly ListedExercise[] =>
   exercises.filter(({ lesson }) => lesson === id).map(({ name, title }) => ({ name, title }));
 
-/** What the server makes of a hand-in. */
+/** The module into which the server compiles a hand-in. */
 export interface HandInModule {
   readonly topLevel: TopLevel;
 }
 
-/** The exercise's scenario with the stacks of a hand-in. As in the grader, its variables keep no value. */
+/**
+ * The exercise's scenario with the stacks of a hand-in. As in the grader, the hand-in's top-level variables are reset
+ * before each event.
+ */
 export const scenarioOfHandIn = (name: string, { topLevel }: HandInModule): AnyScenario => {
   const exercise = findExercise(name)!;
   const stacks = exercise.roles.map(

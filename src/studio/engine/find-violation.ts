@@ -3,7 +3,7 @@ import { randomSearch } from "../../search/random-search.ts";
 import { type Prepared, shrink } from "../../simulate/index.ts";
 import { type RunRequest, sourceOf, withSource } from "./run-request.ts";
 
-/** Runs after the first violation, for one that shrinks to a shorter run. */
+/** The runs after the first violation. They may find another violation that shrinks to a shorter run. */
 const runsAfterFirst = 20;
 const runsDefault = 1_000;
 const shrinkRunsMax = 1_000;
@@ -39,7 +39,7 @@ export const findViolation = (
   return { found, runs, verdicts };
 };
 
-/** The shortest run that shrinking reaches from one that violates the property of its request. */
+/** Shrinks a run that violates the property named in its request. */
 export const minimized = (prepared: Prepared, request: RunRequest, expired: () => boolean): RunRequest => {
   const shortest = shrink(prepared, sourceOf(request), request.violates!, { runsMax: shrinkRunsMax, expired }, {});
   return shortest === undefined ? request : withSource(request, shortest.source);

@@ -24,13 +24,19 @@ import {
 import { stampsOf } from "./stamps.ts";
 import { termsOf } from "./terms.ts";
 
-/** Unless the user decides otherwise, runs with more messages are folded, and those with more events are drawn by time. */
+/**
+ * Unless the user decides otherwise, a run with more messages than this is folded, and a run with more events than the
+ * next limit is drawn on the axis of time.
+ */
 const unfoldedMessagesMax = 40;
 const orderedEventsMax = 5_000;
-/** Less than a message takes in an example, so that a hidden message still separates its cause from its effect. */
+/**
+ * The time that one column of an example may span. It is less than a message's delay, so that the cause and the effect
+ * of a hidden message get different columns.
+ */
 const exampleColumnMsMax = 3;
 
-/** Numbers texts, so that each is stored once. */
+/** Assigns numbers to texts, so that each text is stored once. */
 class Labels {
   readonly texts: string[] = [];
   readonly #numbers = new Map<string, number>();
@@ -164,7 +170,8 @@ export const layOut = (run: PerformedRun, chosen: Partial<Layout> = {}): Scene =
   const labels = new Labels(trace.events.length > labelledEventsMax);
   const calls = new Set(drawn.locals.map(({ id }) => id));
   const operations = operationsOf(view, run.replies, positionOf, end).filter(({ call }) => calls.has(call));
-  // An example ends before its run does, so a pending operation may take effect later.
+  // An example is cut before its run ends, so its pending operations may take effect later and get no linearization
+  // point.
   const linearized = excerpt === undefined ? operations : operations.filter(({ answer }) => answer !== null);
   const loop = trace.header.violation?.loop;
   return {

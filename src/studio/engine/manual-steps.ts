@@ -11,7 +11,7 @@ import {
 import { LABEL_WIDTH, type LabelContext, messageText } from "../../trace/index.ts";
 import type { StepPath } from "./run-request.ts";
 
-/** Another value for the decision whether a message is lost or duplicated. */
+/** An alternative for the decision whether a message is lost or duplicated. */
 export interface StepFate {
   readonly kind: "lose" | "duplicate";
   /** Place of the decision in the path. */
@@ -24,9 +24,9 @@ export interface NextStep {
   readonly text: string;
   /** Why it cannot come next; empty if it can. */
   readonly whyNot: string;
-  /** The run up to here, with this step. */
+  /** The path of the run so far, followed by this step. */
   readonly path: readonly number[];
-  /** The events of that run. */
+  /** The number of events in that run. */
   readonly taken: number;
   /** What else the network may do with its message. */
   readonly fates: readonly StepFate[];
@@ -110,9 +110,9 @@ interface Walk {
   readonly made: readonly Decision[];
   /** The events that were taken, by their keys. */
   readonly taken: readonly string[];
-  /** Null if the run was over before. */
+  /** The events that are pending at the next choice; null if the run ended before that choice. */
   readonly atHand: readonly PendingEvent[] | null;
-  /** Where the fate of each message was decided. */
+  /** For each message, the place in the path at which its loss or duplication was decided. */
   readonly decisions: ReadonlyMap<Item, number>;
 }
 
@@ -190,7 +190,7 @@ export const nextStepsOf = (prepared: Prepared, chosen: StepPath): NextSteps | n
   const last = made.at(-1);
   const count = last?.name === "crash" && last.value === 0 ? last.alternatives - 1 : 0;
   const paths = Array.from({ length: count }, (_, at) => [...padded(chosen.path, made.length - 1), at + 1]);
-  // Only the run knows which process an alternative means.
+  // Try each alternative, since only running it shows which process it crashes.
   const victims = paths.map(
     (path) => walkPath(prepared, { ...chosen, path }).trace.events.findLast(({ kind }) => kind === "crash")?.node,
   );
@@ -205,8 +205,8 @@ export const nextStepsOf = (prepared: Prepared, chosen: StepPath): NextSteps | n
 };
 
 /**
- * The path on which a pending message has another fate. That was decided when it was sent, and changes the numbers of
- * all later choices, so the same events are chosen again by their keys.
+ * The path on which a pending message is lost or duplicated instead. That decision was made when the message was sent,
+ * and changing it renumbers all later choices. So the same events are chosen again, identified by their keys.
  */
 export const pathWithFate = (prepared: Prepared, steps: StepPath, fate: StepFate): readonly number[] => {
   const { made, taken } = walkPath(prepared, steps);
@@ -249,7 +249,7 @@ const isStartup = ({ kind }: Item): boolean => kind === "sync" || kind === "noti
 
 /** The path to the first choice. The writes that processes make when they start have reached their disks by then. */
 export const firstPath = (prepared: Prepared): StepPath => {
-  // The scenario still limits the crashes.
+  // These limits are generous, since the scenario's own limit on crashes still applies.
   const steps = { path: [], crashesMax: 9, lossesMax: 1_000 };
   let next = 0;
   const choices = new ListedChoices((name) => (name === "schedule" ? next : 0));

@@ -1,9 +1,11 @@
 import type { Edit, EventId, NodeId, Trace, TraceEvent } from "../../model/index.ts";
 import { fateEdit, type Item, type MessageFate, type Prepared, TimedAgenda } from "../../simulate/index.ts";
 
-/** Notes which message of its link each one is, because an edit names it that way. */
+/**
+ * An agenda that records each message's sequence number on its link, because edits identify messages by that number.
+ */
 export class NotingAgenda extends TimedAgenda {
-  /** By the event of the send. */
+  /** The sequence numbers, by the id of the send event. */
   readonly orders: Map<EventId, number> = new Map();
 
   override push(time: number, item: Item): void {

@@ -17,7 +17,7 @@ export interface NearestPassing {
 }
 
 interface Candidate {
-  /** Left out if only the traces can tell. */
+  /** Absent if the difference can only be found by comparing the traces. */
   readonly difference?: string;
   readonly request: RunRequest;
 }
@@ -81,7 +81,7 @@ const withOneMessageEarly = (
     .flatMap((event) => early(event) ?? []);
 };
 
-/** The run in which one choice, and all after it, take the first alternative. The latest choices come first. */
+/** For each choice, the run that takes the first alternative from that choice on. The latest choices come first. */
 const withOneOtherStep = ({ steps, ...request }: RunRequest): readonly Candidate[] =>
   (steps?.path ?? [])
     .map((_, at) => ({
@@ -121,7 +121,7 @@ export const nearestPassing = async (
   for (const { request: changed, difference } of candidates) {
     if (isOver()) return null;
     const prepared = await prepare(changed).catch(() => null);
-    // A switch may not go with the other parameters, or may remove the property itself.
+    // Resetting a switch may conflict with the other parameters, or may remove the property itself.
     if (prepared === null || ![thrownId, ...prepared.setup.properties.map(({ id }) => id)].includes(summary.violated!))
       continue;
     const { violations, ended, overdue, judged, trace } = withoutUnfairVerdicts(

@@ -7,7 +7,10 @@ import type { LinearizationPoint, Operation } from "./scene.ts";
 /** For each request, the indications that complete it. */
 export type Replies = ReadonlyMap<string, readonly string[]>;
 
-/** A trace does not say which indication answers a request. The textbook's names do: `read`, `readReturn`. */
+/**
+ * Matches requests and indications by the textbook's names, such as `read` and `readReturn`, since a trace does not say
+ * which indication answers a request.
+ */
 const repliesByName = ({ events }: TraceView): Replies =>
   new Map(
     events
@@ -50,7 +53,9 @@ export const operationsOf = (
   return operations;
 };
 
-/** A point inside each operation, in the order that the checker found. None unless every point has a place. */
+/**
+ * A linearization point inside each operation, in the order that the checker found. Empty if any point can't be placed.
+ */
 export const linearizationOf = (
   operations: readonly Operation[],
   calls: readonly EventId[],

@@ -24,7 +24,7 @@ import { type RunVerdict, verdictsOf } from "./run-verdicts.ts";
 /** A run without its trace. */
 export interface RunSummary {
   readonly origin: "seed" | "steps" | "adversary" | "story" | "trace";
-  /** Null for a trace file. For a telling run, a random run with its settings. */
+  /** Null for a trace file. For a story, the request for a random run with the story's settings. */
   readonly request: RunRequest | null;
   readonly title: string;
   /** The string that repeats this run, here and with `quorate replay`; empty if there is none. */
@@ -46,7 +46,7 @@ export interface RunSummary {
   readonly next: NextSteps | null;
 }
 
-/** A run, its trace, and what only running it can tell. */
+/** A run with its trace, and with the facts that the trace alone does not contain. */
 export interface PerformedRun {
   readonly summary: RunSummary;
   readonly trace: NarratedTrace;
@@ -58,9 +58,9 @@ export interface PerformedRun {
   readonly replies?: Replies;
   /** Calls in an order in which they can have taken effect. */
   readonly linearization?: readonly EventId[];
-  /** Of a telling run, each with its last event. */
+  /** For a story, its captions, each with its last event. */
   readonly captions?: readonly { readonly text: string; readonly last: EventId }[];
-  /** Of an example: the part of it that is drawn at first. */
+  /** For an example, the part that is drawn at first. */
   readonly excerpt?: Excerpt;
 }
 
@@ -69,7 +69,9 @@ export const hashText = (hash: number): string => (hash >>> 0).toString(16).padS
 
 type Observations = Required<Pick<PerformedRun, "replies" | "linearization">> & { readonly scripts: readonly Script[] };
 
-/** The same scenario. Running it fills in what its workload and its checkers know about the operations. */
+/**
+ * Wraps a scenario, so that running it records in `seen` what its workload and its checkers know about the operations.
+ */
 export const observed = (prepared: Prepared): { readonly watched: Prepared; readonly seen: Observations } => {
   const { setup } = prepared;
   const seen = {

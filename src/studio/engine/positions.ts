@@ -7,25 +7,33 @@ export const partsOfStep: ReadonlySet<string> = new Set(["send", "request", "ind
 /** The position of an event on the axis. */
 export type PositionOf = (id: EventId) => number;
 
-/** The position of each event, never below that of the one before, and the time of each column. */
+/** The position of each event, and the time of each column. Positions never decrease from one event to the next. */
 export interface Positions {
   readonly positions: Float64Array;
   readonly timesMs: Float64Array;
 }
 
-/** Clocks of real hosts may disagree: an event is not drawn before the one that it follows in the trace. */
+/**
+ * Places events by their times. The clocks of real hosts may disagree, so an event is never placed before its
+ * predecessor in the trace.
+ */
 export const positionsByTime = ({ events }: TraceView): Positions => {
   const positions = new Float64Array(events.length);
   for (const [row, { at }] of events.entries()) positions[row] = Math.max(at, positions[row - 1] ?? at);
   return { positions, timesMs: new Float64Array() };
 };
 
-/** Columns in the order of the run. Independent steps of different processes share one, but not across a break. */
+/**
+ * Places events in columns, in the order of the run. Independent steps of different processes share a column, unless a
+ * break separates them.
+ */
 export const positionsByOrder = (
   { events, indexOf }: TraceView,
   drawn: ReadonlySet<EventId>,
   breaksAfter: ReadonlySet<EventId>,
-  /** If the dots get stamps: the dot of each event. Two dots of a process then never share a column. */
+  /**
+   * The dot of each event, if dots are labelled with their clocks. Two dots of one process then never share a column.
+   */
   dots?: ReadonlyMap<EventId, EventId>,
   /** Events that are further apart in time never share a column. */
   columnMsMax: number = Number.POSITIVE_INFINITY,

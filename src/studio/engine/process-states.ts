@@ -10,9 +10,9 @@ export interface StateField {
   readonly text: string;
   /** It is on the disk, and so survives a crash. */
   readonly isDurable: boolean;
-  /** The value before the step of the selected event, if that changed it. */
+  /** The value before the selected event's step, if that step changed the field. */
   readonly before: string | null;
-  /** The event that gave it this value; null if it had it from the start. */
+  /** The event that gave the field this value; null for its initial value. */
   readonly since: EventId | null;
 }
 

@@ -1,7 +1,7 @@
 import type { NodeId, Trace } from "../../model/index.ts";
 import { TRACE_LINE_LENGTH_MAX, TraceReader } from "../../trace/index.ts";
 
-/** A worker that runs out of memory takes its tab with it, so the limits come first. */
+/** These limits are checked first, because a worker that runs out of memory crashes its whole tab. */
 const bytesMax = 400_000_000;
 const eventsMax = 2_000_000;
 const processesMax = 200;

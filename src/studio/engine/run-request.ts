@@ -4,14 +4,17 @@ import type { AdversarySchedule, Fault, Replay, RunSource } from "../../simulate
 /** A value of a scenario's parameter. */
 export type ParameterValue = number | string | boolean;
 
-/** The order of a run's events, as the numbers of the choices. Later events come in the order in which they were set off. */
+/**
+ * The order of a run's events, as the number of the alternative at each choice. After the end of the path, events
+ * happen in the order in which they were scheduled.
+ */
 export interface StepPath {
   readonly path: readonly number[];
   readonly crashesMax: number;
   readonly lossesMax: number;
   /**
-   * The events that the user has gone past. An event without an alternative has no number in the path, so the path
-   * alone can't say whether the user is before or after it. This doesn't change the run.
+   * The number of events that the user has stepped past. An event without an alternative has no number in the path, so
+   * the path alone can't say whether the user is before or after it. This field doesn't change the run.
    */
   readonly taken?: number | undefined;
 }
@@ -31,7 +34,7 @@ export interface RunRequest {
   readonly violates?: string | undefined;
   /** Name of a known bug to inject. */
   readonly bug?: string | undefined;
-  /** The order of the events, if a user or the explorer chose it. Then the seed and the edits say nothing. */
+  /** The order of the events, if a user or the explorer chose it. The seed and the edits are then ignored. */
   readonly steps?: StepPath | undefined;
   /** The order of the events, if an adversary chose it. */
   readonly schedule?: AdversarySchedule | undefined;

@@ -19,7 +19,10 @@ const whyUndecided = ({ ended, exercised, overdue, judged }: RunResult, id: stri
   return overdue.find(({ property }) => property === id)?.clause ?? "";
 };
 
-/** What a run says about each property. A run that is incomplete, for the given reason, can only violate them. */
+/**
+ * What a run says about each property. If the run is incomplete (`whyIncomplete`), a property is either violated or
+ * undecided.
+ */
 export const verdictsOf = ({ setup }: Prepared, result: RunResult, whyIncomplete = ""): readonly RunVerdict[] => {
   const broken = new Map(result.violations.map(({ property, clause }) => [property, clause]));
   const unstated = [...broken.keys()]

@@ -26,7 +26,10 @@ export interface Layout {
   readonly labels: "messages" | "lamport" | "vector" | "physical" | "none";
 }
 
-/** Messages in the order of their sends, a column for each field. Columns move between threads without a copy. */
+/**
+ * Messages in the order of their sends, with one typed array for each field, which can move between threads without a
+ * copy.
+ */
 export interface MessageColumns {
   readonly count: number;
   readonly sentAt: Float64Array;
@@ -125,11 +128,11 @@ export interface Scene {
   readonly marks: readonly { readonly event: EventId; readonly node: NodeId; readonly at: number }[];
   /** From here on the run repeats forever. */
   readonly loopFrom: number | null;
-  /** What a telling run says, up to which position and which event. */
+  /** The captions of a story, each with the position and the event at which it ends. */
   readonly captions: readonly { readonly text: string; readonly until: number; readonly last: EventId }[];
 }
 
-/** The event that stands for a message: its delivery says more than its send. */
+/** The event that represents a message: its delivery if there is one, since that says more than its send. */
 export const eventOfMessage = ({ send, end }: MessageColumns, row: number): EventId =>
   end[row]! < 0 ? send[row]! : end[row]!;
 

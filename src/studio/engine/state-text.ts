@@ -6,12 +6,12 @@ export type StateText = (field: string, value: unknown) => string;
 
 const textLengthMax = 160;
 const depthMax = 4;
-/** A text has no room for more items than characters. */
+/** Further items can't appear in the text, since each takes at least one character. */
 const itemsMax = textLengthMax;
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(" "));
 
-// In a state, a process looks like any other number. These fields have one meaning in the lab.
+// In a state, a process id looks like any other number. In the lab's scenarios, these fields always hold process ids.
 const oneProcess = words("votedFor leader node primary master writer successor sequencer");
 const processLists = words("votes votesGranted voters votersOutgoing learners crashed suspected alive members");
 const byProcess = words("nextIndex matchIndex");

@@ -22,20 +22,26 @@ const outside = `fetch XMLHttpRequest WebSocket WebSocketStream WebTransport Eve
 
 let isLoading = false;
 
-/** Only V8 calls `prepareStackTrace`. In other engines, whose traces lack "at", any code that loads counts as a package. */
+/**
+ * Whether the caller is a package that is being loaded. Only V8 calls `prepareStackTrace`, which names the packages. In
+ * other engines, whose traces lack "at", all code counts as a package while the file loads.
+ */
 const isPackageLoading = (): boolean => {
   const { stack = "" } = new Error();
   return isLoading && (stack.includes("/file/node_modules/") || !stack.includes("    at "));
 };
 
 const replace = (owner: object, name: string, descriptor: PropertyDescriptor): void => {
-  // An accessor on a prototype would still give the original.
+  // Delete the property along the prototype chain too, or an inherited accessor would still give the original.
   for (let holder = owner; holder !== null; holder = Object.getPrototypeOf(holder))
     Reflect.deleteProperty(holder, name);
   Object.defineProperty(owner, name, { configurable: true, ...descriptor });
 };
 
-/** Packages look for these globals while they load. They then get `standIn`, which grants nothing. */
+/**
+ * Makes globals throw when they are read. A package that probes for them while it loads gets the harmless `standIn`
+ * instead.
+ */
 const forbid = (owner: object, names: string, remedy: string, standIn?: (refuse: () => never) => unknown): void => {
   for (const name of names.split(/\s+/)) {
     const refuse = (): never => {
@@ -45,12 +51,15 @@ const forbid = (owner: object, names: string, remedy: string, standIn?: (refuse:
   }
 };
 
-/** The values are those that packages get in the command. A saved reference stops working after the load. */
+/**
+ * A stand-in that returns a constant, the same as on the command line. A package that saves the function can't use it
+ * after loading.
+ */
 const constant = (value: number) => (refuse: () => never) => (): number => (isPackageLoading() ? value : refuse());
 
 /**
- * Takes storage, network, clocks and chance from this worker for good. Besides, the server's content security policy
- * denies it every connection, foreign script and further worker.
+ * Permanently removes storage, network, clocks and randomness from this worker. In addition, the server's content
+ * security policy denies the worker all connections, foreign scripts and further workers.
  */
 const lockDown = (): void => {
   forbid(globalThis, outside, "code from a file runs without network or storage");

@@ -42,7 +42,7 @@ export interface Questions {
   readonly run: Exchange<{ readonly request: RunRequest; readonly layout: Partial<Layout> }, ShownRun>;
   /** Shows the run of a trace file. */
   readonly read: Exchange<{ readonly file: Blob; readonly name: string }, ShownRun>;
-  /** Shows a run that tells what a scenario is about. */
+  /** Shows a story or an example of a scenario. */
   readonly tell: Exchange<{ readonly id: string; readonly story: number }, ShownRun>;
   /** The present run in another layout. */
   readonly layOut: Exchange<{ readonly layout: Partial<Layout> }, ShownRun>;
@@ -56,7 +56,7 @@ export interface Questions {
   readonly firstStep: Exchange<{ readonly request: RunRequest }, StepPath>;
   readonly adversary: Exchange<{ readonly request: RunRequest }, RunRequest>;
   readonly minimize: Exchange<{ readonly request: RunRequest }, RunRequest>;
-  /** A run without the violation of the present one that differs in one decision. */
+  /** A run that differs from the present run in one decision, and does not have its violation. */
   readonly compare: Exchange<object, NearestPassing | null>;
   /** The scenarios of the lab, in the order of a course. */
   readonly list: Exchange<object, readonly ListedChapter[]>;

@@ -5,7 +5,7 @@ import { transferableIn } from "./scene.ts";
 import { userLineOf } from "./user-scenario.ts";
 import type { Question, Reply, ShownRun } from "./worker-messages.ts";
 
-// Bound now: both globals are removed before code from a file runs. The worker's name is the version of the code.
+// Bound now, because both globals are removed before code from a file runs. The worker's name holds the code version.
 const post: (reply: Reply, options?: StructuredSerializeOptions) => void = self.postMessage.bind(self);
 const { answers } = new Engine(self.name, performance.now.bind(performance));
 

@@ -25,7 +25,10 @@ const keys: { readonly [key: string]: (walk: LessonWalk) => void } = {
   Escape: (walk) => walk.mode.value === "present" && walk.go(walk.at.value, "page"),
 };
 
-/** Space presses a button, the arrow keys scroll the code sideways, and with Alt they go through the browser's history. */
+/**
+ * Whether a key already has another use: Space presses a button, the arrow keys scroll the code sideways, and with Alt
+ * they go through the browser's history.
+ */
 const isOfControl = ({ key, target, altKey }: KeyboardEvent): boolean =>
   altKey || (key === " " ? target !== document.body : key.startsWith("Arrow") && target instanceof HTMLPreElement);
 
@@ -61,7 +64,9 @@ const Caption = ({ frame: { title, caption, verdict, condition } }: { readonly f
   </div>
 );
 
-/** The last step before a game states the rule, and ends the lesson proper. */
+/**
+ * The step that states the lesson's rule. It is the last step before the game, and ends the main part of the lesson.
+ */
 const ruleStepOf = ({ frames }: LessonWalk["lesson"]): number => frames.findLastIndex(({ part }) => part !== "play");
 
 const Rule = ({ walk: { at, lesson } }: WalkProps): JSX.Element | false =>

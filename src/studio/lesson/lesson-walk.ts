@@ -40,7 +40,10 @@ export class LessonWalk {
     this.mode = signal(mode);
   }
 
-  /** A lecturer asks the room, so a question doesn't stop a presentation. */
+  /**
+   * Whether an unanswered question blocks the next step. In a presentation it doesn't, since the lecturer asks the
+   * audience.
+   */
   get isWaiting(): boolean {
     const isOpen = this.frame.value.question !== undefined && !this.answers.value.has(this.at.value);
     return isOpen && this.mode.value !== "present";

@@ -29,7 +29,7 @@ export const PlayBox = ({ walk, play }: WalkProps & { readonly play: Play }): JS
       {play.kind === "turn" && (
         <div class="options">
           {play.options.map((option, at) => (
-            // The button in one place stays between turns, and so keeps the focus.
+            // Keyed by position, so that a button survives from one move to the next and keeps the focus.
             <Button key={at} class="primary" onClick={choose([...chosen, option])}>
               {option}
             </Button>

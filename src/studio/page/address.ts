@@ -1,4 +1,4 @@
-/** A lesson fills a page, a lecture hall's screen, or a frame in other pages. */
+/** How a lesson is shown: as a page, on a lecture hall's screen, or embedded in another page. */
 export type LessonMode = "page" | "present" | "embed";
 
 export interface LessonAddress {
@@ -36,7 +36,7 @@ export type Address =
   /** A run, by its replay string, which may be compressed. */
   | { readonly kind: "run"; readonly link: string };
 
-/** Reads the part of the address after `#`. It comes from outside, so it only selects what to show. */
+/** Reads the part of the address after `#`. It is untrusted input, so it only selects what to show. */
 export const parseAddress = (hash: string): Address => {
   const text = hash.replace(/^#/, "").replace(/%3A/i, ":") || "story";
   if (/^lessons?(?:\/|$)/.test(text)) return parseLesson(text.slice(0, 100));

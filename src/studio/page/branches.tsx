@@ -5,7 +5,7 @@ import { Button, type StoreProps } from "./controls.tsx";
 export const Branches = ({ store }: StoreProps): JSX.Element | null => {
   const [branches, present] = [store.branches.value, store.branch.value ?? 0];
   if (branches.length < 2) return null;
-  // Runs that were changed further are reached by Undo.
+  // A run that was changed further is not listed, since Undo leads back to it.
   const parents = new Set(branches.map(({ parent }) => parent));
   return (
     <section class="bar branches" aria-label="Branches">

@@ -6,7 +6,10 @@ import type { RunStore } from "./run-store.ts";
 const includes = (all: object = {}, part: object = {}): boolean =>
   Object.entries(part).every(([name, value]) => Reflect.get(all, name) === value);
 
-/** Whether the present run has a change, and goes wrong as expected. An example has its own captions. */
+/**
+ * Whether the present run has this change, and violates the expected property. False for an example, which has its own
+ * captions.
+ */
 const isShown = (
   { request: { value: present }, violation, summary }: RunStore,
   { bug, set, model, violates }: RunRequest,
@@ -32,7 +35,8 @@ export const BreakList = ({ store }: StoreProps): JSX.Element | null => {
           </p>
         ))}
       {offered.length < breaks.length && (
-        // Minimizing keeps the violated property, but not always the faults that the description of the change names.
+        // List the actual faults: minimizing keeps the violated property, but may remove faults that the change's
+        // description names.
         <p>
           <b>Faults injected in this run:</b> {store.summary.value?.faults.join(", ") || "none"}
         </p>

@@ -13,7 +13,10 @@ const WalkButtons = ({ store }: StoreProps): JSX.Element => {
   );
 };
 
-/** The present caption, directly below the diagram. Only narrow windows show it: their list of captions is out of sight. */
+/**
+ * The present caption, directly below the diagram. It is shown only in narrow windows, where the list of captions is
+ * out of sight.
+ */
 export const PresentCaption = ({ store }: StoreProps): JSX.Element => {
   const [part, { captions }] = [store.view.part.value, store.view.scene.value!];
   return (
@@ -27,7 +30,7 @@ export const PresentCaption = ({ store }: StoreProps): JSX.Element => {
   );
 };
 
-/** What a telling run says, part by part. */
+/** The captions of a story, part by part. */
 export const Captions = ({ store }: StoreProps): JSX.Element => {
   const { captions } = store.view.scene.value!;
   const { title } = store.summary.value!;

@@ -64,7 +64,7 @@ const anywhere: Actions = {
   "/": () => document.querySelector<HTMLElement>("input[type=search]")?.focus(),
 };
 
-/** Presenters' remote controls send the page keys. */
+/** The remote controls of presenters send Page Up and Page Down. */
 const walkSteps: { readonly [key: string]: 1 | -1 } = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
 
 /** In an example these keys walk through its parts, except on a slider, or in the diagram with a selected event. */

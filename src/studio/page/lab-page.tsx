@@ -65,7 +65,7 @@ const Results = ({ lessons, scenarios, concepts }: SearchResults): JSX.Element =
   </>
 );
 
-/** It outlives the page, so that the search is still there when the user returns from a result. */
+/** The query outlives the page, so that it is still there when the user returns from a result. */
 const query = signal("");
 
 /** All scenarios, by topic. */

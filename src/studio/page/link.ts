@@ -3,7 +3,7 @@
 
 const plainLengthMax = 240;
 const sumLength = 4;
-/** A short link could inflate to gigabytes. */
+/** Limits decompression, since a short link could inflate to gigabytes. */
 const bytesMax = 1_000_000;
 
 const converted = async (

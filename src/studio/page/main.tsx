@@ -26,7 +26,7 @@ interface Visit {
   readonly store: RunStore;
 }
 
-/** Each page has its own worker: leaving it ends its searches, and the code of a file. */
+/** Each page has its own worker, so leaving the page ends its searches and unloads the code of a user's file. */
 const visitOf = (address: Address): Visit => ({ address, store: new RunStore(new Simulator(startWorker)) });
 const visit = signal(visitOf(parseAddress(location.hash)));
 

@@ -9,7 +9,10 @@ import { SearchField, useSearch } from "./lab-search.tsx";
 
 const dials = ["network", "nodes", "timing"] as const;
 
-/** The column of a model: that of its one dial that is not as claimed, or else the first. */
+/**
+ * The column of a model: that of the one dimension in which it differs from the claimed model, or else the first
+ * column.
+ */
 const columnOf = ({ model, name }: ModelColumn): number => dials.findIndex((dial) => model[dial] === name) + 1;
 
 /** Cells that are on the screen and not searched yet. */
@@ -74,7 +77,7 @@ const Cell = ({
 
 const headings = ["Claimed model", "Weaker network", "Weaker nodes", "Weaker timing"];
 
-/** It outlives the page, so that the search is still there when the user returns from a counterexample. */
+/** The query outlives the page, so that it is still there when the user returns from a counterexample. */
 const query = signal("");
 
 /** Which protocol holds in which system model: each in its claimed model, and one step weaker in each dimension. */

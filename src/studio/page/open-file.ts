@@ -5,7 +5,10 @@ import type { RunStore } from "./run-store.ts";
 import { servedFile, servedVersion } from "./served.ts";
 import { watchFile } from "./watch-file.ts";
 
-/** The consent belongs to this entry of the history: it survives a reload, and no link can bring it along. */
+/**
+ * Whether the user has agreed to run a file. Consent is stored in this entry of the browser's history, so it survives a
+ * reload, but no link can carry it.
+ */
 const isAccepted = ({ path }: ScenarioFile): boolean => history.state?.accepted === path;
 
 /** `showFirst` shows the first run, once the file's code is loaded. */

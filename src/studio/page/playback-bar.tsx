@@ -18,7 +18,10 @@ const densityOf = ({ start, end, messages }: Scene): string => {
   return counts.map((count, bar) => `M${bar} 10h.7v${(-8 * count) / most}h-.7z`).join("");
 };
 
-/** The whole run in small, with the visible part. It moves the playhead, or the viewport if the whole run is drawn. */
+/**
+ * An overview of the whole run that marks the visible part. Dragging it moves the playhead, or the viewport if the
+ * whole run is drawn.
+ */
 const Scrubber = ({ view }: { readonly view: View }): JSX.Element => {
   const density = useComputed(() => densityOf(view.scene.value!));
   const [scene, viewport, playhead] = [view.scene.value!, view.viewport.value, view.playhead.value];

@@ -24,7 +24,7 @@ const settingsOf = ({ scenario, set, model, bug, seed }: RunRequest): RunRequest
   ...{ set, model, bug, seed },
 });
 
-/** The new code may lack the steps, the parameters or the example of the run before. */
+/** Repeats the previous run on the new code, which may lack that run's steps, parameters or example. */
 const repeat = async (store: RunStore, ask: Ask, id: string): Promise<Repeated> => {
   const request = { ...store.request.value!, scenario: id };
   const { run: branch } = store.branches.value[store.branch.value ?? -1] ?? {};
@@ -73,7 +73,10 @@ export const searchFurther = (store: RunStore, foundNotice = ""): Promise<void> 
     store.search.value = search;
   }, "Searching random runs");
 
-/** If the new code cannot be run, this rejects, and the run before stays usable. */
+/**
+ * Reruns the present run on a new version of the file. If the new code cannot be run, this rejects, and the previous
+ * run stays usable.
+ */
 export const rerunFile = async (store: RunStore, file: ScenarioFile): Promise<void> => {
   const before = store.violation.value;
   const { card, run, sentence } = await store.simulator.switchFile(file, async (ask) => ({
@@ -84,7 +87,8 @@ export const rerunFile = async (store: RunStore, file: ScenarioFile): Promise<vo
   const now = store.violation.value;
   const changed = `${file.path} has changed.`;
   store.notice.value = `${changed} ${sentence} ${outcomeText(before, now)}`.trim();
-  // An edit can move a bug out of one run without fixing it, and a student wants to know what fails next.
+  // If the violation is gone, or a hand-in's run has none, search further: an edit can move a bug out of one run
+  // without fixing it, and a student wants to know what fails next.
   if (now !== undefined || (before === undefined && file.exercise === undefined)) return;
   const earlier = before === undefined ? "has no violation" : `no longer ${violatesText(before)}`;
   await searchFurther(store, `${changed} The earlier run ${earlier}, but this run fails.`);

@@ -24,7 +24,7 @@ export interface Branch {
   readonly run: BranchRun;
   /** What was changed: `s1 → s2 later`. */
   readonly label: string;
-  /** The place of the run that was changed; null for the first one. */
+  /** The index of the branch from which this one was derived; null for the first branch. */
   readonly parent: number | null;
 }
 
@@ -63,10 +63,10 @@ export class RunStore {
   readonly selected: Signal<EventDetails | null> = signal(null);
   /** How the selected event is related to another one. */
   readonly relation: Signal<Relation | null> = signal(null);
-  /** The next event that the user picks is related to the selected one. */
+  /** If true, the next event that the user picks is compared with the selected event, to show their causal relation. */
   readonly isRelating: Signal<boolean> = signal(false);
   readonly branches: Signal<readonly Branch[]> = signal([]);
-  /** Place of the present branch. */
+  /** The index of the present branch. */
   readonly branch: Signal<number | null> = signal(null);
 
   constructor(simulator: Simulator, view: View = new View()) {
@@ -74,7 +74,7 @@ export class RunStore {
     this.view = view;
   }
 
-  /** Does some work while the page says so. */
+  /** Runs `work` while the page shows `task` as in progress. */
   async attempt(work: () => Promise<unknown>, task = "Running"): Promise<void> {
     this.error.value = "";
     this.tasks.value = [...this.tasks.peek(), task];
@@ -195,7 +195,10 @@ export class RunStore {
     this.present(await this.simulator.ask("tell", { id: this.card.value!.id, story }));
   }
 
-  /** Walks to a part of the example. The states then follow the walk, not an event that was selected before. */
+  /**
+   * Moves to a part of the example. The states shown are then those of that part, not of an event that was selected
+   * before.
+   */
   showPart(part: number): void {
     batch(() => {
       this.deselect();
@@ -215,14 +218,15 @@ export class RunStore {
   layOut(change: Partial<Layout>): Promise<void> {
     return this.attempt(async () => {
       const { view } = this;
-      // A stamp can be computed by hand only if all earlier events are drawn.
+      // Unfold the diagram for clock labels: a student can compute a clock by hand only if all earlier events are
+      // drawn.
       const unfolded = change.labels === "lamport" || change.labels === "vector" ? { isFolded: false } : {};
       const layout = { ...view.scene.value!.layout, ...unfolded, ...change };
       const { scene } = await this.simulator.ask("layOut", { layout });
       const [part, before] = [view.part.value, view.scene.value!];
       batch(() => {
         view.show(scene);
-        // Stamps can add columns.
+        // Keep the view if only the labels have changed, unless clock labels have added columns.
         if (change.labels !== undefined && scene.end === before.end) return;
         view.showPart(part);
         view.frame();

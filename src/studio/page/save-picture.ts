@@ -5,7 +5,7 @@ import type { View } from "./view.ts";
 
 const [margin, lineHeight, characterWidth, linesMax] = [12, 20, 7.5, 12];
 
-/** During a walk only the present caption, or else all of them. */
+/** The captions to save: only the present one while the user steps through an example, and otherwise all. */
 const captionsOf = ({ scene, part }: View): readonly string[] => {
   const { captions, omitted, layout } = scene.value!;
   const numbered = captions.map(({ text }, at) => `${at + 1}. ${text}`);

@@ -1,6 +1,9 @@
 import type { ScenarioFile } from "../engine/user-scenario.ts";
 
-/** What `quorate studio FILE` serves under a name. A static server has none, or answers with its index page. */
+/**
+ * Fetches what `quorate studio FILE` serves under a name. Rejects on a static server, which has no such file or answers
+ * with its index page.
+ */
 export const served = async (name: string, otherwise: string): Promise<Response> => {
   const response = await fetch(name).catch(() => undefined);
   if (response?.status === 422) throw new Error(await response.text());

@@ -2,7 +2,10 @@ import type { ScenarioFile } from "../engine/user-scenario.ts";
 import type { Question, QuestionKind, Questions, Reply } from "../engine/worker-messages.ts";
 
 const secondsMax = 20;
-/** These run no protocol, so they end by themselves. They may be about millions of events. */
+/**
+ * Questions that get a longer time limit. They run no protocol, so they can't loop, but they may process millions of
+ * events.
+ */
 const unbudgeted: ReadonlySet<QuestionKind> = new Set(["read", "layOut", "export"]);
 const secondsMaxUnbudgeted = 300;
 
@@ -16,7 +19,7 @@ export class Simulator {
   #isClosed = false;
   #queue: Promise<unknown> = Promise.resolve();
   #abort: ((error: Error) => void) | null = null;
-  /** What a new worker must be asked again: the user's file, and the run on the screen. */
+  /** The questions to repeat to a new worker: those that load the user's file, and the run on the screen. */
   #loaded: Question | null = null;
   #shown: Question | null = null;
 
@@ -63,7 +66,7 @@ export class Simulator {
       this.stop("");
       [this.#loaded, this.#shown] = [null, null];
       let last: Promise<unknown> = this.#answer({ kind: "load", ask: { file } });
-      // Once the worker is stopped, every further question fails as the one that was pending.
+      // Once the worker is stopped, every further question fails with the same error as the question that was pending.
       const ask = (kind: QuestionKind, question: object): Promise<unknown> => {
         if (this.#worker !== null) last = this.#answer({ kind, ask: question });
         return last;

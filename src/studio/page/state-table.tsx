@@ -21,7 +21,10 @@ const Value = ({ field, store }: StoreProps & { readonly field: StateField | und
   );
 };
 
-/** The event whose states are shown; undefined for the last. Each answer takes a replay, so it is null during playback. */
+/**
+ * The event whose states are shown; undefined for the last event. Null during playback, since computing the states
+ * takes a replay.
+ */
 export const shownEventOf = ({ selected, view }: StoreProps["store"]): number | undefined | null =>
   selected.value?.id ?? (view.isPlaying.value ? null : view.lastShown.value);
 

@@ -4,7 +4,7 @@ import { cutMs, cutStepMs, latestCutMs, startMs, storyRequest } from "../engine/
 import type { RunStore } from "./run-store.ts";
 import { prefersStill } from "./view.ts";
 
-/** The run goes on for a moment after its point, so that it can be read. */
+/** The run continues for a moment after the decisive reply, so that the user can read the reply. */
 const lingerMs = 12;
 const pixelsPerMs = 2.6;
 const layout = { axis: "time", isFocused: false, isFolded: true, labels: "none" } as const;
@@ -12,12 +12,18 @@ const layout = { axis: "time", isFocused: false, isFolded: true, labels: "none" 
 /** Where the story is. */
 export type Chapter = "running" | "cut off" | "stale read" | "repaired" | "consistent";
 
-/** The story of the stale read: a leader that was cut off still answers, until it has to ask a majority first. */
+/**
+ * The story of the stale read: a leader that was cut off still answers reads, until the fix makes it ask a majority
+ * first.
+ */
 export class StaleReadStory {
   readonly confirmsReads: Signal<boolean> = signal(false);
   readonly #store: RunStore;
   readonly #cutAtMs: Signal<number | null> = signal(null);
-  /** When the stale reply arrives, or the one that waited for the network. */
+  /**
+   * The time at which playback stops: just after the stale reply, or after the reply that had to wait for the network
+   * to heal.
+   */
   readonly #pointMs: ReadonlySignal<number> = computed(() => {
     const { marks, operations, end } = this.#store.view.scene.value!;
     const waited = operations.find(({ node, until }) => node === 0 && until > this.#cutAtMs.value! + cutMs);
@@ -63,7 +69,7 @@ export class StaleReadStory {
     return this.#run(this.#cutAtMs.value);
   }
 
-  /** Called when the playhead moves: the run may have come to its point. */
+  /** Called when the playhead moves, since the story may have reached its next chapter. */
   follow(playheadMs: number): void {
     const { view } = this.#store;
     const chapter = this.chapter.value;

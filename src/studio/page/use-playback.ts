@@ -10,7 +10,7 @@ export const usePlayback = (view: View): void =>
     if (!view.isPlaying.value) return;
     let before = performance.now();
     let frame = requestAnimationFrame(function next(now: number): void {
-      // First, so that it is cancelled if this frame ends the playback.
+      // Request the next frame first, so that it is cancelled if this frame ends the playback.
       frame = requestAnimationFrame(next);
       view.advance(Math.max(0, Math.min(frameMsMax, now - before)));
       before = now;

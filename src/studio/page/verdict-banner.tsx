@@ -17,7 +17,10 @@ const compare = (store: RunStore): Promise<void> =>
     store.nearest.value = nearest;
   }, "Searching for a run that holds");
 
-/** The run before it was minimized, which may have replaced the edit that made it harsh. */
+/**
+ * The run as it was before it was minimized. It is rebuilt from the seed, since minimizing may have replaced the edit
+ * that made the run harsh.
+ */
 const originalOf = (request: RunRequest, wasSearched: boolean): RunRequest =>
   wasSearched || request.edits.some((edit) => isHarshEdit(edit) || isScheduleEdit(edit))
     ? withSource(request, searchedSource(request.seed))

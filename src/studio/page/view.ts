@@ -11,7 +11,10 @@ import type { Scene } from "../engine/scene.ts";
 /** The playhead of a run that is shown to its end. */
 export const whole: number = Number.POSITIVE_INFINITY;
 
-/** Pixels of a column: the least at which a whole run is shown, the usual, the most, and the most in an example. */
+/**
+ * The width of a column in pixels. `min` is the narrowest at which a whole run is still shown, and `exampleMax`
+ * replaces `max` in an example.
+ */
 const columnWidth = { min: 34, usual: 62, max: 120, exampleMax: 200 } as const;
 const pixelsPerSecond = 150;
 
@@ -45,7 +48,10 @@ export class View {
   readonly matches: ReadonlySignal<readonly Entry[] | null> = computed(() =>
     this.query.value.trim() === "" ? null : this.entries.value.filter(matcherOf(this.scene.value!, this.query.value)),
   );
-  /** Several captions may end at one position. */
+  /**
+   * The part that the user chose. The playhead alone does not identify it, since several captions may end at one
+   * position.
+   */
   readonly #chosenPart: Signal<number> = signal(-1);
   /** The part of an example that the playhead is in; -1 if the whole run is shown. */
   readonly part: ReadonlySignal<number> = computed(() => {

@@ -5,8 +5,8 @@ const pollMs = 300;
 const lostSentence = "The studio has stopped, so this page no longer follows your edits. Start the studio again.";
 
 /**
- * Calls `onSave` whenever the served file differs from the version `known`, until the user leaves the page. A save
- * stops the work for the one before it, which may be a search or an endless loop.
+ * Calls `onSave` whenever the served file differs from the version `known`, until the user leaves the page. Each save
+ * stops the work for the previous save, which may be a search or an endless loop.
  */
 export const watchFile = async (store: RunStore, known: string, onSave: () => Promise<void>): Promise<void> => {
   const { simulator, error } = store;
