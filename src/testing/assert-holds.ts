@@ -44,7 +44,7 @@ export class VerdictError extends Error {
     this.#verdicts = verdicts;
   }
 
-  /** The verdict on each property. Not a field, since test runners would print it below the diagram. */
+  /** The verdict on each property. It is a getter, since test runners would print a field below the diagram. */
   get verdicts(): readonly Verdict[] {
     return this.#verdicts;
   }
@@ -70,7 +70,10 @@ const known: KnownOptions<AssertHoldsOptions> = {
   model: { network: true, nodes: true, timing: true },
 };
 const drawing = { width: 80, colour: false, ascii: false };
-/** For each violated property. A failing test should end within seconds; `quorate run` shrinks further. */
+/**
+ * The runs for shrinking each violation. They are few, so that a failing test ends within seconds; `quorate run`
+ * shrinks further.
+ */
 const shrinkRunsMax = 300;
 
 /**

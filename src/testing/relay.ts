@@ -6,12 +6,12 @@ const host = "127.0.0.1";
 const connectionsMax = 10_000;
 
 /**
- * A fixed address in front of a replica, which takes a new port at each start. No port is ever given up and taken again,
- * so tests that run in parallel cannot take each other's.
+ * A fixed address in front of a replica, which gets a new port at each start. No port is ever released and bound again,
+ * so tests that run in parallel cannot take each other's ports.
  */
 export class Relay {
   readonly #server = createServer({ noDelay: true }, (caller) => this.#accept(caller));
-  /** Each accepted connection, and the one to the replica once it is made. */
+  /** Maps each accepted connection to its connection to the replica, or to null until that is made. */
   readonly #pairs = new Map<Socket, Socket | null>();
   #target: Address | null = null;
 

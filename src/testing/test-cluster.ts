@@ -81,7 +81,7 @@ export class TestCluster<Client extends AsyncDisposable> implements AsyncDisposa
     return this.#client;
   }
 
-  /** Opens another client. It can be cut off by itself, and is closed with the cluster. */
+  /** Opens another client, which can be cut off separately, and is closed with the cluster. */
   async connect(options: Omit<ConnectOptions, "cluster"> = {}): Promise<Client> {
     this.#checkOpen();
     const party = Symbol("client");
@@ -138,8 +138,9 @@ export class TestCluster<Client extends AsyncDisposable> implements AsyncDisposa
   }
 
   /**
-   * Cuts a replica, a client, or all clients of `file` off from these replicas, by default from all. Neither end is
-   * notified. Clients still reach a replica that is cut off from the other replicas.
+   * Cuts `party` off from the replicas in `from`, by default from all. `party` is a replica, a client, or `file` for
+   * all clients that use the cluster file. Neither end is notified. Clients still reach a replica that is cut off from
+   * the other replicas.
    */
   cut(party: NodeId | Client | string, from: readonly NodeId[] = this.ids): void {
     const clients = party === this.file ? this.#clientsOfFile : this.#clients.get(party as Client);
@@ -182,8 +183,8 @@ export class TestCluster<Client extends AsyncDisposable> implements AsyncDisposa
     const common = { file, cluster, voters: ids, security, electionTimeoutMs, quotaBytes: Number.MAX_SAFE_INTEGER };
     const snapshots = snapshotEvery === undefined ? {} : { snapshotEvery };
     for (const member of ids) {
-      // Of two replicas, the one with the lower id connects. Replicas know no addresses for clients, which could
-      // otherwise learn them and bypass their relays.
+      // Of two replicas, the one with the lower id connects. Replicas are not given each other's client addresses,
+      // since clients would learn those and bypass their relays.
       const peerOf = (id: NodeId) => (id > member ? this.#network.open(member, id) : anyPort);
       const members = await Promise.all(ids.map(async (id) => ({ id, peer: await peerOf(id), client: anyPort })));
       const directory = join(this.#directory, `${member}`);
@@ -239,7 +240,7 @@ export class TestCluster<Client extends AsyncDisposable> implements AsyncDisposa
   }
 
   async #close(): Promise<void> {
-    // Clients release their locks when they close, and would wait for replicas that are cut off.
+    // End the faults first: closing clients release their locks, and would wait for replicas that are cut off.
     this.#endFaults();
     await Promise.allSettled([...this.#clients.keys()].map((client) => client[Symbol.asyncDispose]()));
     await Promise.all(this.#replicas.map((replica, id) => replica.stop(() => this.#network.reset(id))));

@@ -16,7 +16,7 @@ interface Link {
 const joins = ({ from, to }: Link, one: Party, other: Party): boolean =>
   (from === one && to === other) || (from === other && to === one);
 
-/** The connections of a test cluster: a relay for each two parties, so that each pair can be cut by itself. */
+/** The connections of a test cluster. Each pair of parties has its own relay, so that it can be cut separately. */
 export class TestNetwork {
   readonly #replicas: readonly TestReplica[];
   readonly #links: Link[] = [];
@@ -55,7 +55,7 @@ export class TestNetwork {
     for (const { from, to, relay } of this.#links) if (from === id || to === id) relay.reset();
   }
 
-  /** Follows replicas that have started, stopped, paused or resumed. */
+  /** Updates the routes after replicas have started, stopped, paused or resumed. */
   update(): void {
     for (const { from, to, relay, isCut } of this.#links) {
       const server = isCut ? null : (this.#replicas[to]?.active ?? null);
