@@ -6,7 +6,7 @@
 
 export { describeStrength, type Outcome, type Strength, type Verdict, worst } from "../check/index.ts";
 
-// Properties of your own.
+// Custom properties.
 
 export {
   type AnyProperty,

@@ -2,7 +2,7 @@
  * The entry `quorate/machines`: replicated state machines and their clients.
  */
 
-// State machines of your own.
+// Custom state machines.
 
 export {
   type LongPolling,

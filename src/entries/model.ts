@@ -109,7 +109,7 @@ export {
   traceVersion,
 } from "../model/index.ts";
 
-// For hosts of your own: the runtime of a process, its outputs, its disk and its choices.
+// For custom hosts: the runtime of a process, its outputs, its disk and its choices.
 
 export {
   type Answer,

@@ -5,7 +5,7 @@ export { hierarchicalConsensus } from "../../textbook/consensus/fail-stop/hierar
 export { uniformFloodingConsensus } from "../../textbook/consensus/fail-stop/uniform-flooding.ts";
 export { uniformHierarchicalConsensus } from "../../textbook/consensus/fail-stop/uniform-hierarchical.ts";
 
-// Replicated logs with one port, and Byzantine consensus on them.
+// Replicated logs that share one interface, and Byzantine consensus built on them.
 
 export {
   type ByzantineConsensusOptions,
