@@ -52,12 +52,12 @@ export const anAbortSignal: Expected = {
   words: "an AbortSignal",
   accepts: (value) => isObject(value) && typeof value["aborted"] === "boolean",
 };
-/** Any of these. */
+/** Accepts a value that any of these accepts. */
 export const oneOf = (...accepted: readonly Expected[]): Expected => ({
   words: accepted.map(({ words }) => words).join(", or "),
   accepts: (value) => accepted.some(({ accepts }) => accepts(value)),
 });
-/** The same, or omitted. */
+/** Accepts the expected value, or an omitted one. */
 export const optional = ({ words, accepts }: Expected): Expected => ({
   words,
   accepts: (value) => value === undefined || accepts(value),

@@ -2,8 +2,8 @@ import { editDistance } from "../text/edit-distance.ts";
 import { type Expected, isExpected } from "./check-argument.ts";
 
 /**
- * A table of all options of a type, so the compiler refuses one that is incomplete. Each name has `true`, or the table of
- * its own options, or the value that `checkFields` expects, which may have such a table as `options`.
+ * A table of all options of a type. The compiler refuses a table that is incomplete. Each name maps to `true`, to a
+ * table of its nested options, or to the `Expected` value for `checkFields`, which may have such a table as `options`.
  */
 export type KnownOptions<Options> = {
   readonly [Name in keyof Options]-?:
@@ -16,11 +16,14 @@ export type KnownOptions<Options> = {
 declare const process: { readonly emitWarning?: (message: string, options: object) => void } | undefined;
 
 const warned = new Set<string>();
-/** Data that is passed as options by mistake may have any number of names, of any length. */
+/** Limits on the warnings. If data is passed as options by mistake, it may have any number of names, of any length. */
 const warningsMax = 1_000;
 const nameLengthMax = 60;
 
-/** Edit distance relative to the length. A name that contains the other, as `ttlMs` does `ttl`, is nearer than any typo. */
+/**
+ * Edit distance relative to the length. If one name contains the other, as `ttlMs` contains `ttl`, they count as nearer
+ * than any typo.
+ */
 const distance = (one: string, other: string): number => {
   const [a, b] = [one.toLowerCase(), other.toLowerCase()];
   const contains = Math.min(a.length, b.length) > 2 && (a.includes(b) || b.includes(a));
@@ -31,7 +34,7 @@ const remedyFor = (name: string, names: readonly string[], path: string): string
   const [nearest] = [...names].sort((one, other) => distance(name, one) - distance(name, other));
   if (nearest === undefined) return "This call has no options.";
   const remedy = `The nearest known option is "${path}${nearest}".`;
-  // Habits from other libraries, for which the nearest name is the wrong remedy.
+  // Users bring these names from other libraries. The nearest option is not what they want, so add a hint.
   if (name === "prefix") return `${remedy} To select keys by a prefix, pass { prefix: "a/" } in place of the key.`;
   if (/^(timeout|wait|deadline)/.test(name) && names.includes("signal") && !names.includes("timeoutMs"))
     return `${remedy} To limit the time, pass { signal: AbortSignal.timeout(ms) }.`;
@@ -40,7 +43,8 @@ const remedyFor = (name: string, names: readonly string[], path: string): string
 
 const warn = (call: string, path: string, name: string, known: object): void => {
   const names = Object.keys(known);
-  // Nested options are passed on from function to function, so their list identifies them, and not the call.
+  // Warn once for each mistake. Nested options are passed on from function to function, so the key has their list of
+  // known names instead of the call.
   const key = `${path === "" ? call : names}: ${name}`;
   if (warned.has(key) || warned.size >= warningsMax) return;
   warned.add(key);

@@ -75,7 +75,7 @@ const unit = 1 / 4294967296;
 export const seeded = (seed: number): Choices => {
   const low = seed | 0;
   const own = mix(low, Math.floor(seed / 4294967296) | 0, 0x51ed270b, 0) | 0;
-  // Most draws are delays of messages, one after the other.
+  // Cache the seed of the last name, since most draws in a row are for delays of messages.
   let lastName = "";
   let lastSeed = nameSeed(lastName);
   return {

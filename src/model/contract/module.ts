@@ -174,8 +174,8 @@ export interface Module<S extends Spec> {
   /** A shared module gained a user after boot: indicate the current facts again. Only the new user receives them. */
   joined?(s: S["state"], io: IO<S>): void;
   /**
-   * The book's "upon exists … such that": runs after each handler of this module. Use it for actions that are due as
-   * soon as a condition on the state holds, whichever handler made it true.
+   * The textbook's "upon exists … such that". Runs after each handler of this module. Use it for actions that are due
+   * as soon as a condition on the state holds, whichever handler made it true.
    */
   whenever?(s: S["state"], io: IO<S>): void;
   /** The host has no more input available: send the batch. */

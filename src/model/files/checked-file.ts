@@ -1,8 +1,8 @@
 /*
  * A file in which every byte is covered by a checksum. Each full block is followed by its CRC-32, in four bytes, least
- * significant first. The CRC of the last, incomplete block is in the file's head. So a head describes a prefix that can be
- * read and verified however much is appended later. A CRC starts from the numbers of its file and block, so that a block
- * in the wrong place is detected too.
+ * significant first. The CRC of the last, incomplete block is not in the file, but in a `FileHead`, which the caller
+ * stores. So a head describes a prefix that can be read and verified however much is appended later. Each CRC is seeded
+ * with the numbers of its file and block, so that a block in the wrong place is detected too.
  */
 import { assert } from "../assert.ts";
 import { hashWord } from "../plain/hash.ts";
@@ -19,12 +19,15 @@ export interface FileHead {
 
 /** The files that belong to a snapshot. */
 export interface SnapshotFiles {
-  /** No file has a higher number, nor had one. */
+  /** The highest number that any file has had. */
   readonly lastFile: number;
   readonly heads: readonly FileHead[];
 }
 
-/** Files at one process. Their `folder` tells them from files with the same numbers that belong to another state. */
+/**
+ * A snapshot's files as one process stores them. `folder` distinguishes them from files of another state that have the
+ * same numbers.
+ */
 export interface LocalFiles extends SnapshotFiles {
   readonly folder: string;
 }
@@ -37,7 +40,7 @@ const firstSum = (file: number, block: number): number => hashWord(hashWord(0x51
 
 export const emptyHead = (file: number): FileHead => ({ file, length: 0, tailSum: firstSum(file, 0) });
 
-/** The size of content of this length with its checksums. */
+/** The size on disk of content of this length, including its checksums. */
 export const storedLength = (length: number, blockBytes: number): number =>
   length + sumBytes * Math.floor(length / blockBytes);
 
@@ -67,9 +70,11 @@ export const appendChecked = (store: FileStore, folder: string, head: FileHead, 
 const sumAt = (bytes: Uint8Array, at: number): number =>
   (bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)) >>> 0;
 
-/** Longer reads would push many other blocks out of the cache. */
+/** The longest read that is cached. Longer reads would push many other blocks out of the cache. */
 const cachedReadBytesMax = 32_768;
-/** A read that continues the last one is probably one of many in a row. It fetches this number of further blocks. */
+/**
+ * A read that starts where the last one ended is probably part of a sequential scan. It reads this many blocks ahead.
+ */
 const blocksAhead = 15;
 
 /** Reads a range within `head`, and verifies the blocks that it touches. Damage ends the process. */
@@ -105,7 +110,10 @@ export const readChecked = (
   return content;
 };
 
-/** The damage within `head` that is known without reading the file. A file that is too short can't be used at all. */
+/**
+ * The damage within `head` that is known without reading the file, or null. A file that is too short can't be used at
+ * all, so its damage is reported with `isRepeated`.
+ */
 export const knownDamage = (store: FileStore, folder: string, head: FileHead): FileDamage | null => {
   const name = fileName(folder, head.file);
   const [wanted, found] = [storedLength(head.length, store.blockBytes), store.lengthOf(name)];

@@ -1,23 +1,36 @@
 /**
- * The space on the disk of a process. A write that finds none holds back every output, so modules must ask before they
- * write. The host keeps a reserve, which it spends only while the disk is full.
+ * The space on the disk of a process. A write that finds no space holds back every output, so modules must check before
+ * they write. The host keeps a reserve, which it spends only while the disk is full.
  */
 export interface DiskSpace {
   /** The disk is full, so writes come out of the reserve. */
   readonly isLow: boolean;
-  /** The free space beside the reserve, as of about a second ago. Infinity if it is ample, and 0 while it is low. */
+  /** The free space outside the reserve, as of about a second ago. Infinity if there is plenty, and 0 while `isLow`. */
   readonly freeBytes: number;
-  /** What is left of the reserve once the pending writes to records and logs are done, and those of their compaction. */
+  /**
+   * What will be left of the reserve after the pending writes to records and logs, including those of a running log
+   * compaction.
+   */
   readonly reserveBytes: number;
-  /** What files can still take, of the free space and the reserve. A file that is removed adds its size. */
+  /**
+   * The bytes that can still be written to files, from the free space and the reserve together. Removing a file adds
+   * its size.
+   */
   readonly filesRoomBytes: number;
   /** Bytes of files that are not on disk yet. On a full disk they wait in memory, until a sync takes their space from the reserve. */
   readonly unwrittenBytes: number;
-  /** Enough for many elections and restarts. The smallest complete reserve has 16 times as much. */
+  /**
+   * A sixteenth of the base reserve, which is the part that doesn't depend on the data. Enough for many elections and
+   * restarts.
+   */
   readonly floorBytes: number;
-  /** The bytes that were ever written to records and logs. Only differences mean something. */
+  /**
+   * A running total of the bytes written to records and logs. Only the difference between two readings is meaningful.
+   */
   readonly loggedBytes: number;
-  /** Asks for a reserve that has this many bytes beyond the smallest one. Before the first call it stays as it is. */
+  /**
+   * Asks for a reserve of this many bytes on top of the base reserve. Until the first call, the reserve keeps its size.
+   */
   reserveFor(bytes: number, mayShrink: boolean): void;
   /** Frees the space of discarded log entries now, instead of within half a minute. */
   compactLog(): void;

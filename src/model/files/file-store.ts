@@ -6,7 +6,7 @@ export interface BlockCache {
   read(folder: string, file: number, offset: number, into: Uint8Array): boolean;
   /** Whether this offset lies in the block that was kept last, or in the next one. */
   wasLastKept(file: number, offset: number): boolean;
-  /** Copies the block that begins at this offset of a file's content, and at `at` in `bytes`. */
+  /** Caches a copy of one block. The block begins at `offset` in the file's content, and at `at` in `bytes`. */
   keep(folder: string, file: number, offset: number, bytes: Uint8Array, at: number): void;
 }
 
@@ -14,23 +14,23 @@ export interface BlockCache {
 export interface FileDamage {
   readonly name: string;
   readonly offset: number;
-  /** That incarnation knew of damage already, and could not avoid it. */
+  /** That incarnation had itself started with known damage, and still could not avoid reading damaged bytes. */
   readonly isRepeated: boolean;
 }
 
 /**
- * Append-only files that a host keeps beside a process's records and logs. They are outside the laws of `io.disk`: no
- * output waits for them, and after a crash each file may have lost, torn or regained anything since the last completed
- * `sync`. So a record must say which files count, and how long they are.
+ * Append-only files that a host keeps beside a process's records and logs. They lack the guarantees of `io.disk`: no
+ * output waits for them, and a crash may lose or tear any write, or undo any removal, since the last completed `sync`.
+ * So a record must say which files are valid, and how long they are.
  */
 export interface FileStore {
   /** The bytes that one checksum covers. It is part of the format, and so the same at all replicas. */
   readonly blockBytes: number;
   /** The highest number of a `sync` that has completed. */
   readonly synced: number;
-  /** The disk is behind, so nothing more should be appended for now. */
+  /** Too many writes are waiting for the disk, so nothing more should be appended for now. */
   readonly isBacklogged: boolean;
-  /** Null again once those bytes are truncated or removed. */
+  /** The damage that ended the previous incarnation. Null again once the damaged bytes are truncated or removed. */
   readonly damage?: FileDamage | null;
   readonly cache?: BlockCache;
   /** Absent if the host does not know the space on its disk. */
@@ -45,7 +45,7 @@ export interface FileStore {
    * of the file's last, incomplete block, for a host that scans its files.
    */
   append(name: string, bytes: Uint8Array, tailSum?: number): void;
-  /** The same checksum for a file of an earlier incarnation. */
+  /** Supplies `tailSum`, as in `append`, for a file that an earlier incarnation wrote. */
   adopt?(name: string, tailSum: number): void;
   /** Returns fewer bytes if the file ends. If the disk fails, it ends the process and throws. */
   read(name: string, offset: number, length: number): Uint8Array;
@@ -53,7 +53,7 @@ export interface FileStore {
   remove(name: string): void;
   /** Begins to make all changes so far durable. Returns a number for `synced`. */
   sync(): number;
-  /** Ends the process, because durable bytes are wrong or missing. No output of the current step leaves it. */
+  /** Ends the process, because durable bytes are wrong or missing. No output of the current step leaves the process. */
   damaged(name: string, offset: number): never;
 }
 

@@ -1,4 +1,4 @@
-/** The first `length` bytes count. The rest is room, which a longer version of the same content may use. */
+/** A growable byte array. The content is the first `length` bytes. The rest is room for `extended`. */
 export interface GrowingBytes {
   readonly bytes: Uint8Array;
   readonly length: number;
@@ -6,7 +6,7 @@ export interface GrowingBytes {
 
 export const noBytes = (): GrowingBytes => ({ bytes: new Uint8Array(0), length: 0 });
 
-/** A longer version. Shorter versions stay valid, but only the latest may be extended. */
+/** Returns a new version with `more` appended. Earlier versions stay valid, but only the latest may be extended. */
 export const extended = ({ bytes, length }: GrowingBytes, more: Uint8Array): GrowingBytes => {
   const needed = length + more.length;
   const roomy = needed <= bytes.length ? bytes : new Uint8Array(Math.max(needed, 2 * length));

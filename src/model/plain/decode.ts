@@ -88,7 +88,10 @@ const takeWideText = (): string => {
   return text;
 };
 
-/** Keys and kinds repeat often. A known one is compared byte by byte instead of decoded. */
+/**
+ * Short strings are cached, since field names and kinds repeat often. Comparing the bytes with a cached string is
+ * cheaper than decoding them.
+ */
 const KNOWN_LENGTH_MAX = 16;
 const KNOWN_SLOTS = 512;
 const known: string[] = new Array<string>(KNOWN_SLOTS).fill("");
@@ -99,7 +102,10 @@ const isKnown = (text: string, input: Uint8Array, from: number, length: number):
   return true;
 };
 
-/** Names and kinds consist of letters. Other text, such as the keys of a store, would displace them. */
+/**
+ * Only strings that end in a letter are cached, as names and kinds do. Other text, such as a store's keys, would
+ * displace them.
+ */
 const isLetter = (byte: number): boolean => (byte | 0x20) >= 0x61 && (byte | 0x20) <= 0x7a;
 
 const takeShortText = (length: number, isUtf8: boolean): string => {

@@ -14,7 +14,10 @@ export interface Shape {
   compiled: ShapeReader | null;
 }
 
-/** Compiling takes about as long as decoding this many objects, so input cannot waste much time on it. */
+/**
+ * A shape is compiled after this many uses. Compiling takes about as long as decoding that many objects, so no input
+ * can waste much time on it.
+ */
 export const USES_TO_COMPILE = 500;
 const SHAPES_KEPT_MAX = 256;
 const NAMES_LENGTH_MAX = 256;
@@ -39,7 +42,10 @@ export const shapeOf = (keys: readonly string[]): Shape | null => {
   return shape;
 };
 
-/** Names as they were listed in some input. Comparing these bytes pays for the row "single-copy register" of the bench. */
+/**
+ * A cache entry: the encoded bytes of a list of field names, and their shape. Comparing bytes is faster than decoding
+ * the names, as the benchmark row "single-copy register" shows.
+ */
 interface Listed {
   readonly bytes: readonly number[];
   readonly shape: Shape;

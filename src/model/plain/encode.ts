@@ -128,7 +128,10 @@ const putText = (text: string, short: number, shortEnd: number, long: number): v
   at = writeUtf8(text, bytes, at);
 };
 
-/** Accessors are user code, and other functions don't see properties that aren't enumerable. */
+/**
+ * Rejects accessors, which would run user code, and non-enumerable properties, which the other functions on plain data
+ * don't see.
+ */
 const checkProperty = (object: object, key: string): void => {
   const descriptor = Object.getOwnPropertyDescriptor(object, key);
   if (descriptor === undefined || descriptor.get !== undefined || descriptor.set !== undefined) throw unlocatedError;

@@ -46,8 +46,8 @@ export const hashText = (hash: number, text: string): number => {
 };
 
 /*
- * Field names repeat with every message and state. The multiplied form of their words doesn't depend on the hash, so it
- * is cached in a table of fixed size, where a name may evict another.
+ * Field names repeat in every message and state. The first step of mixing in a name's words doesn't depend on the
+ * running hash, so its result is cached. The cache has a fixed size, so one name may evict another.
  */
 const namesMax = 1_024;
 const names: string[] = new Array<string>(namesMax).fill("");

@@ -6,7 +6,10 @@
 
 const sourceOf = (type: unknown): string => Object.toString.call(type);
 
-/** By the text of the constructor, `function Map() { [native code] }`, which no class of a program can have. */
+/**
+ * This realm's built-in prototypes, by the source text of their constructor. No class of a program can have a text like
+ * `function Map() { [native code] }`.
+ */
 const builtIns: ReadonlyMap<string, object> = new Map(
   [Object, Array, Map, Set, Uint8Array, Error, RangeError, TypeError].map((type) => [sourceOf(type), type.prototype]),
 );

@@ -2,7 +2,7 @@
 export const activities = { none: 0, handler: 1, workload: 2, judging: 3 } as const;
 
 /**
- * Tells a watchdog on another thread whose code this thread runs: an endless loop in a handler is a bug of the
- * protocol, one elsewhere isn't. The watchdog replaces the array by shared memory.
+ * Tells a watchdog on another thread whose code this thread is running. An endless loop counts as a bug of the protocol
+ * only if it is in a handler. The watchdog replaces the array by shared memory.
  */
 export const activity: { word: Int32Array } = { word: new Int32Array(1) };

@@ -6,7 +6,7 @@ export interface LogImage {
   entries: unknown[];
 }
 
-/** Stands in a log for an entry that its host keeps on disk only. */
+/** A placeholder in a log for an entry that the host keeps only on disk. */
 export class EvictedEntry {
   readonly load: () => unknown;
 

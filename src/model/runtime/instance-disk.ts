@@ -5,8 +5,8 @@ import { type Append, entryAt, type LogImage, logImage, moduleImage } from "./di
 import type { Instance } from "./instance.ts";
 import type { MachineContext } from "./machine-context.ts";
 
-// Classes, because V8 gives each object with its own getter a separate hidden class. Hidden classes keep everything
-// they refer to alive until a full collection, and a search creates a node for each new step.
+// These are classes, because V8 gives each object literal with a getter a separate hidden class. Hidden classes keep
+// everything they refer to alive until a full collection, and a search creates a node for each new step.
 
 /** A record of one instance on disk. */
 class DiskRecord implements RecordIO<unknown> {
@@ -46,8 +46,8 @@ class DiskLog implements LogIO<unknown> {
   }
 
   /**
-   * An image stays the same object as long as its instance lives. Only dropped members lose theirs.
-   * A method: in Node 20 each use of a private getter is a call into the runtime.
+   * The image can be cached: it stays the same object as long as its instance lives, and only dropped members lose
+   * theirs. This is a method because in Node 20 each use of a private getter is a call into the runtime.
    */
   #image(): LogImage {
     this.#kept ??= logImage(moduleImage(this.#machine.disk, this.#instance.path), this.#name);

@@ -50,7 +50,7 @@ export const makeIO = (
     verify: (signed: Signed<unknown>): boolean => host.verify(signed),
     mark: (name: string): void => {
       const { name: who, marks = [] } = instance.module;
-      // Here and for requests and indications, the message of an `assert` would cost more than the call.
+      // Not `assert`, here and for requests and indications: building its message would cost more than the call.
       if (!marks.includes(name))
         throw new AssertionError(`${who} marks "${name}", which is not declared in its marks: ${marks.join(", ")}`);
       host.mark?.(who, name);

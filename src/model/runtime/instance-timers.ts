@@ -9,9 +9,15 @@ const timerKey = (args: readonly unknown[]): string =>
 
 /** Maximum number of running timers per module. A replica has one for each watch, a client three for each lease. */
 const timersMax = 400_000;
-/** From this number on, and whenever it has doubled, timers that aren't running are discarded. */
+/**
+ * Timers that aren't running are discarded when a module has this many timers, and again whenever their number has
+ * doubled.
+ */
 const timersRemembered = 1_024;
-/** The size at which a table of timers is swept next. A fixed size would be reached again with each new timer. */
+/**
+ * The size at which each table of timers is swept next. With a fixed size, a table full of running timers would be
+ * swept for each new timer.
+ */
 const nextSweeps = new WeakMap<Instance["timers"], number>();
 
 const forgetIdleTimers = ({ timers }: Instance): void => {
@@ -20,7 +26,7 @@ const forgetIdleTimers = ({ timers }: Instance): void => {
   nextSweeps.set(timers, Math.min(timersMax, 2 * timers.size));
 };
 
-/** The box of a timer of this instance, created if absent. A host that rebuilds a node finds its boxes by it. */
+/** The box of a timer of this instance, created if absent. A host that rebuilds a node uses this to find the boxes. */
 export const timerBox = (instance: Instance, name: string, args: readonly unknown[]): TimerBox => {
   const key = args.length === 0 ? name : `${name}(${timerKey(args)})`;
   let box = instance.timers.get(key);

@@ -172,7 +172,7 @@ export class InstanceTree {
     const sharedBefore = this.#shared.size;
     const below = this.#build(under, path, scope, nodes, user, false);
     const joins: User = { instance: user, port, key: null };
-    // The shared instance exists already, even if all its earlier users were dropped.
+    // If no shared instance was created just now, this user joins an existing one, whose earlier users may all be gone.
     if (below.shared && this.#shared.size === sharedBefore && this.#booted) this.#join(below, joins);
     below.users.push(joins);
     return below.requests;

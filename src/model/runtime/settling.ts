@@ -2,16 +2,18 @@ import type { Instance } from "./instance.ts";
 import type { NodeHost } from "./node-host.ts";
 
 /**
- * The modules of a node that need a notification when its host has no more input available: those that received input
- * since the last one. A module that can report that it has nothing to send is asked at the end of the step, which saves
- * the host an event.
+ * Tracks the modules of a node that need `settled` when the host has no more input available: those that have received
+ * input since their last `settled`. A module that defines `idle` is asked at the end of the step whether it has
+ * anything to send. If it doesn't, the host saves an event.
  */
 export class Settling {
   readonly #host: NodeHost;
   readonly #instances: Instance[] = [];
   /** Number of valid instances. Emptying the array instead would make it grow anew each time. */
   #end = 0;
-  /** Instances before this are certain. The others are asked at the end of the step. */
+  /**
+   * The instances before this position certainly need `settled`. For the others, `idle` decides at the end of the step.
+   */
   #decided = 0;
   #isAsked = false;
 

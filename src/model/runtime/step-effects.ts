@@ -60,7 +60,10 @@ export class StepEffects {
   }
 }
 
-/** An early output waits for every write so far, including later ones of its step, except those to its sender's logs. */
+/**
+ * The position that an early output waits for. It covers every write so far, even later writes of the same step, except
+ * for writes to the sender's own logs.
+ */
 const earlyPosition = (instances: readonly Instance[], sender: Instance): number => {
   let position = 0;
   for (const instance of instances)
