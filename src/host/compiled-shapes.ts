@@ -1,7 +1,8 @@
 /*
- * A fast path of `decode`, for the rows "puts per second" and "gets per second" of `npm run bench -- service`. An object
- * that is filled in a loop over its names costs a hash lookup for each field. So a frequent list of names gets a function
- * with an object literal. Only names of ASCII letters and digits reach its source text, and never a value.
+ * A fast path of `decode`. Filling an object in a loop over its field names costs a hash lookup for each field. So for
+ * each frequent list of names, this compiles a function with an object literal. Only names of ASCII letters and digits
+ * reach the source text, and values never do. The rows "puts per second" and "gets per second" of `npm run bench --
+ * service` show the effect.
  */
 import { type ShapeReader, setShapeCompiler } from "../model/plain/decoded-shapes.ts";
 

@@ -1,16 +1,19 @@
 import { readFileSync } from "node:fs";
 import type { Socket } from "node:net";
 
-/** File descriptors that each kind of connection leaves to the more important kinds, and at last to the log. */
+/**
+ * How many file descriptors each kind of connection must leave free, for more important kinds and ultimately for the
+ * log.
+ */
 const reserves = { client: 64, relay: 56, operator: 48, peer: 24 } as const;
 /**
- * This many of the reserve are set aside for files: two for each of a new segment and a write of the file store, one for the
- * directory of each, and one for reads.
+ * This many of the reserved descriptors are held open as spares for files: two for a new segment, two for a write of
+ * the file store, one for the directory of each of these, and one for reads.
  */
 export const sparesMax = 7;
-/** These of the reserve are always in use: two for each file of the superblock. */
+/** This many of the reserved descriptors are always in use: two for each file of the superblock. */
 const superblockDescriptors = 4;
-/** Under a lower limit the reserves shrink in proportion. */
+/** If the process's limit is below this, the reserves shrink in proportion. */
 const fullReservesFrom = 128;
 
 let knownLimit: number | undefined;
@@ -41,7 +44,7 @@ export const isReserved = (descriptor: number, kind: keyof typeof reserves, limi
 
 /**
  * Why a connection that was just opened must be closed; null if it may stay. The system assigns the lowest free
- * descriptor, so its number shows how many are left, whichever part of the process holds the others.
+ * descriptor, so the socket's descriptor shows how many are left, whichever part of the process holds the others.
  */
 export const descriptorShortage = (socket: Socket, kind: keyof typeof reserves): string | null => {
   const descriptor = (socket as { readonly _handle?: { readonly fd?: number } })._handle?.fd ?? -1;

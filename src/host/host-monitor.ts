@@ -7,7 +7,10 @@ import { timerMs } from "./timers/timer-limit.ts";
 import type { Transport } from "./transport/transport.ts";
 import type { WriteAheadLog } from "./wal/write-ahead-log.ts";
 
-/** Each sample wakes the process, which is most of the CPU time of an idle replica. */
+/**
+ * The sampling interval for the event loop's delay. Each sample wakes the process, and these wake-ups take most of the
+ * CPU time of an idle replica.
+ */
 const eventLoopResolutionMs = 50;
 
 export interface HostMonitorOptions {

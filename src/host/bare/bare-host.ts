@@ -23,7 +23,7 @@ import { callAfter } from "../timers/timer-limit.ts";
 import { FrameLog } from "./frame-log.ts";
 import { PeerLinks } from "./peer-links.ts";
 
-/** A message with other keys is malformed and dropped. */
+/** Whether a message's family keys are well-formed. If not, the message is dropped. */
 const areKeys = (keys: unknown): boolean =>
   keys === null || (Array.isArray(keys) && keys.every((key) => Number.isSafeInteger(key) && key >= 0));
 
@@ -47,7 +47,7 @@ export interface BareHostOptions {
 
 /**
  * The smallest host that runs a stack unchanged on TCP and files. It proves that the contract needs no simulator:
- * durable before visible, timers, `settled`, signatures and message tags behave as they do there.
+ * outputs wait for earlier writes, and timers, `settled`, signatures and message tags behave as in the simulator.
  */
 export class BareHost {
   readonly #options: BareHostOptions;

@@ -14,7 +14,10 @@ export interface DirectoryIdentity {
   readonly directory: string;
   /** Features that a release needs to read the data. Only in format 3. */
   readonly features?: readonly string[];
-  /** Only this tells a lost superblock from the directory of an older release. Those releases ignore it. */
+  /**
+   * The directory has had a superblock. Without this flag, a directory that has lost its superblock would look like
+   * that of an older release. Older releases ignore the flag.
+   */
   readonly hasSuperblock?: true;
 }
 
@@ -40,7 +43,10 @@ const knownMigrations: ReadonlyMap<number, DirectoryMigration> = new Map([[1, (c
 
 const fileName = "replica.json";
 
-/** Stands among the features while synced writes are lost: an older release would vote as if it had them. */
+/**
+ * Listed among the features while synced writes are lost, so that an older release refuses the directory. That release
+ * would vote as if it still had the writes.
+ */
 export const unfinishedRepair = "an unfinished repair";
 
 const parse = (path: string, bytes: Uint8Array): { readonly [field: string]: unknown } => {

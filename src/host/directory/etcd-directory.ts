@@ -2,12 +2,12 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DirectoryRefusedError } from "../errors.ts";
 
-/** What etcd keeps in its `--data-dir`, and in the folder `member` of that. */
+/** Paths that identify etcd's `--data-dir`, or its subfolder `member`. */
 const etcdPaths: readonly string[] = ["member/snap", "member/wal", "snap/db"];
 
 /**
- * A new replica in etcd's directory would serve an empty store, and look healthy. A replica that is there already has
- * data of its own, so it may start.
+ * Refuses to start a new replica in a data directory of etcd, where it would serve an empty store and look healthy. A
+ * replica that already has data of its own there may start.
  *
  * @throws DirectoryRefusedError.
  */

@@ -26,7 +26,10 @@ const tokenBytes = 4;
 const directoryOf = (peer: NodeId): string => `directory of ${peer}`;
 const bootOf = (peer: NodeId): string => `boot of ${peer}`;
 
-/** The record of a loss does not count: the host writes it, also for a node that still waits for the founding. */
+/**
+ * Whether any module has written to the disk. The record `loss` does not count: the host writes it, even for a node
+ * that is still waiting for the cluster to be founded.
+ */
 const hasDataOfModules = (image: DiskImage): boolean =>
   [...image].some(
     ([path, { records, logs }]) =>

@@ -33,13 +33,16 @@ export class NeededFeatures {
     return this.#names;
   }
 
-  /** Unlike a feature, a repair ends, and peers need not know of it. */
+  /**
+   * Records whether a repair is unfinished. The directory lists that like a feature, but it is not among `names`: a
+   * repair ends, and peers need not know of it.
+   */
   markRepair(isRepairing: boolean): void {
     this.#isDue ||= isRepairing !== this.#isRepairing;
     this.#isRepairing = isRepairing;
   }
 
-  /** From now on, a start refuses the directory without its superblock. */
+  /** Records that the directory has a superblock. From now on, a start treats a missing superblock as damage. */
   markSuperblock(): void {
     if (this.#identity.hasSuperblock === true) return;
     this.#identity = { ...this.#identity, hasSuperblock: true };

@@ -1,7 +1,8 @@
 /*
- * Opens files when the process has no descriptor left. A read on the event loop can't wait for one, and its failure ends the
- * replica. So descriptors that are only kept for speed are given up, and then some that were set aside for this. The limit is
- * that of the process, so all its replicas share them.
+ * Opens files even when the process has no descriptor left. A read on the event loop can't wait for a descriptor, and
+ * its failure would end the replica. So this module first closes descriptors that readers keep only for speed, and then
+ * spares that it has opened for this purpose. The limit applies to the process, so all replicas in a process share
+ * these descriptors.
  */
 import { closeSync, openSync, readSync } from "node:fs";
 import { devNull } from "node:os";
@@ -15,7 +16,7 @@ const spares: number[] = [];
 /** The descriptors that readers keep between two reads, the oldest first. */
 const kept = new Map<Reader, number>();
 
-/** Sets descriptors aside, as far as some are free. */
+/** Opens spare descriptors up to `sparesMax`, as far as the limit allows. */
 export const refillSpares = (): void => {
   try {
     while (spares.length < sparesMax) spares.push(openSync(devNull, "r"));
@@ -24,7 +25,10 @@ export const refillSpares = (): void => {
   }
 };
 
-/** Whether a descriptor should be closed with `closeNow`, so that no connection gets it first. */
+/**
+ * Whether spares are missing. A descriptor should then be closed with `closeNow`, which turns it into a spare before a
+ * connection can take it.
+ */
 export const lacksSpares = (): boolean => spares.length < sparesMax;
 
 export const closeNow = (file: number): void => {
@@ -34,7 +38,9 @@ export const closeNow = (file: number): void => {
 
 const closeOldest = (): void => kept.keys().next().value?.close();
 
-/** Opens a file, if necessary in place of a reader's descriptor, or of a spare beyond the last `sparesLeft`. */
+/**
+ * Opens a file. If no descriptor is free, closes a reader's descriptor, or else a spare, but keeps `sparesLeft` spares.
+ */
 export const openNow = (path: string, flags: string | number, sparesLeft: number): number => {
   for (;;)
     try {

@@ -40,15 +40,16 @@ export interface Files {
   /** Replaces a small file atomically and durably. */
   writeSmall(path: string, bytes: Uint8Array): Promise<void>;
   /**
-   * Shortens the file `from` to `length`, and at once extends the file `to` with zeros, by as much and at most to
-   * `toLength`. Neither is durable. Without it, another program has more time to take the freed space.
+   * Moves disk space between two files. Shortens `from` to `length`, and immediately extends `to` with as many zeros,
+   * up to `toLength`. Neither change is durable. Without this method, another program has more time to take the freed
+   * space.
    */
   moveSpace?(from: string, length: number, to: string, toLength: number): void;
   /** Renames a file, durably. */
   rename(from: string, to: string): Promise<void>;
   /**
-   * Removes a file durably, so that after a crash files removed earlier do not reappear alone. Syncs the directory even
-   * if the file does not exist.
+   * Removes a file durably, so that a crash can't bring back a file that was removed before others that stay gone.
+   * Syncs the directory even if the file does not exist.
    */
   remove(path: string): Promise<void>;
 }

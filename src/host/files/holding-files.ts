@@ -11,7 +11,9 @@ export interface HoldingOptions {
   readonly lies?: boolean;
 }
 
-/** A disk writes a sector whole. Only the superblock relies on that, for a write of at most this size. */
+/**
+ * A disk writes a sector atomically, so writes of at most this size are never torn. Only the superblock relies on that.
+ */
 const atomicBytesMax = 32;
 
 /** Outstanding writes of a disk that lies, in order over all its files. */
@@ -84,7 +86,7 @@ export const holdingFiles = (files: Files, options: HoldingOptions): Files => {
     list: (path) => files.list(path),
     open: async (path) => new HoldingLogFile(await files.open(path), options, backlog),
     readSmall: (path) => files.readSmall(path),
-    // Reading would reveal a lie before the kill does.
+    // A lying disk offers no synchronous reads, since they would reveal the missing bytes before the kill does.
     ...(options.lies === true || files.readNow === undefined ? {} : { readNow: files.readNow.bind(files) }),
     ...(options.lies === true || files.readPart === undefined ? {} : { readPart: files.readPart.bind(files) }),
     writeSmall: (path, bytes) => files.writeSmall(path, bytes),

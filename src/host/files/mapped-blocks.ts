@@ -1,6 +1,9 @@
 import type { BlockCache } from "../../model/files/file-store.ts";
 
-/** A direct-mapped cache in one array, so that it makes no garbage. Bench row: the gets of `npm run bench -- service`. */
+/**
+ * A direct-mapped cache in one array, so that it creates no garbage. The gets of `npm run bench -- service` show its
+ * effect.
+ */
 export class MappedBlocks implements BlockCache {
   readonly #blockBytes: number;
   readonly #slots: number;

@@ -11,32 +11,37 @@ const checkMs = 1_000;
 const baseBytesMax = 8 * 1024 * 1024;
 const baseBytesMin = 64 * 1024;
 const fileBytesMax = 32 * 1024 * 1024;
-/** A volume with this many times the base can't be filled by the writes that are in flight. */
+/**
+ * Free space counts as ample from this many times the base reserve on, since the writes in flight can't fill that much.
+ */
 const ampleFactor = 32;
-/** A start removes files and writes them again from the log. Their space stays in the reserve for this many checks. */
+/**
+ * After a start on a full disk, the reserve releases nothing for this many checks. A start removes files and writes
+ * them again from the log, so their space is needed again soon.
+ */
 const startChecks = 5;
 const blockBytes = 4_096;
 
-/** Whole blocks, and one for a name or an index block. */
+/** The space to free for a write: its bytes in whole blocks, plus one block for a directory entry or an index block. */
 const wantedFor = ({ bytes }: Shortage): number => blockBytes * (Math.ceil(bytes / blockBytes) + 1);
 
-/** The log, as the owner of space. */
+/** What `NodeDiskSpace` needs to know about the log's disk space, and can ask the log to do. */
 export interface LogSpace {
   /** Preallocated bytes, minus those that wait to be written. */
   roomBytes(): number;
-  /** The room that a compaction in progress still needs, before it frees more. */
+  /** The space that a compaction in progress still needs before it can free any. */
   compactionBytes(): number;
   loggedBytes(): number;
   isWaiting(): boolean;
   /** Starts to free the dead part of the log, if that is worthwhile. */
   compact(isUrgent: boolean): void;
-  /** Whether it can begin another segment without new space. */
+  /** Whether the log can begin another segment without allocating space. */
   hasNextFile(): boolean;
   /** Frees preallocated space, except for `keptBytes`. Resolves with false if no more is left. */
   release(bytes: number, keptBytes: number): Promise<boolean>;
 }
 
-/** The files of a state machine, as the owner of space. */
+/** What `NodeDiskSpace` needs to know about the files of a state machine. */
 export interface FilesSpace {
   readonly unwrittenBytes: number;
   readonly isWaiting: boolean;
@@ -48,31 +53,36 @@ export interface NodeDiskSpaceOptions {
   readonly files: Files;
   /** The bytes that the log preallocates at a time. */
   readonly aheadBytes: number;
-  /** The disk is full, or with null, has space again. */
+  /** Called with an error when the disk becomes full, and with null when it has space again. */
   readonly onSpace: (lack: DiskFullError | null) => void;
   readonly onFailure: (error: Error) => void;
 }
 
 /**
- * Decides whether the disk of a node is full, and keeps its reserve. Space is low from the first allocation that fails,
- * until the whole reserve and some headroom could be allocated. Meanwhile the log runs on spare files and returns its
- * dead segments to them, so its space is reused however long the disk stays full.
+ * Decides whether the disk of a node is full, and keeps its reserve, which consists of *spare files*. The disk counts
+ * as full (`isLow`) from the first allocation that fails, until the whole reserve and some headroom could be allocated
+ * again. Meanwhile the log uses spare files as its segments, and turns dead segments back into spare files. So the same
+ * space is reused however long the disk stays full.
  */
 export class NodeDiskSpace implements DiskSpace {
   readonly usage: DiskUsage;
   readonly floorBytes: number;
-  /** A segment that runs on a spare file ends this far before the file does, so that its last batch fits. */
+  /**
+   * A segment in a spare file is closed this many bytes before the end of the file, so that its last batch still fits.
+   */
   readonly marginBytes: number;
   log: LogSpace | null = null;
   files: FilesSpace | null = null;
-  /** The size of damaged data that the first new data replaces. */
+  /**
+   * The size of the damaged data that a repair has set aside. It counts as room, since the first new data removes it.
+   */
   asideBytes = 0;
   readonly #options: NodeDiskSpaceOptions;
   readonly #reserve: ReserveFiles;
   readonly #baseBytes: number;
-  /** The size that the reserve should have. It has none unless a module has asked for one. */
+  /** The size that the reserve should have. In a new directory it is 0 until a module asks for a reserve. */
   #targetBytes: number;
-  /** The target has risen at the last call, so clients are writing. */
+  /** The last call of `reserveFor` raised the target, which means that clients are writing. */
   #isGrowing = false;
   #isLow = false;
   #checksToWait = 0;
@@ -120,7 +130,7 @@ export class NodeDiskSpace implements DiskSpace {
   }
 
   get filesRoomBytes(): number {
-    // What `lendToFiles` can give. Unlike the log, files leave no margin of a spare file unused.
+    // This is what `lendToFiles` can give. Unlike the log, files can use a spare file's margin too.
     const lentBytes = Math.max(0, this.#reserve.bytes - 2 * this.floorBytes) + this.#otherBytes - this.floorBytes;
     return this.freeBytes + lentBytes - this.unwrittenBytes;
   }
@@ -149,7 +159,7 @@ export class NodeDiskSpace implements DiskSpace {
   }
 
   reserveFor(bytes: number, mayShrink: boolean): void {
-    // A fifth more, for the margins.
+    // Add a fifth for the margins of the spare files.
     const targetBytes = this.#baseBytes + blockBytes * Math.floor((1.2 * bytes) / blockBytes);
     this.#isGrowing = targetBytes > this.#targetBytes && this.#targetBytes > 0;
     this.#targetBytes = mayShrink ? targetBytes : Math.max(this.#targetBytes, targetBytes);
@@ -157,11 +167,11 @@ export class NodeDiskSpace implements DiskSpace {
   }
 
   compactLog(): void {
-    // Within a step, the image of the log is ahead of its batch.
+    // Wait until the step has ended: within a step, the log's image has writes that its batch doesn't have yet.
     setImmediate(() => this.log?.compact(true));
   }
 
-  /** An allocation or a write has failed. */
+  /** Records that the disk is full, because an allocation or a write has failed. */
   noteFull(error: DiskFullError): void {
     if (this.#isLow) return;
     this.#isLow = true;
@@ -182,15 +192,17 @@ export class NodeDiskSpace implements DiskSpace {
   async lendToLog(shortage: Shortage): Promise<boolean> {
     const wanted = wantedFor(shortage);
     if (await this.#reserve.lend(wanted, shortage)) return true;
-    // A batch may wait for another file, such as the list of features. Its own preallocated space is of no use until then.
+    // The spare files are empty. If the batch is waiting for another file, such as the list of features, give up some
+    // of the log's preallocated space: the log can't use it until that file is written.
     if (shortage.length > 0 || this.log === null) return false;
     return this.log.release(wanted, this.log.hasNextFile() ? 0 : this.floorBytes / 4);
   }
 
   /**
-   * Frees space for a write of a file. Nothing but a sync waits for files, and a compaction may remove them first. So
-   * other writes get only what the reserve has in excess. Even a sync leaves the room for the log's compaction, which
-   * frees nothing until it is complete.
+   * Frees space for a write of a state machine's file. An urgent write, such as one that a sync waits for, may use most
+   * of the reserve. Other writes get only what the reserve has beyond its target: nothing waits for them, and a
+   * compaction may remove their file first. Even an urgent write leaves room for a running log compaction, which frees
+   * nothing until it is complete.
    */
   async lendToFiles(shortage: Shortage, isUrgent: boolean): Promise<boolean> {
     const wanted = wantedFor(shortage);
@@ -212,12 +224,15 @@ export class NodeDiskSpace implements DiskSpace {
     return this.log?.compactionBytes() ?? 0;
   }
 
-  /** The room outside of the spare files, minus what is promised to the log's compaction. */
+  /** The room outside the spare files, minus what the log's compaction needs. */
   get #otherBytes(): number {
     return this.asideBytes + (this.log?.roomBytes() ?? 0) - (this.#isLow ? this.#compactionBytes : 0);
   }
 
-  /** An idle node would not notice a full disk by a write. */
+  /**
+   * Whether the file system reports almost no free space. An idle node has no failing write to tell it that the disk is
+   * full.
+   */
   get #looksFull(): boolean {
     const { freeBytes, sizeBytes } = this.usage;
     return sizeBytes > 0 && freeBytes < this.floorBytes;
@@ -250,22 +265,24 @@ export class NodeDiskSpace implements DiskSpace {
       this.#baseBytes / 4,
       Math.min(fileBytesMax, 2 ** Math.floor(Math.log2(this.#targetBytes / 16))),
     );
-    // Recycled files have any size. Small ones are of no use as segments.
+    // Recycled files can have any size. Join the small ones, which are useless as segments.
     while (!this.#isOver && (await reserve.join(fileBytes / 2)));
-    // A reserve of one large file would leave the log no segment to continue in.
+    // Files of an unsuitable size are replaced. A reserve of one large file would leave the log no second segment to
+    // continue in.
     const isOdd = (bytes: number): boolean => bytes < fileBytes / 2 || bytes > 4 * fileBytes;
     const oddBytes = (): number => reserve.sum((bytes) => (isOdd(bytes) ? bytes : 0));
     const mayReplace = this.freeBytes > oddBytes() + this.#baseBytes;
     const headroomBytes = wasLow || this.#looksFull ? this.#baseBytes / 4 : 0;
-    // Allocating competes with the log. On a large disk, the half that only a large deletion needs waits for a pause.
+    // Allocating competes with the log's writes. So on a disk with ample space, postpone half of the data-dependent
+    // part until clients pause. Only a large deletion needs that half.
     const mayWait = this.#isGrowing && this.freeBytes === Number.POSITIVE_INFINITY;
     const laterBytes = mayWait ? (this.#targetBytes - this.#baseBytes) / 2 : 0;
     const wantedBytes = this.#targetBytes - laterBytes + headroomBytes + (mayReplace ? oddBytes() : 0);
-    // A large recycled segment may hold what is missing.
+    // If the current segment is a large recycled file, its unused tail may have the space that the reserve lacks.
     const tailBytes = wasLow ? (this.log?.roomBytes() ?? 0) - this.#baseBytes / 4 : 0;
     if (reserve.bytes < wantedBytes && reserve.bytes + tailBytes > wantedBytes + fileBytes)
       await this.log!.release(tailBytes, this.floorBytes);
-    // A log that waits would take each new file back at once.
+    // Don't grow the reserve while the log waits for space, since the log would take each new file at once.
     while (reserve.bytes < wantedBytes && !this.#isOver && this.log?.isWaiting() !== true)
       await reserve.grow(fileBytes);
     const isWaiting = this.log?.isWaiting() === true || this.files?.isWaiting === true;

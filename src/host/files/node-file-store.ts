@@ -14,7 +14,10 @@ import { storageError } from "./node-files.ts";
 const writeBytes = 1024 * 1024;
 const writeAfterMs = 200;
 const backlogBytesMax = 16 * 1024 * 1024;
-/** On a full disk, the entries that are in the log already must still be applied, or reads would wait for them. */
+/**
+ * The backlog limit while a write waits for disk space. It is higher because the entries that are already in the log
+ * must still be applied, or reads would wait for them.
+ */
 const fullBacklogBytesMax = 256 * 1024 * 1024;
 const cacheBytes = 16 * 1024 * 1024;
 /** The most files that are open for reading. */
@@ -23,13 +26,13 @@ const readersMax = 128;
 export interface FileStoreOptions {
   readonly directory: string;
   readonly files: Files & Required<Pick<Files, "readNow">>;
-  /** What ended the previous incarnation. */
+  /** The damage that ended the previous incarnation. */
   readonly damage?: FileDamage | undefined;
-  /** What ends this one. Called before `onFailure`. */
+  /** Receives the damage that ends this incarnation. Called before `onFailure`. */
   readonly onDamage?: ((damage: FileDamage) => void) | undefined;
   /** Must stop the node before it returns. */
   readonly onFailure: (error: Error) => void;
-  /** Learns of a full disk, and has the reserve. Without it, a full disk is a failure. */
+  /** Is notified of a full disk, and lends space from the reserve. Without it, a full disk is a failure. */
   readonly space?: NodeDiskSpace;
 }
 
@@ -41,7 +44,10 @@ interface OpenFile {
   length: number;
   /** False until its first write is queued. */
   hasName: boolean;
-  /** The checksums of the last block of all its bytes, and of the written ones. Unknown until a module uses the file. */
+  /**
+   * The checksum of the file's last block, and the checksum of the last block that is on disk. Unknown until a module
+   * uses the file.
+   */
   tailSum: number | undefined;
   writtenTailSum: number | undefined;
 }
@@ -75,7 +81,7 @@ export class NodeFileStore implements FileStore {
   readonly #fullDisk: FullDiskWait;
   #work: Promise<void> = Promise.resolve();
   #removals: Promise<void> = Promise.resolve();
-  /** For each name, its last change in `#work`, until that is done. */
+  /** The last change of each file that is queued in `#work`, until that change is done. */
   readonly #changes = new Map<string, Promise<void>>();
   #timer: NodeJS.Timeout | undefined;
   #bufferedBytes = 0;
@@ -133,7 +139,7 @@ export class NodeFileStore implements FileStore {
     return this.#open.get(name)?.length ?? 0;
   }
 
-  /** What a scan can verify of a file; null if nothing. */
+  /** The part of a file that a scan can verify, or null if there is none. */
   extentOf(name: string): FileExtent | null {
     const file = this.#open.get(name);
     if (file?.writtenTailSum === undefined || this.#isOver) return null;
@@ -190,7 +196,7 @@ export class NodeFileStore implements FileStore {
     const remove = async (): Promise<void> =>
       this.#isOver ? undefined : (this.space ?? this.#options.files).remove(this.#pathOf(name));
     if (this.#changes.has(name)) return this.#enqueue(name, remove);
-    // It must not wait behind a write that needs its space.
+    // Bypass the queue of writes: one of them may be waiting for the space that this removal frees.
     this.#removals = this.#removals.then(remove).catch((error: Error) => void this.fail(error));
   }
 
@@ -198,7 +204,8 @@ export class NodeFileStore implements FileStore {
     const number = ++this.#syncs;
     this.#flush();
     this.#enqueue("", async () => {
-      // Each write was durable. Removing a file that doesn't exist makes the names durable too.
+      // Each write was durable already. Removing a file that doesn't exist syncs the directory, which makes the names
+      // durable too.
       await this.#options.files.remove(this.#pathOf("none"));
       this.#synced = number;
     });
@@ -221,7 +228,10 @@ export class NodeFileStore implements FileStore {
     return error;
   }
 
-  /** Ends after the current write, like a crash. What no checkpoint includes is made again from the log. */
+  /**
+   * Stops after the current write, like a crash. The next start rebuilds from the log whatever the last checkpoint
+   * lacks.
+   */
   async abandon(): Promise<void> {
     this.#isOver = true;
     clearTimeout(this.#timer);

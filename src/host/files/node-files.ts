@@ -112,7 +112,9 @@ const closeDescriptor = (file: number): Promise<void> =>
 const readAt = promisify(fs.read);
 const statOf = promisify(fs.fstat);
 
-/** Given a descriptor, `fs.readFile` of Node 20 returns no bytes in place of an error. */
+/**
+ * Reads a whole file. `fs.readFile` won't do: given a descriptor, in Node 20 it returns no bytes instead of an error.
+ */
 const readWhole = async (file: number): Promise<Uint8Array> => {
   const bytes = new Uint8Array((await statOf(file)).size);
   for (let done = 0; ; ) {
@@ -245,7 +247,7 @@ const checkWritable = (path: string): Promise<void> => failing("write to", path,
 
 const isMissing = (error: unknown): boolean => (error as { readonly code?: string }).code === "ENOENT";
 
-/** Space is free for about 50 microseconds at a time. */
+/** `moveSpace` moves this much at a time, so that the space is free for only about 50 microseconds. */
 const movedBytesMax = 128 * 1024;
 
 const moveSpace = (from: string, length: number, to: string, toLength: number): void => {

@@ -19,8 +19,9 @@ export interface Shortage {
 const ascending = (one: Spare, other: Spare): number => one.bytes - other.bytes;
 
 /**
- * Spare files that hold disk space for a node. Their content means nothing, so a crash or damage can only change their
- * size. Space enters and leaves by renaming where possible: once it is freed, another program may take it.
+ * Spare files that hold disk space for a node. Their content is meaningless, so only their size matters after a crash
+ * or damage. Where possible, space enters and leaves the reserve by renaming a file, because another program may take
+ * space that is freed.
  */
 export class ReserveFiles {
   readonly #files: Files;
@@ -58,7 +59,9 @@ export class ReserveFiles {
     return sum;
   }
 
-  /** Brings one more file to this size. @throws DiskFullError, but keeps the space that it got. */
+  /**
+   * Grows an undersized spare file, or a new one, to this size. @throws DiskFullError, but keeps the space that it got.
+   */
   grow(fileBytes: number): Promise<void> {
     return this.#queue.run(async () => {
       await this.#makeDirectory();
@@ -95,7 +98,8 @@ export class ReserveFiles {
       try {
         this.#files.moveSpace!(spare.path, Math.max(0, before - bytes), path, length);
       } catch {
-        // The write is repeated, and meets the same error. A new file may need space for its name first.
+        // Ignore the error: the write is retried, and will report it. A new file may first need space for its directory
+        // entry.
       }
       spare.bytes = await this.#using(spare.path, (file) => file.size());
       return spare.bytes < before;
@@ -104,7 +108,7 @@ export class ReserveFiles {
   }
 
   /**
-   * Joins the smallest and the largest of the files below `bytesMin`. Resolves with false if there are no two.
+   * Merges the smallest and the largest of the files below `bytesMin`. Resolves with false if there are fewer than two.
    *
    * @throws DiskFullError if another program takes the space in between.
    */
@@ -117,7 +121,7 @@ export class ReserveFiles {
       try {
         this.#files.moveSpace?.(from.path, 0, to.path, length);
       } catch {
-        // The allocation below meets the same error.
+        // Ignore the error: the allocation below will report it.
       }
       await this.#files.remove(from.path);
       await this.#extend(to, length);
@@ -135,7 +139,7 @@ export class ReserveFiles {
     });
   }
 
-  /** Takes over a file that is no longer needed. */
+  /** Turns a file that is no longer needed into a spare file. */
   recycle(path: string): Promise<void> {
     return this.#queue.run(async () => {
       try {
@@ -144,9 +148,10 @@ export class ReserveFiles {
         await this.#files.rename(path, to);
         await this.#add(to);
       } catch {
-        // The new name may need space, or the file may be missing. A broken disk fails the removal too.
+        // Fall back to removing the file. The rename fails if the new name needs space or the file is missing. If the
+        // disk is broken, the removal reports that.
       }
-      // This also makes the end of the old name durable.
+      // After a rename, this syncs the old directory, so that the old name stays gone after a crash.
       await this.#files.remove(path);
     });
   }

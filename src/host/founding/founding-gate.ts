@@ -153,7 +153,7 @@ export class FoundingGate implements DirectoryGate {
 
   refusedBy(peer: NodeId, reason: RefusalReason): void {
     const { self, path, records, founding, admitsForgetful } = this.#options;
-    // Where members may lie, one of them must not be able to stop another.
+    // If members may be Byzantine, a refusal by one of them must not be able to stop this node.
     if (admitsForgetful) return;
     if (reason === "directory" && this.#missing !== null) this.#refuse(peer, "other directory");
     // A replica that joined later does not wait for a founding, but it must not take part without its data either.
@@ -220,7 +220,10 @@ export class FoundingGate implements DirectoryGate {
     onFailure(new DirectoryRefusedError(text));
   }
 
-  /** Marks this directory as unusable: after another start the others might not notice that it lacks data. */
+  /**
+   * Marks this directory as unusable for good. After another start, the other members might not notice that it lacks
+   * data.
+   */
   #retire(text: string): void {
     if (this.#isOver) return;
     const { records, onFailure } = this.#options;

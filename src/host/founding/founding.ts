@@ -1,11 +1,12 @@
 import type { NodeId } from "../../model/index.ts";
 
 /*
- * Founding: an empty cluster begins only if no voter has data of it. A replica with a new data directory therefore waits
- * until it has reached every voter of its file. If all have new directories, the one with the lowest id founds the
- * cluster: it records the directory of each voter. The others copy that record from any replica that has it, so a crash
- * at any moment does no harm. A directory that the record does not name never votes: it belongs to a voter that lost its
- * disk, and a majority of such voters would serve an empty store while a survivor has the data.
+ * Founding: a cluster starts out empty only if no voter has data of that cluster. A replica with a new data directory
+ * therefore waits until it has reached every voter in its configuration file. If all have new directories, the voter
+ * with the lowest id founds the cluster: it records the directory of each voter. The others copy that record from any
+ * replica that has it, so a crash at any moment does no harm. A replica whose directory is not in the record never
+ * votes. It is a voter that has lost its disk, and a majority of such voters would serve an empty store while a
+ * survivor has the data.
  */
 
 /** What a founded cluster knows of its voters. Plain data: it goes to disk and over wires. */
@@ -36,7 +37,7 @@ export interface ReachedVoter {
 export interface FoundingView {
   readonly self: NodeId;
   readonly directory: string;
-  /** The voters of this replica's file. */
+  /** The voters in this replica's configuration file. */
   readonly voters: readonly NodeId[];
   readonly reached: ReadonlyMap<NodeId, ReachedVoter>;
   /** An operator chose this replica to found the cluster. */

@@ -5,12 +5,14 @@ import { SerialQueue } from "../files/serial-queue.ts";
 import { fieldsIn, isDamagedFile, readOrNull, replaceSmall, type SmallFiles, smallFileNames } from "./small-files.ts";
 import type { Superblock } from "./superblock.ts";
 
-/** The small files of a locked directory. Each write goes to the superblock first. */
+/**
+ * Reads and writes the small files of a locked directory. Each write first updates the file's copy in the superblock.
+ */
 export class CopiedFiles implements SmallFiles {
   readonly #files: Files;
   readonly #directory: string;
   readonly #superblock: Superblock;
-  /** The names of files that a full disk had no room for. Their copies stand in, until `mend` can write them. */
+  /** The names of files that a full disk had no room for. Reads use their copies until `mend` can write the files. */
   readonly #unwritten = new Set<string>();
   readonly #queue = new SerialQueue();
   #isOver = false;
@@ -38,7 +40,10 @@ export class CopiedFiles implements SmallFiles {
     });
   }
 
-  /** Replaces damaged files by their copies, and copies the others. Resolves with the paths of the damaged ones. */
+  /**
+   * Replaces damaged files by their copies, and updates the copies of the other files. Resolves with the paths of the
+   * damaged files.
+   */
   mend(): Promise<readonly string[]> {
     return this.#queue.run(async () => {
       const damaged: string[] = [];

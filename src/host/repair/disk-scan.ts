@@ -7,7 +7,7 @@ import type { Superblock } from "./superblock.ts";
 import { type ReadPart, type Verification, verifyFile, verifySegment } from "./verify-parts.ts";
 
 const scanBytesPerSecond = 2_621_440;
-/** The start of a node has other work to do. */
+/** The first pass waits this long, since a node that is starting has other work to do. */
 const firstPassAfterMs = 2_000;
 const restMs = 10_000;
 
@@ -17,20 +17,23 @@ export interface DiskScanOptions {
   readonly smallFiles: CopiedFiles;
   readonly log: Pick<WriteAheadLog, "extents" | "rewrite">;
   readonly fileStore: NodeFileStore | undefined;
-  /** A small file or the superblock was damaged, and is whole again. */
+  /** A small file or the superblock was damaged, and has been repaired. */
   readonly onMended: (path: string) => void;
   /** A segment is damaged. The log has begun to write its live data again, from memory. */
   readonly onRewriting: (error: LogCorruptError) => void;
   readonly onFailure: (error: unknown) => void;
 }
 
-/** Reads the whole data directory again and again, slowly and off the event loop, so that damage doesn't add up unseen. */
+/**
+ * Reads the whole data directory again and again, slowly and off the event loop, so that damage doesn't accumulate
+ * unnoticed.
+ */
 export class DiskScan {
   /** The number of complete passes. */
   passes = 0;
   readonly #options: DiskScanOptions;
   readonly #stopped = new AbortController();
-  /** Segments up to this one are being replaced. */
+  /** The segments up to this sequence number are being rewritten, so the scan skips them. */
   #rewritten = 0;
   #running: Promise<void> | null = null;
 
@@ -84,7 +87,8 @@ export class DiskScan {
 
   async #scanFiles(): Promise<void> {
     const { read, fileStore: store } = this.#options;
-    // Files with known damage are about to be replaced, or can't be.
+    // Skip the scan if damage is already known: the files are about to be replaced, or there is no replica to replace
+    // them from.
     if (store === undefined || store.damage !== null) return;
     for (const name of store.names()) {
       const extent = store.extentOf(name);

@@ -6,19 +6,22 @@ import { fieldsIn, isDamagedFile, readOrNull } from "./small-files.ts";
 import { readSuperblockFile } from "./superblock-file.ts";
 import { isBefore, type SuperblockContent, type SuperblockRead, superblockNames } from "./superblock-format.ts";
 
-/** What the two files of the superblock say together. */
+/** The superblock as a start finds it: the newest intact parts of its two files. */
 export interface FoundSuperblock {
   readonly synced: SyncedEnd | null;
   readonly content: SuperblockContent | null;
-  /** The paths of the files that are whole. */
+  /** The paths of the intact files. */
   readonly whole: readonly string[];
-  /** The paths of the others. Empty if the directory has had no superblock yet. */
+  /** The paths of the damaged or missing files. Empty if the directory has never had a superblock. */
   readonly damaged: readonly string[];
 }
 
 const missing: SuperblockRead = { synced: null, content: null, isWhole: false };
 
-/** Whether a file was written in another data directory, so that nothing in it is true of this one. */
+/**
+ * Whether a superblock file was written in another data directory, so that its content says nothing about this
+ * directory.
+ */
 const isForeign = (identity: Uint8Array | null, { content }: SuperblockRead): boolean => {
   const copy = content?.copies.get("replica.json");
   return (
@@ -28,7 +31,7 @@ const isForeign = (identity: Uint8Array | null, { content }: SuperblockRead): bo
   );
 };
 
-/** Changes nothing, so it needs no lock. */
+/** Reads both files of the superblock. It changes nothing, so it needs no lock. */
 export const findSuperblock = async (files: Files, directory: string): Promise<FoundSuperblock> => {
   const identity = await readOrNull(files, join(directory, "replica.json"));
   let [synced, content] = [missing.synced, missing.content];
@@ -46,16 +49,17 @@ export const findSuperblock = async (files: Files, directory: string): Promise<F
 };
 
 /**
- * Nothing else shows that a log was cut between two batches, or that it had a later vote.
+ * Refuses a directory whose superblock has lost the position of the log's end. Without the superblock, nothing would
+ * show that the log was truncated between two batches, or that it once had a later vote.
  *
- * @throws LogCorruptError if both files have lost the end of the log.
+ * @throws LogCorruptError if both files have lost that position.
  */
 export const assertEndIsKnown = ({ synced, damaged }: FoundSuperblock): void => {
   if (synced === null && damaged.length > 0)
     throw new LogCorruptError(damaged[0]!, 0, "this file and its mirror are both lost, so the log may lack its end");
 };
 
-/** Reads the copies in place of damaged small files. */
+/** Returns a reader of small files that substitutes the superblock's copy for a damaged file. */
 export const withCopies = (files: Files, superblock: FoundSuperblock | null): Pick<Files, "readSmall"> => ({
   async readSmall(path) {
     const copy = superblock?.content?.copies.get(basename(path));

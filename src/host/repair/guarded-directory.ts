@@ -20,7 +20,7 @@ const report = ({ onEvent }: NodeHostOptions, source: Source, finding: string): 
 const reportMended = (options: NodeHostOptions, path: string): void =>
   report(options, "copy", `${path} is damaged or missing`);
 
-/** A locked data directory, with everything that finds and survives damage to one of its files. */
+/** A locked data directory, together with the parts that detect damage to its files and recover from it. */
 export class GuardedDirectory {
   readonly identity: DirectoryIdentity;
   readonly needed: NeededFeatures;
@@ -95,7 +95,7 @@ export class GuardedDirectory {
     this.#scan.start();
   }
 
-  /** After the log is closed. Resolves when no more files change. */
+  /** Call it after the log is closed. Resolves once no more files will change. */
   async close(): Promise<void> {
     await this.#scan?.stop();
     await this.logGuard.settled();

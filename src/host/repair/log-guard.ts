@@ -22,20 +22,24 @@ export interface LogGuardOptions extends Pick<RepairOptions, "isAlone"> {
   readonly superblock: Superblock;
   readonly needed: NeededFeatures;
   readonly kept: KeptRecords;
-  /** The node starts without some synced writes. */
+  /** Called if the node starts although some synced writes are lost. */
   readonly onLoss: (error: LogCorruptError) => void;
 }
 
 const bootsIn = (records: readonly KeptRecord[]): number =>
   (records.find(({ path, name }) => path === hostPath && name === bootsRecord)?.value as number | undefined) ?? 0;
 
-/** Whether the log has a start that the superblock's records lack: an older release has used the directory since. */
+/**
+ * Whether the log counts more starts than the superblock does. Then an older release, which ignores the superblock, has
+ * used the directory since.
+ */
 export const missesBoots = (records: readonly KeptRecord[], image: DiskImage): boolean =>
   bootsIn(records) < ((image.get(hostPath)?.records.get(bootsRecord) as number | undefined) ?? 0);
 
 /**
- * Opens a log that may have lost synced writes, and keeps the superblock ahead of it. A loss is in the superblock before
- * its traces are removed from the log, so no crash makes the node forget it.
+ * Opens a log that may have lost synced writes. Also makes sure that the records which must survive damage reach the
+ * superblock before they reach the log. A loss is recorded in the superblock before its traces are removed from the
+ * log, so no crash can make the node forget it.
  */
 export class LogGuard {
   readonly #options: LogGuardOptions;
@@ -76,7 +80,7 @@ export class LogGuard {
     await this.#removing;
   }
 
-  /** What must be durable before the next batch of the log. */
+  /** The writes that must be durable before the next batch of the log. Null if there are none. */
   get #pending(): Promise<void> | null {
     const { superblock, needed } = this.#options;
     if (superblock.exists) needed.markSuperblock();
@@ -91,7 +95,10 @@ export class LogGuard {
     return (losses.find(({ value }) => value !== null)?.value as DiskLoss | undefined) ?? null;
   }
 
-  /** Without the superblock, the node may have forgotten a vote. */
+  /**
+   * Whether the node can repair a loss from its peers. That needs the superblock's records, or it may have forgotten a
+   * vote.
+   */
   get #canRepair(): boolean {
     const { kept, isAlone, superblock } = this.#options;
     return kept.size > 0 && isAlone !== true && bootsIn(superblock.records) > 0;
@@ -106,14 +113,17 @@ export class LogGuard {
       if (damage === null || !this.#canRepair) throw error;
       onLoss(damage);
     }
-    // Later numbers, so that the new segments don't replace the old ones if they are set aside too.
+    // Continue the numbering, so that if the new segments are set aside too, they don't overwrite the old ones.
     const firstSequence = (superblock.synced?.sequence ?? 0) + 1;
     await this.#recordLoss("certain");
     await this.#withRoom(() => setDataAside(files, directory));
     return WriteAheadLog.open({ ...logOptions, firstSequence });
   }
 
-  /** Runs after the log is read, and before it is changed. */
+  /**
+   * Decides whether the log has lost synced writes, and records a loss. Runs after the log is read, and before it is
+   * changed.
+   */
   async #judge(tail: LogTail | null, image: DiskImage): Promise<void> {
     const { directory, superblock, needed, onLoss } = this.#options;
     const logged = this.#keptIn(image);
@@ -141,7 +151,7 @@ export class LogGuard {
     await superblock.forgetSynced();
   }
 
-  /** On a full disk, the reserve gives the few blocks that a repair needs. */
+  /** Runs a write of the repair. On a full disk, the reserve provides the few blocks that it needs. */
   #withRoom(work: () => Promise<unknown>): Promise<void> {
     const fullDisk = new FullDiskWait(async (_error, shortage) => (await this.#space?.lendToLog(shortage)) === true);
     return fullDisk.write({ path: this.#options.directory, length: 0, bytes: 0 }, async () => void (await work()));
@@ -159,7 +169,7 @@ export class LogGuard {
 
   async #removeDataAside(): Promise<void> {
     const { files, directory } = this.#options;
-    // The next start tries again.
+    // Ignore a failure: the next start tries again.
     await removeDataAside(files, directory, this.#space ?? files).catch(() => undefined);
     if (this.#space !== undefined) this.#space.asideBytes = 0;
   }

@@ -1,7 +1,7 @@
 /*
- * Tells lost synced data from a torn write. A torn write lies beyond everything that the log or the superblock records as
- * synced. After a crash of the process that record is exact. After a power loss it may lag, so an unreadable last write is
- * a possible loss, which only the peers can rule out.
+ * Distinguishes lost synced data from a torn write. A torn write lies beyond everything that the log or the superblock
+ * records as synced. After a crash of the process, the superblock's position is exact. After a power loss it may lag,
+ * so an unreadable last write may have been synced. That is a *possible* loss, which only the peers can rule out.
  */
 import type { DiskLoss } from "../../model/runtime/disk-loss.ts";
 import { LogCorruptError } from "../errors.ts";
@@ -21,7 +21,7 @@ export type LogLoss =
   | { readonly kind: Extract<DiskLoss, "certain">; readonly error: LogCorruptError };
 
 /**
- * What a log that ends at `tail` has lost; null if nothing.
+ * Decides whether a log that ends at `tail` has lost synced writes. Returns null if it hasn't.
  *
  * @throws LogCorruptError if the whole log is missing.
  */
@@ -38,7 +38,8 @@ export const lossAt = (folder: string, tail: LogTail | null, { synced, hasStarte
         : `the log is unreadable from here on, but had reached byte ${synced.end}`;
     return { kind: "certain", error: new LogCorruptError(path, end, what) };
   }
-  // A segment is preallocated, so one that ends with a batch may have been cut there.
+  // A segment is preallocated beyond its last batch. So if the file has shrunk to end with a batch, later batches may
+  // have been cut off.
   const isCut = sequence === synced?.sequence && fileBytes < Math.min(synced.fileBytes, end + batchHeaderBytes);
   return torn > 0 || isCut ? { kind: "possible" } : null;
 };

@@ -2,17 +2,17 @@ import type { FileDamage } from "../../model/files/file-store.ts";
 import type { NodeHostOptions } from "../node-host-options.ts";
 import type { SmallFiles } from "./small-files.ts";
 
-/** What the server around a host knows about its repair. */
+/** Internal options about repair, which a server passes to its host. */
 export interface RepairOptions {
-  /** There is no other member to repair from, so a certain loss ends the start. */
+  /** There is no other member to repair from, so the start fails if synced writes are certainly lost. */
   readonly isAlone?: boolean;
-  /** What ended the previous incarnation. */
+  /** The file damage that ended the previous incarnation. */
   readonly damage?: FileDamage | undefined;
-  /** What ends this one. */
+  /** Receives the file damage that ends this incarnation. */
   readonly onDamage?: (damage: FileDamage) => void;
   /** The host has failed, and takes no more requests. Unlike `onFailure`, this is called at once. */
   readonly onFailing?: () => void;
-  /** Receives the means to write a small file of the directory together with its copy. */
+  /** Called once the directory is locked. `files` writes a small file together with its copy in the superblock. */
   readonly onLocked?: (files: SmallFiles) => void;
 }
 

@@ -1,6 +1,7 @@
 /*
- * A log with damage before its end can't be used, and without it neither can the files. Both are kept until a leader has
- * sent the first data: if the other replicas turn out to be damaged too, they are all that is left.
+ * A log with damage before its end can't be used, and without the log neither can the state machine's files. Both are
+ * set aside, and kept until a leader has sent the first data: if the other replicas turn out to be damaged too, this is
+ * the only data left.
  */
 import { rmdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -8,14 +9,17 @@ import type { Files } from "../files/files.ts";
 
 const setAsideName = "damaged";
 
-/** A crash in between leaves a log that is still damaged, or missing. */
+/**
+ * Moves the files and then the log into the folder `damaged`. A crash halfway leaves a log that is still damaged or is
+ * missing, so the next start notices the loss again.
+ */
 export const setDataAside = async (files: Files, directory: string): Promise<void> => {
   const aside = join(directory, setAsideName);
   await files.makeDirectory(aside);
   for (const folder of ["files", "log"]) {
     const names = await files.list(join(directory, folder));
     for (const name of names) await files.rename(join(directory, folder, name), join(aside, `${folder}-${name}`));
-    // This makes the end of the old names durable.
+    // Removing a name that is already gone syncs the folder, so that the old names stay gone after a crash.
     if (names.length > 0) await files.remove(join(directory, folder, names[0]!));
   }
 };
@@ -30,7 +34,7 @@ export const bytesAside = async (files: Files, directory: string): Promise<numbe
   return bytes;
 };
 
-/** `owner` gets the space of the files. */
+/** Removes the data that was set aside. `owner` removes each file, and may keep its space for the reserve. */
 export const removeDataAside = async (files: Files, directory: string, owner: Pick<Files, "remove">): Promise<void> => {
   const aside = join(directory, setAsideName);
   for (const name of await files.list(aside)) await owner.remove(join(aside, name));

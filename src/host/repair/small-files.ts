@@ -1,16 +1,16 @@
 /*
- * The small JSON files of a data directory have no checksum, since older releases read and write them too. Their copies in
- * the superblock show damage instead, and replace a damaged file.
+ * The small JSON files of a data directory have no checksum, since older releases read and write them too. Instead, the
+ * superblock has a copy of each. Comparing a file with its copy reveals damage, and the copy replaces a damaged file.
  */
 import { DiskFullError, isUnreadable } from "../errors.ts";
 import type { Files } from "../files/files.ts";
 
 export const smallFileNames: readonly string[] = ["replica.json", "members.json", "restored.json"];
 
-/** A file with more changed bytes was written on purpose. */
+/** If a valid file differs from its copy in more bytes than this, it is assumed to have been changed on purpose. */
 const damagedBytesMax = 8;
 
-/** The files of a directory, as far as they are read and written whole. */
+/** The operations on files that are read and written whole. */
 export type SmallFiles = Pick<Files, "list" | "readSmall" | "writeSmall">;
 
 type Fields = { readonly [field: string]: unknown };
@@ -24,14 +24,15 @@ export const fieldsIn = (bytes: Uint8Array | null): Fields | null => {
   }
 };
 
-/** Otherwise the file equals its copy, or a program that keeps no copies has written it. */
+/** Whether a file is damaged. If it isn't, it equals its copy, or was written by a program that keeps no copies. */
 export const isDamagedFile = (bytes: Uint8Array | null, copy: Uint8Array): boolean => {
   const fields = fieldsIn(bytes);
   if (bytes === null || fields === null) return true;
   if (bytes.length !== copy.length) return false;
   const changes = [...bytes].map((byte, at) => byte ^ copy[at]!).filter((bits) => bits !== 0);
   const isOneBit = changes.length === 1 && (changes[0]! & (changes[0]! - 1)) === 0;
-  // A newer format must be refused, not overwritten.
+  // Another format number counts as damage only if a single bit differs. A file of a newer format must be refused, not
+  // overwritten.
   if (fields["format"] !== fieldsIn(copy)?.["format"]) return isOneBit;
   return changes.length > 0 && changes.length <= damagedBytesMax;
 };
@@ -42,7 +43,10 @@ export const readOrNull = (files: Pick<Files, "readSmall">, path: string): Promi
     throw error;
   });
 
-/** A full disk has no room for a second file, but mostly in the blocks of the first. A copy must cover a torn write. */
+/**
+ * Replaces a small file atomically. If the disk is full, overwrites it in place instead: there is no room for a second
+ * file, but the new content usually fits into the old blocks. That write may be torn, so the caller must have a copy.
+ */
 export const replaceSmall = async (files: Files, path: string, bytes: Uint8Array): Promise<void> => {
   try {
     await files.writeSmall(path, bytes);

@@ -13,7 +13,10 @@ import {
 export const readSuperblockFile = async (files: Files, path: string): Promise<SuperblockRead> =>
   decodeSuperblock((await readOrNull(files, path)) ?? new Uint8Array(0));
 
-/** One of the two files of the superblock. Its owner runs one operation at a time, and `noteSynced` at any time. */
+/**
+ * One of the two files of the superblock. Its owner must run one operation at a time, but may call `noteSynced` at any
+ * time.
+ */
 export class SuperblockFile {
   readonly path: string;
   readonly #files: Files;
@@ -42,13 +45,14 @@ export class SuperblockFile {
     await open?.close();
   }
 
-  /** Reaches only the page cache. */
+  /** Writes the synced end of the log to the page cache, without a sync. */
   noteSynced(encoded: Uint8Array): void {
     this.#open?.writeNow?.(encoded, 0);
   }
 
   async writeSynced(synced: SyncedEnd | null): Promise<void> {
-    // A write in the thread pool could overtake a later one of `noteSynced`.
+    // If `noteSynced` has written the position already, only sync it. A write in the thread pool could land after a
+    // later write of `noteSynced`, and set the position back.
     if (this.#open?.writeNow !== undefined && synced !== null) await this.#open.sync();
     else await this.#open?.writeDurably(encodeSynced(synced), 0);
   }
@@ -58,7 +62,7 @@ export class SuperblockFile {
     await this.#open.writeDurably(content, contentOffset);
   }
 
-  /** After a failure the old file stays in use. */
+  /** Writes the whole file anew. If that fails, the old file stays in use. */
   async replace(synced: SyncedEnd | null, content: Uint8Array): Promise<void> {
     await replaceSmall(this.#files, this.path, encodeSuperblock(synced, content));
     await this.close();
@@ -70,12 +74,12 @@ export class SuperblockFile {
     await this.#files.remove(this.path);
   }
 
-  /** Compares the file on the disk with an end that was written to it. */
+  /** Reads the file back. It is `outdated` if it isn't open, or if its position is before `synced`. */
   async verify(synced: SyncedEnd | null): Promise<"whole" | "outdated" | "damaged"> {
     if (this.#open === null) return "outdated";
     const found = await readSuperblockFile(this.#files, this.path);
     if (found.isWhole) return isBefore(found.synced, synced) ? "outdated" : "whole";
-    // The end may be read while it is written, but hardly twice.
+    // Read once more before reporting damage. A read may overlap a write of the position, but hardly twice in a row.
     return (await readSuperblockFile(this.#files, this.path)).isWhole ? "whole" : "damaged";
   }
 }

@@ -17,10 +17,10 @@ const pageBytes = 4_096;
 export const contentOffset: number = pageBytes;
 const contentHeaderBytes = 8;
 const syncedBytes = 28;
-/** Zeros must not pass for a value. */
+/** The checksums have a seed, so that a run of zeros doesn't pass as valid. */
 const seed = 0x5155_5342;
 
-/** A record of the log. */
+/** A copy of a record of the write-ahead log, such as Raft's term and vote. */
 export interface KeptRecord {
   readonly path: string;
   readonly name: string;
@@ -42,14 +42,17 @@ export interface SuperblockRead {
   readonly isWhole: boolean;
 }
 
-/** Whether a log that ends at `one` lacks something up to `other`. Null stands for no log. */
+/** Whether a log that ends at `one` is shorter than a log that ends at `other`. Null stands for no log. */
 export const isBefore = (one: Omit<SyncedEnd, "fileBytes"> | null, other: SyncedEnd | null): boolean =>
   other !== null &&
   (one === null || one.sequence < other.sequence || (one.sequence === other.sequence && one.end < other.end));
 
 const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 
-/** An unknown end is written as the start of a log, so that only damage makes it unreadable. */
+/**
+ * Encodes how far the log is synced. An unknown position is written as the start of the log, so an unreadable position
+ * always means damage.
+ */
 export const encodeSynced = (known: SyncedEnd | null): Uint8Array => {
   const bytes = new Uint8Array(syncedBytes);
   const synced = known ?? { sequence: 0, end: 0, fileBytes: 0 };
@@ -82,7 +85,7 @@ const decodeContent = (bytes: Uint8Array): SuperblockContent | null => {
   return crc32(body, seed) === viewOf(bytes).getUint32(4, true) ? (decode(body) as SuperblockContent) : null;
 };
 
-/** A whole file, in which the content can double. */
+/** Encodes a whole file, with room for the content to double in place. */
 export const encodeSuperblock = (synced: SyncedEnd | null, content: Uint8Array): Uint8Array => {
   const bytes = new Uint8Array(contentOffset + pageBytes * Math.ceil((2 * content.length) / pageBytes));
   bytes.set(encodeSynced(synced));

@@ -7,15 +7,18 @@ import type { FoundSuperblock } from "./found-superblock.ts";
 import { SuperblockFile } from "./superblock-file.ts";
 import { encodeContent, encodeSynced, type KeptRecord, superblockNames } from "./superblock-format.ts";
 
-/** After a power loss, the recorded end of the log is at most this old, and the time of a sync. */
+/**
+ * The position of the log's end is synced after this delay. So after a power loss, it is out of date by at most this
+ * long plus the duration of a sync.
+ */
 const syncAfterMs = 200;
 
 const keyOf = ({ path, name }: KeptRecord): string => `${path}\n${name}`;
 
 /**
- * What a replica must still know after damage to any other file: how far its log was synced, the records that no peer can
- * restore, and copies of its small files. Records and copies are durable here before their originals are. Its two files are
- * written one after the other, so a crash tears at most one.
+ * Stores what a replica must still know after damage to any other file: how far its log was synced, the records that no
+ * peer can restore, and copies of its small files. Records and copies are durable here before their originals are. The
+ * superblock's two files are written one after the other, so a crash tears at most one.
  */
 export class Superblock {
   #twins: readonly SuperblockFile[];
@@ -32,7 +35,7 @@ export class Superblock {
 
   private constructor(files: Files, directory: string, found: FoundSuperblock) {
     const twins = superblockNames.map((name) => new SuperblockFile(files, join(directory, name)));
-    // A damaged file is written first.
+    // If one file is damaged, write it first, so that a crash can't tear the only intact file.
     this.#twins = found.whole.includes(twins[0]!.path) ? twins.toReversed() : twins;
     this.#synced = found.synced;
     this.#copies = new Map(found.content?.copies);
@@ -41,7 +44,7 @@ export class Superblock {
     for (const record of found.content?.records ?? []) this.#records.set(keyOf(record), record);
   }
 
-  /** Nothing is written until `pending` is read. */
+  /** Opens the intact files. Changes to records and copies are written only when the getter `pending` is read. */
   static async open(files: Files, directory: string, found: FoundSuperblock): Promise<Superblock> {
     const superblock = new Superblock(files, directory, found);
     for (const file of superblock.#twins) if (found.whole.includes(file.path)) await file.open();
@@ -89,8 +92,9 @@ export class Superblock {
   }
 
   /**
-   * Called after each sync of the log, before its outputs leave. The write reaches only the page cache, which outlives the
-   * process. If it fails or is lost, an earlier end stays recorded, which is still true.
+   * Records how far the log is synced. Called after each sync of the log, before the outputs that waited for it leave.
+   * The write reaches only the page cache, which outlives the process. If the write fails or is lost, an earlier
+   * position stays recorded, and the log is synced at least that far.
    */
   noteSynced(synced: SyncedEnd): void {
     const isNewSegment = synced.sequence !== this.#synced?.sequence;
@@ -98,18 +102,19 @@ export class Superblock {
     if (!this.#exists || this.#isOver) return;
     const encoded = encodeSynced(synced);
     for (const file of this.#twins) file.noteSynced(encoded);
-    // A missing segment leaves no trace, so no batch goes into a new one before it is recorded durably.
+    // A lost last segment would leave no trace in the log. So the superblock must record a new segment durably before
+    // any batch goes into it.
     if (isNewSegment) this.#track(this.#writeSynced());
     else this.#timer ??= setTimeout(() => void this.#writeSynced().catch(() => undefined), syncAfterMs).unref();
   }
 
-  /** Before the log is cut back or replaced. */
+  /** Erases the recorded position. Call it before the log is truncated or replaced. */
   forgetSynced(): Promise<void> {
     this.#synced = null;
     return this.#writeSynced();
   }
 
-  /** Writes each file again that is not as it should be. Resolves with the paths of the damaged ones. */
+  /** Rewrites each file that is damaged or outdated. Resolves with the paths of the damaged files. */
   async mend(): Promise<readonly string[]> {
     const damaged: string[] = [];
     await this.#writeEach(async (file) => {
@@ -132,7 +137,9 @@ export class Superblock {
     await closed.catch(() => undefined);
   }
 
-  /** Work runs in turn, so the latest also stands for all earlier work. */
+  /**
+   * Makes `pending` wait for this work. Work runs in order, so waiting for the latest also waits for all earlier work.
+   */
   #track(work: Promise<void>): void {
     const saving: Promise<void> = work.finally(() => {
       if (this.#saving === saving) this.#saving = null;
@@ -172,14 +179,15 @@ export class Superblock {
   }
 
   /**
-   * Without room for a new file, the replica goes on with the other one until the scan can create it. If it has never had
-   * one, it goes on as releases before 0.4.0 do.
+   * Handles a failed write of one file. If the disk has no room to create that file, the replica continues with the
+   * other file until the scan can create it. If the replica has never had a superblock, it continues without one, as
+   * releases before 0.4.0 do.
    */
   async #onFailure(file: SuperblockFile, error: unknown): Promise<void> {
     const other = this.#twins.find((twin) => twin !== file)!;
     if (error instanceof DiskFullError && !file.isOpen) {
       if (!this.#exists) return;
-      // Its remains would fall behind.
+      // Remove what is left of this file, since it would no longer be updated.
       if (other.isOpen) return file.remove();
     }
     // This file may be torn now, so the other one must not be written first.

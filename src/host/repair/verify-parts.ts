@@ -12,7 +12,7 @@ import {
 } from "../wal/log-format.ts";
 import { batchAt } from "../wal/segment-reader.ts";
 
-/** The bytes that are read at a time. Only a larger batch of the log is read whole. */
+/** The bytes that are read at a time. A batch of the log that is larger than this is still read whole. */
 const partBytes = 256 * 1024;
 
 export type ReadPart = NonNullable<Files["readPart"]>;

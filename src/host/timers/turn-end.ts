@@ -1,5 +1,8 @@
 let tasks: (() => void)[] = [];
-/** A user's test may install fake timers and discard what they have scheduled. That must not stall later tests. */
+/**
+ * The `setImmediate` that scheduled the pending tasks. A user's test may install fake timers and discard what they have
+ * scheduled, and that must not stall later tests.
+ */
 let scheduledWith: typeof setImmediate | undefined;
 
 const runTasks = (): void => {

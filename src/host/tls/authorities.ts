@@ -16,7 +16,9 @@ const isIssuedBy = (certificate: X509Certificate, issuer: X509Certificate): bool
 
 const isRoot = (certificate: X509Certificate): boolean => isIssuedBy(certificate, certificate);
 
-/** The authority that signed a certificate. Of an authority that was renewed with its key, the one that lasts longest. */
+/**
+ * The authority that signed a certificate. If it was renewed with the same key, returns the version that expires last.
+ */
 export const issuerOf = (
   certificate: X509Certificate,
   authorities: readonly X509Certificate[],
@@ -25,7 +27,9 @@ export const issuerOf = (
     .filter((authority) => isIssuedBy(certificate, authority) && (authority.ca || isRoot(authority)))
     .sort((a, b) => endOf(b) - endOf(a))[0];
 
-/** Whether an authority is a root, or has a chain to one that lasts as long as it does. */
+/**
+ * Whether an authority is a root, or has a chain to a root in which no certificate expires before the authority does.
+ */
 const reachesRoot = (authority: X509Certificate, all: readonly X509Certificate[]): boolean => {
   if (isRoot(authority)) return true;
   const others = all.filter((other) => other !== authority);
@@ -43,12 +47,12 @@ const purposes = [
 ] as const;
 const anyPurpose = "2.5.29.37.0";
 
-/** Only for fewer than 128 bytes. */
+/** Wraps content in a DER sequence. Works only for fewer than 128 bytes. */
 const derSequence = (content: Buffer): Buffer => Buffer.concat([Buffer.of(0x30, content.length), content]);
 
 /**
- * A certificate with OpenSSL's trust settings, as `openssl x509 -addtrust` writes it. They take the place of its extended
- * key usage, so they must not allow more than that.
+ * A certificate with OpenSSL's trust settings, as `openssl x509 -addtrust` writes it. The settings override the
+ * certificate's extended key usage, so they must not allow more than that usage does.
  */
 const asTrusted = (authority: X509Certificate): string => {
   const usages: readonly string[] = authority.keyUsage ?? [anyPurpose];
@@ -62,10 +66,12 @@ const asTrusted = (authority: X509Certificate): string => {
 };
 
 /**
- * An authority file as the option `ca` of TLS. OpenSSL ends a chain only at a root or at a certificate with trust
- * settings, and Node's servers ignore `allowPartialTrustChain`. An authority whose root is in the file gets no settings:
- * OpenSSL also completes our own chain from this option, and a peer may know only that root. Nor does one that is not
- * valid now: OpenSSL checks the dates of an anchor only if it is a root.
+ * Converts an authority file to the TLS option `ca`. OpenSSL ends a chain only at a root or at a certificate with trust
+ * settings, and Node's servers ignore `allowPartialTrustChain`. So intermediate authorities get trust settings, with
+ * two exceptions:
+ * - An authority whose root is in the file. OpenSSL also completes this node's own chain from `ca`, and a peer may know
+ *   only that root.
+ * - An authority that is not valid now. OpenSSL checks the dates of a trust anchor only if it is a root.
  *
  * @throws if the file has no certificate, or a damaged one.
  */

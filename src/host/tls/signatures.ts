@@ -3,7 +3,7 @@ import { assert, encode, type NodeId, type Signed } from "../../model/index.ts";
 import { isUint8Array } from "../../model/plain/realm.ts";
 import type { Authenticator, SigningKeys } from "../node-host-options.ts";
 
-/** What is signed: the signer stands in it, so that a signature holds for no other node. */
+/** The bytes that are signed. They include the signer, so that a signature is valid for no other node. */
 export const signedBytes = (signer: NodeId, body: unknown): Uint8Array => encode([signer, body]);
 
 const verifyWith = (keys: SigningKeys | undefined, { signer, body, proof }: Signed<unknown>): boolean => {
@@ -11,7 +11,7 @@ const verifyWith = (keys: SigningKeys | undefined, { signer, body, proof }: Sign
   return key !== undefined && isUint8Array(proof) && verify(null, signedBytes(signer, body), key, proof);
 };
 
-/** Signs with these keys, or as the authenticator does. */
+/** Returns an authenticator that signs with the given keys, or the given authenticator itself. */
 export const authenticatorOf = (self: NodeId, signing: SigningKeys | Authenticator | undefined): Authenticator => {
   if (signing !== undefined && "sign" in signing)
     return { sign: (body) => signing.sign(body), verify: (signed) => signing.verify(signed) };

@@ -64,7 +64,10 @@ const features: readonly Feature[] = [
 /** The names of all features of this release. */
 export const featureNames: readonly string[] = features.map(({ name }) => name);
 
-/** The features that etcd's API and the cursors of the HTTP gateway need of every member: those up to release 0.3.0. */
+/**
+ * The features that every member must have for etcd's API and for the cursors of the HTTP gateway: all features up to
+ * release 0.3.0.
+ */
 export const frontEndFeatures: readonly string[] = features
   .filter(({ since }) => since === "0.2.0" || since === "0.3.0")
   .map(({ name }) => name);

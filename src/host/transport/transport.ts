@@ -76,10 +76,10 @@ export class Transport {
   }
 
   /**
-   * The features that a member announced in its latest greeting; none if it was never seen. They outlive the session,
-   * since otherwise one stopped member would disable new features. For messages that is safe: a greeting precedes them.
-   * But log entries and snapshots outlive a session too, and a member may return with an older release. So this node
-   * refuses members that lack a feature its data needs (`needed`).
+   * The features that a member announced in its latest greeting; none if it was never seen. They are kept after the
+   * session ends, since otherwise one stopped member would disable new features. That is safe for messages, because
+   * each session begins with a new greeting. But log entries and snapshots outlive a session, and a member may return
+   * with an older release. So this node refuses members that lack a feature that its data needs (`needed`).
    */
   featuresOf(peer: NodeId): readonly string[] {
     return this.#features.get(peer) ?? [];
@@ -191,7 +191,7 @@ export class Transport {
         },
         overflow: (_ended, bytes) => onEvent({ kind: "queue overflow", peer: from, bytes }),
         tooLarge: (_ended, bytes) => {
-          // The sender tries again in every new session.
+          // Limit the reports, since the module sends the same message again in every new session.
           if (this.#tooLarge.allows(`${from}`))
             onEvent({ kind: "message too large", peer: from, bytes, bytesMax: limits.frameBytesMax });
         },

@@ -11,15 +11,21 @@ const fullDiskBytesMax = 64 * 1024;
 
 /** What a compaction may cost, and what it must gain. */
 export interface CompactionTerms {
-  /** The dead bytes that make it worthwhile to rewrite a live one. */
+  /** Rewriting one live byte is worthwhile if it frees more than this many dead bytes. */
   readonly cost: number;
   readonly gainBytesMin: number;
-  /** The live bytes of a closed segment, and of the current one, for which there is room. */
+  /**
+   * The most live bytes that there is room to rewrite: `roomBytes` from a closed segment, `nextRoomBytes` from the
+   * current segment.
+   */
   readonly roomBytes: number;
   readonly nextRoomBytes: number;
 }
 
-/** Brings an entry back into memory, until its new copy is durable. Returns false if it is damaged. */
+/**
+ * Reads an evicted entry back into memory, where it stays until its new copy is durable. Returns false if it is
+ * damaged.
+ */
 const reload = (log: LogImage, index: number): boolean => {
   try {
     log.entries[index - log.first] = entryAt(log, index);
@@ -47,13 +53,13 @@ export interface CompactorOptions {
  * durable, so that recovery can tell a freed segment from a lost one.
  */
 export class Compactor {
-  /** The segments up to this one are freed as soon as possible. */
+  /** The sequence number of the last damaged segment. All segments up to it are freed as soon as possible. */
   damaged = 0;
   readonly #options: CompactorOptions;
   readonly #sizes: Map<number, number>;
   #firstNeeded: number;
   #trimming = 0;
-  /** The segments up to this one are freed, however much of them is live. */
+  /** The last segment of the plan. All segments up to it are freed, however much of them is live. */
   #planned = 0;
 
   constructor(options: CompactorOptions) {
@@ -79,7 +85,10 @@ export class Compactor {
     return { bytes, segments: this.#sizes.size };
   }
 
-  /** The room that the plan still needs. Each segment returns its space before the next one is rewritten. */
+  /**
+   * The space that the plan still needs: the most live bytes in any planned segment, since each segment is freed before
+   * the next is rewritten.
+   */
   get neededBytes(): number {
     let bytes = 0;
     for (let sequence = this.#firstNeeded; sequence <= this.#planned; sequence++)
@@ -92,7 +101,10 @@ export class Compactor {
     this.#sizes.set(sequence, bytes);
   }
 
-  /** Plans to free the oldest segments, as many as gain most. Returns the last of them, or 0. */
+  /**
+   * Plans to free the oldest segments, choosing their number for the highest net gain. Returns the last planned
+   * segment, or 0.
+   */
   plan(current: number, currentBytes: number, terms: CompactionTerms): number {
     let [gain, best] = [0, terms.gainBytesMin];
     this.#planned = 0;
@@ -106,16 +118,17 @@ export class Compactor {
   }
 
   /**
-   * Trims the oldest segment if it has no live data. Compacts it if that is planned, or if it or the whole log is mostly
-   * dead. On a full disk, where `roomBytes` is finite, only the plan and damage count, and only while the rest of the
-   * segment fits: the disk may have filled since the plan. Returns whether the batch has to be written.
+   * Does one step of freeing the oldest segment, and returns whether the batch has to be written. A segment without
+   * live data is trimmed. Otherwise it is compacted if it is planned or damaged, or if it or the whole log is mostly
+   * dead. On a full disk, where `roomBytes` is finite, being mostly dead is not enough, and the segment's remaining
+   * live data must fit, since the disk may have filled after the plan was made.
    */
   reclaim(currentSegmentBytes: number, roomBytes: number): boolean {
     const { live, batch, segmentBytes } = this.#options;
     const oldest = this.#sizes.keys().next().value;
     if (oldest === undefined || this.#trimming > oldest) return false;
     const bytes = this.size.bytes + currentSegmentBytes;
-    // A few records would keep a whole segment, which each start reads.
+    // Otherwise a few live records would keep a whole segment, which every start has to read.
     const isSparse = live.bytesIn(oldest) < segmentBytes / 32;
     const isDiskFull = roomBytes < Number.POSITIVE_INFINITY;
     const isWasteful = !isDiskFull && (isSparse || bytes > 2 * (live.bytes + segmentBytes));
@@ -141,7 +154,10 @@ export class Compactor {
     }
   }
 
-  /** Rewrites some live data of a segment to the tail. Returns false at a damaged entry, which a snapshot may yet replace. */
+  /**
+   * Rewrites some live data of a segment to the tail. Returns false if it meets a damaged entry. A later snapshot may
+   * still make that entry unnecessary.
+   */
   #compact(segment: number, bytesMax: number): boolean {
     const { live, batch, image } = this.#options;
     const start = batch.bytes;

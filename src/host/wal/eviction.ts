@@ -1,7 +1,7 @@
 /*
- * Old entries of a log leave memory, for the row "memory of a replica" of `npm run bench`. Without that, a replica holds
- * its data three times: as state, as its last snapshot, and as the log since then. An evicted entry is read on the event
- * loop when a module asks for it, which Raft does for a follower that is far behind.
+ * Evicts old entries of a log from memory. Otherwise a replica would hold its data three times: as its state, as its
+ * last snapshot, and as the log since then. An evicted entry is read on the event loop when a module asks for it, as
+ * Raft does for a follower that is far behind. The row "memory of a replica" of `npm run bench` shows the effect.
  */
 import { crc32 } from "node:zlib";
 import { type DiskImage, decodeWithin, type EncodeTarget, EvictedEntry, type LogImage } from "../../model/index.ts";
@@ -11,7 +11,10 @@ import { lengthBytes } from "./frame-codec.ts";
 import type { LiveItem } from "./live-index.ts";
 import type { OpenSegment } from "./segments.ts";
 
-/** For a smaller entry, the reference would take about as much memory, and reading many would take long. */
+/**
+ * Smaller entries are not evicted: a reference would take about as much memory, and reading many of them would take
+ * long.
+ */
 const evictedBytesMin = 1_024;
 
 /** An entry in a batch. `offset` counts from the start of the batch. */
@@ -60,7 +63,9 @@ export class Eviction {
     this.#bytesMax = bytesMax ?? 0;
   }
 
-  /** An entry was encoded: it is the last `size` bytes of the buffer, with its length. */
+  /**
+   * Notes an entry that was just encoded. It occupies the last `size` bytes of the buffer, including its length prefix.
+   */
   add(item: LiveItem, index: number, value: unknown, { bytes, at }: EncodeTarget, size: number): void {
     if (this.#read === undefined || size < evictedBytesMin) return;
     const length = size - lengthBytes;
@@ -93,7 +98,8 @@ export class Eviction {
   #evict({ entry: { item, index, value }, segment, evicted }: Resident): void {
     const log: LogImage | undefined = this.#image.get(item.path)?.logs.get(item.name);
     if (log === undefined || index < log.first || log.entries[index - log.first] !== value) return;
-    // If compaction has moved the entry, this copy is deleted with its segment.
+    // Evict only if the entry is still live in this segment. If compaction has moved it, this copy will be deleted with
+    // the segment.
     if (item.runs.some((run) => run.segment === segment && run.from <= index && index < run.from + run.count))
       log.entries[index - log.first] = evicted;
   }

@@ -29,8 +29,8 @@ export class FullDiskWait {
   }
 
   /**
-   * While off, as it is at first, a write fails as soon as no room can be made, including one that is waiting. A node
-   * that starts or stops cannot wait.
+   * Turns waiting on or off. It is off at first, since a node that is starting or stopping cannot wait. While it is
+   * off, a write fails as soon as no room can be made, even a write that was already waiting.
    */
   set(isOn: boolean): void {
     this.#isOn = isOn;
@@ -57,7 +57,7 @@ export class FullDiskWait {
         const error = storageError("write to", shortage.path, cause);
         if (!(error instanceof DiskFullError)) throw error;
         this.#isWaiting = true;
-        // This ends, since the reserve shrinks each time.
+        // This loop terminates, since the reserve shrinks with each retry.
         if (await this.#makeRoom(error, shortage)) continue;
         if (!this.#isOn) throw error;
       }

@@ -16,7 +16,10 @@ export interface LiveItem {
   /** The segment with the latest value; -1 if it was never set. */
   recordSegment: number;
   recordBytes: number;
-  /** The segment that recorded the first index, and that index; -1 if it was never moved. */
+  /**
+   * The segment that records the log's first index, or -1 if the log was never truncated from below. `cut` is that
+   * index.
+   */
   cutSegment: number;
   cut: number;
   readonly runs: Run[];

@@ -31,7 +31,10 @@ export interface WriteAheadLogOptions {
   readonly onFailure: (error: Error) => void;
   /** The number of the first segment, if the log is created. Default: 1. */
   readonly firstSequence?: number;
-  /** The log is read, and not changed yet. It stays unchanged if this rejects. `tail` is null without a segment. */
+  /**
+   * Called after the log is read, and before it is changed. If this rejects, the log stays unchanged. `tail` is null if
+   * there is no segment.
+   */
   readonly onRead?: (tail: LogTail | null, image: DiskImage) => Promise<void>;
   /** A frame is about to be written. */
   readonly onFrame?: (frame: Frame) => void;
@@ -39,7 +42,10 @@ export interface WriteAheadLogOptions {
   readonly onSynced?: (synced: SyncedEnd) => void;
   /** Must complete before the pending frames are written; null if there is nothing to wait for. */
   readonly before?: () => Promise<void> | null;
-  /** Learns of a full disk, and has the reserve. Without it, the log only has the space that it has preallocated. */
+  /**
+   * Is notified of a full disk, and lends space from the reserve. Without it, the log only has the space that it has
+   * preallocated.
+   */
   readonly space?: NodeDiskSpace | undefined;
   /** A torn write at the end was truncated. */
   readonly onTornTail?: (file: string, bytes: number) => void;

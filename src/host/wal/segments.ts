@@ -86,7 +86,7 @@ export class Segments {
   async reopen({ header, end, chain, torn }: SegmentEnd): Promise<OpenSegment> {
     const path = this.path(header.sequence);
     const file = await this.#files.open(path);
-    // In place, since a full disk may not give truncated space back.
+    // Overwrite with zeros instead of truncating, since on a full disk the freed space might not be available again.
     if (torn > 0) await file.reserve(end, torn);
     // The last process may have crashed before its final sync. Its writes are treated as durable from here on, so sync
     // them now.
@@ -120,7 +120,7 @@ export class Segments {
     if (bytes === null) return null;
     const file = await this.#files.open(path);
     try {
-      // A start would take its old content for a torn write.
+      // Fill the file with zeros, or a start would mistake its old content for a torn write.
       const zeros = new Uint8Array(Math.min(bytes, zeroBytesMax));
       for (let at = 0; at < bytes; at += zeros.length) await file.writeDurably(zeros.subarray(0, bytes - at), at);
       return file;
@@ -130,7 +130,9 @@ export class Segments {
     }
   }
 
-  /** Begins a new log. After a repair on a full disk, it runs on the reserve. */
+  /**
+   * Begins a new log. If the disk is full, as it may be during a repair, the first segment is a file of the reserve.
+   */
   async beginFirst(header: Omit<SegmentHeader, "salt">, reserveBytes: number): Promise<OpenSegment> {
     const file = await this.prepare(header.sequence, reserveBytes).catch(async (error: unknown) => {
       const spare = error instanceof DiskFullError ? await this.recycle(header.sequence) : null;

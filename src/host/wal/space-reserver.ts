@@ -32,7 +32,7 @@ export class SpaceReserver {
   #reserving: Promise<void> | null = null;
   /** The file for the next segment. */
   #prepared: LogFile | null = null;
-  /** The size of that file, until it is the current segment. */
+  /** The size of the next segment's file, until it becomes the current segment. */
   #nextBytes = 0;
 
   constructor(options: SpaceReserverOptions) {
@@ -61,13 +61,17 @@ export class SpaceReserver {
     return Math.max(0, this.#reserved - end - (this.#options.space?.marginBytes ?? 0)) + this.#nextBytes;
   }
 
-  /** Whether the current segment should end at this offset. On a full disk it lasts as long as its space does. */
+  /**
+   * Whether the current segment should end at this offset. On a full disk, a segment is used until its allocated space
+   * runs out.
+   */
   isUsedUp(end: number): boolean {
     const { space, segmentBytes } = this.#options;
     if (space === undefined) return end >= segmentBytes;
     const isFilled = this.#reserved - end < space.marginBytes;
     if (space.isLow) return isFilled && this.hasNextFile;
-    // After a start, a full disk may not have shown yet, and this segment may hold all that is left of the reserve.
+    // Keep using the segment's allocated space unless a next file is ready. Right after a start, a full disk may not
+    // have been noticed yet, and this segment may hold all that is left of the reserve.
     return end >= segmentBytes && (isFilled || this.hasNextFile);
   }
 
@@ -121,7 +125,10 @@ export class SpaceReserver {
     await this.#prepared?.close().catch(() => undefined);
   }
 
-  /** Of the last free space, the log takes a part at a time, since the files of a state machine need some too. */
+  /**
+   * How much to preallocate at a time. When free space is short, the log takes only a part of it, since the files of
+   * the state machine need some too.
+   */
   get #stepBytes(): number {
     const { freeBytes = Number.POSITIVE_INFINITY, floorBytes = 1 } = this.#options.space ?? {};
     return Math.min(this.#reserveBytes, floorBytes * Math.max(1, Math.floor(freeBytes / 4 / floorBytes)));
@@ -133,7 +140,7 @@ export class SpaceReserver {
       await file.reserve(from, length);
       this.extendTo(from + length);
     } catch (error) {
-      // A full disk has allocated a part.
+      // Even if the disk filled up, a part of the range may have been allocated.
       this.extendTo(await file.size());
       throw error;
     }

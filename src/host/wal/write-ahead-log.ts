@@ -16,7 +16,7 @@ import { reserveBytesFor, SpaceReserver } from "./space-reserver.ts";
 
 /** After this time without a write, an empty batch marks all earlier ones as synced. */
 const idleMarkMs = 100;
-/** A log that fills a segment within this time frees its old ones soon enough by itself. */
+/** A log that began a new segment within this time is busy, and frees its old segments soon enough without a plan. */
 const busyMs = 20_000;
 
 /**
@@ -50,7 +50,7 @@ export class WriteAheadLog implements Storage {
   /** The next batch starts a new segment. */
   #rotating = false;
   #rotatedAt = performance.now();
-  /** This segment ends with the next batch, so that it can be freed. */
+  /** The last segment that compaction plans to free. If it is the current segment, the next batch ends it. */
   #lastPlanned = 0;
   /** The bytes of all batches, without what compaction has rewritten. */
   #loggedBytes: number;
@@ -144,7 +144,10 @@ export class WriteAheadLog implements Storage {
     return [...this.#segments.ends].map(([sequence, end]) => ({ sequence, end, path: this.#segments.path(sequence) }));
   }
 
-  /** Frees the segments up to a damaged one. Their live data is still in memory, except for old, large entries. */
+  /**
+   * Frees the segments up to a damaged one, by rewriting their live data. That data is still in memory, except for old,
+   * large entries.
+   */
   async rewrite(sequence: number): Promise<void> {
     await this.#options.files.makeDirectory(this.#options.directory);
     this.#compactor.damaged = Math.max(this.#compactor.damaged, sequence);
@@ -230,7 +233,8 @@ export class WriteAheadLog implements Storage {
     this.#writingSince = performance.now();
     await this.#fullDisk.write({ path: this.#segment.path, length: 0, bytes: 0 }, async () => {
       if (this.#rotating) await this.#rotate();
-      // More frames may arrive in the meantime. They go into this batch too, and may have needs of their own.
+      // More frames may arrive during the wait. They go into this batch too, so ask `before` again until nothing is
+      // due.
       for (let due = this.#options.before?.(); due; due = this.#options.before?.()) await due;
     });
     const start = this.#end;
@@ -259,7 +263,7 @@ export class WriteAheadLog implements Storage {
       await this.#removing;
     }
     if (this.#over) return;
-    // Otherwise the next batch prepares its segment itself.
+    // If a rotation is due, the next batch prepares its segment itself.
     if (!this.#rotating) this.#space.reserveAhead(this.#segment, this.#end);
     this.#reclaim();
     this.#markWhenIdle();
@@ -269,7 +273,7 @@ export class WriteAheadLog implements Storage {
   #reclaim(): void {
     const before = this.#batch.bytes;
     const { space } = this.#options;
-    // A copy is slightly larger than its plan, and may use half of the margin to finish.
+    // Rewritten data is slightly larger than planned, so it may use half of the margin to finish.
     const roomBytes =
       space?.isLow === true
         ? space.reserveBytes + this.#compactor.neededBytes + space.marginBytes / 2
@@ -307,7 +311,7 @@ export class WriteAheadLog implements Storage {
       release: async (bytes, keptBytes) =>
         !this.#over &&
         !this.#rotating &&
-        // A start takes a file without room for another header for a truncated one.
+        // Keep room for one more batch header, or a start would take the file for a truncated one.
         this.#space.release(this.#segment, this.#end + this.#batch.bytes + batchHeaderBytes + keptBytes, bytes),
     };
   }
