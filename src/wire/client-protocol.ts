@@ -63,8 +63,8 @@ export interface ReplicaReport extends ReplicaStatus {
   /** The version of quorate that it runs. Not reported before 0.2.0. */
   readonly version?: string;
   /**
-   * Age of the pending write in milliseconds. It grows while a disk is full or stalled, and the rest of the report is
-   * as old.
+   * Age of the pending write in milliseconds. It grows while a disk is full or stalled. The rest of the report is then
+   * out of date by the same time.
    */
   readonly syncPendingMs?: number;
   /** How often its process has found damage on its disk. Not reported before 0.4.0. */
@@ -95,8 +95,8 @@ export const clientHelloShape: Shape = fieldsOf<ClientHello>(
   "ignored",
 );
 
-// Addresses and runs are written to the log unchanged. There, a field that only newer replicas know would make their
-// states diverge.
+// Addresses and runs are written to the log unchanged, so unknown fields in them are refused. A field that only newer
+// replicas understand would make the replicas' states diverge.
 const addressShape: Shape = fieldsOf<MemberAddress>({ peer: text, client: text });
 const wholeNumbers: Shape = (value) => Array.isArray(value) && value.every(wholeNumber);
 
@@ -123,7 +123,10 @@ const runFields: Shape = fieldsOf<Omit<CommandRun, "principal">>({
   commands: (value) => isUint8Array(value),
 });
 
-/** Each command takes at least one byte. This limits the outcomes that a replica has to create for a run. */
+/**
+ * A run can't claim more commands than it has bytes, since each command takes at least one. This limits the number of
+ * outcomes that a replica has to create for a run.
+ */
 const runShape: Shape = (value) => {
   if (!runFields(value)) return false;
   const { count, commands } = value as CommandRun;

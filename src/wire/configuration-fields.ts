@@ -36,6 +36,9 @@ export const securityAt = (fields: JsonFields, folder: string): Security => {
   return security;
 };
 
-/** Whether a file is of a cluster on PBFT. Files of clusters on Raft do not say it, so that older releases read them. */
+/**
+ * Whether a file describes a PBFT cluster. The files of Raft clusters omit the field, so that older releases can read
+ * them.
+ */
 export const isPbft = (fields: JsonFields): boolean =>
   fields.has("consensus") && fields.choice("consensus", ["raft", "pbft"]) === "pbft";

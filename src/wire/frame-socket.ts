@@ -60,7 +60,9 @@ export class FrameSocket {
   readonly #splitter: FrameSplitter;
   #flushing = false;
   #ended = false;
-  /** Whether heartbeats are used: not at all, if the peer sends the first one, or already by both sides. */
+  /**
+   * `none`: no heartbeats. `allowed`: they start if the peer sends the first one. `exchanged`: both sides send them.
+   */
   #heartbeats: "none" | "allowed" | "exchanged" = "none";
   #closing = false;
   #isPaused = false;

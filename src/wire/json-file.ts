@@ -38,7 +38,9 @@ const decode = (file: string, bytes: Uint8Array): string => {
   }
 };
 
-/** Texts for the parser's errors. The characters at the error may call for a more precise one. */
+/**
+ * A message for each of the parser's error codes. A more precise one is used if the characters at the error allow it.
+ */
 const reasons: Readonly<Record<string, string>> = {
   CloseBraceExpected: "a } or a comma is missing",
   CloseBracketExpected: "a ] or a comma is missing",
@@ -95,7 +97,7 @@ export const readJsonFile = (file: string): unknown => {
   return parseJsonFile(file, bytes);
 };
 
-/** The same for bytes that were read already. `file` names them in errors. */
+/** Like `readJsonFile`, for bytes that were already read. `file` names them in errors. */
 export const parseJsonFile = (file: string, bytes: Uint8Array): unknown => {
   const text = decode(file, bytes);
   try {

@@ -4,7 +4,7 @@ import type { Principal } from "../replication/index.ts";
 export type LoginRequest =
   /** Gets a `LoginResponse`. */
   | { readonly kind: "log in"; readonly user: string; readonly password: string }
-  /** From a member that relays the requests of one of its own callers. It gets no response. */
+  /** Sent by a member that relays the requests of one of its own clients. It gets no response. */
   | { readonly kind: "act for"; readonly principal: Principal };
 
 /**

@@ -7,9 +7,9 @@ interface Cost {
   readonly p: number;
 }
 
-/** 16 MiB, and about a quarter of a second. */
+/** The cost of new hashes: 16 MiB of memory, and about a quarter of a second. */
 const currentCost: Cost = { ln: 14, r: 8, p: 5 };
-/** The cost of a hash that records none. */
+/** The cost of a hash that doesn't record its cost. */
 const impliedCost: Cost = { ln: 14, r: 8, p: 1 };
 
 /** scrypt pads a short password with zeros. Without an end mark, trailing NUL characters would make no difference. */
@@ -45,7 +45,7 @@ export const matchesHash = async (password: string, hash: string): Promise<boole
   const [, salt = "", key = "", recorded] = hash.split("$");
   const cost = recorded === undefined ? impliedCost : parseCost(recorded);
   if (timingSafeEqual(Buffer.from(await derive(password, salt, cost)), Buffer.from(key))) return true;
-  // A wrong password takes as long with a weaker hash as with `absentHash`.
+  // Pad the time for a weaker hash, so that a wrong password takes as long as it does with `absentHash`.
   if (recorded === undefined) await derive(password, salt, { ...currentCost, p: currentCost.p - cost.p });
   return false;
 };

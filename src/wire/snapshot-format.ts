@@ -12,9 +12,9 @@ export interface SnapshotHeader {
   readonly format: number;
   /** "etcd" in a copy of etcd. `cluster` is then the id of that cluster, and `member` is 0. */
   readonly source?: string;
-  /** In a copy of etcd since release 0.4.0: whether the state demands a user. */
+  /** Only in a copy of etcd, since release 0.4.0: whether access control is enabled. */
   readonly accessControl?: boolean;
-  /** In such a copy: the only user with a password, if there is one. */
+  /** Only in a copy of etcd: the one user whose password was copied, if there is one. */
   readonly login?: string;
   readonly cluster: string;
   /** The replica that wrote it, and its release. */
@@ -53,7 +53,10 @@ const wordOf = (value: number): Uint8Array => {
 /** Encodes a snapshot file. Each method returns the next bytes. */
 export class SnapshotWriter {
   readonly #hash = createHash("sha256");
-  /** Runs through the lengths and contents of all records, so that a record in the wrong place is detected. */
+  /**
+   * A running checksum over the lengths and contents of all records so far, so that a record in the wrong place is
+   * detected.
+   */
   #checksum = 0;
 
   begin(header: Omit<SnapshotHeader, "format">): readonly Uint8Array[] {

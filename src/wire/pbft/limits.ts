@@ -2,10 +2,13 @@
  * What a cluster on PBFT offers, and what it does not.
  */
 
-/** The most that a store can hold: a checkpoint and a message carry all of it. The same at all replicas. */
+/**
+ * The most bytes that a store can hold. The limit is low because a checkpoint contains the whole store, and is sent as
+ * one message. It is the same at all replicas.
+ */
 export const pbftStoreBytesMax: number = 32 * 1024 * 1024;
 
-/** A message of a client with the largest command, and the proof of the client. */
+/** The largest message of a client: the largest command, plus the client's proof. */
 export const pbftMessageBytesMax: number = 4 * 1024 * 1024 + 64 * 1024;
 
 /** The fewest replicas with which PBFT tolerates one that lies. */

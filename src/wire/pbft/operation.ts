@@ -2,8 +2,8 @@ import { decodeWithin, encodeCompact } from "../../model/index.ts";
 import { isUint8Array } from "../../model/plain/realm.ts";
 
 /**
- * What a client asks in one request: the commands and queries that came while its last request was under way. The
- * replicas agree on the bytes, and look at them when they execute the request.
+ * The content of one request: the commands and queries that the client collected while its previous request was
+ * pending. The replicas agree on the encoded bytes, and decode them only when they execute the request.
  */
 export interface Operation {
   readonly commands: readonly unknown[];
@@ -19,7 +19,7 @@ export type End =
 
 /** The answers to an operation, in its order. */
 export interface OperationResult {
-  /** The number of the batch with the request. */
+  /** The sequence number of the batch that contained the request. */
   readonly sequence: number;
   readonly commands: readonly End[];
   readonly queries: readonly End[];
@@ -38,7 +38,7 @@ const decoded = (bytes: Uint8Array, share: boolean): readonly unknown[] => {
 export const bytesOfOperation = ({ commands, queries }: Operation): Uint8Array =>
   encodeCompact([commands, queries], "operation");
 
-/** The operation in these bytes; null if a faulty client made them up. */
+/** Decodes an operation. Returns null if the bytes are malformed, as those of a faulty client may be. */
 export const operationIn = (bytes: unknown): Operation | null => {
   // The machine copies the bytes that it keeps.
   const [commands, queries] = isUint8Array(bytes) ? decoded(bytes, true) : [];
@@ -49,7 +49,7 @@ export const operationIn = (bytes: unknown): Operation | null => {
 export const bytesOfResult = ({ sequence, commands, queries }: OperationResult): Uint8Array =>
   encodeCompact([sequence, commands, queries], "result");
 
-/** The result in bytes that f + 1 replicas agree on. */
+/** Decodes a result. The bytes can be trusted, since f + 1 replicas agree on them. */
 export const resultIn = (bytes: Uint8Array): OperationResult => {
   const [sequence, commands, queries] = decoded(bytes, false) as [number, readonly End[], readonly End[]];
   return { sequence, commands, queries };

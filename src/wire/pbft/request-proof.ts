@@ -4,8 +4,9 @@ import { decode, encode, fieldsOf, type NodeId, optional, type Signed, someBytes
 import { memberMax } from "../configuration-fields.ts";
 
 /**
- * A client proves its requests in one of two ways. Codes are cheap: one for each replica, under a secret that only the
- * two of them know. A signature convinces every replica. The first byte of a proof tells which it is.
+ * A client authenticates its requests in one of two ways. Message authentication codes are cheap: there is one code for
+ * each replica, under a secret that only the client and that replica know. A signature can be verified by every
+ * replica. The first byte of a proof says which kind it is.
  */
 const kinds = { codes: 0, signature: 1 } as const;
 
@@ -15,7 +16,7 @@ const codeBytes = 16;
 export interface ClientSignature {
   /** The client's certificate in DER, or its public key where the cluster has no certificates. */
   readonly credential: Uint8Array;
-  /** Makes the number of the client differ from that of others with the same certificate. */
+  /** Gives the client a different number from other clients with the same certificate. */
   readonly nonce: Uint8Array;
   readonly signature: Uint8Array;
   /** In a greeting: the secret for codes between this client and this replica. */
@@ -38,12 +39,12 @@ const sha256 = (...parts: readonly Uint8Array[]): Buffer => {
   return hash.digest();
 };
 
-/** Names a value by its content, so that no other value with the same name can be found. */
+/** A cryptographic digest of a value: no other value with the same digest can be found. */
 export const digestOf = (value: unknown): string => sha256(encode(value)).toString("hex");
 
 /**
- * The number of a client: 53 bits of a hash, so that proving requests under it takes its key. Null for a
- * number that a replica may have.
+ * The number of a client: 53 bits of a hash of its credential and nonce. So only the holder of the credential's key can
+ * send requests under that number. Null if the number could be the id of a replica.
  */
 export const clientNumber = (credential: Uint8Array, nonce: Uint8Array): NodeId | null => {
   const hash = sha256(credential, nonce);
@@ -51,11 +52,11 @@ export const clientNumber = (credential: Uint8Array, nonce: Uint8Array): NodeId 
   return number > memberMax ? number : null;
 };
 
-/** The code under a secret for the hash of what is proven. */
+/** The message authentication code of a hash, under a secret. */
 export const codeOf = (secret: Uint8Array, hash: Uint8Array): Buffer =>
   createHmac("sha256", secret).update(hash).digest().subarray(0, codeBytes);
 
-/** The hash for the codes of a value. */
+/** The hash of a value, from which its authentication codes are computed. */
 export const hashForCodes = ({ signer, body }: Signed<unknown>): Buffer => sha256(signedBytes(signer, body));
 
 /** A proof of codes for all replicas, in the order of their ids. */
@@ -73,7 +74,7 @@ export const hasCode = (signed: Signed<unknown>, place: number, secret: Uint8Arr
   return code?.length === codeBytes && timingSafeEqual(code, codeOf(secret, hashForCodes(signed)));
 };
 
-/** Keys of some types come with their own hash. */
+/** The hash algorithm for signing with a key. Null for Ed25519 and Ed448, which have a built-in hash. */
 const hashFor = ({ asymmetricKeyType }: KeyObject): string | null =>
   asymmetricKeyType === "ed25519" || asymmetricKeyType === "ed448" ? null : "sha256";
 
@@ -114,7 +115,7 @@ export const isSignedBy = (
   try {
     return verify(hashFor(key), bytesToSign(signed, secret), key, signature);
   } catch {
-    // Some types of keys refuse a signature of the wrong form by an exception.
+    // Some types of keys throw if the signature is malformed.
     return false;
   }
 };
