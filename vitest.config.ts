@@ -20,14 +20,33 @@ const commands = [
 
 const measureFile = "scripts/test/measure-file.mjs";
 
-/** Files share their modules, and Node itself loads the build: loading both for each file would take minutes. */
-const withProcesses = {
-  exclude: ["test/repository/gates/**", "test/web/**", "test/judges/**", ...otherTiers],
-  setupFiles: [measureFile],
+/**
+ * The files of a worker share their modules, since loading them for each file would take minutes. Node itself loads them:
+ * see native-typescript.mjs.
+ */
+const workers = {
   pool: "forks" as const,
   isolate: false,
-  server: { deps: { external: [/[\\/]dist[\\/]/] } },
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+  execArgv: [
+    "--no-warnings",
+    // Every core has a worker already.
+    "--single-threaded-gc",
+    // Simulations create much short-lived garbage.
+    "--min-semi-space-size=32",
+    "--max-semi-space-size=32",
+    "--enable-source-maps",
+    "--import",
+    new URL("test/support/native-typescript.mjs", import.meta.url).href,
+  ],
+  // Searches take seconds, and many times that on a machine that has other work.
   testTimeout: isCampaign ? 3_600_000 : 900_000,
+} satisfies TestProjectInlineConfiguration["test"];
+
+const withProcesses = {
+  ...workers,
+  exclude: ["test/repository/gates/**", "test/web/**", "test/judges/**", ...otherTiers],
+  setupFiles: [measureFile],
   hookTimeout: 600_000,
   expect: { poll: { timeout: 60_000 } },
 } satisfies TestProjectInlineConfiguration["test"];
@@ -38,26 +57,14 @@ export default defineConfig({
       // Pure code keeps no global state, so its files share one module graph: isolation alone would be most of the time.
       {
         test: {
+          ...workers,
           name: "pure",
           include: ["src/**/*.test.ts"],
           exclude: ["src/{host,wire,client,server,runners,cli}/**", ...otherTiers],
           setupFiles: [measureFile, "test/support/fast-check-seed.ts"],
-          pool: "forks",
-          experimental: { viteModuleRunner: false, nodeLoader: false },
-          execArgv: [
-            "--no-warnings",
-            // Every core has a worker already.
-            "--single-threaded-gc",
-            "--enable-source-maps",
-            "--import",
-            new URL("test/support/native-typescript.mjs", import.meta.url).href,
-          ],
-          isolate: false,
           // Both cores of a small machine; by itself vitest would leave one of two to others.
           maxWorkers: Math.max(2, availableParallelism() - 1),
           sequence: { groupOrder: 0 },
-          // Searches take seconds, and many times that on a machine that has other work.
-          testTimeout: isCampaign ? 3_600_000 : 900_000,
         },
       },
       // Commands and compilers: each test starts processes that compute, and wait for nobody.

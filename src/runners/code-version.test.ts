@@ -14,9 +14,9 @@ const importsOf = (module: string): string[] =>
     ([, path]) => resolve(dirname(module), path!),
   );
 
-/** The transitive imports of a module, including itself. */
-const reached = (start: string): ReadonlySet<string> => {
-  const modules = new Set([start]);
+/** These modules and their transitive imports. */
+const reached = (starts: readonly string[]): ReadonlySet<string> => {
+  const modules = new Set(starts);
   for (const module of modules) for (const path of importsOf(module)) modules.add(path);
   return modules;
 };
@@ -89,7 +89,7 @@ describe("the code version", () => {
   it("the code version covers the transitive imports of its parts, except for presentation and host code", () => {
     const rooms = codeParts.filter((part) => statSync(join(sources, part)).isDirectory());
     const outside = (starts: readonly string[]): string[] =>
-      [...new Set(starts.flatMap((module) => [...reached(module)]))].filter((module) => !isPart(module));
+      [...reached(starts)].filter((module) => !isPart(module));
     for (const module of outside(rooms.flatMap(modulesIn)))
       expect(relative(sources, module)).toMatch(/^(trace|lesson)\b/);
     const files = codeParts.filter((part) => part.endsWith(".ts")).map((part) => join(sources, part));

@@ -8,10 +8,13 @@ export const firstViolated = (
   key: string,
   properties: readonly string[],
   runs: number,
-): string | undefined =>
-  brokenAtKnownSeed(prepared, key, properties) ??
-  properties.find((property) => {
+): string | undefined => {
+  let runsTaken = 0;
+  const isViolated = (property: string): boolean => {
     const found = runCampaign(prepared, { runs, cover: "outside", ...untilFound(property) });
-    collectSeed(prepared, key, property, { runs: found.runs, source: found.counterexamples.get(property)?.source });
+    runsTaken += found.runs;
+    collectSeed(prepared, key, property, { runs: runsTaken, source: found.counterexamples.get(property)?.source });
     return found.verdicts.some(({ property: id, verdict }) => id === property && verdict === "violated");
-  });
+  };
+  return brokenAtKnownSeed(prepared, key, properties) ?? properties.find(isViolated);
+};

@@ -27,14 +27,14 @@ const brokenAt = (prepared: Prepared, source: RunSource, properties: readonly st
   runOnce(prepared, source, { cover: "outside" }).violations.find(({ property }) => properties.includes(property))
     ?.property;
 
-/** Records a seed that took many runs to find, provided that it reproduces the violation by itself. */
+/** Records a seed that took several runs to find, provided that it reproduces the violation by itself. */
 export const collectSeed = (
   prepared: Prepared,
   key: string,
   property: string,
   found: { readonly runs: number; readonly source: RunSource | undefined },
 ): void => {
-  if (collected === undefined || found.runs < 20 || found.source?.kind !== "seed") return;
+  if (collected === undefined || found.runs < 5 || found.source?.kind !== "seed") return;
   const { seed } = found.source;
   if (brokenAt(prepared, searchedSource(seed), [property]) === undefined) return;
   appendFileSync(collected, `${JSON.stringify([key, seed])}\n`);

@@ -1,4 +1,4 @@
-// Lets Node itself load the TypeScript of the pure tests. Vitest's own loader turns each use of an import into the call of
+// Lets Node itself load the TypeScript of the tests. Vitest's own loader turns each use of an import into the call of
 // a getter, which makes simulations much slower.
 import { readFileSync } from "node:fs";
 import { register } from "node:module";
@@ -13,6 +13,8 @@ export async function load(url, context, nextLoad) {
   compiler ??= await import("rolldown/utils");
   const path = fileURLToPath(url);
   const { code, map, errors } = compiler.transformSync(path, readFileSync(path, "utf8"), {
+    // For `using`, whose helper is in @oxc-project/runtime.
+    target: "node20",
     sourcemap: true,
     tsconfig: false,
   });
