@@ -24,8 +24,11 @@ export const brokenAtKnownSeed = (
 };
 
 const brokenAt = (prepared: Prepared, source: RunSource, properties: readonly string[]): string | undefined =>
-  runOnce(prepared, source, { cover: "outside" }).violations.find(({ property }) => properties.includes(property))
-    ?.property;
+  properties.find((wanted) =>
+    runOnce(prepared, source, { cover: "outside", stopAtViolation: wanted }).violations.some(
+      ({ property }) => property === wanted,
+    ),
+  );
 
 /** Records a seed that took several runs to find, provided that it reproduces the violation by itself. */
 export const collectSeed = (
