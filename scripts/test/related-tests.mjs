@@ -34,7 +34,7 @@ function distancesTo(file, importers) {
 
 const stemOf = (file) => basename(file).split(".")[0];
 
-/** `lock-command.test.ts` is named after `lock`, and `http.test.ts` after `http`. */
+/** `lock-command.slow.test.ts` is named after `lock`, and `http.test.ts` after `http`. */
 const isNamedAfter = (test, name) => basename(test).replace(".", "-").startsWith(`${name}-`);
 
 /** A test of a command has a string that begins with the command's name: `compact 5` for `compact.ts`. */

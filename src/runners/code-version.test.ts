@@ -88,8 +88,7 @@ describe("the code version", () => {
 
   it("the code version covers the transitive imports of its parts, except for presentation and host code", () => {
     const rooms = codeParts.filter((part) => statSync(join(sources, part)).isDirectory());
-    const outside = (starts: readonly string[]): string[] =>
-      [...reached(starts)].filter((module) => !isPart(module));
+    const outside = (starts: readonly string[]): string[] => [...reached(starts)].filter((module) => !isPart(module));
     for (const module of outside(rooms.flatMap(modulesIn)))
       expect(relative(sources, module)).toMatch(/^(trace|lesson)\b/);
     const files = codeParts.filter((part) => part.endsWith(".ts")).map((part) => join(sources, part));

@@ -22,8 +22,8 @@ describe("npm run quick", () => {
     ["src/textbook/links", "src/textbook/links/conformance.test.ts"],
     ["src/consensus/raft/commitment.ts", "src/consensus/raft/invariants.test.ts"],
     ["src/client/coordination", "test/e2e/service/coordination.test.ts"],
-    ["src/cli/commands/store/compact.ts", "test/e2e/service/coordination-commands.test.ts"],
-    ["test/determinism/print-hashes.mjs", "test/determinism/determinism.test.ts"],
+    ["src/cli/commands/store/compact.ts", "test/e2e/service/coordination-commands.slow.test.ts"],
+    ["test/determinism/print-hashes.mjs", "test/determinism/determinism.slow.test.ts"],
     ["src/testing/assert-holds.ts", "test/e2e/testing/assert-holds.test.ts"],
   ])("for %s selects %s, and not the whole suite", (path, test) => {
     const tests = list(path).stdout.trim().split("\n");

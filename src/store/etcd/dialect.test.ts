@@ -1,4 +1,4 @@
-// Cases that random requests rarely reach. `verification/store/engine.test.ts` and `service/store` compare the rest with a model.
+// Cases that random requests rarely reach. `verification/store/engine.slow.test.ts` and `service/store` compare the rest with a model.
 import { expect, it } from "vitest";
 import { depthMax } from "../kv/command-shape.ts";
 import { isLeaseId, joinLeaseId, leaseIdOf, leaseNumberOf, upperBitsOf } from "../leases/lease-id.ts";
