@@ -1,18 +1,14 @@
 // Lets Node itself load the TypeScript of the tests. Vitest's own loader turns each use of an import into the call of
 // a getter, which makes simulations much slower.
 import { readFileSync } from "node:fs";
-import { register } from "node:module";
+import module from "node:module";
 import { fileURLToPath } from "node:url";
+import { transformSync } from "rolldown/utils";
 
-if (!import.meta.url.endsWith("?hooks")) register(`${import.meta.url}?hooks`);
-
-let compiler;
-
-export async function load(url, context, nextLoad) {
+export function load(url, context, nextLoad) {
   if (!/^file:.*\.ts(\?|$)/.test(url)) return nextLoad(url, context);
-  compiler ??= await import("rolldown/utils");
   const path = fileURLToPath(url);
-  const { code, map, errors } = compiler.transformSync(path, readFileSync(path, "utf8"), {
+  const { code, map, errors } = transformSync(path, readFileSync(path, "utf8"), {
     // For `using`, whose helper is in @oxc-project/runtime.
     target: "node20",
     sourcemap: true,
@@ -26,3 +22,7 @@ export async function load(url, context, nextLoad) {
     source: `${code}//# sourceMappingURL=data:application/json;base64,${inline}\n`,
   };
 }
+
+// `register` runs the hook in another thread. Node 24 waits for that thread synchronously, and sometimes forever.
+if (module.registerHooks !== undefined) module.registerHooks({ load });
+else if (!import.meta.url.endsWith("?hooks")) module.register(`${import.meta.url}?hooks`);
