@@ -30,7 +30,7 @@ export type Move =
   | { readonly kind: "inputs"; readonly inputs: readonly Input[]; readonly atMs?: number }
   | { readonly kind: "loss"; readonly messages: Messages }
   | { readonly kind: "decisions"; readonly edits: readonly Edit[] }
-  /** Messages arrive in waves until none is left. Only a summary may have it. */
+  /** Delivers messages, and the messages that they cause, until none is left. Allowed only inside a summary. */
   | { readonly kind: "drain"; readonly messages: Messages }
   /** Moves that run, but are drawn as one line of text. */
   | { readonly kind: "summary"; readonly text: string; readonly moves: readonly Move[] };

@@ -41,7 +41,7 @@ export type Entry =
       /** The leader's `setting`. Absent if the state machine has none, or if an older release wrote the entry. */
       readonly setting?: number;
     }
-  /** Closes a session for a client, or without a principal, evicts it. */
+  /** Ends a session. If a principal is given, the session must belong to it. An eviction has no principal. */
   | { readonly kind: "close"; readonly timeMs: number; readonly session: number; readonly principal?: Principal }
   /** Sets the addresses of a member. Null removes them. */
   | {

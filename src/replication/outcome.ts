@@ -14,7 +14,7 @@ export type CommandFailure =
   | "answer forgotten"
   /** The replica has too many pending requests, or is throttling this client. */
   | "overloaded"
-  /** No majority has disk space. The reserves carry only renewals, deletions and compactions, while they last. */
+  /** No majority has disk space. Renewals, deletions and compactions still work, until the reserves are used up. */
   | "disk full"
   /** The service has reached its limit of sessions. */
   | "too many sessions"

@@ -81,7 +81,7 @@ export type ToClient<Answer, Result> =
     }
   /** All results up to `position` were pushed, for each query that has had a result and is not in `behind`. */
   | { readonly kind: "progress"; readonly position: number; readonly behind: readonly number[] }
-  /** A followed query has no next result. If the client asks again from where it is, it learns why. */
+  /** The replica has ended a followed query. To learn why, the client asks again from its current position. */
   | { readonly kind: "unfollowed"; readonly id: number }
   /** A part of a long answer. The parts of a query are numbered from 0 and sent in order. */
   | {

@@ -1,5 +1,6 @@
 import { type AnyProperty, type Inspection, property, type RunSite } from "../../../../check/properties/property.ts";
 import { equal, hashPlain53, type NodeId } from "../../../../model/index.ts";
+import { steppedOf } from "../../invariants/stepped.setup.ts";
 
 /** The part of a server's state that these properties read. */
 interface Server {
@@ -28,10 +29,6 @@ const logAt = (look: Inspection, node: NodeId, path: string): LogView => look.lo
 
 const termIn = ({ first, entries }: LogView, index: number): number | undefined =>
   (entries[index - first] as LogEntry | undefined)?.term;
-
-/** The nodes that may have changed since the last inspection. */
-const steppedOf = ({ node }: Inspection, nodes: readonly NodeId[]): readonly NodeId[] =>
-  node === undefined ? nodes : [node];
 
 /** Election Safety: at most one leader can be elected in a given term. Ongaro and Ousterhout 2014, figure 3. */
 export const electionSafety = (path: string): AnyProperty =>
