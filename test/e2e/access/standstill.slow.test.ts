@@ -70,10 +70,16 @@ const outcomesAt = async (
   login?: Login,
 ) => {
   using connections = new Connections(cluster, id, name, login);
+  // On a busy machine the replica may briefly lose its leader. It then says so, and clients ask again.
+  const answerTo = (request: Request, protocol: (typeof protocols)[number]) =>
+    vi.waitUntil(async () => {
+      const outcome = await connections.send(request, protocol);
+      return !outcome.content.includes("no leader") && outcome;
+    }, patience);
   const outcomes = [];
   for (const request of requests)
     for (const protocol of protocols)
-      if (isOffered(request as Row, protocol)) outcomes.push(await connections.send(request, protocol));
+      if (isOffered(request as Row, protocol)) outcomes.push(await answerTo(request, protocol));
   return outcomes;
 };
 
