@@ -50,8 +50,8 @@ ${minimum.stdout.trim()}
 ## Every scenario
 
 A scenario's *claimed model* is the weakest [system model](../verify/writing-a-protocol.md#the-scenario) in which its properties
-must hold, written as network × nodes × timing. The column "there" has the result of random runs in that model, one run for
-each seed. The column "outside" has the results in the models that are one step weaker on one of the three axes. Each
+must hold, written as network × nodes × timing. The third column has the result of random runs in that model, one run for
+each seed. The fourth has the results in the models that are one step weaker on one of the three axes. Each
 of these results begins with the values that differ from the claimed model.
 
 - "Holds": the properties must hold in this model, and the runs found no violation. That is not a proof.

@@ -70,7 +70,7 @@ export type Fault =
   | { readonly kind: "full-disk"; readonly at: number; readonly until: number; readonly node: NodeId }
   /**
    * Another program takes the free space, until `until` or for good. The node keeps running on its reserve, if it has
-   * one. A write beyond that waits, and so does every later output.
+   * one. A write that doesn't fit waits for space, and holds back the node's later outputs.
    */
   | {
       readonly kind: "disk-stays-full";
@@ -81,7 +81,7 @@ export type Fault =
     }
   /** Reads of a state machine's files fail or return a flipped bit. A node that notices crashes until the fault ends. */
   | { readonly kind: "bad-reads"; readonly at: number; readonly until: number; readonly node: NodeId }
-  /** Synced data is lost, and the node restarts. It has no effect while `f` other nodes are still repairing theirs. */
+  /** The disk loses synced data, and the node restarts. The fault is skipped if `f` other nodes are still repairing. */
   | {
       readonly kind: "damaged-disk";
       readonly at: number;
@@ -89,7 +89,7 @@ export type Fault =
       readonly node: NodeId;
       readonly form: DamageForm;
     }
-  /** The disks of these nodes are copied at `at`. At `until` they all crash, and restart from the copies. */
+  /** A restore from backups. The nodes' disks are copied at `at`. At `until` the nodes crash, and restart from the copies. */
   | { readonly kind: "set-back"; readonly at: number; readonly until: number; readonly nodes: readonly NodeId[] }
   /** The wall clock jumps by `byMs`; the monotonic clock does not. */
   | { readonly kind: "clock-step"; readonly at: number; readonly node: NodeId; readonly byMs: number }

@@ -142,7 +142,7 @@ export const staysNearTimeOfDay = (id: string, differenceMsMax: number): AnyProp
   property<Record<never, never>>({
     id,
     kind: "safety",
-    text: "The time in a stamp is at least the time of day, and ahead of it by at most what two clocks differ.",
+    text: "The time in a stamp is at least the time of day, and ahead of it by at most the skew between two clocks.",
     init: () => ({}),
     on(_s, { kind, name, node, event, wall, args }, report) {
       if (kind !== "indication") return;
@@ -295,7 +295,7 @@ export const externallyConsistent = (id: string): AnyProperty =>
   }>({
     id,
     kind: "safety",
-    text: "If a transaction starts after another was made known, its timestamp is larger.",
+    text: "If a transaction starts after another's commit was reported, its timestamp is larger.",
     init: () => ({ started: new Map(), known: new Map() }),
     on(s, { kind, name, event, args }, report) {
       const transaction = String(args[0]);
@@ -321,7 +321,7 @@ export const everyCommitEnds = (id: string): AnyProperty =>
   property<{ readonly owed: Map<string, NodeId> }>({
     id,
     kind: "liveness",
-    text: "Every transaction of a process that stays up is eventually made known.",
+    text: "Every transaction of a process that stays up is eventually reported as committed.",
     init: () => ({ owed: new Map() }),
     on(s, { kind, name, node, args: [transaction] }, report) {
       if (kind === "crash") {

@@ -21,7 +21,7 @@ export const exactSiblings: ReplicatedSpecification = {
 
 /** A map of strings that keeps all concurrent writes of a key, or one of them. */
 export const replicatedMap = (keeps: "all" | "one"): ReplicatedSpecification => ({
-  text: `for each key ${keeps} of the writes that were not overwritten`,
+  text: `${keeps} of the writes of each key that were not overwritten`,
   fault(visible, value) {
     const entries = value as MapValue<string>;
     const keyOf = ({ update }: VisibleUpdate): string => (update as MapUpdate<string>).key;

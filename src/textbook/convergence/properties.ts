@@ -127,7 +127,7 @@ export const replicatedValue = (specification: ReplicatedSpecification, id = "CR
   property<{ readonly asked: Map<NodeId, unknown[]>; readonly made: Made[]; readonly seen: Map<NodeId, Seen> }>({
     id,
     kind: "safety",
-    text: `A replica shows ${specification.text}, of the updates that it has seen.`,
+    text: `Based on the updates that it has seen, a replica shows ${specification.text}.`,
     init: () => ({ asked: new Map(), made: [], seen: new Map() }),
     on(s, { kind, node, event, name, args }, report) {
       if (kind === "request" && name === "update") s.asked.set(node, [...(s.asked.get(node) ?? []), args[0]]);
@@ -175,7 +175,7 @@ export const isOverwritten = (write: VisibleUpdate, visible: readonly VisibleUpd
 
 /** A register: one of the values that no later update has overwritten. */
 export const replicatedRegister: ReplicatedSpecification = {
-  text: "a value that was not knowingly overwritten",
+  text: "a value that no causally later write has overwritten",
   fault: (visible, value) => {
     const allowed = visible.filter((write) => !isOverwritten(write, visible)).map(({ update }) => update);
     return allowed.some((one) => equalContent(one, value))
@@ -189,7 +189,7 @@ export const replicatedRegister: ReplicatedSpecification = {
  * a single value without a list.
  */
 export const replicatedMultiValueRegister: ReplicatedSpecification = {
-  text: "every value that was not knowingly overwritten",
+  text: "every value that no causally later write has overwritten",
   fault: (visible, value) => {
     const due = visible.filter((write) => !isOverwritten(write, visible)).map(({ update }) => update);
     const shown: readonly unknown[] = Array.isArray(value) ? value : [value];

@@ -258,7 +258,7 @@ export const survivesRecovery = (id: string): AnyProperty =>
   property<{ readonly before: Map<number, string[]>; readonly now: Map<number, string[]> }>({
     id,
     kind: "safety",
-    text: "What a process delivers after a recovery begins with everything that it delivered before, in the same order.",
+    text: "After a recovery, a process first delivers again all that it delivered before, in the same order.",
     init: () => ({ before: new Map(), now: new Map() }),
     on(s, { kind, node, event, name, args }, report) {
       if (kind === "recover") {
@@ -286,7 +286,7 @@ export const quiescence = (id: string, path: string, list: string): AnyProperty 
   property<{ readonly nodes: readonly number[]; readonly open: Map<number, readonly number[]> }>({
     id,
     kind: "liveness",
-    text: "A correct process eventually stops sending to correct processes when its user asks for nothing more.",
+    text: "Once its user makes no more requests, a correct process eventually stops sending to correct processes.",
     init: ({ nodes }) => ({ nodes, open: new Map() }),
     inspect(s, look, report) {
       for (const node of s.nodes) {

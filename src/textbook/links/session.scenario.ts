@@ -32,7 +32,7 @@ export const sessionScenario: AnyScenario = scenario({
     n: integer("processes", 3, 2, 10),
     messages: integer("messages of each process", 4, 1, 100),
     f: integer("processes that may crash", 1, 0, 9),
-    attemptsMax: integer("transmissions in vain that end a session", 4, 0, 100),
+    attemptsMax: integer("unacknowledged transmissions that end a session", 4, 0, 100),
   },
   setup: ({ n, messages, f, attemptsMax }, _model, rules: Partial<ResumingLinkRules>, settings) => ({
     processes: Array.from({ length: n }, (_, node) => ({

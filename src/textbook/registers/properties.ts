@@ -97,7 +97,7 @@ const validity = (strength: "safe" | "regular", about: Pick<AnyProperty, "id" | 
 export const regularValidity = (id: string): AnyProperty =>
   validity("regular", {
     id,
-    text: "A read that is not concurrent with a write returns the last value written; one that is, that value or the concurrent one.",
+    text: "A read that is not concurrent with a write returns the last value written. A concurrent read may also return the value being written.",
   });
 
 /** Safe validity: a read during a write may return anything. For a single writer. Lamport 1986. */

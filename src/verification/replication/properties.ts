@@ -74,7 +74,7 @@ export const outcomesAreTrue = (id = "OUT1"): AnyProperty =>
   property<{ readonly tallies: Tallies; readonly open: Map<string, unknown> }>({
     id,
     kind: "safety",
-    text: "A command that failed without effect is never applied; one that was answered, or failed after it took effect, was applied before.",
+    text: "A command that is reported to have no effect is never applied. A command that is reported to have taken effect was applied before.",
     init: () => ({ tallies: new Map(), open: new Map() }),
     on(s, { kind, node, event, name, args }, report) {
       const key = `${node}/${String(args[0])}`;

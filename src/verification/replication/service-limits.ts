@@ -150,12 +150,12 @@ export const sessionLimits = ({
   sessionsMax,
   commandsMax,
 }: Omit<SessionLimits, "expiryMs">): readonly AnyProperty[] => [
-  limit<Sessions>("Sessions", "A service has no more client sessions than it may.", {
+  limit<Sessions>("Sessions", "The client sessions of a service never exceed their limit.", {
     path: machinePath,
     max: sessionsMax,
     amountOf: ({ sessions }) => sessions.size,
   }),
-  limit<Sessions>("AnswersOfSession", "A session remembers no more answers than it may have commands pending.", {
+  limit<Sessions>("AnswersOfSession", "The answers that a session remembers never exceed its limit of pending commands.", {
     path: machinePath,
     max: commandsMax,
     amountOf: ({ sessions }) => Math.max(0, ...[...sessions.values()].map(({ ends }) => ends.size)),

@@ -208,7 +208,7 @@ export const noForcedView = (): AnyProperty =>
     id: "HS7",
     name: "No forced view change",
     kind: "safety",
-    text: "A correct replica enters a view only with a certificate of the view before, or if f + 1 correct replicas wish for it. It wishes for no view after the next one of any correct replica.",
+    text: "A correct replica enters a view only with a certificate of the view before, or if f + 1 correct replicas ask for that view. It never asks for a view more than one beyond the highest view of a correct replica.",
     port: "log.pacemaker.links",
     init: ({ nodes }) => ({ nodes, views: perNode(nodes, () => 1), wishes: perNode(nodes, () => 0) }),
     on({ wishes }, { kind, node, args }) {
@@ -226,7 +226,7 @@ export const noForcedView = (): AnyProperty =>
         }
         if (wishes[node]! > view + 1 && wishes[node]! > Math.max(...views) + 1)
           report.violated(
-            `process ${node} wishes for view ${wishes[node]}, far ahead of all correct replicas`,
+            `process ${node} asks for view ${wishes[node]}, far ahead of all correct replicas`,
             look.event,
           );
       }

@@ -45,7 +45,7 @@ export const steppedWithin = (id: string, server: NodeId, driftPartsPerMillion: 
   property<{ serverAheadMs: number }>({
     id,
     kind: "safety",
-    text: "After a step a clock is off by at most half of the delay, and what clocks drift while an exchange lasts.",
+    text: "After a clock is stepped, its error is at most half of the delay plus the drift during the exchange.",
     init: () => ({ serverAheadMs: 0 }),
     on(s, { kind, name, node, event, wall, at: now, args }, report) {
       if (node === server) s.serverAheadMs = wall - now;

@@ -296,7 +296,7 @@ const promisesAreDurable = (path: string): AnyProperty =>
     kind: "safety",
     auxiliary: true,
     port: `${path}.links`,
-    text: "A replica has a view on its disk before its log counts for that view. The others cannot remind it of that promise.",
+    text: "A replica stores a view on disk before it offers its log for that view, since recovery cannot restore that promise.",
     init: () => ({ unchecked: null }),
     on(s, { name, args }) {
       if (name !== "deliver") return;

@@ -32,7 +32,7 @@ export const matchIndexIsTrue = (path: string): AnyProperty =>
     id: "MatchIndexIsTrue",
     kind: "safety",
     auxiliary: true,
-    text: "A follower that a leader counts for an entry has it on disk, and has reached the leader's term.",
+    text: "If a leader counts a follower for an entry, the follower has that entry on disk and has reached the leader's term.",
     init: ({ nodes }: RunSite) => ({ nodes, known: nodes.map(() => []) }),
     inspect({ nodes, known }, look, report) {
       for (const leader of steppedOf(look, nodes)) {

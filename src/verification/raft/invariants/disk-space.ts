@@ -27,7 +27,7 @@ export const spaceIsTrue = (path: string): AnyProperty =>
   property<Memory>({
     id: "SpaceIsTrue",
     kind: "safety",
-    text: "A voter of which a leader knows that its disk has space had some since this leader was elected.",
+    text: "If a leader believes that a voter's disk has space, that disk has had space at some time since the election.",
     init: ({ nodes }: RunSite) => ({
       nodes,
       fullSince: nodes.map(() => null),

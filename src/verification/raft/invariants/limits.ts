@@ -65,7 +65,7 @@ const sumsAreRight = (path: string, limits: RaftLimits): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[] }>({
     id: "SumsAreRight",
     kind: "safety",
-    text: "A server counts just the proposals, reads and messages that are under way.",
+    text: "A server's counts of pending proposals, reads and messages are exact.",
     init: ({ nodes }: RunSite) => ({ nodes }),
     inspect({ nodes }, look, report) {
       for (const node of steppedOf(look, nodes)) {

@@ -52,7 +52,7 @@ export const configurationFromLog = (path: string): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; first: Members | null; readonly indexes: number[] }>({
     id: "ConfigurationFromLog",
     kind: "safety",
-    text: "The configuration in force lies in the log or in the snapshot.",
+    text: "A server's current configuration comes from its log or its snapshot.",
     init: ({ nodes }: RunSite) => ({ nodes, first: null, indexes: nodes.map(() => 0) }),
     on(s, { kind, node }) {
       if (kind === "crash") s.indexes[node] = 0;
@@ -195,7 +195,7 @@ export const indicationsAreCurrent = (path: string): AnyProperty =>
     id: "IndicationsAreCurrent",
     kind: "safety",
     port: path,
-    text: "The user of the log knows who takes part and who leads now.",
+    text: "The log has told its user the current members and the current leader.",
     init: ({ nodes }: RunSite) => ({ nodes, members: nodes.map(() => null), leaders: nodes.map(() => null) }),
     on(s, { kind, name, node, args }, report) {
       if (kind === "crash") {

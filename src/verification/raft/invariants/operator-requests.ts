@@ -30,7 +30,7 @@ const wishComesTrue = (
     },
     pending(s, { correct }) {
       if (correct.length < s.nodes.length) return null;
-      for (const [node, wish] of s.open) return `process ${node} wishes for ${wish} in vain`;
+      for (const [node, wish] of s.open) return `the request of process ${node} for ${wish} never takes effect`;
       return null;
     },
   });
@@ -42,7 +42,7 @@ const wishComesTrue = (
 export const membersAsWished = (): AnyProperty =>
   wishComesTrue(
     "MembersAsWished",
-    "While all are up, the members become those that were wished for last.",
+    "If all processes stay up, the last requested change of members eventually takes effect.",
     "changeMembers",
     "membersAsWished",
     () => "other members",
@@ -55,7 +55,7 @@ export const membersAsWished = (): AnyProperty =>
 export const leaderAsWished = (): AnyProperty =>
   wishComesTrue(
     "LeaderAsWished",
-    "While all servers are up, leadership stays where it was transferred to.",
+    "If all processes stay up, the target of a leadership transfer eventually leads.",
     "transferLeadership",
     "leaderAsWished",
     (to) => `process ${String(to)} to lead`,
@@ -71,7 +71,7 @@ export const nothingTakenInTransfer = (path: string): AnyProperty =>
     id: "NothingTakenInTransfer",
     kind: "safety",
     port: path,
-    text: "A leader that hands over takes no proposals meanwhile.",
+    text: "A leader accepts no proposals during a leadership transfer.",
     init: () => ({ transfers: new Map(), asked: new Map() }),
     on(s, { kind, name, node, args, event }, report) {
       const id = args[0] as number;

@@ -23,7 +23,7 @@ export const confirmationsAreTrue = (path: string): AnyProperty =>
     kind: "safety",
     auxiliary: true,
     port: `${path}.sessions`,
-    text: "A leader counts only rounds that reached the follower, and has no lease after it has handed over.",
+    text: "A leader counts a follower only for heartbeat rounds that reached it, and has no lease after a leadership transfer.",
     init: ({ nodes }: RunSite) => ({ nodes, rounds: nodes.map(() => new Map()), handedOver: nodes.map(() => -1) }),
     on(s, { name, node, args }) {
       if (name !== "send" && name !== "deliver") return;

@@ -75,7 +75,7 @@ const endsTruthfully = (path: string): AnyProperty =>
     id: "LogAnswersTruthfully",
     kind: "safety",
     port: path,
-    text: "The log answers a request at most once, denies no effect that it may have, and no read waits for a former leader.",
+    text: "The log answers a request at most once, and never says “no effect” if it may have one. No read waits for a former leader.",
     init: ({ nodes }) => nodes.map(noRequests),
     on: follow,
     inspect(all, look, report) {

@@ -86,7 +86,7 @@ export const watchesFollowModel = (limits: StoreModelLimits): AnyProperty =>
   againstModel(limits, {
     id: "STORE3",
     name: "Watch events",
-    text: "A watch delivers exactly the model's changes of its keys. It ends by itself only if its revision is not available.",
+    text: "A watch delivers exactly the model's changes of its keys. The store ends a watch only if its revision is not available.",
     init: () => ({}),
     followed(s, { call, record }, report) {
       const { node, asked, from, followed } = call;

@@ -80,12 +80,12 @@ export const hexagonText = (terminal: Terminal): string => {
     side((run, at) => resultOf(run, at, terminal)),
     "",
     wrapText(
-      `g2 receives the same in runs 1 and 3, so it obeys the same order in both. So does g3 in runs 2 and 3. Run 1 demands A of g2, run 2 demands R of g3, and run 3 demands that they agree. No protocol can do all three. This one, OM(1), breaks run ${broken.join(" and ")}.`,
+      `g2 receives the same messages in runs 1 and 3, so it obeys the same order in both. The same is true of g3 in runs 2 and 3. But g2 must obey A in run 1, g3 must obey R in run 2, and they must agree in run 3. No protocol can do all three. The one shown here, OM(1), fails in run ${broken.join(" and ")}.`,
       width,
     ),
     "",
     wrapText(
-      "It works against every protocol: the traitor does what a loyal general does that got the other order. The six generals that the three runs show form a ring, the hexagon (Fischer, Lynch, Merritt 1986).",
+      "The argument holds for every protocol, because the traitor only imitates a loyal general who got the other order. Its name comes from the proof, which joins two copies of each general into a ring of six (Fischer, Lynch, Merritt 1986).",
       width,
     ),
     "",

@@ -19,7 +19,7 @@ const head = ["problem", "must be up", "timing", "holds in"];
 const needed = ["all", "a majority", "any one"];
 
 const limits =
-  "Each row searches one deterministic protocol with three processes and reliable links, starting from partial synchrony. Random runs are not a proof, and a counterexample refutes that protocol, not every protocol. Two-phase commit needs no bound on delays because it may abort after a timeout, and it waits for crashed processes to recover. For non-blocking commit, the adversary stalls the total-order broadcast that carries the votes.";
+  "Each row tests one deterministic protocol for the problem, with three processes and reliable links. The search starts from partial synchrony. Random runs are not a proof, and a counterexample refutes only the tested protocol. Two-phase commit works without a bound on delays, because it may abort after a timeout. It needs all processes, because it waits for crashed ones to recover. Non-blocking commit sends its votes by total-order broadcast, so the adversary attacks that broadcast.";
 
 const cellsOf = (steps: readonly FoundStep[]): readonly string[] => {
   const { name } = steps[0]!.problem;

@@ -136,7 +136,7 @@ export const chosenByQuorum = (view: PaxosView): AnyProperty =>
     id: "ChosenByQuorum",
     kind: "safety",
     auxiliary: true,
-    text: "A process takes a value for chosen only if a quorum has voted for it in one ballot.",
+    text: "A process regards a value as chosen only if a quorum has voted for it in one ballot.",
     init: ({ nodes }) => ({ history: emptyVoteHistory(nodes), checked: perNode(nodes, () => 0) }),
     on({ history, checked }, { kind, node }) {
       if (kind !== "crash") return;

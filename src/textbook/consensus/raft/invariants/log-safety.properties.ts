@@ -209,7 +209,7 @@ export const committedAgree = (path: string): AnyProperty =>
   }>({
     id: "CommittedAgree",
     kind: "safety",
-    text: "No two servers take different entries for committed at one index.",
+    text: "No two servers regard different entries as committed at one index.",
     init: ({ nodes }: RunSite) => ({ nodes, commitIndexes: nodes.map(() => 0), terms: new Map() }),
     inspect(s, look, report) {
       for (const node of steppedOf(look, s.nodes)) {
@@ -244,7 +244,7 @@ export const leaderIsAhead = (path: string): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; readonly indexes: number[]; readonly terms: number[] }>({
     id: "LeaderIsAhead",
     kind: "safety",
-    text: "In its own term no log is longer than the leader's.",
+    text: "No log has more entries of a leader's term than that leader's log.",
     init: ({ nodes }: RunSite) => ({ nodes, indexes: nodes.map(() => 0), terms: nodes.map(() => 0) }),
     inspect(s, look, report) {
       for (const node of steppedOf(look, s.nodes)) {
@@ -261,7 +261,7 @@ export const leaderIsAhead = (path: string): AnyProperty =>
           report.premise();
           if (endAt(look, leader, path).index >= index) continue;
           report.violated(
-            `process ${node} has index ${index} of term ${last.term}, which process ${leader}, the leader of that term, has not`,
+            `process ${node} has index ${index} of term ${last.term}, which process ${leader}, the leader of that term, lacks`,
             look.event,
           );
         }
@@ -279,7 +279,7 @@ export const readsAreFresh = (path: string): AnyProperty =>
     id: "ReadsAreFresh",
     kind: "safety",
     port: path,
-    text: "A read is answered at no lower index than was committed when it was asked.",
+    text: "A read's index is at least the highest index that was committed when the read began.",
     init: ({ nodes }: RunSite) => ({ nodes, committed: 0, asked: new Map() }),
     on(s, { name, node, incarnation, args, event }, report) {
       if (name !== "read" && name !== "readReady") return;

@@ -189,7 +189,7 @@ const majorityOf = (voters: readonly NodeId[], agrees: (node: NodeId) => boolean
 const committedOnQuorum = (path: string): AnyProperty =>
   viewing<(readonly number[])[], Holding>({
     id: "CommittedOnQuorum",
-    text: "What a leader commits lies in the logs of a majority of the voters.",
+    text: "What a leader commits is in the logs of a majority of the voters.",
     init: ({ nodes }) => nodes.map(() => []),
     view: {
       of(look, node) {
