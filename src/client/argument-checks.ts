@@ -33,7 +33,9 @@ export const check = (isRight: boolean, argument: string, expected: string, valu
 export const checkOptions = (options: unknown, argument = "options"): void =>
   check(typeof options === "object" && options !== null, argument, "an object", options);
 
-/** Validates a signal by its methods, since one from another realm has a different class. */
+/**
+ * Validates a signal by its methods and not with `instanceof`, since a signal from another realm has a different class.
+ */
 const checkSignal = (signal: unknown): void => {
   const { aborted, addEventListener } = Object(signal) as Partial<AbortSignal>;
   check(typeof aborted === "boolean" && typeof addEventListener === "function", "signal", "an AbortSignal", signal);
@@ -81,7 +83,8 @@ export const checkFlag = (value: unknown, argument: string): void =>
   check(value === undefined || typeof value === "boolean", argument, "true or false", value);
 
 /**
- * Reads `drainMs` from the options of `close`. They may be a string: a signal handler is called with the signal's name.
+ * Reads `drainMs` from the options of `close`. `options` may be a string: if `close` is used as a signal handler, Node
+ * passes it the name of the signal.
  */
 export const drainMsOf = (options: unknown): number => {
   warnOfUnknownOptions("close", options, closeOptions);

@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import type { Address, Security } from "../host/index.ts";
 import type { JsonFields } from "./json-fields.ts";
 
-/** The highest id of a member. Sets of members are stored as bits. */
+/** The highest id of a member. */
 export const memberMax = 1_000;
 
 /** Parses `host:port`, or `[::1]:port` for IPv6. */

@@ -10,8 +10,8 @@ const readers = new WeakMap<Socket, { read: Reader }>();
 
 /**
  * Creates a socket that reads into a shared buffer. This saves an allocation and the stream's machinery for each read.
- * Node offers it neither for accepted connections nor for TLS over an open socket. Bytes that arrive before `onBytes`
- * is called are dropped, so the peer must not speak first.
+ * Node offers such reads neither for accepted connections nor for TLS over an open socket. Bytes that arrive before
+ * `onBytes` is called are dropped, so the peer must not send first.
  */
 export const connectWithDirectReads = ({ host, port }: Address): Socket => {
   shared ??= Buffer.allocUnsafeSlow(64 * 1024);

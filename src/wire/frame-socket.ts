@@ -10,7 +10,10 @@ import { onBytes } from "./direct-reads.ts";
 const compact: EncodeOptions = { compact: true };
 const trustedCompact: EncodeOptions = { compact: true, trust: true };
 
-/** With this much in the buffer, it is sent before the end of the turn, so that the peer can start to process it. */
+/**
+ * A buffer with this many bytes is sent before the end of the event loop's iteration, so that the peer can start to
+ * process it.
+ */
 const flushedBytes = 64 * 1024;
 
 /** Interval between two calls of `checkLiveness`: the longest time without sending a frame. */
@@ -125,7 +128,8 @@ export class FrameSocket {
   checkLiveness(): void {
     this.#out.reclaim();
     if (this.#heartbeats !== "exchanged" || this.#ended || this.#closing) return;
-    // Counts calls, not milliseconds: after a pause, a process must first read what has arrived in the meantime.
+    // Count calls, not milliseconds. After a pause of this process, much time has passed, but what the peer sent in the
+    // meantime is still unread.
     this.#silentChecks = this.#hasReceived || this.#isPaused ? 0 : this.#silentChecks + 1;
     this.#hasReceived = false;
     if (this.#silentChecks >= silentChecksMax) {

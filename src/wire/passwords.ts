@@ -45,7 +45,7 @@ export const matchesHash = async (password: string, hash: string): Promise<boole
   const [, salt = "", key = "", recorded] = hash.split("$");
   const cost = recorded === undefined ? impliedCost : parseCost(recorded);
   if (timingSafeEqual(Buffer.from(await derive(password, salt, cost)), Buffer.from(key))) return true;
-  // Pad the time for a weaker hash, so that a wrong password takes as long as it does with `absentHash`.
+  // Do extra work for a weaker hash, so that checking a wrong password takes as long as checking against `absentHash`.
   if (recorded === undefined) await derive(password, salt, { ...currentCost, p: currentCost.p - cost.p });
   return false;
 };

@@ -95,7 +95,7 @@ export const readEnd = (line: string): BackupEnd | null => {
   return end?.end === true && typeof end.sha256 === "string" ? (end as BackupEnd) : null;
 };
 
-/** Parses an entry; null if the line has none. */
+/** Parses an entry; null if the line is not an entry. */
 export const readEntry = (line: string): BackupEntry | null => {
   const fields = parsed(line);
   if (fields === null) return null;

@@ -64,8 +64,8 @@ const checked = async (path: string, file: FileHandle): Promise<Backup> => {
 };
 
 /**
- * Opens a backup and verifies all of it: the output of `quorate kv export`, or of `quorate kv get "" --prefix --json`.
- * The caller closes it.
+ * Opens a backup and verifies all of it. The file is the output of `quorate kv export`, or of
+ * `quorate kv get "" --prefix --json`. The caller must close the backup.
  *
  * @throws BackupError.
  */

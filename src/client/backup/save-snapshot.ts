@@ -63,7 +63,8 @@ const sourcesAmong = (reports: readonly ReplicaReport[], options: SaveOptions): 
 };
 
 /**
- * Writes the bytes while it verifies them. A failure before the first byte is returned, and a later failure is thrown.
+ * Writes a download to `output` and verifies it on the way. A `DownloadError` before the first byte is returned instead
+ * of thrown, so that the caller can try another replica.
  */
 const copy = async (
   download: AsyncGenerator<Uint8Array>,

@@ -8,7 +8,7 @@ import type { SnapshotRequest, SnapshotResponse } from "../../wire/snapshot-prot
 import { accessRefusalTexts } from "../connection/refusal-text.ts";
 import type { Connector, ReplicaLink } from "../connection/replica-link.ts";
 
-/** With this much received and not yet consumed, the client stops reading. */
+/** The client stops reading from the replica once this many bytes are received and not yet consumed. */
 const queuedBytesMax = 4_194_304;
 
 type Refusal = SnapshotResponse & { readonly kind: "snapshot refused" };

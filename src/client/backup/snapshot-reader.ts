@@ -98,7 +98,10 @@ export class SnapshotReader {
     return { header, fileBytes: this.#offset, sha256: last.toString("hex") };
   }
 
-  /** Reads what follows in a file of `etcdctl snapshot save`, and returns its digest; null if nothing follows. */
+  /**
+   * Reads the trailer that `etcdctl snapshot save` appends to the file, and returns its digest; null if there is no
+   * trailer.
+   */
   async #etcdTrailer(): Promise<Buffer | null> {
     const padding = etcdPaddingAfter(this.#offset);
     const digest = this.#hash.copy().update(padding).digest();

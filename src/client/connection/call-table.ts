@@ -6,9 +6,9 @@ const slotsMax = 4_096;
  * Pending calls by number. Numbers increase, so each of the latest calls has a slot in an array, and only older calls
  * that are still pending go into a `Map`.
  *
- * A `Map` alone would reallocate its table every few hundred calls. Once a discarded table is in V8's old generation,
- * it keeps its promises and answers alive until the next full garbage collection. That would affect a quarter of a
- * client's allocations.
+ * A `Map` alone would reallocate its hash table every few hundred calls. A discarded table that has reached V8's old
+ * generation keeps its promises and answers alive until the next full garbage collection. A quarter of a client's
+ * allocations would be kept alive in this way.
  */
 export class CallTable<T> {
   #numbers: number[] = new Array<number>(slotsMin).fill(0);

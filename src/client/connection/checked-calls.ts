@@ -14,9 +14,9 @@ export interface Follower<Result> {
 }
 
 /**
- * The calls of a connection, without the validation and copying of each command and query, which take a tenth of a
- * client's CPU time. Only for this package's own clients: they build plain data from validated arguments, and never
- * modify it.
+ * The calls of a connection, but without validating and copying each command and query. Those two steps take a tenth of
+ * a client's CPU time. Only this package's own clients may skip them, because they build plain data from validated
+ * arguments, and never modify it.
  */
 export interface CheckedCalls<Command, Answer, Query, Result> {
   /** A command that `waits` has no timeout. */
@@ -27,7 +27,10 @@ export interface CheckedCalls<Command, Answer, Query, Result> {
    * client have to fail over. On PBFT there is one part, since f + 1 replicas have to agree on it.
    */
   readonly stream: (query: Query, consistency: Consistency) => AsyncIterable<Result>;
-  /** Follows a query until it fails, or until a replica that can't push answers it. Not on PBFT. */
+  /**
+   * Subscribes to a query: a replica pushes each new result to `follower`. Ends when the query fails, or when it is
+   * answered by a replica that can't push results. Not available on PBFT.
+   */
   readonly follow: (query: Query, signal: AbortSignal | undefined, follower: Follower<Result>) => Promise<Result>;
   /** Requests a progress report for the followed queries. */
   readonly askProgress: () => void;

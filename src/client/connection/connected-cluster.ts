@@ -11,7 +11,7 @@ import type { Connector } from "./replica-link.ts";
 import { ServerConnections } from "./server-connections.ts";
 
 const statusMs = 3_000;
-/** Time for the other replicas to respond once one has. */
+/** Once one replica has answered a status request, the client waits this long for the others. */
 const othersMs = 1_000;
 /** Interval between two requests for the member list. */
 const refreshMs = 10_000;
@@ -115,7 +115,7 @@ export class ConnectedCluster {
     );
   }
 
-  /** The replicas that could not be reached, for the text of an error that this may have caused. */
+  /** Names the replicas that could not be reached, for the message of an error that their absence may have caused. */
   get unreachable(): string {
     const { failures } = this.connections;
     return failures === "" ? "" : ` Unreachable: ${failures}.`;
@@ -171,7 +171,10 @@ export class ConnectedCluster {
     });
   }
 
-  /** A replica named the leader, which may be new or have moved. */
+  /**
+   * Handles a replica's hint about who leads. If that leader is not connected, it may be a new member or have a new
+   * address, so the member list is refreshed.
+   */
   #leaderNamed(leader: NodeId, from: NodeId): void {
     if (this.connections.isOpen(leader)) return;
     const nowMs = performance.now();
@@ -185,8 +188,8 @@ export class ConnectedCluster {
   #updateMembers({ applied, configuration, endpoints, role, leader }: ReplicaReport): void {
     if (this.#closed !== null || this.#isFixed || endpoints.length === 0) return;
     for (const { id, client } of endpoints) this.#addAddress(id, addressOf(client));
-    // A newer index alone is not a sufficient test: after a restore, the current member list has a lower index than the
-    // list that this client knows.
+    // Adopt the member list if its index is not older, but also if it comes from the leader or names an unknown leader.
+    // After a restore, the current list has a lower index than the list that this client knows.
     if (applied >= this.#membersAt || role === "leader" || (leader !== null && !this.members.includes(leader))) {
       this.#membersAt = applied;
       const { voters, votersOutgoing, learners } = configuration;
@@ -223,7 +226,7 @@ export class ConnectedCluster {
   async #anyReplica(): Promise<void> {
     const until = performance.now() + statusMs;
     while (this.#closed === null && this.connections.open.length < this.members.length && performance.now() < until) {
-      // Running replicas respond at once; the others get a moment.
+      // Running replicas connect at once. So once one replica is connected, wait only briefly for the others.
       if (this.connections.open.length > 0 && performance.now() > until - statusMs + 300) return;
       await new Promise((resolve) => setTimeout(resolve, 5));
     }

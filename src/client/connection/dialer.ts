@@ -35,7 +35,9 @@ const secured = (socket: TLSSocket, signal: AbortSignal, timeoutMs: number): Pro
     });
   });
 
-/** Cache time of a client's credentials, since it opens many connections at once when replicas restart. */
+/**
+ * How long the client's certificate and key are cached. A client opens many connections at once when replicas restart.
+ */
 const pairMsMax = 500;
 
 /**

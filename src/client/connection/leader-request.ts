@@ -82,7 +82,7 @@ const askOlderLeader = async (
   const asked = cluster.ask(member, request, timeoutMs);
   for (;;) {
     let answer = await Promise.race([asked, sleep(successorMs, null, { ref: false })]);
-    // An answer that has come in the meantime wins the race.
+    // If the leader was replaced, the request counts as lost, unless its answer has arrived in the meantime.
     if (answer === null && successorIn(await reportsOf(cluster), term) !== null)
       answer = await Promise.race([asked, "lost" as const]);
     if (answer !== null) return failureOf(answer) ?? (request.kind === "transfer" ? "outcome unknown" : null);
@@ -134,8 +134,8 @@ const awaitSuccessor = async (cluster: OperatedCluster, to: NodeId, term: number
 };
 
 /**
- * Whether to retry after a failure. "busy" counts if this request may have been sent before, since the change in
- * progress may then be that earlier copy.
+ * Whether to retry after a failure. "busy" is retried only if this request may have been sent before: the change that
+ * keeps the leader busy may then be the earlier copy of this request.
  */
 const isTransient = (why: string, happened: Happened): boolean =>
   ["not leader", "too early", "outcome unknown"].includes(why) || (why === "busy" && happened === "maybe");

@@ -4,8 +4,8 @@ import type { LoginOptions } from "../client-options.ts";
 import type { Connector, ReplicaLink } from "./replica-link.ts";
 
 /**
- * The interval at which a client repeats its login, by the last outcome. So the client recovers if its user is added
- * later, or if the same password is set again.
+ * The interval at which a client repeats its login, depending on the outcome of the last login. Repeating it lets the
+ * client recover if its user is added later, or if the same password is set again.
  */
 const repeatMs = { accepted: 30_000, "wrong password": 3_000, unavailable: 3_000 } as const;
 

@@ -24,5 +24,5 @@ const refusalTexts: { readonly [K in OperationRefusal | AccessRefusal]: string }
   "outcome unknown": "it lost its leadership before it knew the outcome",
 };
 
-/** Why a leader rejects an operator request. */
+/** The text that explains why a leader rejected an operator request. */
 export const refusalText = (why: string): string => refusalTexts[why as OperationRefusal] ?? why;

@@ -3,9 +3,12 @@ import type { NodeId } from "../../model/index.ts";
 import { QueryError } from "../service-errors.ts";
 import type { ServerConnections } from "./server-connections.ts";
 
-/** Parts buffered for a reader. A part has about 256 KiB, or a single value. Beyond this, the connection is paused. */
+/**
+ * The connection is paused when more than this many parts are buffered for a reader. A part has about 256 KiB, or a
+ * single value.
+ */
 const partsBufferedMax = 32;
-/** Unwanted parts are discarded up to this number, which costs less than a new connection. */
+/** Up to this many unwanted parts are received and discarded, which costs less than reconnecting to stop them. */
 const partsDiscardedMax = 16;
 
 interface Stream<Result> {

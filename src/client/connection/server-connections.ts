@@ -44,11 +44,11 @@ const backOffMsMax = 350;
  * handshake.
  */
 const refusedBackOffMsMax = 1_000;
-/** Time limit of an attempt if there are other addresses. */
+/** The time limit for connecting to one address, if the replica has other addresses to try. */
 const dialMsOfSeveral = 2_000;
 /**
- * During this time, retry the same address: the replica is probably restarting, and its other addresses may not be
- * reachable for clients.
+ * After a connection fails, the client retries the same address for this long before it tries the next. The replica is
+ * probably restarting, and its other addresses may not be reachable for clients.
  */
 const restartMs = 1_000;
 /** Time for the replica to close its side of a connection. */
@@ -132,8 +132,8 @@ export class ServerConnections {
   }
 
   /**
-   * Stops reading from a replica, unless it runs release 0.1.0, which disconnects slow readers. That release is
-   * recognized by announcing no features.
+   * Stops reading from a replica, unless it runs release 0.1.0, which disconnects slow readers. A replica of that
+   * release announces no features.
    */
   pause(member: NodeId): void {
     if (this.featuresOf(member).length > 0) this.#servers.get(member)?.link?.pause();
@@ -160,8 +160,8 @@ export class ServerConnections {
   }
 
   /**
-   * The features that a replica announced on this connection. Messages of newer releases are only sent if it supports
-   * them.
+   * The features that a replica announced on this connection. Messages that newer releases added are sent only to a
+   * replica that supports them.
    */
   featuresOf(member: NodeId): readonly string[] {
     return this.#servers.get(member)?.features ?? [];

@@ -56,7 +56,10 @@ const guarded =
     }
   };
 
-/** A result in parts. They are joined later, where an error only fails this query. */
+/**
+ * The parts of a result, not yet joined. The connection joins them, and not the client's module, so that an error in
+ * `join` fails only this query.
+ */
 class Parts {
   readonly parts: readonly unknown[];
 
@@ -392,7 +395,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
     }
   }
 
-  /** The unreachable replicas, if they may be the reason. */
+  /** Names the unreachable replicas for an error message, but only if they may have caused the failure. */
   #unreachable(why: string): string {
     return why === "timeout" ? this.#cluster.unreachable : "";
   }

@@ -34,7 +34,10 @@ export interface KeyValueCache extends AsyncDisposable {
   readonly size: number;
   /** While this is false, the cache keeps its content, which may be stale. */
   readonly isConnected: boolean;
-  /** Aborted once the cache stops updating for good, because it or its client was closed, or with the cause of a failure. */
+  /**
+   * Aborted once the cache stops updating for good: it was closed, its client was closed, or it failed. After a
+   * failure, the signal's reason is the cause.
+   */
   readonly signal: AbortSignal;
   /** The entry of a key, which includes the prefix; null if there is none. Don't modify it. */
   get(key: BytesLike): Entry | null;
@@ -112,7 +115,7 @@ class WatchedCache implements KeyValueCache {
     return Promise.resolve();
   }
 
-  /** Loads the keys, and returns once it follows their changes in the background. */
+  /** Loads the keys. Resolves once the cache follows their changes in the background. */
   start(own: AbortSignal | undefined): Promise<void> {
     return this.#untilAborted(own, async (signal) => {
       await this.#host.ready(signal);

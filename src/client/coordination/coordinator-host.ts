@@ -93,8 +93,8 @@ export class CoordinatorHost {
   readonly #listeners = new Map<number, Listener>();
   readonly #pending = new Map<number, AbortController>();
   /**
-   * Controllers of finished calls, for reuse: with thousands of waiters, creating controllers takes much of a client's
-   * time.
+   * Abort controllers of finished calls, for reuse. With thousands of waiters, creating controllers takes much of a
+   * client's time.
    */
   readonly #spare: AbortController[] = [];
   readonly #follower: Omit<Follower<StoreResult>, "call"> = {
@@ -159,7 +159,7 @@ export class CoordinatorHost {
     this.#host?.requests.askProgress();
   }
 
-  /** Releases everything. */
+  /** Tells every listener to release its watch, lease or lock, because the client is closing. */
   releaseAll(): void {
     this.#closed ??= new ClientClosedError("no");
     for (const { closing } of this.#listeners.values()) closing();
@@ -237,7 +237,7 @@ export class CoordinatorHost {
         : store.query(request.query, request.consistency, signal));
       return { kind: "result", call, outcome: { kind: "answer", result, index: 0 } };
     } catch (error) {
-      // The module retries a query whatever the reason.
+      // The coordinator retries a failed query whatever the reason, so any other error can be reported as a timeout.
       if (request.kind !== "execute")
         return {
           kind: "result",

@@ -31,7 +31,8 @@ const tryToAcquire = (
   new Promise((resolve) => {
     const lost = new AbortController();
     let isAcquired = false;
-    // Before the acquisition no caller has the signal, so skip the error, whose stack trace is costly.
+    // Until the lease or lock is acquired, no caller has the signal `lost`. So don't create an error for it: the stack
+    // trace is costly.
     const lose = (why: string): void => {
       if (isAcquired && !lost.signal.aborted) lost.abort(lostError(why));
     };
@@ -41,7 +42,7 @@ const tryToAcquire = (
       onEnded = done;
     });
     const release = (why = "it was released"): Promise<void> => {
-      // The holder must know before another client can take over.
+      // Abort the holder's signal first: the holder must know of the release before another client can take over.
       lose(why);
       resolve("released");
       host.requests.release(id);
@@ -73,8 +74,8 @@ const tryToAcquire = (
   });
 
 /**
- * The attempts of a call that does not wait for a lock. An attempt fails if the grant takes longer than the lease
- * lasts, as it may during an election.
+ * The maximum number of attempts for a call that does not wait for a lock. An attempt fails if granting the lease takes
+ * longer than its time to live, as it may during an election.
  */
 const attemptsMax = 3;
 

@@ -11,7 +11,9 @@ import { acquire } from "./holding.ts";
 
 /** Options of a lease, lock or election. */
 export interface LeaseOptions {
-  /** Milliseconds for which it outlives the last renewal: 500 ms to 24 h, 10 s by default. */
+  /**
+   * The time to live: milliseconds from the last renewal until the lease expires. From 500 ms to 24 h, 10 s by default.
+   */
   readonly ttlMs?: number;
   /** Cancels the wait: the call fails with the signal's reason. It has no effect after the call has returned. */
   readonly signal?: AbortSignal;
@@ -25,7 +27,10 @@ export interface Lease extends AsyncDisposable {
   readonly ttlMs: number;
   /** Aborted with a `LeaseLostError` when the lease ends, or may have expired. */
   readonly signal: AbortSignal;
-  /** Reads the clock, so it is false right after a long pause, before `signal` could fire. */
+  /**
+   * Whether the lease is still held. This reads the clock, so it is false right after a long pause of the process, even
+   * before `signal` is aborted.
+   */
   readonly isHeld: boolean;
   /** Ends the lease, as disposing does. Never fails: if the cluster is unreachable, the lease expires. */
   revoke(): Promise<void>;
@@ -34,7 +39,7 @@ export interface Lease extends AsyncDisposable {
 /** The state of a lease. */
 export interface LeaseInfo {
   readonly ttlMs: number;
-  /** As of the last entry of the log, which is at most half a second old. */
+  /** The time until the lease expires, as of the last entry of the log. That entry is at most half a second old. */
   readonly remainingMs: number;
   readonly keys: Uint8Array[];
 }

@@ -25,7 +25,10 @@ export interface Lock extends AsyncDisposable {
   readonly lease: number;
   /** Aborted with a `LockLostError` when the lock is released, or may be lost. */
   readonly signal: AbortSignal;
-  /** Reads the clock, so it is false right after a long pause, before `signal` could fire. */
+  /**
+   * Whether the lock is still held. This reads the clock, so it is false right after a long pause of the process, even
+   * before `signal` is aborted.
+   */
   readonly isHeld: boolean;
   /** A put that the store applies only while this lock is held. Returns the revision. @throws LockLostError. */
   put(key: BytesLike, value: BytesLike, options?: PutOptions & CallOptions): Promise<number>;

@@ -22,8 +22,9 @@ export const isOutage = (error: unknown): error is Error =>
   transientCauses.has(error.why);
 
 /**
- * Retries a call for as long as the cluster is unavailable. The call must be safe to repeat. Attempts are not limited,
- * so once its signal is aborted or its client is closed, the call must end with something other than an outage error.
+ * Retries a call for as long as the cluster is unavailable. The call must be safe to repeat. There is no limit on the
+ * attempts. So once the call's signal is aborted or its client is closed, the call must stop failing with outage
+ * errors, or this would never return.
  */
 export const retryDuringOutages = async <T>(call: () => Promise<T>, onOutage?: (error: Error) => void): Promise<T> => {
   for (;;) {

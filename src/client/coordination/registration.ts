@@ -24,13 +24,16 @@ const registrationOptions: KnownOptions<RegistrationOptions> = { ttlMs: true, on
 export interface Registration extends AsyncDisposable {
   /** False from the loss of the lease or key until the key is put again. */
   readonly isRegistered: boolean;
-  /** Aborted once the registration ends for good, because it was released or its client closed, or with the cause of a failure. */
+  /**
+   * Aborted once the registration ends for good: it was released, its client was closed, or it failed. After a failure,
+   * the signal's reason is the cause.
+   */
   readonly signal: AbortSignal;
   /** Ends the registration and deletes the key. Never fails: if the cluster is unreachable, the lease expires. */
   release(): Promise<void>;
 }
 
-/** Back-off between attempts. Some fail at once. */
+/** The pause between attempts, since some attempts fail at once. */
 const retryMs = 200;
 
 /** Whether another attempt may succeed without any change to the program. */
@@ -121,8 +124,8 @@ class LeasedKey implements Registration {
   }
 
   /**
-   * Returns when the key may be gone. It watches the key, since a revoked lease shows as a deletion sooner than as a
-   * failed renewal.
+   * Resolves when the key may be gone. It watches the key, because the watch reports a revoked lease, as a deletion,
+   * before the next renewal would fail.
    */
   async #waitForLoss(revision: number): Promise<void> {
     const options = { fromRevision: revision + 1, only: "delete", signal: this.#lease!.signal } as const;

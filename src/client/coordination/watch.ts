@@ -13,7 +13,10 @@ import { userCallback } from "./user-callback.ts";
 
 /** Options of a watch. */
 export interface WatchOptions {
-  /** The first revision to report, at most the next one. By default the watch reports what happens from now on. */
+  /**
+   * The first revision to report: at most the store's current revision plus one. By default the watch reports what
+   * happens from now on.
+   */
   readonly fromRevision?: number;
   /** Events include the entry before the change. */
   readonly previous?: boolean;
@@ -67,7 +70,7 @@ export interface Watch extends AsyncIterable<WatchEvent>, AsyncDisposable {
 
 /** With this many unread bytes the watch stops fetching, until half of them are read. */
 const bufferBytesMax = 4_194_304;
-/** Memory of an event besides its key and values, about. */
+/** The approximate memory that an event takes, besides its key and values. */
 const eventBytes = 400;
 
 const bytesIn = (events: readonly StoreEvent[]): number =>
@@ -219,9 +222,10 @@ class BufferedWatch implements Watch {
 
   #add(events: readonly StoreEvent[], revision: number): void {
     if (events.length === 0 && this.#reader === "events") return;
-    // Unread progress is superseded, so it cannot pile up.
+    // This batch supersedes an unread progress report, so drop that report. Otherwise such reports would pile up.
     if (this.#buffer.at(-1)?.events.length === 0) this.#buffer.pop();
-    // A single batch doesn't pause the watch: its reader may be waiting, and take it at once.
+    // Check the limit before adding the batch, so that a single large batch doesn't pause the watch. The reader may be
+    // waiting, and take the batch at once.
     if (this.#bytes >= bufferBytesMax) this.#setPaused(true);
     const bytes = bytesIn(events);
     this.#buffer.push({ events, revision, bytes });

@@ -46,7 +46,8 @@ export const deleteFirst = async (
     const responses = response.kind === "transaction" ? response.responses : [];
     const deleted = responses.reduce((sum, one) => sum + (one.kind === "delete" ? one.deleted : 0), 0);
     if (deleted > 0) return { deleted, revision };
-    // Without responses, the condition has failed. Otherwise another client has deleted the same keys.
+    // No responses means that the condition failed: a key was created in the range. With responses but no deletions,
+    // another client has deleted the same keys.
     if (responses.length === 0 && attempt >= fullAttemptsMax) wanted = Math.ceil(entries.length / 2);
   }
   throw new CommandError(

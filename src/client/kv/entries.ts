@@ -36,7 +36,9 @@ export const toBytes = (value: BytesLike, argument: string): Bytes => {
   return bytesOf(value);
 };
 
-/** Byte arrays are sent as they are, since replicas do not compare values. */
+/**
+ * A value as the store takes it. Unlike keys, byte arrays are sent as they are, since replicas do not compare values.
+ */
 export const toValue = (value: BytesLike): Bytes | Uint8Array =>
   isUint8Array(value) ? copyOf(value) : toBytes(value, "value");
 
@@ -64,7 +66,8 @@ export const toKeys = (keys: KeySelector): Keys => {
   const { prefix, from, to, ...others } = Object(keys) as Partial<Record<"prefix" | "from" | "to", BytesLike>>;
   const expected = "a key, { prefix } or { from, to }";
   const [other] = Object.keys(others);
-  // A misspelled `to` must not widen a deletion to all later keys.
+  // Refuse unknown fields: with a misspelled `to`, the range would have no end, and a deletion would remove all later
+  // keys.
   if (other !== undefined && !Array.isArray(keys))
     throw new ArgumentError("keys", expected, `an object with the field ${shownValue(other)}`);
   check(prefix === undefined ? from !== undefined : (from ?? to) === undefined, "keys", expected, keys);

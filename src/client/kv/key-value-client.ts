@@ -55,7 +55,10 @@ const deleteOptions: KnownOptions<NonNullable<Parameters<KeyValueClient["deleteR
   signal: true,
 };
 
-/** A closing client leaves its leases to expire once none was revoked for this long. */
+/**
+ * A closing client revokes its leases. If no revocation completes for this long, it gives up and leaves the remaining
+ * leases to expire.
+ */
 const revokeMs = 1_000;
 
 /**
@@ -202,7 +205,8 @@ export class KeyValueClient implements AsyncDisposable {
     const signal = signalOf("deleteRange", options, deleteOptions);
     const limit = options?.limit;
     if (limit !== undefined) {
-      // For reads 0 means no limit. A computed 0 must not delete everything.
+      // Refuse a limit of 0. For reads it means "no limit", but a limit that was computed as 0 must not delete
+      // everything.
       check(Number.isSafeInteger(limit) && limit >= 1, "limit", "a whole number of at least 1", limit);
       return deleteFirst(this.#calls, toKeys(keys), limit, signal);
     }

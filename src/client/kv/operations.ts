@@ -213,7 +213,7 @@ const comparison =
   (keys, relation, value) => {
     check(["=", "!=", "<", ">"].includes(relation), "relation", '"=", "!=", "<" or ">"', relation);
     if (target !== "value") checkWholeNumber(value, "value");
-    // `abs`, since −0 is not plain data.
+    // `Math.abs` turns −0, which is not plain data, into 0.
     const wanted =
       target === "value"
         ? { target, value: toBytes(value as BytesLike, "value") }

@@ -57,8 +57,8 @@ const restOf = async (
   const { lastKey: key, read, revision } = progress;
   const { limit = 0 } = range;
   const rest = { ...range, key, limit: limit === 0 ? 0 : limit - read + 1 };
-  // A store without a history refuses every read at a given revision. Reading without one still works if the store has
-  // not changed.
+  // Find out whether the store can read at this revision: a store without a history refuses every such read. In that
+  // case read the current state, which gives the same result if the store has not changed.
   const probe = await calls.query({ key, revision, countOnly: true }, consistency, undefined);
   return probe.kind === "done" ? { ...rest, revision } : rest;
 };

@@ -25,16 +25,25 @@ export type Perform = (
   signal: AbortSignal | undefined,
 ) => Promise<Extract<KeyValueAnswer, { kind: "done" }>>;
 
-/** In a cluster that is starting, the leader may not have seen every member yet. */
+/**
+ * Enabling the feature is retried, because in a cluster that is starting, the leader may not have seen every member
+ * yet.
+ */
 const enableAttemptsMax = 10;
 const enablePauseMs = 150;
 
-/** Reports the failure of a read that a command needs as a failure of that command, which was not sent. */
+/**
+ * Converts the failure of a read into the failure of the command that had to wait for that read. The command was not
+ * sent.
+ */
 export const failCommand = (error: unknown): never => {
   throw error instanceof QueryError ? new CommandError(error.why, "no") : error;
 };
 
-/** Calls that need leases or the history. The first one enables them for the cluster, which rules out release 0.1.0. */
+/**
+ * Calls that need leases or the store's history, together called "the feature" below. The first such call enables the
+ * feature for the cluster, which then can't run release 0.1.0.
+ */
 export class StoreCalls {
   readonly raw: RawCalls;
   #isEnabled = false;

@@ -40,11 +40,11 @@ const newIdentity = (key: ClientKey): Identity => {
 
 /**
  * Authenticates the requests of a client, and verifies the replies. A request first carries message authentication
- * codes (MACs). If the client has to repeat it, some replica may lack its secret or may lie, so the repetition is
- * signed.
+ * codes (MACs). If the client has to retry, some replica may be lying, or may lack the secret that it shares with the
+ * client. So the retry is signed.
  *
- * The client's very first request is signed too: the client doesn't know the primary yet, and the primary accepts a
- * request that a single backup forwards only if it is signed.
+ * The client's very first request is signed too. The client doesn't know the primary yet, so a backup may have to
+ * forward the request. The primary accepts a request from a single backup only if it is signed.
  */
 export class ClientAuthenticator implements Authenticator {
   readonly #key: ClientKey;

@@ -40,7 +40,7 @@ export const bytesOfOperation = ({ commands, queries }: Operation): Uint8Array =
 
 /** Decodes an operation. Returns null if the bytes are malformed, as those of a faulty client may be. */
 export const operationIn = (bytes: unknown): Operation | null => {
-  // The machine copies the bytes that it keeps.
+  // Byte arrays may be views into `bytes`, since the state machine copies the bytes that it keeps.
   const [commands, queries] = isUint8Array(bytes) ? decoded(bytes, true) : [];
   return Array.isArray(commands) && Array.isArray(queries) ? { commands, queries } : null;
 };
