@@ -48,9 +48,10 @@ const signaturesOf = (all: readonly Signed<Checkpoint>[], { sequence, digest }: 
   all.filter(({ body }) => body.sequence === sequence && body.digest === digest);
 
 /**
- * Limits the signatures of one replica. Its highest ones stay, so that replayed older ones can't displace them. A
- * checkpoint that f + 1 replicas have signed is real. Signatures of real checkpoints have a separate limit, so that
- * those of invented, higher checkpoints can't displace them either.
+ * Limits the checkpoint signatures that are kept from one replica. Those with the highest sequence numbers stay, so
+ * that replayed older signatures can't displace them. A checkpoint that f + 1 replicas have signed really exists.
+ * Signatures for such checkpoints count against a separate limit, so that signatures for invented, higher checkpoints
+ * can't displace them either.
  */
 const withinLimit = (all: readonly Signed<Checkpoint>[], signer: NodeId, { f }: Settings): Signed<Checkpoint>[] => {
   const own = all.filter((one) => one.signer === signer).sort((a, b) => a.body.sequence - b.body.sequence);

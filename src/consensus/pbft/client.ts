@@ -91,7 +91,7 @@ const countReply = (
   const { signer, body } = reply;
   const isForOpen = body.timestamp === s.open?.body.timestamp && body.client === s.open.body.client;
   const at = s.repliedBy.includes(signer) ? s.repliedBy.indexOf(signer) : s.repliedBy.length;
-  // `ahead` is not final: the request is executed once the sequence numbers have caught up.
+  // A replica may replace its reply `ahead`, because it executes the request once the sequence numbers have caught up.
   const isFinal = at < s.replies.length && s.replies[at]!.outcome.kind !== "ahead";
   if (!isForOpen || isFinal || !io.verify(reply)) return [];
   s.repliedBy[at] = signer;
@@ -152,8 +152,8 @@ export const clientModule = <Operation, Result>(
           if (m.kind === "welcome") {
             s.welcomes.set(from, m.sequence);
             if (s.heardAtMs !== null || s.welcomes.size < replicas.length - f) return;
-            // Ignore the f highest numbers, which may be lies. The next highest is at most the number of some correct
-            // replica.
+            // Ignore the f highest sequence numbers, which may be lies. Some correct replica has reached at least the
+            // next highest.
             const [sequence] = [...s.welcomes.values()].sort((a, b) => b - a).slice(f);
             s.timestamp = Math.max(s.timestamp, sequence!);
             s.heardAtMs = io.clock("monotonic");
@@ -163,7 +163,8 @@ export const clientModule = <Operation, Result>(
           const { body } = m.reply;
           const agreeing = countReply(s, io, m.reply);
           if (agreeing.length < replyQuorum || (body.outcome.kind === "ahead" && nextIdentity === null)) return;
-          // At least one of these replies is correct, so a faulty replica cannot raise the lowest view.
+          // Take the lowest view. At least one of these replies is correct, so a faulty replica cannot raise that
+          // minimum.
           s.view = Math.min(...agreeing.map(({ view }) => view));
           s.open = null;
           s.heardAtMs = io.clock("monotonic");

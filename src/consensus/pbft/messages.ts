@@ -11,8 +11,9 @@ import {
 } from "../../model/index.ts";
 
 /**
- * A client's request. The timestamp ascends per client, so that a request is executed once. It is at most the sequence
- * number under which the request is executed: replicas may then forget old clients without executing their requests again.
+ * A client's request. Each client's timestamps increase, so that replicas can recognize a retry and execute a request
+ * only once. A timestamp must not exceed the sequence number under which the request is executed. This bound lets
+ * replicas forget old clients without executing their requests again.
  */
 export interface Request<Operation> {
   readonly client: NodeId;

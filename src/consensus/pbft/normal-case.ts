@@ -55,8 +55,8 @@ export const receiveRequest = (
   const before = s.waiting.get(client);
   keepWaiting(s, io, settings, { request });
   if (isPrimary || !s.isInView) return;
-  // Forward the request to the primary, even if it came from a replica. A faulty replica may show a request to this
-  // backup alone, and this backup would then suspect the primary for not ordering it.
+  // Forward the request to the primary, even if it came from a replica. Otherwise a faulty replica could show a request
+  // to this backup alone, and this backup would suspect the primary for not ordering it.
   if (from === null || s.waiting.get(client) !== before)
     io.replicas.send(primaryOf(settings, s.view), { kind: "request", request });
   if (from === null) timeRequests(s, io, settings);
@@ -249,8 +249,8 @@ export const receiveBatch = (
 ): void => {
   const slot = s.slots.get(sequence);
   if (slot === undefined) return;
-  // Accept only a batch that is missing. A batch that came with its order may be forged, and must not count as genuine
-  // just because it is sent again.
+  // Accept only a batch that is missing, because the batch is marked as genuine below. A batch that this replica
+  // already got with a pre-prepare may be forged, and must not become genuine just by being sent again.
   const wanted = missingDigests(slot, settings);
   if (wanted.length === 0) return;
   const digest = settings.digestOf(batch);
@@ -305,7 +305,10 @@ export const advance = (s: PbftState, io: PbftIO, settings: Settings, slot: Slot
 const claimedDigest = ({ claims }: Slot, { f }: Settings): string | null =>
   claims.find(({ digest }) => claims.filter((other) => other.digest === digest).length > f)?.digest ?? null;
 
-/** The digests that the order or f + 1 reports name, and whose batch this replica lacks. */
+/**
+ * The digests of the batches that this replica needs but lacks. It needs the batch of the slot's order, and a batch
+ * that f + 1 replicas report as executed.
+ */
 export const missingDigests = (slot: Slot, settings: Settings): readonly string[] =>
   [...new Set([slot.order?.body.digest, claimedDigest(slot, settings)])].filter(
     (digest): digest is string => digest != null && !slot.batches.has(digest),

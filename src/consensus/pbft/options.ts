@@ -25,8 +25,8 @@ export interface PbftOptions<State, Operation, Result> {
   readonly pipelineMax?: number;
   /**
    * Milliseconds that the primary waits for the next batch to grow as large as the last one. The default is 0. Waiting
-   * pays because clients that got their results together send their next requests together, and a batch costs the same
-   * number of messages whatever its size.
+   * can raise throughput: clients that got their results together send their next requests together, and a batch costs
+   * the same number of messages whatever its size.
    */
   readonly gatherMs?: number;
   /** Maximum clients with a cached reply, and with a waiting request. It must be the same at all replicas. */

@@ -13,9 +13,9 @@ const againMax = 16;
 const helpMax = 32;
 
 /**
- * The number of progress reports after which an idle view counts as working, which resets the timeout. A new view is
- * often idle for a moment, until its clients retry. If so short a pause reset the timeout, the timeout would never grow
- * beyond the message delays.
+ * The number of progress reports after which an idle view counts as working, which resets the view-change timeout. A
+ * new view is often idle for a moment, until its clients retry. If such a short pause were enough for a reset, the
+ * timeout would never grow beyond the message delays.
  */
 const idleReportsMin = 16;
 

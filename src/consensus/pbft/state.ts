@@ -149,7 +149,10 @@ export interface PbftState {
   idleReports: number;
   /** Whether the `newView` timer is running. */
   isTimingView: boolean;
-  /** The latest request of each client, if it is not executed yet or the reply cache can't answer its retry. */
+  /**
+   * The latest request of each client, while it needs a sequence number or its execution. That includes a retry that
+   * the reply cache can't answer.
+   */
   waiting: Map<NodeId, Waiting>;
   /**
    * For each replica, the digests of the requests that it vouched for in this view. Only for requests that lack a
@@ -266,7 +269,9 @@ export interface Settings {
   readonly sizeOf: (operation: unknown) => number;
   readonly isKept: (result: unknown) => boolean;
   readonly digestOf: (value: unknown) => string;
-  /** Whether all replicas can verify a request that this one can: a signature, not message authentication codes. */
+  /**
+   * Whether the proof of a request is a signature, which all replicas can verify, and not message authentication codes.
+   */
   readonly isTransferable: (request: Signed<unknown>) => boolean;
 }
 
@@ -320,7 +325,10 @@ export const forgetOrder = (slot: Slot, view: number): void => {
   slot.commits = slot.commits.filter((commit) => commit.view >= view);
 };
 
-/** Whether at least `count` replicas signed, each once. Repetitions would let a faulty replica inflate a valid proof. */
+/**
+ * Whether at least `count` replicas signed, and none of them twice. With repeated signatures, a faulty replica could
+ * make a valid proof arbitrarily large.
+ */
 export const hasSigners = ({ replicas }: Settings, signed: readonly Signed<unknown>[], count: number): boolean =>
   signed.length >= count &&
   signed.every(({ signer }) => replicas.includes(signer)) &&

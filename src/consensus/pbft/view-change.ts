@@ -187,8 +187,8 @@ const enterView = (s: PbftState, io: PbftIO, settings: Settings, newView: Signed
   becomeStable(s, io, latest.stable, latest.proof);
   for (const slot of s.slots.values()) forgetOrder(slot, view);
   s.proposed = Math.max(s.stable.sequence, ...orders.map(({ body }) => body.sequence));
-  // Drop unsigned requests: their clients will retry with a signature. Also drop those of clients that are no longer
-  // trusted, which would make one view after another time out.
+  // Drop unsigned requests: their clients will retry with a signature. Also drop the requests of clients that are no
+  // longer trusted. No primary would order them, so one view after another would time out.
   s.vouched?.clear();
   for (const [client, { request }] of s.waiting)
     if (settings.isTransferable(request) && io.verify(request)) s.waiting.set(client, { request, isProposed: false });
@@ -211,8 +211,8 @@ const orderAgain = (s: PbftState, io: PbftIO, settings: Settings, order: Signed<
   else {
     // Correct replicas have verified the requests: there is a certificate.
     known.isGenuine = true;
-    // A batch that is already executed sends no further replies. So if the reply cache can't answer a retry, that retry
-    // needs a new sequence number.
+    // Mark the batch's requests as proposed, but only if the batch is still to be executed. An executed batch sends no
+    // further replies, so a retry that the reply cache can't answer needs a new sequence number.
     for (const { body } of sequence > s.executed ? known.batch : []) {
       const waiting = s.waiting.get(body.client);
       if (waiting?.request.body.timestamp === body.timestamp) waiting.isProposed = true;

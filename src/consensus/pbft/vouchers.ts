@@ -2,8 +2,8 @@ import type { NodeId, Signed } from "../../model/index.ts";
 import type { PbftState, Settings } from "./state.ts";
 
 /*
- * A replica vouches for a request by passing it on. The digest of a request covers its proof, so a faulty replica can't
- * replace the proof.
+ * A replica vouches for a request by forwarding it. The digest of a request includes the client's proof (its signature
+ * or authentication codes), so a faulty replica can't replace that proof.
  */
 
 /**

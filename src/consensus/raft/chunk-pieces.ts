@@ -104,7 +104,7 @@ export const collectPiece = (s: RaftState, m: InstallSnapshot<unknown>): Checked
   try {
     return { chunk: decode(bytes), checksum: checked.checksum };
   } catch (error) {
-    // Like a wrong checksum, this makes the leader start the chunk again.
+    // Treat bytes that can't be decoded like a wrong checksum: the leader then sends the chunk again from its start.
     if (error instanceof PlainDataError) return null;
     throw error;
   }

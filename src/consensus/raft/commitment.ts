@@ -43,8 +43,8 @@ export const applyCommitted = (
 };
 
 /**
- * Whether the backlog of unapplied entries is so large that the entries of this message should be written to disk
- * first.
+ * Whether so many committed entries wait to be applied that applying them now would delay the write of newly received
+ * entries.
  */
 const isLong = (
   s: RaftState,

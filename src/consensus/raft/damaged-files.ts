@@ -51,16 +51,16 @@ export const onRepairRequest = (progress: Progress, { needsSnapshot, lacksFiles 
     progress.lacksFiles = lacksFiles === true;
   } else if (progress.needsSnapshot !== undefined) {
     delete progress.needsSnapshot;
-    // The files are repaired, so end the transfer here. The follower's log may reach beyond the snapshot, and then no
-    // confirmation of the snapshot would end it.
+    // The files are repaired, so end the transfer here. Waiting for the follower to confirm the snapshot would not work
+    // if its log already reaches beyond the snapshot.
     if (progress.phase === "snapshot") probe(progress, progress.matchIndex + 1);
   }
 };
 
 /**
- * Hands the leadership over to a voter with better files. The leader takes no proposals during a handover, so the
- * successor must be answering and keeping up. A voter that is paused, or has no room for entries, would otherwise be
- * chosen again after each timeout.
+ * Hands the leadership over to a voter with better files. The leader takes no proposals during a handover, so it
+ * chooses only a voter that is answering and keeping up. Otherwise it would choose a voter that is paused, or has no
+ * room for entries, again after each timeout.
  */
 const leaveForBetterFiles = (s: RaftState, io: RaftIO, settings: Settings, leading: Leading): void => {
   const { commitBefore = s.commitIndex } = leading;

@@ -15,8 +15,8 @@ import { abandonReceivedFiles, giveUpDamagedFiles } from "./snapshot-files.ts";
 const entryBytes = 64;
 const usualChunkBytesMax = 131_072;
 /**
- * After this many refusals in a row, a partly received snapshot is removed. The leader repeats a piece with each
- * heartbeat, so this outlasts a log compaction, which needs extra space only briefly.
+ * After this many refused pieces in a row, a partly received snapshot is removed. The leader repeats a piece with each
+ * heartbeat, so these refusals take longer than a log compaction, which needs extra space only briefly.
  */
 const refusedPiecesMax = 100;
 
@@ -28,8 +28,9 @@ const roomInReserve = (space: DiskSpace, keptBytes: number): number =>
       (space.reserveBytes - space.unwrittenBytes - keptBytes) / 2;
 
 /**
- * The bytes of commands that a follower can accept at once while its disk is not full. If it has fallen behind for lack
- * of space, it ignores a report of ample free space, because a disk quota does not show in that report.
+ * The bytes of commands that a follower can accept at once while its disk is not full. A follower that has fallen
+ * behind for lack of space ignores the host's report of ample free space (`freeBytes` is infinite), because that report
+ * doesn't account for a disk quota.
  */
 const roomForBacklog = ({ freeBytes, reserveBytes, floorBytes }: DiskSpace, isBehind: boolean): number =>
   ((isBehind && freeBytes === Number.POSITIVE_INFINITY ? 0 : freeBytes) + reserveBytes - floorBytes) / 2;
@@ -114,8 +115,9 @@ export const lacksRoom = (s: RaftState, io: RaftIO, settings: Settings): boolean
 export const endLack = (s: RaftState, io: RaftIO): void => setLack(s, io, undefined);
 
 /**
- * Counts a piece that didn't fit, and removes the received files after too many. They may occupy the very space that a
- * log compaction needs in order to free enough for the whole snapshot.
+ * Counts a piece that didn't fit, and removes the received files after `refusedPiecesMax` refusals. A log compaction
+ * might free enough space for the whole snapshot, but those files may occupy the space that the compaction needs to
+ * run.
  */
 const countRefusedPiece = (s: RaftState, io: RaftIO): void => {
   const { receivedFiles } = s;
@@ -163,8 +165,8 @@ export const noteBlocked = ({ leading, keptBytes, commitIndex }: RaftState): voi
 /** Handles the request `keepSpace`: from now on, this server falls behind instead of waiting for disk space. */
 export const keepSpace = (s: RaftState, bytes: number): void => {
   s.keptBytes = bytes;
-  // Count the bytes of the log even before the first snapshot. Otherwise the leader would keep that log for a follower
-  // that is stuck in it, and would never send it a snapshot, which may be smaller.
+  // Count the bytes of the log even before the first snapshot. Without that count, a leader would keep its log for a
+  // follower that has no room for the entries, and would never send a snapshot instead, which may be smaller.
   s.appliedBytes ??= 0;
   s.logMarks ??= [{ index: s.lastIncludedIndex, bytes: 0 }];
 };

@@ -30,13 +30,16 @@ const tellToStand = (s: RaftState, io: RaftIO, leading: Leading, successor: Node
   io.sessions.send(successor, { kind: "TimeoutNow", term: s.currentTerm });
 };
 
-/** Tells the successor to start an election once it has the whole log. Earlier, it would lose. */
+/**
+ * Tells the successor to start an election, but only once it has the whole log. Before that, it would lose the
+ * election.
+ */
 export const handOver = (s: RaftState, io: RaftIO, { rules }: Settings, leading: Leading): void => {
   const { transfer } = leading;
   if (transfer === null || transfer.sent) return;
   const progress = leading.progress[transfer.to];
-  // If the successor's session has ended, wait for a reply from it first. If it is down, it is then never told to start
-  // an election, so the transfer certainly has no effect.
+  // If the successor's session has ended, wait for a reply from the successor first. A successor that is down is thus
+  // never told to start an election, so the transfer certainly has no effect.
   if (progress?.phase !== "replicate" || !rules.mayHandOver(progress.matchIndex, lastLogIndex(io))) return;
   transfer.sent = true;
   io.mark("hands over");
@@ -90,8 +93,8 @@ export const giveUpTransfer = (s: RaftState, io: RaftIO): void => {
 };
 
 /**
- * The disk is stalled. A leader that still sends heartbeats but can't commit its own entries would lead forever. So it
- * steps down, and these messages must not wait for that disk.
+ * Handles a stalled disk. A leader that still sends heartbeats but can't commit its own entries would lead forever, so
+ * it steps down. The messages that it sends here must not wait for the stalled disk.
  */
 export const leaveForDisk = (s: RaftState, io: RaftIO, settings: Settings): void => {
   const { leading } = s;

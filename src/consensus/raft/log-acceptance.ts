@@ -63,8 +63,8 @@ const refuse = (s: RaftState, io: RaftIO, to: NodeId, m: AppendEntries<unknown>)
 
 /**
  * Stores the leader's entries after `prevLogIndex`. Existing entries stay, and the log is only truncated at a conflict:
- * a late message with few entries must not remove entries that a later message brought. Returns the index up
- * to which the log now has them.
+ * a late message with few entries must not remove entries that a later message brought. Returns the index of the
+ * message's last entry that the log holds afterwards.
  */
 const store = (
   s: RaftState,

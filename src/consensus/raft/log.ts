@@ -36,8 +36,9 @@ export const endOfCommitted = (s: RaftState, io: RaftIO): LogEnd => ({
 });
 
 /**
- * The highest index, from `index` down, whose term is at most `term`. Above it, this log can't match another one that
- * has `term` at `index`. Terms never decrease along a log, so binary search finds it.
+ * The highest index, at most `index`, whose entry has a term of at most `term`. If another log has `term` at `index`,
+ * this log can't match it above the returned index. Terms never decrease along a log, so a binary search finds that
+ * index.
  */
 export const lastPossibleMatch = (s: RaftState, io: RaftIO, index: LogIndex, term: Term): LogEnd => {
   // Entries covered by a snapshot are committed. This server can't tell where the other log differs below it.

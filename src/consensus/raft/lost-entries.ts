@@ -51,8 +51,11 @@ export const weighVote = (s: RaftState, io: RaftIO, node: NodeId, doubt: Doubt |
 
 /**
  * Whether the votes prove that the candidate has every committed entry. They do if every possible majority includes a
- * voter that granted its vote without doubt. If all voters have voted, a loss that is only possible is ignored: at most
- * a minority of the disks is damaged, so the other unreadable last writes were torn, and never acknowledged.
+ * voter that granted its vote without doubt.
+ *
+ * If all voters have voted, only a certain loss counts as doubt, and an unreadable last write does not. At most a
+ * minority of the disks is damaged, so on the other disks such a write was torn by a power loss, and was never
+ * acknowledged.
  */
 export const votesShowCompleteLog = (s: RaftState): boolean => {
   const { votesGranted, doubtfulVotes } = s;
@@ -84,10 +87,12 @@ export const endStranding = (s: RaftState, io: RaftIO): void => {
 };
 
 /**
- * Ends the doubt if the log, which matches the leader's up to `lastNew`, has all committed entries again. An entry of
- * the leader's term follows all committed entries of earlier terms, and `leaderCommit` covers the committed entries of
- * the leader's own term. The leader may also still count this server for entries that it acknowledged before the loss.
- * Those are covered too, since a leader sends nothing that ends below its `matchIndex` for this server.
+ * Ends the doubt once the log, which matches the leader's up to `lastNew`, has all committed entries again. That takes
+ * two things: an entry of the leader's term, which follows all committed entries of earlier terms, and all entries up
+ * to `leaderCommit`.
+ *
+ * The leader may also still count this server for entries that it acknowledged before the loss. The log then has those
+ * entries too, because a leader sends nothing that ends below its `matchIndex` for this server.
  */
 export const onMatchInDoubt = (
   s: RaftState,

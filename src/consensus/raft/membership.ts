@@ -21,14 +21,14 @@ import { becomeFollower } from "./roles.ts";
 const appendConfiguration = (s: RaftState, io: RaftIO, settings: Settings, configuration: Configuration): void => {
   append(s, io, { kind: "configuration", term: s.currentTerm, configuration });
   trackMembers(s, io);
-  // The replies so far may be a quorum of the new voters, and no further reply may come.
+  // Check the pending reads now: the replies so far may be a quorum of the new voters, and no further reply may come.
   confirmReads(s, io, settings);
 };
 
 const sameNodes = (some: readonly NodeId[], others: readonly NodeId[]): boolean =>
   some.length === others.length && some.every((node, at) => node === others[at]);
 
-/** Adds new members as learners first: as voters with an empty log they would delay every commit. */
+/** Adds new members as learners first. As voters with an empty log, they would delay every commit. */
 const admitLearners = (
   s: RaftState,
   io: RaftIO,

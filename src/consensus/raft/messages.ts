@@ -19,7 +19,10 @@ export interface SnapshotHead {
   /** The configuration at that index. */
   readonly configuration: Configuration;
   readonly chunks: number;
-  /** Computed over the checksums of all chunks: two replicas may split the same state differently. */
+  /**
+   * The checksum over the checksums of all chunks. The index alone doesn't identify the chunks, since two replicas may
+   * split the same state differently.
+   */
   readonly checksum: number;
   /** The files that the chunks refer to. Releases before 0.3.0 would ignore them. */
   readonly files?: SnapshotFiles;
@@ -69,7 +72,10 @@ export interface AppendEntries<Command> {
   readonly prevLogTerm: Term;
   readonly entries: readonly Entry<Command>[];
   readonly leaderCommit: LogIndex;
-  /** Numbers the leader's quorum checks. The reply returns it. */
+  /**
+   * The number of the leader's current round, in which it confirms with a quorum that it still leads. The reply repeats
+   * the number.
+   */
   readonly round: number;
 }
 

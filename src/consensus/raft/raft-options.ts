@@ -12,11 +12,13 @@ export interface RaftOptions<Command> {
   /** Milliseconds between heartbeats. */
   readonly heartbeatMs?: number;
   /**
-   * How long a leader delays a new commit index to send it together with new entries. Followers learn it later by this
-   * time. With 0, the default, each commit costs one message per follower and its reply. With null the commit index is
-   * only sent with the next entries or heartbeat, as in Ongaro's version, and costs nothing. Requests to the leader
-   * aren't delayed, and linearizable reads at followers fetch the commit index themselves. Null halves the number of
-   * messages. It isn't the default, because stale reads at a deposed leader would be so rare that random runs miss them.
+   * How long a leader delays a new commit index to send it together with new entries. Followers learn of a commit up to
+   * this much later. Requests to the leader aren't delayed, and linearizable reads at followers fetch the commit index
+   * themselves.
+   *
+   * With 0, the default, each commit costs one message per follower and its reply. With null, the commit index is only
+   * sent with the next entries or heartbeat, as in Ongaro's version, which halves the number of messages. Null isn't
+   * the default because it makes stale reads at a deposed leader so rare that random runs miss them.
    */
   readonly commitPatienceMs?: number | null;
   /** The size of a command in bytes. Default: each command counts as 1. */

@@ -9,7 +9,7 @@ export interface LogEnd {
   readonly term: Term;
 }
 
-/** What a vote depends on, besides the candidate's log. */
+/** The facts about a server that decide whether it may vote, apart from the comparison of the logs. */
 export interface VoteCase {
   readonly isTransfer: boolean;
   /** The server received a message from a leader within the minimum election timeout. */
@@ -82,7 +82,10 @@ export interface RaftRules {
   readonly appliedAfterPage: (pageEnd: LogIndex, commitIndex: LogIndex) => LogIndex;
   /** The index up to which a leader counts its own log towards a quorum: as far as its entries are durable. */
   readonly countsItself: (storedIndex: LogIndex, lastLogIndex: LogIndex) => LogIndex;
-  /** Whether a notice that the log is durable is about this leader's log, and not about one that was cut since. */
+  /**
+   * Whether a notification that the log is durable refers to this leader's log, and not to a log that has been
+   * truncated since.
+   */
   readonly countsStored: (noticeTerm: Term, currentTerm: Term) => boolean;
   /**
    * The index up to which the local log is durable, after a notification. Notifications arrive in the order of the
@@ -104,7 +107,10 @@ export interface RaftRules {
   readonly matchesBelowSnapshot: () => boolean;
   /** The next index to try after a follower's rejection. */
   readonly nextAfterRefusal: (hint: LogIndex, matchIndex: LogIndex, nextIndex: LogIndex) => LogIndex;
-  /** Whether more entries are added to a message after one didn't fit. They must not be, even if they are smaller. */
+  /**
+   * Whether later entries are added to a message after one entry didn't fit. They must not be, even if they are
+   * smaller, since that would leave a gap.
+   */
   readonly packsOn: (isFull: boolean) => boolean;
   /** Whether a leader refuses proposals while it is handing over. */
   readonly refusesInTransfer: () => boolean;

@@ -193,8 +193,8 @@ export interface RaftState {
   lastIncludedIndex: LogIndex;
   lastIncludedTerm: Term;
   /**
-   * The last discarded entry. Its term is kept: a follower that receives an older snapshot needs the entries right
-   * after it, and they can't be sent without the term of the previous one.
+   * The index and term of the last discarded entry. A follower that receives an older snapshot may need the entries
+   * right after this one, and AppendEntries must name the term of the entry before those that it carries.
    */
   forgotten: { readonly index: LogIndex; readonly term: Term };
   /** The local log is durable up to here. A leader counts itself only up to this index, which lies within its log. */
@@ -209,7 +209,9 @@ export interface RaftState {
   isTransfer: boolean;
   /** Null unless this server is the leader. A leader never truncates its log. */
   leading: Leading | null;
-  /** The requested transfer for which this server stepped down, until it knows the next leader. */
+  /**
+   * The requested leadership transfer for which this server stepped down. Set until this server knows the next leader.
+   */
   succession?: { readonly id: RequestId; readonly to: NodeId };
   /** Null while this process has disk space. */
   noSpace: NoSpace | null;
@@ -236,7 +238,10 @@ export interface RaftState {
   /** Next snapshot chunk to indicate to the user. Null if there is none left. */
   handover: number | null;
   saving: Saving | null;
-  /** The checksum of the first chunks of the incoming snapshot. Kept up to date, since old chunks may be on disk only. */
+  /**
+   * The number and the running checksum of the chunks of the incoming snapshot so far. Updated with each chunk, since
+   * earlier chunks may be on disk only.
+   */
   received: { count: number; checksum: number } | null;
   /** The pieces so far of the next chunk of the incoming snapshot. */
   pieces?: {

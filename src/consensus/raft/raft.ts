@@ -53,8 +53,8 @@ const initialState = (): RaftState => ({
 });
 
 /**
- * Makes a survivor the only voter. Uses a new term, so that no other log has a different entry with the same index and
- * term.
+ * Makes this server the only voter, for the option `isSurvivor`. Uses a new term, so that no other log has a different
+ * entry with the same index and term.
  */
 const voteAlone = (s: RaftState, io: RaftIO, settings: Settings): void => {
   enterTerm(s, io, settings, s.currentTerm + 1, io.self);
@@ -86,18 +86,18 @@ const boot = (s: RaftState, io: RaftIO, settings: Settings): void => {
   if (settings.isSurvivor) voteAlone(s, io, settings);
   const configuration = configurationOfServer(s);
   io.up.membership(configuration, s.configurations[s.configurations.length - 1]!.index);
-  // A single member needs no election timeout. But with leases, its previous incarnation may have granted one that is
-  // still valid.
+  // A single member needs no election timeout. Any other server with leases starts as if it had just heard from a
+  // leader, because its previous incarnation may have granted a lease that is still valid.
   if (membersOf(configuration).length === 1 && isVoter(configuration, io.self)) io.timers.election.set(0);
   else if (settings.lease !== null) hearLeader(s, io, settings);
   else awaitElection(s, io, settings);
 };
 
 /**
- * The leader's session has closed. A killed process closes its sessions long before an election timeout. Every server
- * that notices starts an election, each with a different delay so that they don't split the votes, and votes freely.
- * This changes only the timing of elections, not their rules. A server that granted the leader a lease still respects
- * it.
+ * Handles the end of the session with the leader. The sessions of a killed process close long before an election
+ * timeout. So every server that notices starts an election early, each after a different delay so that they don't split
+ * the votes, and stops refusing votes to other candidates. This changes only the timing of elections, not their rules.
+ * A server that granted the leader a lease still respects it.
  */
 const onLeaderGone = (s: RaftState, io: RaftIO, { hastyStepMs, lease, rules }: Settings, peer: NodeId): void => {
   if (peer !== s.leader || s.role !== "follower" || hastyStepMs === null) return;

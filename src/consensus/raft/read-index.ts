@@ -44,8 +44,8 @@ export const openRound = (s: RaftState, io: RaftIO, settings: Settings, leading:
   const { rules } = settings;
   const { queuedIds, queuedRemote } = leading;
   if (queuedIds.length === 0 && queuedRemote.length === 0) return;
-  // A blocked leader can't commit its no-op. But its log has all committed entries, so if every entry before the no-op
-  // is known to be committed, the leader knows the commit index anyway.
+  // A leader is blocked if it can't commit its no-op. But its log has all committed entries, so if every entry before
+  // the no-op is known to be committed, the leader knows the commit index anyway.
   const knownFrom = leading.isBlocked === true ? leading.firstIndex - 1 : leading.firstIndex;
   if (!rules.mayRead(s.commitIndex >= knownFrom)) return;
   const batch = { round: leading.round + 1, readIndex: s.commitIndex, ids: queuedIds, remote: queuedRemote };

@@ -33,7 +33,7 @@ const isIgnored = (s: RaftState, io: RaftIO, m: Message, { rules }: Settings): b
     isVoter: isVoter(configurationOfServer(s), io.self),
   });
 
-/** Notifies a leader or candidate of an earlier term of the current one. */
+/** Rejects a message from a leader or candidate of an earlier term, so that the sender learns the current term. */
 const refuseStale = (s: RaftState, io: RaftIO, from: NodeId, m: Message): void => {
   const term = s.currentTerm;
   if (m.kind === "RequestVote") io.sessions.send(from, { kind: "RequestVoteReply", term, voteGranted: false });

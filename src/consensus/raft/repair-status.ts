@@ -22,9 +22,9 @@ const repairOf = ({ doubt, damage }: RaftState): Repair | null => {
 export const sayRepair = (s: RaftState, io: RaftIO): void => io.up.repairing?.(repairOf(s));
 
 /**
- * Whether the snapshot and committed entries may be indicated to the user. With damaged files, only a leader does that,
- * and it stays leader only if no voter has intact files. A follower with damaged files applies nothing, or the leader's
- * snapshot could set its state back.
+ * Whether the snapshot and committed entries may be indicated to the user. A server with damaged files indicates them
+ * only while it leads, and it stays leader only if no voter has intact files. As a follower it applies nothing, because
+ * the leader's snapshot could otherwise set its state back.
  */
 export const mayUseState = ({ damage, leading }: RaftState): boolean =>
   damage === undefined || (damage.isUsable && leading !== null);

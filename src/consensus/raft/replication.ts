@@ -169,7 +169,7 @@ export const flush = (s: RaftState, io: RaftIO, settings: Settings): void => {
   askStored(s, io, settings, leading);
 };
 
-/** Whether there is nothing to send to a follower. One that receives a snapshot is always checked. */
+/** Whether there is nothing to send to a follower. False for a follower that is receiving a snapshot. */
 const isUpToDate = (
   s: RaftState,
   settings: Settings,
@@ -256,8 +256,8 @@ const onMatch = (
     if (progress.nextIndex <= index) progress.nextIndex = index + 1;
     freeInflight(progress, index);
   }
-  // The follower has caught up after its snapshot. If it fails now, the leader keeps no more log for it than for any
-  // other.
+  // The follower has caught up after its snapshot. From here on, the leader keeps no more log for it than for any other
+  // follower.
   if (progress.installs !== undefined && index >= s.commitIndex) delete progress.installs;
   if (index > s.commitIndex) commitByCounting(s, io, settings, leading);
   if (leading.change !== null) continueChange(s, io, settings, leading);

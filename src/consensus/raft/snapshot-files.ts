@@ -67,8 +67,8 @@ export const dropFiles = (s: RaftState, io: RaftIO, names: readonly string[]): v
 };
 
 /**
- * Drops the files of a snapshot that is replaced before the user has seen it. The user takes over a snapshot's files
- * with the first chunk, so it would never drop these.
+ * Drops the files of a snapshot that is replaced before the user has seen it. The user becomes responsible for dropping
+ * a snapshot's files only when it gets the first chunk, so it would never drop these files.
  */
 export const dropUnseenFiles = (s: RaftState, io: RaftIO): void => {
   const names = s.handover === 0 ? namesOf(filesOf(io.disk.snapshot.value)) : [];
@@ -115,7 +115,8 @@ export const pieceCount = (io: RaftIO, { head: { files } }: StoredSnapshot): num
   files?.heads.reduce((count, { length }) => count + Math.ceil(length / pieceBytesOf(io)), 1) ?? 0;
 
 /**
- * Reads a piece and verifies its checksums. Damage therefore ends this incarnation, and doesn't spread to a follower.
+ * Reads a piece and verifies its checksums. If the piece is damaged, this incarnation ends, so the damage doesn't
+ * spread to a follower.
  */
 export const pieceAt = (io: RaftIO, { folder, heads }: LocalFiles, number: number): Uint8Array => {
   const pieceBytes = pieceBytesOf(io);

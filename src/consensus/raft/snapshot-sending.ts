@@ -63,12 +63,13 @@ export const onInstallSnapshotReply = (s: RaftState, io: RaftIO, from: NodeId, m
   acknowledgePieces(transfer, m.offset ?? 0);
 };
 
-/** After this many quorum checks without progress, a transfer gives way to a newer snapshot. */
+/** After this many quorum checks without progress, a transfer is abandoned in favour of a newer snapshot. */
 const stalledChecksMax = 10;
 
 /**
  * Counts a quorum check, and returns whether the transfer has stalled for too long while a newer snapshot exists. A
- * follower without room keeps the old snapshot alive for nothing, and may have room for the newer one.
+ * transfer to a follower without room forces the leader to keep the old snapshot, and the follower may have room for
+ * the newer one.
  */
 const isOutdated = (s: RaftState, io: RaftIO, transfer: Transfer): boolean => {
   if (s.keptBytes === undefined) return false;

@@ -142,8 +142,8 @@ export const saveSnapshot = (
   { chunk, isLast, files }: { readonly chunk: unknown; readonly isLast: boolean; readonly files?: LocalFiles },
 ): void => {
   const lastIncludedTerm = termAt(s, io, index);
-  // A second snapshot at the same index is allowed: the user may have emptied files since, and only a snapshot frees
-  // them.
+  // Allow a second snapshot at the same index. The user may have stopped using some files since the first one, and only
+  // a new snapshot frees them.
   const isAgain = index === s.lastIncludedIndex && s.keptBytes !== undefined && s.handover === null;
   const isPossible = (index > s.lastIncludedIndex || isAgain) && index <= s.lastApplied && lastIncludedTerm !== null;
   if (!isPossible) return io.note("cannot save a snapshot that is not newer, or whose index is unknown", index);

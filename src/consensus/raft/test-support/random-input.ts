@@ -1,4 +1,5 @@
-// Random requests and faults for a cluster, valid or not. Each comes with the reaction that the port or an option promises.
+// Random requests and faults for a cluster, valid or not. For each input, the test checks the reaction that the port or
+// an option promises.
 import { ensureEqual, takeAction } from "../../../../test/support/for-seeds.ts";
 import type { Draw } from "../../../simulate/index.ts";
 import { changed, isJoint, isVoter, type MembershipChange, membersOf } from "../configuration.ts";
