@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import type { Socket } from "node:net";
 
 /**
- * How many file descriptors each kind of connection must leave free, for more important kinds and ultimately for the
- * log.
+ * How many file descriptors each kind of connection must leave free. The free descriptors are for more important kinds
+ * of connection, and ultimately for the log.
  */
 const reserves = { client: 64, relay: 56, operator: 48, peer: 24 } as const;
 /**
@@ -43,8 +43,9 @@ export const isReserved = (descriptor: number, kind: keyof typeof reserves, limi
   descriptor >= limit - (reserves[kind] - sparesMax - superblockDescriptors) * Math.min(1, limit / fullReservesFrom);
 
 /**
- * Why a connection that was just opened must be closed; null if it may stay. The system assigns the lowest free
- * descriptor, so the socket's descriptor shows how many are left, whichever part of the process holds the others.
+ * Why a connection that was just opened must be closed; null if it may stay. The system always assigns the lowest free
+ * descriptor. So the number of the socket's descriptor shows how many descriptors are left, no matter which part of the
+ * process holds the others.
  */
 export const descriptorShortage = (socket: Socket, kind: keyof typeof reserves): string | null => {
   const descriptor = (socket as { readonly _handle?: { readonly fd?: number } })._handle?.fd ?? -1;

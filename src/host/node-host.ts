@@ -116,7 +116,7 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
         await host.kill();
         throw error;
       });
-      // An `AbortSignal` fires only once, so an abort during the start would be missed.
+      // Check for an abort that happened during the start: a listener that is added afterwards would not be called.
       if (signal?.aborted === true) {
         await host.close();
         signal.throwIfAborted();
@@ -298,15 +298,15 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
 
   #fail(error: unknown): void {
     if (this.#state === "over") return;
-    // Neither is a failure of the node: a listener may send a request while the node closes, and a write that failed on
-    // a full disk was never acknowledged.
+    // These two errors are not failures of the node: a listener may send a request while the node closes, and a write
+    // that failed on a full disk was never acknowledged.
     const isHarmless = error instanceof HostClosedError || error instanceof DiskFullError;
     if (this.#state === "closing" && isHarmless) return;
     this.#closing ??= this.#stop();
     repairOptionsOf(this.#options).onFailing?.();
     const cause = isError(error) ? error : new Error(String(error));
     if (!this.#isStarted) this.#failure = cause;
-    // Outside of the step, so that an exception in the listener is not taken for another failure of the step.
+    // Call `onFailure` outside the step, so that an exception in it is not taken for another failure of the step.
     else process.nextTick(() => this.#options.onFailure(cause));
   }
 

@@ -56,7 +56,7 @@ export const acquireResources = async (options: NodeHostOptions, storage: Storag
   let space: NodeDiskSpace | null = null;
   try {
     guarded = await GuardedDirectory.open(options, storage.files);
-    // Reported only here: if the directory is unusable, `identify` throws the real cause.
+    // Report a narrow lock only now. If the directory is unusable, opening it has already thrown the real cause.
     if (lock.narrow !== null) options.onEvent?.({ kind: "lock narrow", cause: lock.narrow });
     const credentials = security.kind === "tls" ? await readCredentials(security, cluster, self) : null;
     space = await NodeDiskSpace.open({

@@ -23,9 +23,12 @@ import { listenerOf } from "./typed-port.ts";
 
 /** Default number of events in the trace. */
 const traceEventsByDefault = 8_192;
-/** Limit of internal events per turn, so that sockets and disks get their turn. */
+/**
+ * The most internal events that are handled in one iteration of the event loop, so that sockets and disks are served
+ * too.
+ */
 const eventsPerTurnMax = 10_000;
-/** Limit of `settled` events per turn. */
+/** The most `settled` events in one iteration of the event loop. */
 const settlesPerTurnMax = 4;
 
 /** Work that a step left for this node itself. */
@@ -38,7 +41,7 @@ type Pending =
 export interface StepIO {
   readonly write: (frame: Frame, position: number) => void;
   readonly send: (to: NodeId, channel: number, keys: readonly number[] | null, body: unknown) => void;
-  /** The turn is over: send the messages and write the batch. */
+  /** The iteration of the event loop is over: send the messages and write the batch. */
   readonly flush: () => void;
   /** A handler or a listener threw. No further calls follow. */
   readonly failed: (error: unknown) => void;
@@ -55,8 +58,8 @@ const messageOf = (
 
 /**
  * Runs the steps of one node. Each external event is a step with a single reading of the clocks, followed by the steps
- * that it causes within the node. At the end of a turn of the event loop, modules that asked for it are notified that
- * no more input is available (`settled`).
+ * that it causes within the node. At the end of an iteration of the event loop (a *turn*), modules that asked for it
+ * are notified that no more input is available (`settled`).
  */
 export class NodeSteps {
   readonly machine: NodeMachine;
@@ -140,7 +143,8 @@ export class NodeSteps {
 
   /** Ends the turn now. */
   endTurn(): void {
-    // Requests for another turn during this one are handled below.
+    // Keep the flag set, so that the steps below don't schedule another turn. Whether one is needed is decided at the
+    // end.
     this.#turnDue = true;
     if (this.#stopped) return;
     this.#drain();

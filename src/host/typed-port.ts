@@ -6,7 +6,7 @@ export type PortOf<Stack extends AnyBound> = NonNullable<Stack["provides"]>;
 /** Takes any indication, by name. */
 type Listener = (name: string, args: readonly unknown[]) => void;
 
-/** The requests of a port as methods, so that they are type-checked and an editor finds who handles them. */
+/** The requests of a port as methods, so that they are type-checked and an editor can find their handlers. */
 export const requestsOf = <P extends Port>(names: readonly string[], request: Listener): P["requests"] =>
   Object.fromEntries(names.map((name) => [name, (...args: readonly unknown[]) => request(name, args)]));
 

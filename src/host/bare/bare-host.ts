@@ -46,8 +46,9 @@ export interface BareHostOptions {
 }
 
 /**
- * The smallest host that runs a stack unchanged on TCP and files. It proves that the contract needs no simulator:
- * outputs wait for earlier writes, and timers, `settled`, signatures and message tags behave as in the simulator.
+ * The smallest host that runs a stack unchanged on TCP and files. It shows that the contract between modules and hosts
+ * can be met outside the simulator: outputs wait for earlier writes, and timers, `settled`, signatures and message tags
+ * behave as in the simulator.
  */
 export class BareHost {
   readonly #options: BareHostOptions;

@@ -70,7 +70,7 @@ export class FrameLog {
     record.set(body, headerBytes);
     let written = 0;
     try {
-      // A write on a nearly full disk is partial first; only the next one fails.
+      // On a nearly full disk, a write first stores only some of its bytes. Only the next write fails.
       while (written < record.length)
         written += writeSync(this.#file, record, written, record.length - written, this.#end + written);
     } catch (cause) {

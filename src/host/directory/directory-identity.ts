@@ -44,8 +44,8 @@ const knownMigrations: ReadonlyMap<number, DirectoryMigration> = new Map([[1, (c
 const fileName = "replica.json";
 
 /**
- * Listed among the features while synced writes are lost, so that an older release refuses the directory. That release
- * would vote as if it still had the writes.
+ * A pseudo-feature that the directory lists while it has lost synced writes. It makes an older release refuse the
+ * directory, since that release would vote as if it still had the writes.
  */
 export const unfinishedRepair = "an unfinished repair";
 

@@ -8,9 +8,9 @@ import { holderAt, isCode, listenAt } from "./lock-socket.ts";
 import { SocketFileLock } from "./socket-file-lock.ts";
 
 /**
- * The name of a lock without a file, which the kernel removes with its process; null if the platform has none. On Linux
- * it is an abstract socket named after the directory's inode, so that two paths to one directory share a lock. On
- * Windows it is a named pipe.
+ * The name of a socket that serves as a lock without a file. The kernel removes it when its process ends. On Linux it
+ * is an abstract socket named after the directory's inode, so that two paths to one directory share a lock. On Windows
+ * it is a named pipe. Null on other platforms.
  */
 const nameOf = (directory: string): string | null => {
   if (process.platform === "linux") {

@@ -43,8 +43,8 @@ export const holderAt = async (path: string): Promise<LockHolder | null> => {
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     try {
       const greeting = await greetingAt(path);
-      // Do not treat a contender that is closing as a holder. It is giving way to another contender. If that one gave
-      // up too, no contender would get the lock.
+      // A listener that closes without a greeting is not a holder: it is giving way to another contender. If that other
+      // contender gave up too, neither would get the lock.
       if (greeting === null) continue;
       const [processId, state] = greeting.split(" ");
       return {

@@ -34,8 +34,8 @@ export class NeededFeatures {
   }
 
   /**
-   * Records whether a repair is unfinished. The directory lists that like a feature, but it is not among `names`: a
-   * repair ends, and peers need not know of it.
+   * Records whether a repair is unfinished. The directory's list of features includes an unfinished repair, but `names`
+   * does not: a repair ends, and peers need not know of it.
    */
   markRepair(isRepairing: boolean): void {
     this.#isDue ||= isRepairing !== this.#isRepairing;

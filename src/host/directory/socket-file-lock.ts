@@ -108,7 +108,7 @@ export class SocketFileLock {
       }
       lock.#state = "held";
       await lock.#removeDead(unfinished);
-      // Freed here, so that a killed process leaves no link behind.
+      // Close the short path now and not on release, so that a killed process leaves no symbolic link behind.
       lock.#short.close();
       return lock;
     } catch (error) {

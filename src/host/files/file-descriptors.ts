@@ -1,8 +1,8 @@
 /*
  * Opens files even when the process has no descriptor left. A read on the event loop can't wait for a descriptor, and
- * its failure would end the replica. So this module first closes descriptors that readers keep only for speed, and then
- * spares that it has opened for this purpose. The limit applies to the process, so all replicas in a process share
- * these descriptors.
+ * its failure would end the replica. So this module frees a descriptor: first one that a reader keeps open only for
+ * speed, and otherwise a *spare*, which it has opened in advance for this purpose. The limit applies to the process, so
+ * all replicas in a process share these descriptors.
  */
 import { closeSync, openSync, readSync } from "node:fs";
 import { devNull } from "node:os";

@@ -48,8 +48,8 @@ export interface Files {
   /** Renames a file, durably. */
   rename(from: string, to: string): Promise<void>;
   /**
-   * Removes a file durably, so that a crash can't bring back a file that was removed before others that stay gone.
-   * Syncs the directory even if the file does not exist.
+   * Removes a file durably. Otherwise a crash could bring this file back, while files that were removed later stay
+   * gone. Syncs the directory even if the file does not exist.
    */
   remove(path: string): Promise<void>;
 }

@@ -91,8 +91,8 @@ export const holdingFiles = (files: Files, options: HoldingOptions): Files => {
     ...(options.lies === true || files.readPart === undefined ? {} : { readPart: files.readPart.bind(files) }),
     writeSmall: (path, bytes) => files.writeSmall(path, bytes),
     rename: async (from, to) => {
-      // Write the header of a segment before its rename. Otherwise the missing header would reveal the lie, not the
-      // missing data.
+      // Write the header of a segment before its rename. Otherwise a test would detect the lying disk by a missing
+      // header, and not by the missing data.
       await backlog.done;
       await files.rename(from, to);
     },

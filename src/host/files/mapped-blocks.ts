@@ -55,7 +55,9 @@ export class MappedBlocks implements BlockCache {
     this.#bytes.set(bytes.subarray(at, at + size), slot * size);
   }
 
-  /** The blocks of a file get consecutive slots, from a start that the golden ratio spreads evenly. */
+  /**
+   * The blocks of a file get consecutive slots. Fibonacci hashing of the file's number spreads the first slots evenly.
+   */
   #slotOf(file: number, block: number): number {
     return (Math.floor((Math.imul(file, 0x9e37_79b9) >>> 0) * (this.#slots / 0x1_0000_0000)) + block) % this.#slots;
   }

@@ -12,7 +12,8 @@ const baseBytesMax = 8 * 1024 * 1024;
 const baseBytesMin = 64 * 1024;
 const fileBytesMax = 32 * 1024 * 1024;
 /**
- * Free space counts as ample from this many times the base reserve on, since the writes in flight can't fill that much.
+ * Free space counts as ample if it is at least this many times the base reserve, since the writes in flight can't fill
+ * that much.
  */
 const ampleFactor = 32;
 /**

@@ -55,7 +55,10 @@ const zeros = new Uint8Array(1 << 20);
 const descriptorPauseMs = 100;
 const descriptorAttemptsMax = 300;
 
-/** Waits for a free descriptor, which looks like a slow disk. Unlike a sync, an open that failed can be repeated. */
+/**
+ * Opens a file, and retries while no descriptor is free. To the caller that looks like a slow disk. Retrying is safe
+ * for a failed open, unlike for a failed sync.
+ */
 const opening = async <T>(openFile: () => Promise<T>): Promise<T> => {
   for (let attempt = 1; ; attempt++) {
     try {
@@ -89,7 +92,7 @@ const writeAll = (file: number, bytes: Uint8Array, offset: number): Promise<void
       fs.write(file, bytes, done, bytes.length - done, offset + done, (error, written) => {
         if (error !== null) return reject(error);
         done += written;
-        // A write on a nearly full disk is partial first; only the next one fails.
+        // On a nearly full disk, a write first stores only some of its bytes. Only the next write fails.
         if (done < bytes.length) next();
         else resolve();
       });
@@ -158,7 +161,7 @@ class NodeLogFile implements LogFile {
     try {
       if (this.#closed === null) fs.writeSync(this.#plain, bytes, 0, bytes.length, offset);
     } catch {
-      // The caller does not rely on it.
+      // Ignore the error: callers of `writeNow` don't rely on the write.
     }
   }
 
@@ -242,7 +245,10 @@ const syncDirectory = async (path: string): Promise<void> => {
   }
 };
 
-/** A replica on a read-only log folder would otherwise start, and fail much later, when it needs another segment. */
+/**
+ * Checks that a folder is writable. Without this check, a replica with a read-only log folder would start, and fail
+ * much later, when it needs another segment.
+ */
 const checkWritable = (path: string): Promise<void> => failing("write to", path, () => access(path, constants.W_OK));
 
 const isMissing = (error: unknown): boolean => (error as { readonly code?: string }).code === "ENOENT";

@@ -1,4 +1,4 @@
-/** The encoding that the bytes show: by a byte order mark, or by the zeros of UTF-16. */
+/** Detects the encoding of a text from its byte order mark, or from the zero bytes that are typical of UTF-16. */
 export const shownEncoding = (bytes: Buffer): string | undefined => {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return "utf-16le";
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return "utf-16be";

@@ -136,7 +136,8 @@ export class FoundingGate implements DirectoryGate {
     }
     const { records, self } = this.#options;
     const isLate = this.#record !== null && state !== undefined && admitsLateVoter(this.#record, self, from, state);
-    // A waiting member may still lose its disk and come back with another one. Nothing depends on its directory yet.
+    // Don't record the directory of a member that is still waiting for the founding. Nothing depends on that directory
+    // yet, so the member may lose its disk and come back with another one.
     if (state?.kind === "new" && !isLate) return;
     const stored = records.meet(from, directory, boots).then(() => {
       this.#record = records.founding(self, this.#options.directory);

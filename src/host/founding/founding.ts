@@ -1,12 +1,13 @@
 import type { NodeId } from "../../model/index.ts";
 
 /*
- * Founding: a cluster starts out empty only if no voter has data of that cluster. A replica with a new data directory
- * therefore waits until it has reached every voter in its configuration file. If all have new directories, the voter
- * with the lowest id founds the cluster: it records the directory of each voter. The others copy that record from any
- * replica that has it, so a crash at any moment does no harm. A replica whose directory is not in the record never
- * votes. It is a voter that has lost its disk, and a majority of such voters would serve an empty store while a
- * survivor has the data.
+ * *Founding* is the first start of a cluster. A cluster may start out empty only if no voter has data of that cluster.
+ * A replica with a new data directory therefore waits until it has reached every voter in its configuration file. If
+ * all have new directories, the voter with the lowest id founds the cluster: it records the directory of each voter.
+ * The others copy that record from any replica that has it, so a crash at any moment does no harm.
+ *
+ * A replica whose directory is not in the record never votes, because it has lost its disk. A majority of such replicas
+ * would serve an empty store while a survivor still has the data.
  */
 
 /** What a founded cluster knows of its voters. Plain data: it goes to disk and over wires. */

@@ -96,8 +96,8 @@ export class LogGuard {
   }
 
   /**
-   * Whether the node can repair a loss from its peers. That needs the superblock's records, or it may have forgotten a
-   * vote.
+   * Whether the node can repair a loss from its peers. A repair needs the superblock's records: without them, the node
+   * may have forgotten a vote.
    */
   get #canRepair(): boolean {
     const { kept, isAlone, superblock } = this.#options;

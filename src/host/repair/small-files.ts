@@ -31,8 +31,8 @@ export const isDamagedFile = (bytes: Uint8Array | null, copy: Uint8Array): boole
   if (bytes.length !== copy.length) return false;
   const changes = [...bytes].map((byte, at) => byte ^ copy[at]!).filter((bits) => bits !== 0);
   const isOneBit = changes.length === 1 && (changes[0]! & (changes[0]! - 1)) === 0;
-  // Another format number counts as damage only if a single bit differs. A file of a newer format must be refused, not
-  // overwritten.
+  // If the field `format` differs, count that as damage only if a single bit has flipped. Otherwise the file may be
+  // from a newer release, and must be refused, not overwritten.
   if (fields["format"] !== fieldsIn(copy)?.["format"]) return isOneBit;
   return changes.length > 0 && changes.length <= damagedBytesMax;
 };

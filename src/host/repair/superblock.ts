@@ -190,7 +190,7 @@ export class Superblock {
       // Remove what is left of this file, since it would no longer be updated.
       if (other.isOpen) return file.remove();
     }
-    // This file may be torn now, so the other one must not be written first.
+    // This file may be torn now. Write it first next time, so that a crash can't tear the only intact file.
     this.#twins = [file, other];
     throw error;
   }

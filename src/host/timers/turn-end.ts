@@ -1,7 +1,7 @@
 let tasks: (() => void)[] = [];
 /**
- * The `setImmediate` that scheduled the pending tasks. A user's test may install fake timers and discard what they have
- * scheduled, and that must not stall later tests.
+ * The `setImmediate` function with which the pending tasks were scheduled. If it has been replaced since, they are
+ * scheduled again: a user's test may install fake timers and discard their callbacks, which must not stall later tests.
  */
 let scheduledWith: typeof setImmediate | undefined;
 
@@ -12,7 +12,7 @@ const runTasks = (): void => {
   try {
     while (done < due.length) due[done++]!();
   } finally {
-    // The exception of one task must not stall the connections of the others.
+    // If a task throws, schedule the remaining tasks again, so that their connections don't stall.
     for (const task of due.slice(done)) atTurnEnd(task);
   }
 };

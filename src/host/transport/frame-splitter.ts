@@ -18,7 +18,7 @@ export class FrameSplitter {
 
   constructor(frameBytesMax: number) {
     this.frameBytesMax = frameBytesMax;
-    // Every connection has a splitter, and decodes its frames.
+    // Turn on the fast path of `decode` here, because every connection that decodes frames has a splitter.
     compileFrequentShapes();
   }
 

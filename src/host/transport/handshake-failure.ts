@@ -25,8 +25,9 @@ interface Refused {
 }
 
 /**
- * Why a connection failed, in one line. OpenSSL wraps its reason in function names, a server that rejects a certificate
- * has the reason on the socket only, and a host name with several addresses fails once for each.
+ * Why a connection failed, in one line. The error's own message often won't do: OpenSSL wraps its reason in function
+ * names, a server that rejects a certificate has the reason only on the socket, and a host name with several addresses
+ * has one error for each.
  */
 export const handshakeFailureText = (error: Error, socket?: Refused): string => {
   const refusal = socket?.authorizationError;

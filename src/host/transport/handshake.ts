@@ -89,7 +89,8 @@ export class Handshake {
       progress.onResponse();
       const refusal = this.#refusalOf(hello, socket, peer);
       if (refusal !== null) {
-        // The peer has accepted the hello, and otherwise would only see the session end.
+        // Send the reason. The peer has already accepted this node's hello, so it would otherwise only see the session
+        // end.
         socket.end(lateRefusalOf({ kind: "refused", reason: refusal.reason, message: refusal.message }));
         throw refusal;
       }

@@ -21,7 +21,8 @@ const hostSessionModule = <M>(): Module<{
   upon: {
     request: {
       send(_s, io, to, message) {
-        // Only the host sends messages as this node itself.
+        // A module can't send to its own node: on this channel, messages from the node to itself are the host's reports
+        // of sessions.
         if (to === io.self) io.note("has no session with itself");
         else io.wire.send(to, message);
       },

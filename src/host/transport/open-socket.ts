@@ -11,8 +11,8 @@ const attemptDelayMs = 400;
 export const connectMsMax: number = 5_000;
 
 /**
- * Opens a TCP connection. Attempts overlap, so a distant server that takes longer than the delay between them is
- * reached too. The first success cancels the others.
+ * Opens a TCP connection. A new attempt starts every `attemptDelayMs` while the earlier ones continue, so a distant
+ * server whose answer takes longer than that is reached too. The first success cancels the other attempts.
  */
 export const openSocket = (
   address: Address,

@@ -77,7 +77,8 @@ export class PeerDialer {
     for (const [other, target] of this.#targets) {
       if (peer !== undefined && peer !== other) continue;
       target.failures = 0;
-      // A greeting that was already sent has outdated information; one that is still to come will be current.
+      // Abort only an attempt that has already sent its greeting, which is outdated. Any other attempt will send a
+      // current greeting.
       if (target.attempt?.hasGreeted === true) target.attempt.controller.abort();
       if (target.timer === null) continue;
       clearTimeout(target.timer);

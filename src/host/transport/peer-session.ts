@@ -38,7 +38,10 @@ export interface SessionListener {
 
 /** Time for a refusal to reach the peer. */
 const refusalMs = 1_000;
-/** With more than this in the buffer, it is sent before the turn ends, so that the peer can start to read. */
+/**
+ * A buffer with more bytes than this is sent before the end of the event loop's iteration, so that the peer can start
+ * to read.
+ */
 const flushBytes = 1_048_576;
 
 /**

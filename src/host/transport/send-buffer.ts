@@ -30,7 +30,8 @@ const recycle = (buffer: EncodeTarget): void => {
 
 /**
  * Collects the bytes of the next write to a socket. A socket reads a buffer until its write is complete, so a buffer is
- * reused only when the socket has nothing left to write. Checking that is cheaper than a callback, which costs a tick.
+ * reused only when the socket has nothing left to write. Polling the socket for that is cheaper than a write callback,
+ * which Node would have to schedule for every write.
  */
 export class SendBuffer {
   readonly #socket: Pick<Socket, "write" | "writableLength" | "destroyed">;

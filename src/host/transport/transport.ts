@@ -115,7 +115,7 @@ export class Transport {
       if (removed.has(peer)) session.refuse(removedRefusal(peer));
       session.end();
     }
-    // If a member is added again, it may be another process.
+    // Forget the features of removed members: a member that is added again may be another process.
     for (const peer of this.#features.keys()) if (!addresses.has(peer)) this.#features.delete(peer);
     for (const peer of [...this.refusals.keys()]) if (!addresses.has(peer)) this.#refusals.forget(peer);
     this.#dialer.setAddresses(addresses, alternates);
@@ -175,7 +175,8 @@ export class Transport {
     const { onMessage, onSession, onEvent, directories, limits, channels } = this.#options;
     const { from, session: number } = hello;
     this.#refusals.forget(from);
-    // The peer knows that the old connection is closed; this node may not have noticed yet.
+    // End the old session. A peer that connects again knows that the old connection is closed, but this node may not
+    // have noticed yet.
     this.#sessions.get(from)?.end();
     const features = featuresAmong(hello.channels);
     this.#features.set(from, features);

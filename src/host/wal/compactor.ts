@@ -119,16 +119,18 @@ export class Compactor {
 
   /**
    * Does one step of freeing the oldest segment, and returns whether the batch has to be written. A segment without
-   * live data is trimmed. Otherwise it is compacted if it is planned or damaged, or if it or the whole log is mostly
-   * dead. On a full disk, where `roomBytes` is finite, being mostly dead is not enough, and the segment's remaining
-   * live data must fit, since the disk may have filled after the plan was made.
+   * live data is trimmed. Any other segment is compacted if it is planned or damaged, or if the segment or the whole
+   * log is mostly dead.
+   *
+   * On a full disk, `roomBytes` is finite, and only planned or damaged segments are compacted. Their remaining live
+   * data must fit into `roomBytes`, since the disk may have filled after the plan was made.
    */
   reclaim(currentSegmentBytes: number, roomBytes: number): boolean {
     const { live, batch, segmentBytes } = this.#options;
     const oldest = this.#sizes.keys().next().value;
     if (oldest === undefined || this.#trimming > oldest) return false;
     const bytes = this.size.bytes + currentSegmentBytes;
-    // Otherwise a few live records would keep a whole segment, which every start has to read.
+    // Compact a nearly dead segment, or its few live records would keep the whole file, which every start has to read.
     const isSparse = live.bytesIn(oldest) < segmentBytes / 32;
     const isDiskFull = roomBytes < Number.POSITIVE_INFINITY;
     const isWasteful = !isDiskFull && (isSparse || bytes > 2 * (live.bytes + segmentBytes));

@@ -68,7 +68,7 @@ export class Segments {
       const bytes: Uint8Array = await reading;
       // Read the next segment while this one is processed.
       reading = this.#read(names[at + 1]);
-      // If this one is damaged, nothing awaits the next.
+      // If this segment is damaged, nothing awaits the read of the next one, so its rejection must be handled here.
       reading.catch(() => undefined);
       const header = readSegmentHeader(bytes);
       if (typeof header !== "string" && nameOf(header.sequence) !== names[at])
@@ -91,8 +91,8 @@ export class Segments {
     // The last process may have crashed before its final sync. Its writes are treated as durable from here on, so sync
     // them now.
     await file.sync();
-    // The same holds for the name of the segment: a crash may have come between the rename and the sync of the
-    // directory. Removing a file syncs its directory, even if the file does not exist.
+    // Sync the segment's name too: a crash may have come between the rename and the sync of the directory. Removing a
+    // file syncs its directory, even if the file does not exist.
     await this.#files.remove(path + unfinished);
     return { file, path, header, end, chain };
   }

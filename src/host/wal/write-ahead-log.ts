@@ -16,7 +16,10 @@ import { reserveBytesFor, SpaceReserver } from "./space-reserver.ts";
 
 /** After this time without a write, an empty batch marks all earlier ones as synced. */
 const idleMarkMs = 100;
-/** A log that began a new segment within this time is busy, and frees its old segments soon enough without a plan. */
+/**
+ * A log that began a new segment within this time counts as busy. A busy log frees its old segments soon enough without
+ * a planned compaction.
+ */
 const busyMs = 20_000;
 
 /**
@@ -273,7 +276,7 @@ export class WriteAheadLog implements Storage {
   #reclaim(): void {
     const before = this.#batch.bytes;
     const { space } = this.#options;
-    // Rewritten data is slightly larger than planned, so it may use half of the margin to finish.
+    // Rewritten data is slightly larger than planned, so a compaction may use half of a spare file's margin to finish.
     const roomBytes =
       space?.isLow === true
         ? space.reserveBytes + this.#compactor.neededBytes + space.marginBytes / 2
@@ -311,7 +314,7 @@ export class WriteAheadLog implements Storage {
       release: async (bytes, keptBytes) =>
         !this.#over &&
         !this.#rotating &&
-        // Keep room for one more batch header, or a start would take the file for a truncated one.
+        // Keep room for one more batch header, or the next start would think that the file was truncated.
         this.#space.release(this.#segment, this.#end + this.#batch.bytes + batchHeaderBytes + keptBytes, bytes),
     };
   }
