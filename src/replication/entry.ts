@@ -122,7 +122,7 @@ export const featureOfStored = (value: unknown): string | undefined => {
   // Raft stores a snapshot chunk in the field `chunk`, beside its checksum.
   if (chunk?.kind === "machine" && hasHashCosts(Object(chunk.chunk))) return hashCostsFeature;
   if (chunk?.kind === "machine" && Object.hasOwn(Object(chunk.chunk), "coordination")) return coordinationFeature;
-  // Only one feature is returned. This one comes first, since every release that has it also has the next two.
+  // Only one feature is returned, so test for the newest first: every release with this feature also has the next two.
   if (chunk?.urls !== undefined) return clientUrlsFeature;
   if (chunk?.kind === "machine" && Object(Object(chunk.chunk).history).prunedThrough > 0) return spaceReportsFeature;
   if (chunk?.isCheckpoint === true) return checkpointsFeature;

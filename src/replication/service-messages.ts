@@ -103,5 +103,5 @@ export type ToClient<Answer, Result> =
    */
   | ({ readonly kind: "redirect" } & LeaderHint);
 
-/** What goes between clients and replicas. */
+/** A message between a client and a replica, in either direction. */
 export type ServiceMessage<Answer, Query, Result> = ToReplica<Query> | ToClient<Answer, Result>;

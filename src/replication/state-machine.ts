@@ -97,9 +97,9 @@ export interface LongPolling<State, Query, Result> {
     /** The topics that have changed. Queries with another topic are not tested. If absent, all queries are tested. */
     readonly topics?: readonly string[];
     /**
-     * A position that held queries should not fall behind, so that they can still resume elsewhere. If it differs from
-     * that of the previous call, all long polls are tested, whatever their topic. Clients that follow a query get a
-     * progress report once it exceeds the position in their last report.
+     * A recent position that held queries should not fall behind, so that they can still resume at another replica. If
+     * the horizon differs from that of the previous call, all long polls are tested, whatever their topic. Clients that
+     * follow a query get a progress report once the horizon exceeds the position in their last report.
      */
     readonly horizon?: number;
   };
@@ -159,8 +159,8 @@ export interface StateMachine<State, Command, Answer, Query = never, Result = ne
   /** Applies a command to `state` and returns the answer. */
   apply(state: State, command: Command, turn: Turn): Answer;
   /**
-   * Whether a command starts or renews something that expires, such as a lease. It must be cheap: it is never throttled,
-   * and overtakes the throttled commands of its client.
+   * Whether a command starts or renews something that expires, such as a lease. Such a command must be cheap to apply:
+   * it is never throttled, and overtakes the throttled commands of its client.
    */
   isKeepAlive?(command: Command): boolean;
   /**
@@ -230,8 +230,10 @@ export interface MachineOnVolume<State, Command, Answer, Query = never, Result =
   extends StateMachine<State, Command, Answer, Query, Result> {
   /**
    * Saves and restores the state without the content of the files, which the replica keeps and sends along. Chunks may
-   * contain file numbers and offsets. `slice` may also write extra files. The checkpoint keeps those even if the state
-   * doesn't, so remove each from the volume once it is written, and again once `restore` has read it.
+   * contain file numbers and offsets.
+   *
+   * `slice` may also write extra files. The checkpoint keeps such a file even after it is removed from the volume. So
+   * remove each extra file once it is written, and again once `restore` has read it.
    */
   readonly checkpointing: Slicing<State>;
   /** Chunks with the content, for replicas that lack the files. */

@@ -122,8 +122,9 @@ export const wakeQueries = (s: Host, io: HostIO, { machine }: Settings, position
   held.horizon = horizon;
   const ids = followed === undefined ? polls : polls.concat(wakeConcerned(followed, polling, changes, position, false));
   if (ids.length > 0) io.up.woken(ids);
-  // Report the position once the horizon has passed the last report. Otherwise a client whose queries see no changes
-  // would be left with a position that is too old to resume from at another replica.
+  // Send a progress report once the state machine's `horizon` has passed the position of the last report. Otherwise a
+  // client whose queries see no changes would be left with a position that is too old to resume from at another
+  // replica.
   if (followed === undefined || horizon <= followed.horizon + 1) return;
   followed.horizon = polling.position(s.data);
   io.up.position!(followed.horizon, null);

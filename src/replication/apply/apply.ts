@@ -162,8 +162,8 @@ const applyClose = (s: Host, settings: Settings, { session, principal }: Entry &
 const applyEpoch = (s: Host, { machine }: Settings, epoch: Epoch): void => {
   if (epoch.policy !== undefined) machine.policy?.adopt(s.data, epoch.policy, s.timeMs);
   if (isPending(epoch.restore, s.timeline)) {
-    // Sessions opened before the first epoch have sequential ids. After a restore, two clients may hold the same such
-    // id, so drop these sessions. Later sessions have random ids and can stay.
+    // Drop the sessions that were opened before the first epoch. Their ids are sequential, so after a restore two
+    // clients may hold the same id. Later sessions have random ids and can stay.
     for (const session of s.sessions.keys()) if (session < idOffsetMin) s.sessions.delete(session);
     machine.afterRestore?.(s.data, epoch.restore!.floor);
   }

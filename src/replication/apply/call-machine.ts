@@ -12,8 +12,8 @@ export const machineFailed = { kind: "machine failed" } as const;
 
 /**
  * Rethrows errors that reveal a defect of the state machine: a state that is not plain data, or a nondeterministic call
- * that the simulator caught. A "machine failed" answer would hide them. A storage error is rethrown too: other
- * replicas would give another answer.
+ * that the simulator caught. A "machine failed" answer would hide them. A storage error is rethrown too, because other
+ * replicas, whose disks work, would give a different answer.
  */
 const rethrowFault = (name: string, error: unknown): void => {
   if (error instanceof MachineStateError) throw error;

@@ -29,7 +29,7 @@ export interface StateMeasure {
   readonly filesBytes: number;
   /** The part of the files that neither the state nor a view of it refers to. */
   readonly unusedBytes: number;
-  /** The state machine has more upkeep to do, which may leave more files unused. */
+  /** The state machine's `maintain` has more to do, which may leave more files unused. */
   readonly isCleaning: boolean;
 }
 
@@ -69,7 +69,10 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
     readonly slice: () => void;
     /** Abandons the snapshot in progress. */
     readonly dropSnapshot?: () => void;
-    /** Requests a `measured` indication. `features` are those that every member knows, so upkeep may use them. */
+    /**
+     * Requests a `measured` indication. `features` are those that every member knows, so the state machine's `maintain`
+     * may use them.
+     */
     readonly measure?: (features: readonly string[]) => void;
     /** Restores a chunk of a snapshot. Chunks must arrive in order. The last one replaces the state. */
     readonly restore: (index: number, number: number, chunk: SnapshotChunk, isLast: boolean) => void;
@@ -101,7 +104,10 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
     readonly answered: (first: number, index: number, answers: readonly Answered<Result>[], work?: number) => void;
     /** The results of these held queries may have changed. Fetch them with `more`. */
     readonly woken: (ids: readonly number[]) => void;
-    /** The state machine's position. `clients` is null if the horizon caused this report, instead of `askPosition`. */
+    /**
+     * The state machine's position. `clients` is null if this report doesn't answer `askPosition`, but is sent because
+     * the state machine's `horizon` has passed the last report.
+     */
     readonly position?: (position: number, clients: readonly number[] | null) => void;
     /** The next part of an answer, from the state right after `index`. */
     readonly further: (id: number, index: number, answer: Answered<Result>, work?: number) => void;

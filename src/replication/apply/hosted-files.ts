@@ -48,7 +48,10 @@ export const reportUnusedFiles = (s: Host, io: HostIO): void => {
 
 /** The interval at which work that waits for the disk checks whether it can continue. */
 export const diskPollMs = 5;
-/** The pause between two parts of upkeep, in which the replica serves its clients. */
+/**
+ * The pause between two parts of upkeep (calls of the state machine's `maintain`), in which the replica serves its
+ * clients.
+ */
 const maintainPauseMs = 1;
 /** Upkeep waits this long after an entry, so that not every entry costs a wake-up. */
 const maintainAfterMs = 50;

@@ -1,6 +1,6 @@
 /*
- * A session caches answers, and its sequence numbers decide which commands are applied. So under access control it belongs
- * to the user who opened it. To other users it looks expired.
+ * Under access control, a session belongs to the user who opened it, because it caches answers and its sequence numbers
+ * decide which commands are applied. To other users the session looks expired.
  */
 import type { Principal } from "../access-control.ts";
 import type { Host, Settings } from "./host-options.ts";

@@ -5,9 +5,10 @@ import type { ClientFeed } from "./client-state.ts";
 
 /*
  * A followed query is pending, and is retried like any other, until some server pushes its first result. From then on
- * it belongs to that server's feed and is never retried: only the caller can tell where to resume. If a server pushes
- * results of a query that is not in its feed, the client sends it `unfollow`. That message thus goes only to servers
- * that have pushed, whose release therefore knows it.
+ * the query belongs to that server's feed and is never retried, because only the caller can tell where to resume.
+ *
+ * If a server pushes results of a query that is not in its feed, the client sends `unfollow` to that server. So only
+ * servers that have pushed a result get this message, and their release is new enough to know it.
  */
 
 type Reply<Kind> = ToClient<unknown, unknown> & { readonly kind: Kind };
@@ -54,8 +55,8 @@ export const timeOutFeeds = (s: Client, io: ClientIO): void => {
 };
 
 /**
- * Ends the feeds of all servers but the target, so that their callers resume at the target. It executes the commands,
- * so it learns of changes first.
+ * Ends the feeds of all servers but the target, so that their callers resume at the target. The target is the presumed
+ * leader, so it learns of changes first.
  */
 export const preferTarget = (s: Client, io: ClientIO): void => {
   for (const server of s.feeds?.keys() ?? []) if (server !== s.target) endFeed(s, io, server, "cancelled");

@@ -31,8 +31,8 @@ export const retarget = (s: Client, io: ClientIO, settings: Settings, target: No
 };
 
 /**
- * Whether the client asked for forwarding in this tick. Then the target is still rejecting requests sent before that. A
- * rejection in a later tick means that it has stopped forwarding.
+ * Whether the client asked the target to forward during this tick. If so, a rejection is probably for a request that
+ * was sent before the client asked. A rejection in a later tick means that the target has stopped forwarding.
  */
 export const hasJustAskedToForward = (s: Client, leader: NodeId | null): boolean =>
   s.forwarding?.leader === leader && s.forwarding.tick === s.ticks;

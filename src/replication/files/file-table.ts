@@ -22,7 +22,7 @@ export interface FileTable {
 
 /**
  * The files that a view of the state may read: all files of a folder, except those that were removed before the view
- * was taken. `removals` is the number of those.
+ * was taken. `removals` is the number of files that had been removed by then.
  */
 export interface Pin {
   readonly folder: string;

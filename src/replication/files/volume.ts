@@ -1,6 +1,6 @@
 /**
  * The append-only files of one replica's state machine. File numbers and offsets differ between replicas, so they must
- * never reach an answer, the hash or the size.
+ * never affect an answer, the state's hash or its reported size.
  */
 export interface Volume {
   /** Returns the number of a new, empty file. */

@@ -31,8 +31,8 @@ const testEach = (run: CommandRun, test: (command: unknown) => boolean): readonl
 };
 
 /**
- * Whether a large batch of commands must wait for a snapshot that is due. Renewals and single deletions are too small
- * to be held up.
+ * Whether a large batch of commands must wait for a snapshot that is due. Renewals and single deletions never wait,
+ * since they are small.
  */
 const outrunsSnapshot = (s: Replica, io: ReplicaIO, run: CommandRun): boolean => {
   const disk = diskSpaceOf(io);

@@ -5,7 +5,7 @@ import { canForward } from "./forwarding.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { everyMemberKnows } from "./replica-state.ts";
 
-/** The number of possible offsets. Even above the highest offset, this many ids fit below the largest safe integer. */
+/** The number of possible offsets. As many ids again fit between the highest offset and the largest safe integer. */
 const idOffsets = idOffsetMin / 2;
 const drawAlternatives = 0x400_0000;
 

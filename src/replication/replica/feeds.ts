@@ -13,9 +13,9 @@ import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
  */
 
 /**
- * A report with a new position makes the client do work for each of its queries. So for every `queriesPerRepeat`
- * queries in a feed, one more periodic report repeats the last position. Such a report shows only that the replica
- * still reaches the leader.
+ * A report with a new position makes the client do work for each of its queries. So large feeds get a new position less
+ * often: for every `queriesPerRepeat` queries in a feed, one more periodic report just repeats the last position. Such
+ * a report shows only that the replica still reaches the leader.
  */
 const queriesPerRepeat = 2_000;
 const repeatsMax = 9;

@@ -28,8 +28,8 @@ const checksPerDecision = 15;
 /** While an operator waits for space to be freed, the checks run this many times as often. */
 const hurryFactor = 50;
 /**
- * Other replicas free their logs within this many checks, if they can. A lack of room that lasts longer is not
- * temporary.
+ * Other replicas free their logs within this many checks, if they can. So a lack of room that lasts longer is treated
+ * as permanent.
  */
 const hopefulChecksMax = 5;
 /**
@@ -127,8 +127,8 @@ export const onMeasured = (s: Replica, io: ReplicaIO, settings: Settings, measur
   if (s.takingAt === null && checkpointBytes !== null && takesCheckpoints(s, io, settings))
     space.snapshotBytes = checkpointBytes + space.misjudgedBytes;
   space.peakBytes = Math.max(space.peakBytes, checkpointBytes ?? 0);
-  // Reserve two snapshots: deleting all keys first adds about the size of one, to the history and to the next
-  // checkpoint.
+  // Reserve room for two snapshots. Deleting all keys first adds about a snapshot's size to the history, and thus to
+  // the next checkpoint.
   const bytes = 2 * space.snapshotBytes + Math.min(cleaningShare * filesBytes, cleaningFloorsMax * disk.floorBytes);
   // Don't shrink the reserve while the state is incomplete, during a start, a restore or a repair. The state is then
   // smaller than it will be, and the reserve holds the room for it.

@@ -87,8 +87,8 @@ export interface Space {
   /** The latest report of each connected replica whose space is limited. */
   readonly reports: Map<NodeId, SpaceReport>;
   /**
-   * Whether no majority of the voters has free space. The next two fields are the `spareBytes` and the `logBytes` that
-   * the voters of some majority all have. These majorities count this replica as having space.
+   * Whether no majority of the voters has free space. The next two fields are the largest `spareBytes` and `logBytes`
+   * that all voters of some majority have. In all three fields, this replica counts as having space.
    */
   isMajorityLow: boolean;
   majoritySpareBytes: number;

@@ -10,8 +10,8 @@ import { diskSpaceOf } from "./space.ts";
 import { adoptUrls } from "./url-records.ts";
 
 /**
- * Opens the state machine's files when the replica starts, if the log supports files. Any other log could neither
- * commit nor remove them.
+ * Opens the state machine's files when the replica starts, if the log supports files. A log without that support could
+ * neither commit nor remove them.
  */
 export const openFiles = (io: ReplicaIO): void => {
   if (io.log.sweepFiles === undefined) return;
@@ -30,8 +30,9 @@ export const takesCheckpoints = (s: Replica, io: ReplicaIO, { checkpoints }: Set
   (checkpoints === "always" || s.hasCheckpoint === true || everyMemberKnows(s, io.self, keepsFilesFeature));
 
 /**
- * Every this many bytes of commands count as one command towards the next checkpoint, which bounds the log's size. That
- * is affordable because the cost of a checkpoint doesn't depend on the size of the commands.
+ * For every `bytesPerCommand` bytes of its commands, an entry counts as one more command towards the next checkpoint.
+ * This bounds the log's size. The extra checkpoints are affordable, because the cost of a checkpoint doesn't depend on
+ * the size of the commands.
  */
 const bytesPerCommand = 1_024;
 
@@ -138,8 +139,8 @@ export const onSliced = (
   if (files === undefined) io.log.saveSnapshot(index, number, chunk, isLast);
   else io.log.saveWithFiles!(index, number, chunk, files);
   if (isLast) return;
-  // On a full disk, wait until this chunk is durable. A write batch with only one chunk fits into the end of a spare
-  // file.
+  // On a full disk, wait until this chunk is durable, so that each batch of the write-ahead log has only one chunk.
+  // Such a batch fits into the margin at the end of a spare file.
   if (disk?.isLow === true) io.whenDurable.chunk();
   else io.timers.slice.set(0);
 };

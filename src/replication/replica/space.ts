@@ -64,8 +64,8 @@ export const weighReports = (s: Replica, io: ReplicaIO, { rules }: Settings): vo
   space.majoritySpareBytes = hasReports ? ofMajority(ample, ({ spareBytes }) => spareBytes) : ample;
   if (space.majoritySpareBytes === -ample && !isAnyLow) space.majoritySpareBytes = ample;
   space.majorityLogBytes = isAnyLow ? ofMajority(ample, ({ logBytes }) => logBytes) : ample;
-  // If the other voters form a majority with spare room, this follower keeps its room and may fall behind. If they need
-  // this follower, it spends that room on entries, so that reads continue.
+  // If the other voters form a majority with spare room, this follower keeps the room for its next snapshot, and may
+  // fall behind. If the majority needs this follower, it spends that room on entries, so that reads continue.
   const isNeeded = ofMajority(0, ({ spareBytes }) => Number(spareBytes > 0)) === 0;
   // If the other voters form a majority with free space, ordinary writes continue, and a full follower can't keep up
   // for long. It keeps extra room for a small snapshot, so that it can receive the state after a large deletion.
@@ -137,7 +137,8 @@ export const roomInLogs = ({ space }: Replica, io: ReplicaIO): number =>
   space === undefined ? 0 : Math.min(logBytesOf(diskSpaceOf(io)), space.majorityLogBytes);
 
 /**
- * Opening a session may use the room that is kept for a snapshot, because a client needs a session even to be refused.
+ * Whether there is room to open a session. That may use the room that is kept for a snapshot, because without a session
+ * a client can't even send a command and learn that the disk is full.
  */
 export const hasRoomForSession = (s: Replica, io: ReplicaIO): boolean =>
   s.space === undefined || !lacksSpace(s) || roomInLogs(s, io) > 0;
@@ -156,8 +157,9 @@ export const inFlightBytesMax = (s: Replica, io: ReplicaIO): number => {
   if (s.space === undefined) return Number.POSITIVE_INFINITY;
   let roomBytes = roomForCommands(s, io);
   if (lacksSpace(s)) return roomBytes;
-  // A follower whose disk is already full protects its reserve itself. A follower whose disk is about to fill will
-  // already have accepted the commands in flight, so its spare bytes limit them.
+  // Only followers whose disks are not yet full limit the bytes in flight. Such a follower will already have accepted
+  // those commands when its disk fills, so they must fit into its spare bytes. A follower whose disk is already full
+  // protects its reserve itself.
   for (const { isLow, spareBytes } of s.space.reports.values()) if (!isLow) roomBytes = Math.min(roomBytes, spareBytes);
   return roomBytes === ample ? Number.POSITIVE_INFINITY : (roomBytes - s.space.snapshotBytes) / 2;
 };
