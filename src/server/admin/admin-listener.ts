@@ -30,9 +30,10 @@ const hostIn = (header = ""): string | null => {
 };
 
 /**
- * Refuses requests that may come from a web page in the operator's browser. Such a page could reach this address
- * through its own host name (DNS rebinding), so unknown host names are refused. IP addresses are safe, since the page's
- * origin would then be this address itself. Without `names`, every name is known. Null for an allowed request.
+ * Why a request is refused as possibly coming from a web page in the operator's browser; null if it is allowed. Such a
+ * page could reach this address through its own host name (DNS rebinding), so unknown host names are refused. IP
+ * addresses are safe, since the page's origin would then be this address itself. Without `names`, every host name is
+ * allowed.
  */
 export const browserRefusalOf = (
   { headers }: Pick<IncomingMessage, "headers">,

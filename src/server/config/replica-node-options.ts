@@ -7,8 +7,8 @@ export const replicaNodeOptions: readonly string[] = [
   "--max-semi-space-size=4",
   // So few objects survive a scavenge that waking other threads would cost more than it saves.
   "--no-parallel-scavenge",
-  // Values lie outside the heap, but count towards its limit. With a small heap, every few megabytes of them would
-  // start a full collection.
+  // The store's values lie outside the heap, but count towards its limit. With a small heap, every few megabytes of
+  // values would start a full collection.
   "--initial-old-space-size=48",
 ];
 

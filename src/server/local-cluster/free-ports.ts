@@ -37,8 +37,8 @@ const canListen = (port: number): Promise<boolean> =>
   });
 
 /**
- * Different ports of 127.0.0.1 that are free at the moment. While this process runs, no other call in any process returns
- * one of the last 128 again.
+ * Returns distinct ports of 127.0.0.1 that are free at the moment. The last 128 ports that this process got stay
+ * reserved while it runs, so no other call, in any process, returns them.
  *
  * @throws ConfigurationError if there are not enough.
  */

@@ -25,8 +25,8 @@ const endOf = (answer: () => unknown): End => {
  */
 const answerBytesMax = 64 * 1024 * 1024 - 64 * 1024;
 /**
- * No query is deferred while the result is smaller than this. Small results are part of the replicated state, so they
- * must equal those that 0.2.0 computes.
+ * No query is deferred while the result is smaller than this. Small results are cached in the replicated state, so they
+ * must equal the results that release 0.2.0 computes, which defers nothing.
  */
 const deferringBytesMin = 8 * 1024 * 1024;
 

@@ -108,8 +108,8 @@ export class ReplicaAuthenticator implements Authenticator {
   sign<T>(body: T): Signed<T> {
     const { client, outcome } = body as { readonly client?: NodeId; readonly outcome?: unknown };
     if (client === undefined || outcome === undefined) return this.#replicas.sign(body);
-    // A reply may go without a MAC if the secret is unknown, since that client has no connection to this replica
-    // either.
+    // If the client's secret is unknown, the reply gets no MAC. That does no harm, since such a client has no
+    // connection to this replica on which it could receive the reply.
     const secret = this.#secrets.get(client)?.secret;
     const signed = { signer: this.#self, body };
     return secret === undefined ? signed : { ...signed, proof: proofOfCodes([codeOf(secret, hashForCodes(signed))]) };

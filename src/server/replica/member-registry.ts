@@ -43,7 +43,7 @@ const shape: Shape = fieldsOf<Known>({
   isSoleVoter: optional((value) => value === true),
 });
 
-/** The file only saves a restart some time, so an unreadable one counts as empty. */
+/** Parses `members.json`. An unreadable file counts as empty, since the file only speeds up a restart. */
 const knownIn = (bytes: Uint8Array | null): Known => {
   try {
     const content: unknown = JSON.parse(new TextDecoder().decode(bytes ?? new Uint8Array()));

@@ -13,7 +13,9 @@ const keyBytes = 32;
 const chargedBytes = 128 + keyBytes;
 const heapBytes = 8;
 const indexBytes = indexBytesPerKey + keyBytes;
-/** A checkpoint keeps old copies of the parts of the index that change meanwhile. */
+/**
+ * A quarter more than the index, because a checkpoint keeps old copies of the parts of the index that change meanwhile.
+ */
 const memoryBytes = indexBytes * 1.25;
 /** What a busy replica with an empty store needs. */
 const baseHeapBytes = 64 * mebibyte;

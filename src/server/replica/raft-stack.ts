@@ -36,7 +36,7 @@ const raftTimes = (electionTimeoutMs: number) =>
     // When a leader's connections close, the replicas start their elections this far apart, so that the first candidate
     // can win. If the next replica starts an election nevertheless, it yields.
     hastyStepMs: 10,
-    // Longer, since a process that has just started is slow.
+    // Longer than `hastyStepMs`, since a process that has just started is slow.
     startStepMs: 100,
   }) as const;
 

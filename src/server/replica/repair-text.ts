@@ -7,5 +7,8 @@ const texts: Readonly<Record<Repair, string>> = {
     "has damaged files, and needs new ones from a voter of release 0.4.0 or later whose files are whole. If only a learner has them, promote it. If no replica does, restore a snapshot",
 };
 
-/** What a replica under repair does, without the subject. A newer release may report a repair that this one lacks. */
+/**
+ * Describes a repair, as a phrase that follows the replica's name. A newer release may report a repair that this
+ * release doesn't know.
+ */
 export const repairText = (repair: Repair): string => texts[repair] ?? "repairs its disk";

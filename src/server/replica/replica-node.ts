@@ -206,7 +206,10 @@ export class ReplicaNode {
     });
   }
 
-  /** The current status. While the disk is busy, the status as of the last durable write, and after a stop the last one. */
+  /**
+   * The current status. While the disk is busy, it is the status as of the last durable write. After a stop, it is the
+   * last known status.
+   */
   status(): ReplicaStatus {
     this.requests.askStatus();
     return this.#status!;
@@ -236,7 +239,10 @@ export class ReplicaNode {
     };
   }
 
-  /** Resolves after a checkpoint, if one shortens the next start. A full or slow disk must not hold up the stop. */
+  /**
+   * Takes a checkpoint if that shortens the next start. The wait is limited, since a full or slow disk must not hold up
+   * the stop.
+   */
   async prepareStop(): Promise<void> {
     const { requests } = this;
     if (requests.prepareStop === undefined || this.#isSpaceLow) return;
@@ -307,8 +313,8 @@ export class ReplicaNode {
   #onBoot(late: readonly NodeId[], own: readonly string[]): void {
     if (this.#host === undefined) return;
     this.requests.learnFeatures(this.#options.configuration.member, own);
-    // The stand-in has dropped the features that the voters announced meanwhile. A `late` voter has no data yet, so it
-    // is assumed to start with this release's features.
+    // Pass on the features that the voters announced while the stack was not running, since its stand-in has dropped
+    // them. A `late` voter has no data yet, so it is assumed to start with this release's features.
     for (const peer of this.#options.configuration.voters) {
       const features = late.includes(peer) ? own.filter((name) => !isEtcdFeature(name)) : this.#host.featuresOf(peer);
       if (features.length > 0) this.requests.learnFeatures(peer, features);

@@ -10,7 +10,10 @@ import type { ReplicaEvent } from "./replica-event.ts";
 import type { ReplicaServerOptions } from "./replica-options.ts";
 import { RunningReplica } from "./running-replica.ts";
 
-/** A replica that was given port 0 must keep the ports that it got. */
+/**
+ * The configuration with the ports that a running replica actually got. A replica that was given port 0 must keep its
+ * ports when it restarts for a repair.
+ */
 const withPortsOf = (configuration: ReplicaConfiguration, running: RunningReplica): ReplicaConfiguration => ({
   ...configuration,
   members: configuration.members.map((member) =>
@@ -146,7 +149,7 @@ export class ReplicaServer implements AsyncDisposable {
     this.#restarting ??= this.#running
       .close()
       .then(() => this.#startIncarnation())
-      // Outside of the promise, since the listener may throw.
+      // Call `onFailure` outside the promise, since it may throw.
       .catch((error: Error) => void process.nextTick(() => this.#options.onFailure(error)));
   }
 

@@ -6,7 +6,10 @@ import { nodeFiles } from "../../host/files/node-files.ts";
 import { epochsFeature, type Restore } from "../../replication/index.ts";
 import { restoreShape } from "../../wire/client-protocol.ts";
 
-/** The replica declares this restore at every start. The file can stay, since a restore takes effect only once. */
+/**
+ * The file that marks a directory as restored. The replica declares that restore at every start. The file can stay,
+ * since a restore takes effect only once.
+ */
 const markerName = "restored.json";
 
 /** Listed among the features of a directory until `quorate snapshot restore` has written the whole directory. */

@@ -124,7 +124,8 @@ export class RestoredDirectory implements AsyncDisposable {
 
   /** After `write`: lets the replica start. */
   async commit(): Promise<void> {
-    // If this write fails, it may have taken effect, so the data must stay.
+    // Clear the flag before the write: a write that fails may still have taken effect, so disposing must not remove the
+    // data.
     this.#isUnfinished = false;
     await this.#identify(this.#written!.id, this.#written!.features);
   }

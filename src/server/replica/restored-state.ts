@@ -79,7 +79,7 @@ export const restoreState = async (
   }
   const size = sizeOrNull(machine, state!.data);
   const slicing = onVolume?.checkpointing ?? portable;
-  // The configuration files say where the members are now.
+  // Drop the snapshot's URLs and addresses: the configuration files say where the members are now.
   const { urls: _, ...kept } = state!;
   const view = blamingMachine(target, () => takeSnapshot({ ...kept, addresses: new Map() }, index, slicing));
   const checkpoint = beginCheckpoint(table);

@@ -37,8 +37,8 @@ export class Logins {
   }
 
   /**
-   * Checks a password. The local state, which may be stale, suffices to accept it, since the store verifies with each
-   * request that it is still the user's password. Rejecting it takes a linearizable read.
+   * Checks a password. The local state, which may be stale, is enough to accept a password, because with each request
+   * the store verifies that the user still has this password. Rejecting a password takes a linearizable read.
    */
   async check(user: string, password: string): Promise<LoginOutcome> {
     if (this.#hasStaleRights()) return { kind: "unavailable", why: "no leader" };
@@ -77,7 +77,7 @@ export class Logins {
   async #inTurn<T>(job: () => Promise<T>): Promise<T | null> {
     if (this.#waiting >= waitingMax) return null;
     this.#waiting++;
-    // Without memory for scrypt the replica counts as overloaded.
+    // If scrypt fails for lack of memory, the replica counts as overloaded.
     const result = this.#jobs.run(job).catch(() => null);
     return await result.finally(() => this.#waiting--);
   }

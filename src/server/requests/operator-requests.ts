@@ -10,8 +10,8 @@ import { type RightsGate, showsAccessControl } from "./rights-gate.ts";
 /** If the disk delays a new status for longer than this, the operator gets the last known status. */
 const statusMsMax = 500;
 /**
- * A leader with a stalled disk is replaced, but its answers still wait for that disk. Pending requests are given up
- * after this time.
+ * Pending requests are given up after this time. A leader with a stalled disk is replaced, but its answers would still
+ * wait for that disk.
  */
 const stalledMsMax = 3_000;
 const stallCheckMs = 500;

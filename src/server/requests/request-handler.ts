@@ -185,7 +185,10 @@ export class RequestHandler {
     return principalOf(caller, this.#replica.hasTls ? "tls" : "open");
   }
 
-  /** Membership is checked for each request: the certificate of a removed replica stays valid. */
+  /**
+   * The principal of a request: the caller for which a member relays, or else the connection's own. Membership is
+   * checked for each request, because the certificate of a removed replica stays valid.
+   */
   #senderOf({ caller: { identity } }: LocalConnection, { principal, actsFor }: Client): Principal {
     return actsFor !== undefined && identity.kind === "member" && this.#replica.isMember(identity.member)
       ? actsFor

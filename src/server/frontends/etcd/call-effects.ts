@@ -36,7 +36,10 @@ const tracked: readonly MethodName[] = [
 
 const startUnwritten: ReadonlySet<MethodName> = new Set([...repeatable, ...tracked]);
 
-/** Whether a unary call must count as a write from its start. */
+/**
+ * Whether a unary call must be assumed to have written as soon as it starts, because `Backend` does not track its
+ * writes.
+ */
 export const writesUntracked = (method: MethodName): boolean => !startUnwritten.has(method);
 
 const isSerializable = ({ success, failure }: Decoded<"TxnRequest">): boolean =>

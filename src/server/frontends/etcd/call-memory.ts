@@ -44,8 +44,8 @@ export class CallMemory {
 
   /**
    * Aborts calls until a tenth of the limit is free. Freeing less would make every further message search all calls
-   * again. If aborting only stalled calls frees enough, they are chosen. Otherwise many small stalled calls would stay
-   * forever, while every retry of a larger call was aborted.
+   * again. Stalled calls are aborted in preference, if that frees enough. Without this preference, many small stalled
+   * calls would stay forever, while every retry of a larger call was aborted.
    */
   #abortLargest(): void {
     const text = `pending messages exceed ${this.#bytesMax / 2 ** 20} MiB: read responses faster, or list in smaller pages`;

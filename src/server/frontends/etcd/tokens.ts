@@ -86,7 +86,8 @@ export class Tokens {
     const result = await questions.ask({ kind: "token", digest }, replicaPrincipal, "serializable");
     if (result !== null && (result.kind !== "access" || !result.isEnabled)) return "not needed";
     if (result?.token == null) {
-      // Another replica may have issued the token just now.
+      // This replica may lag behind another one that has just issued the token, so repeat the look-up as a linearizable
+      // read.
       if (consistency === "serializable") return this.#lookUp(digest, "linearizable");
       if (result === null) throw noLeader;
       return "invalid";

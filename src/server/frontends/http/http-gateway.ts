@@ -55,8 +55,8 @@ const failureOf = (error: Error, isWrite: boolean): Reply => {
   if (error instanceof KeyValueError) return refusal(statusByRefusal[error.why] ?? 400, error.why, error.message);
   const { why = "unavailable", happened = isWrite ? "maybe" : "no" } = error as { why?: string; happened?: string };
   const body = { why, message: errorText(error), happened };
-  // Many libraries retry a 503 by themselves, which is only safe if nothing happened. A write that may still take effect ends
-  // the connection, since later requests could overtake it.
+  // Use 503 only if the request had no effect, because many libraries retry a 503 by themselves. A write that may still
+  // take effect gets 504 and ends the connection, since later requests could overtake it.
   return happened === "no" ? { status: 503, body } : { status: 504, body, headers: { connection: "close" } };
 };
 
@@ -181,7 +181,8 @@ export class HttpGateway {
     const connection = this.#connections.get(socket);
     const turn = connection?.order.add(request, response, isWrite);
     toOriginForm(request);
-    // Refusals don't wait for earlier requests. Their unsent responses make Node stop reading, which bounds the queue.
+    // Send a refusal without waiting for earlier requests. Node queues it behind their responses, and stops reading
+    // when too many responses are unsent, which bounds the queue.
     const refused = headerRefusalOf(request) ?? this.#refusalOf(request);
     if (refused !== null) return send(response, refused);
     await turn;

@@ -20,8 +20,8 @@ export interface PoolLimits {
  */
 const descriptorShare = 1 / 8;
 /**
- * A third of the cluster's limit on sessions, since a replica has up to three pools. The members divide this number
- * among them.
+ * The sessions that the pools of one kind may use in the whole cluster; the members divide this number among them. It
+ * is a third of the cluster's limit on sessions, since a replica has up to three pools.
  */
 const sessionsPerPoolKind = 3_333;
 
@@ -161,7 +161,7 @@ export class ClientPool<Client extends Closable> {
       const { key, open, resolve } = waiter;
       const known = this.#entries.get(key);
       if (hasRoom && known === undefined) hasRoom = this.#add(key, open);
-      // No earlier waiter lacks room, so this client need not be retired.
+      // Every earlier waiter has found room, so cancel the retirement of this client.
       if (hasRoom && known !== undefined) known.isRetired = false;
       const entry = this.#take(key);
       if (entry === null) continue;
@@ -187,9 +187,9 @@ export class ClientPool<Client extends Closable> {
   }
 
   /**
-   * The client to evict: a stale client, or else the idle client that was opened last. Evicting the least recently used
-   * client would be worst, because callers renew their leases in a cycle, so that client is needed next. With this
-   * choice, only the callers beyond the limit have to reconnect.
+   * The client to evict: a stale client, or else the idle client that was opened last. The least recently used client
+   * would be the worst choice: callers renew their leases in a cycle, so that client is needed next. Evicting the
+   * newest means that only the callers beyond the limit have to reconnect.
    */
   #victim(): [string, Entry<Client>] | undefined {
     const staleBeforeMs = performance.now() - this.#limits.staleMs;

@@ -2,8 +2,8 @@ import { RoundRobinQueue } from "./round-robin-queue.ts";
 import { SendBudget } from "./send-budget.ts";
 
 /**
- * The bytes that one lane may have in flight. A throttled session must not use up the budget that other sessions have
- * earned.
+ * The bytes that one lane may have in flight. Without this limit, a throttled session could use up the budget that all
+ * sessions share.
  */
 const laneBytesMax = 2 * 1024 * 1024;
 /** Each lane may have this many bytes in flight even if other lanes have used up the budget. */

@@ -99,8 +99,8 @@ class Session {
 
 /**
  * Chooses the session for a connection's next command. A connection stays with one session, so that its backlog
- * throttles no other session. If it shares that session with other connections, it moves only to an empty session. If
- * no session is empty, a new connection takes the session with the least delay.
+ * throttles no other session. If it shares that session with other connections, it moves to an empty session when there
+ * is one. A connection without pending commands takes an empty session, or else the session with the least delay.
  */
 const sessionFor = (sessions: readonly Session[], connection: object): Session => {
   if (sessions.length === 1) return sessions[0]!;

@@ -51,8 +51,8 @@ const standingMsMax = 500;
 const probePauseMs = 25;
 const catchUpPauseMs = 1_000;
 /**
- * The number of linearizable ranges that may wait for a majority on connections of their own. Further ranges first wait
- * on their caller's shared connection, where waiting is cheap.
+ * The number of linearizable range reads that may wait for a majority, each on a connection of its own. Further range
+ * reads first wait on their caller's shared connection, where waiting is cheap.
  */
 const waitingRangesMax = 64;
 
@@ -106,7 +106,10 @@ export class Backend {
     await this.#probing;
   }
 
-  /** Becomes ready in the background, since the majority that this needs may be gone when the first call arrives. */
+  /**
+   * Waits in the background until this replica has caught up. That needs a majority, which may be gone by the time the
+   * first call arrives.
+   */
   async catchUp(): Promise<void> {
     while (!this.#isReady && !this.#isClosed && !this.options.isRemoved()) {
       await this.ready(anonymous).catch(ignore);

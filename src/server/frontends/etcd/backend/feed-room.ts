@@ -1,6 +1,6 @@
 import { RoundRobinQueue } from "../../in-process/round-robin-queue.ts";
 
-/** Below the replica's limit of queries, so that watches always leave room for reads. */
+/** This is below the replica's limit of pending queries, so that watches always leave room for reads. */
 const subscriptionsMax = 90_000;
 /** The number of permits, which bounds the memory of the large revisions that are being collected or encoded. */
 const permitsMax = 2;

@@ -8,7 +8,10 @@ import type { Encodable } from "../schema/message-types.ts";
 /** How long the replica's status is cached. */
 const statusAgeMsMax = 50;
 const leaderCheckMs = 250;
-/** Longer than an election, so that streams survive an ordinary change of the leader. */
+/**
+ * How long this replica may be without a leader before streams end. It is longer than an election, so that streams
+ * survive an ordinary change of the leader.
+ */
 const leaderlessMsMax = 2_000;
 
 const digestOf = (text: string): Long => Long.fromBytes([...createHash("sha256").update(text).digest()], true);

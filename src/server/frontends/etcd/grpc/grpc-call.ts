@@ -233,7 +233,7 @@ export class GrpcCall {
   }
 
   #abort(status: Status): void {
-    // Trailers would wait behind the data that the client does not read.
+    // If data is still unsent, reset the stream: trailers would wait behind data that the client does not read.
     if (this.#stream.writableLength > 0) this.#reset();
     else this.#finish(status);
     this.#end();

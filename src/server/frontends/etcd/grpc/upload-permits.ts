@@ -6,12 +6,16 @@ import { idleMsMax } from "../timeouts.ts";
 
 /** No further permit is granted while the requests that hold one add up to this many bytes. */
 const permittedBytesMax = 6 * 1024 * 1024;
-/** An upload that takes longer loses its permit. It continues, but doesn't keep other uploads waiting. */
+/** An upload that takes longer than this loses its permit. It continues, but doesn't keep other uploads waiting. */
 const uploadMsMax = 500;
-/** A call whose answer takes longer loses its permit too, since the call may be throttled or waiting for a lock. */
+/**
+ * A call whose answer takes longer than this loses its permit too, since the call may be throttled or waiting for a
+ * lock.
+ */
 const answerMsMax = 2_000;
 /**
- * Each waiting upload holds one flow-control window of bytes. This many of them stay below the limit of `CallMemory`.
+ * The most uploads that may wait for a permit. Each holds one flow-control window of bytes, and together they must stay
+ * below the limit of `CallMemory`.
  */
 const waitingUploadsMax = 1_024;
 

@@ -161,7 +161,7 @@ export class JsonCall {
   }
 
   #abort(status: Status): void {
-    // The error would wait behind the data that the client does not read.
+    // If data is still unsent, reset the response: the error would wait behind data that the client does not read.
     if (this.#exchange.output.writableLength > 0) this.#exchange.reset();
     else this.#finish(status);
     this.#end();

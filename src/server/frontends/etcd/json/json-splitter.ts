@@ -102,7 +102,7 @@ export class JsonSplitter {
     try {
       return JSON.parse(cuts.map((start, at) => all.toString("utf8", start, cuts[at + 1])).join('"'));
     } catch {
-      // The parser's message quotes the text, which may hold a password.
+      // Don't pass on the parser's message: it quotes the text, which may hold a password.
       throw invalid("syntax error");
     }
   }

@@ -10,7 +10,7 @@ const descriptorOf = (fields: Readonly<Record<string, Field>>): protobuf.IType =
   const described = Object.entries(fields).map(([name, [id, type, group]]): [string, protobuf.IField] => {
     if (group === "repeated") return [name, { id, type, rule: "repeated" }];
     if (group !== undefined) oneofs[group] = { oneof: [...(oneofs[group]?.oneof ?? []), name] };
-    // By default, absent bytes would be a plain array.
+    // Give fields of bytes an explicit default. Otherwise the decoder would return a plain array for an absent field.
     return [name, type === "bytes" ? { id, type, options: { default: "" } } : { id, type }];
   });
   return { fields: Object.fromEntries(described), oneofs };
@@ -30,8 +30,8 @@ const root = protobuf.Root.fromJSON({
 export const codecOf = (name: MessageName): protobuf.Type => root.lookupType(name);
 
 /**
- * Far more fields than the largest transaction has. A request of two megabytes could hold a million fields, and
- * decoding them would stall Raft.
+ * The most fields that a request may have, which is far more than the largest transaction has. A request of two
+ * megabytes could hold a million fields, and decoding them would stall Raft.
  */
 export const requestFieldsMax = 20_000;
 

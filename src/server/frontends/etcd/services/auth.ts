@@ -115,7 +115,8 @@ export const authService = (backend: Backend, tokens: Tokens): Service => ({
     if (outcome.kind === "unavailable") throw outcome.why === "overloaded" ? tooManyRequests : noLeader;
     if (outcome.kind === "wrong password") throw wrongPassword;
     const { token, revision } = await tokens.issue({ ...caller, login: outcome.login }).catch((error: unknown) => {
-      // This replica had checked the password against an older state, and the store has now refused it.
+      // If the store refuses the login, this replica has checked the password against an outdated state. Report that as
+      // a wrong password.
       throw error === statusOfRefusal({ why: "authentication failed" }) ? wrongPassword : error;
     });
     return { header: backend.replica.header(revision), token };

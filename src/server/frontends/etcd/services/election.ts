@@ -52,7 +52,7 @@ export const electionService = (backend: Backend): Service => ({
   async Proclaim({ leader, value }, call) {
     if (leader === null) throw noLeaderKey;
     const place = placeOf(leader);
-    // With revision 0, the comparison would hold for a key that does not exist.
+    // Refuse a create revision of 0: a key that does not exist has that revision, so the comparison would hold for it.
     if (place.createRevision <= 0) throw notLeader;
     const lease = leader.lease.isZero() ? { ignoreLease: true } : { lease: idOf(leader.lease) };
     const put = { kind: "put", key: place.key, value: bytesOf(value), ...lease } as const;

@@ -60,7 +60,7 @@ export const rangeOf = (request: Decoded<"RangeRequest">): Draft<EtcdRange> => {
 
 export const putOf = (request: Decoded<"PutRequest">): EtcdPut => {
   const { buffer, byteOffset, length } = request.value;
-  // A Buffer is not plain data.
+  // Use a plain `Uint8Array`, since a Buffer is not plain data.
   const value = new Uint8Array(buffer, byteOffset, length);
   const put: Draft<EtcdPut> = { kind: "put", key: bytesOf(request.key), value };
   if (!request.lease.isZero()) put.lease = idOf(request.lease);

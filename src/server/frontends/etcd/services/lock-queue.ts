@@ -50,8 +50,8 @@ const ttlMsDefault = 60_000;
 const sessionExpired = new Status(codes.unknown, "mutex: session is expired");
 
 /**
- * Throws a refusal of the store with the code `Unknown`. etcd runs these services as a client of itself, so there the
- * store's errors keep their text and lose their code.
+ * Returns a reply of the store, or throws its refusal with the code `Unknown`. That matches etcd, whose lock and
+ * election services are clients of its own store: the store's errors keep their text there, but lose their code.
  */
 export const checked = <Reply extends EtcdAnswer | EtcdResult>(reply: Reply): Reply => {
   if (reply.kind === "refused") throw new Status(codes.unknown, statusOfRefusal(reply).message);

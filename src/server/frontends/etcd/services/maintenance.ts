@@ -32,7 +32,8 @@ const statusResponseOf = ({ replica, options }: Backend): Encodable<"StatusRespo
     header: replica.header(replica.currentRevision()),
     version: etcdVersion.server,
     storageVersion: etcdVersion.storage,
-    // Tools compare the size with the quota, and defragment if it exceeds the size in use.
+    // Report the same number for both sizes. Tools compare `dbSize` with the quota, and defragment if it exceeds
+    // `dbSizeInUse`.
     dbSize: bytes,
     dbSizeInUse: bytes,
     dbSizeQuota: stateSize?.bytesMax,

@@ -1,8 +1,8 @@
 // The rows "watch fan-out" of `npm run bench -- etcd-api` measure the effect of this pacing.
 
 /**
- * The sustained rate of responses. A response costs the replica and the client far more than one more event in a
- * response.
+ * The sustained rate of responses. It is limited because a separate response costs the replica and the client far more
+ * than another event in an existing response.
  */
 const responsesPerMs = 10;
 const burstResponses = 500;

@@ -114,7 +114,8 @@ export class WatchStream {
 
   requestProgress(): void {
     if (this.#watches.size === 0) return;
-    // A periodic report that is already on its way may be older than what the client has seen.
+    // Record the revision that the answer must reach. A periodic report that is already on its way may be older than
+    // what the client has seen, and then must not count as the answer.
     this.#requestedRevision = this.#backend.replica.revision;
     this.#feed.askProgress();
   }
