@@ -65,7 +65,7 @@ export interface AccessQuery {
 
 /** Why a change or a question is refused, although its sender has the right to it. */
 export type ManagementRefusal =
-  /** Also the answer to every change while a member may run an older release. */
+  /** Every change is also refused as malformed while a member may run an older release. */
   | "malformed"
   | "empty user name"
   | "empty role name"
@@ -100,7 +100,7 @@ export interface Login {
 
 /** The answers to the questions. */
 export interface AccessFacts {
-  /** As in etcd, `version` grows with every change but `enable` and those of tokens. */
+  /** As in etcd, `version` grows with every change, except `enable` and changes of tokens. */
   readonly status: { readonly isEnabled: boolean; readonly version: number; readonly hasHashCosts?: true };
   readonly users: { readonly users: readonly string[] };
   readonly user: { readonly roles: readonly string[]; readonly hasPassword: boolean };

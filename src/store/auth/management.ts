@@ -28,7 +28,8 @@ const keepToken = ({ rules, tokens }: Access, digest: string, rights: Rights, no
   const { refusal, credentials } = rights;
   if (!rules.isEnabled) return "not enabled";
   if (refusal !== null) return refusal;
-  // Only a password earns a token. A token for a certificate would outlive the certificate's revocation.
+  // Issue a token only to a sender that has shown a password. A token for a certificate would outlive the certificate's
+  // revocation.
   if (credentials.passwordId === "") return "permission denied";
   if ((rowOf(tokens.byDigest, digest) ?? credentials).user !== credentials.user) return "permission denied";
   return { rules, tokens: withToken(tokens, digest, credentials, nowMs) };

@@ -44,8 +44,8 @@ const separatorOf = (low: Bytes, high: Bytes): Bytes => {
 };
 
 /**
- * Where a full node is split after a write at position `at`. A write at the end splits at the end, so keys that arrive
- * in ascending order leave full nodes behind.
+ * The index at which a full node is split after a write at position `at`. After a write at the end, only the new key is
+ * split off, so keys that arrive in ascending order leave full nodes behind.
  */
 const cutAt = (width: number, at: number): number => (at === width - 1 ? at : width >>> 1);
 

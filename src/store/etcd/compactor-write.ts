@@ -35,8 +35,8 @@ export const isCompactorWrite = (command: unknown): boolean => {
 };
 
 /**
- * How far the history may exceed the quota for the compactor's writes. That is more than the keys of lock queues may
- * exceed it, so they can't use up this allowance.
+ * How far the history may exceed the quota for the compactor's writes. Writes to lock queues may exceed the quota by
+ * only half as much, so they can't use up this allowance.
  */
 const excessBytesMax = 2 * reservedHistoryBytesMax;
 /**

@@ -232,8 +232,8 @@ export const changesSince = (history: History, after: number): number => {
 };
 
 /**
- * The revision at which the recent history begins. Recent means the newest quarter of the amount of history that is
- * certain to be kept. If the history is shorter than that, returns its oldest revision.
+ * The revision at which the recent history begins. *Recent* is the newest part of the history, up to a quarter of the
+ * amount that is certain to be kept. If the history is shorter than that, returns its oldest revision.
  */
 export const recentRevision = (history: History): number => {
   const { oldest, changesMax, bytesMax, policy, open } = history;

@@ -18,7 +18,7 @@ export interface Coordination {
   timeMs: number;
   /** The revision of the last manual compaction. */
   compacted: number;
-  /** etcd accepts one compaction at revision 0, which discards nothing. */
+  /** Set after a compaction at revision 0. etcd accepts one such compaction, which discards nothing. */
   isCompactedAtZero?: true;
   /** The state was copied from etcd, and its restore has yet to take effect. That restore keeps the leases. */
   isImported?: true;

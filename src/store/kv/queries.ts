@@ -68,8 +68,8 @@ const shortResult = (state: KeyValueState, query: AnyQuery, context: QueryContex
   if (isRangeRequest(query)) return rangeRefusal(state, query as EtcdRange, context);
   if (!isCoordinationQuery(query)) return refusal(state, "malformed");
   if (state.coordination !== null) return coordinationResult(state, query, context, meter);
-  // Watches are not enabled here, yet clients enable them before they watch. So this watch began on an earlier store,
-  // whose history is lost.
+  // Watches are not enabled here, but a client enables them before it starts a watch. So a watch that arrives here
+  // began on an earlier cluster, whose history is lost.
   const isLost = query.kind === "changes" && state.history !== null;
   return isLost ? compactedBefore(state, state.revision + 1) : refusal(state, "malformed");
 };

@@ -88,7 +88,7 @@ const versionOf = ({ state, disk, past, meter }: PartReader, cell: Cell): Versio
 };
 
 const leaseShown = ({ state, request }: PartReader, key: Bytes, past: Version | null): LeaseId => {
-  // etcd answers such a request from its index, which has no leases.
+  // Show no lease for `keysOnly`, like etcd, which answers such a request from its index, and has no leases there.
   if (request.keysOnly === true && isEtcd(request) && request.sort?.by !== "value") return 0;
   return shownLease(past?.lease ?? leaseOfKey(state, key), isEtcd(request));
 };

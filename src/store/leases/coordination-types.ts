@@ -95,7 +95,10 @@ export interface CoordinationLimits {
   readonly changesMax: number;
   /** Maximum bytes in the history: the changed keys and the values that were replaced. */
   readonly historyBytesMax: number;
-  /** Maximum events in one result. The events of one revision are never split, so they may exceed it. */
+  /**
+   * Maximum events in one result. For a request without `skip`, the events of one revision are never split, so they may
+   * exceed it.
+   */
   readonly eventsMax: number;
   /** By default ten minutes, and at most 1 GiB. The leader's value applies to all replicas. */
   readonly retention?: Retention;

@@ -51,7 +51,8 @@ export const queueCandidates = (index: TreeNode, request: RangeRequest): Bytes[]
   const high = createRevisionMax === 0 ? end! : queue + sortable(createRevisionMax + 1);
   const take = (row: Bytes): boolean => {
     const created = numberIn(row.slice(queue.length));
-    // Keys of one transaction have the same revision, and any of them may sort first.
+    // Beyond the limit, stop only at a new revision: keys of one transaction have the same revision, and any of them
+    // may sort first.
     if (keys.length > limit && created !== last) return false;
     last = created;
     return keys.push(queue + row.slice(queue.length + digits)) <= candidatesMax;

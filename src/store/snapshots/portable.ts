@@ -25,8 +25,8 @@ import { type Section, sliceOfSections } from "./sections.ts";
 type Part =
   | {
       /**
-       * The second kind exists to make release 0.3.0 fail. That release would otherwise restore the state, but could
-       * not check its passwords.
+       * The kind "head with hash costs" exists to make release 0.3.0 refuse the snapshot. That release would otherwise
+       * restore the state, but could not check its passwords.
        */
       readonly kind: "head" | "head with hash costs";
       readonly numbers: Omit<Coordination, "leases">;
