@@ -77,7 +77,7 @@ const relaxedWritesMax = 256;
 
 /** Parameters of `shrinkCore`. */
 export interface ShrinkOptions {
-  /** Operations that must stay in the core. */
+  /** Operations that must stay in the counterexample. */
   readonly kept: ReadonlySet<number>;
   isReadOnly(member: number): boolean;
   /** Whether a candidate counterexample still has no legal order; `undefined` if the budget ran out first. */

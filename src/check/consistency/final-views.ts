@@ -26,9 +26,9 @@ const workMax = 2_000_000;
 const passesMin = 8;
 
 /**
- * Additions that have the same amount and the same `due` read. The additions that were not acknowledged before the last
- * final read also form one group per amount. A view takes the earliest members of a group, because an earlier addition
- * can explain every read that a later one can.
+ * A group of interchangeable additions: they have the same amount and the same `due` read. Additions that were not
+ * acknowledged before the last final read are grouped by amount alone. A view always takes the earliest members of a
+ * group, because an earlier addition can explain every read that a later addition can.
  */
 interface Group {
   readonly amount: bigint;
@@ -41,8 +41,8 @@ interface Group {
 }
 
 /**
- * Belongs to one final read. For each group, it counts the additions that both this read and all later final reads
- * include. Earlier reads may not include more. A group without an entry has no limit.
+ * An upper limit on the views of the reads that precede one final read. For each group, it is the number of additions
+ * that this final read and all later final reads include. A group without an entry has no limit.
  */
 type Ceiling = ReadonlyMap<Group, number>;
 
@@ -213,8 +213,8 @@ export class FinalViews {
   }
 
   /**
-   * Whether the ceiling at `level` forbids an addition that the next ceiling allows and that a stale read could have
-   * seen. Only then must the stale reads be checked again.
+   * Whether the ceiling at `level` is lower than the next ceiling, so that it excludes an addition that a stale read
+   * could have seen. Only then must the stale reads be checked again.
    */
   #withholdsMore(level: number): boolean {
     const { invoked, returned } = this.#order;

@@ -42,7 +42,10 @@ interface Fate {
   readonly deliveries: number[];
 }
 
-/** An interval of ranks during which an element was certainly in the queue. */
+/**
+ * An interval during which an element was certainly in the queue. Its ends are ranks: positions among all invocations
+ * and responses.
+ */
 interface Stay {
   readonly element: Element;
   readonly enqueue: number;
@@ -50,7 +53,7 @@ interface Stay {
   readonly to: number;
 }
 
-/** An interval of ranks within which a call found the queue empty at some moment. */
+/** A call that found the queue empty at some moment between the ranks `from` and `to`. */
 interface Probe {
   readonly operation: number;
   readonly from: number;
@@ -63,7 +66,7 @@ const isRepeated = ({ enqueues }: Fate): boolean => enqueues.length > 1;
 
 /**
  * Matches each enqueue, in order, with the first unmatched delivery that ends after the enqueue began. Returns the
- * stays of the enqueues that get no delivery. `ends` holds the response ranks of the deliveries, in ascending order.
+ * `Stay` of each enqueue that gets no delivery. `ends` holds the response ranks of the deliveries, in ascending order.
  */
 const unmatched = (stays: readonly Stay[], ends: readonly number[], invoked: Int32Array): readonly Stay[] => {
   // Maps the index of a delivery that is already matched to a later index to try instead.
@@ -130,9 +133,9 @@ class Deliveries {
   }
 
   /**
-   * The intervals in which an element was certainly in the queue, because more of its enqueues had been acknowledged
-   * than deliveries had begun. A dequeue or drain without an answer may have taken any copy of a repeated element, so
-   * the stays of a repeated element end when the first such call is invoked.
+   * The intervals in which an element was certainly in the queue, because its acknowledged enqueues outnumbered the
+   * deliveries that had begun. If an element was enqueued several times, its intervals end as soon as a dequeue or
+   * drain without an answer is invoked, because that call may have taken any copy.
    */
   stays(): readonly Stay[] {
     const { invoked } = this.#order;
@@ -165,7 +168,7 @@ class Deliveries {
   /** Finds a call that found the queue empty, although it held an element at every moment of the call. */
   falselyEmpty(all: readonly Stay[], probes: readonly Probe[]): Culprit | undefined {
     const stays = this.#shortened(all.filter(({ from, to }) => from < to).sort(byStart));
-    // The queue is not empty from the start of the probe until this rank, because the stays leave no gap.
+    // From the start of the probe until this rank, the queue always holds some element, because the stays leave no gap.
     let heldUntil = 0;
     let next = 0;
     for (const { operation, from, to } of probes) {

@@ -164,8 +164,8 @@ interface WriteGuarantee {
 }
 
 /**
- * Evidence that a replica holds `write`. The read `shownBy` got the value of the write `implying` from that replica.
- * `implying` is either `write` itself or a write that depends on it.
+ * Evidence that a replica holds `write`: the replica answered the read `shownBy` with the value of the write
+ * `implying`. `implying` is either `write` itself or a write that depends on `write`.
  */
 interface Evidence {
   readonly write: number;

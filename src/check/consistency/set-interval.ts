@@ -1,7 +1,7 @@
 /*
  * Checks each read of a set, one element at a time. A change is an add or a remove. A read sees some of the changes
- * that were invoked before its response. For each element, it must show the effect of a change that it saw, and that no
- * other change it saw follows in real time.
+ * that were invoked before its response. For each element, its answer must match a change that it saw, and it must not
+ * have seen another change that began after that change completed.
  *
  * The check therefore keeps only one change per element, called the floor: the most recently invoked change that a read
  * must see. Any change that had not completed when the floor was invoked can explain the read's answer.
@@ -51,8 +51,9 @@ class SetReads<V extends string | number> {
   readonly #deadline: Deadline;
   readonly #elements = new Map<V, Element<V>>();
   /**
-   * The elements to examine if a read lacks them, kept separately for settled and stale reads. Their absence may be a
-   * violation, or may reveal a change. The absence of any other element is already explained.
+   * The elements whose absence from a read must be examined, because it may be a violation or may reveal a change. The
+   * absence of any other element is already explained. There is one set for settled reads, which must be up to date,
+   * and one for reads that may be stale.
    */
   readonly #expected = { settled: new Set<Element<V>>(), stale: new Set<Element<V>>() };
   /** For each pending read, the changes that its answer reveals. They raise the floors when the read completes. */
@@ -79,8 +80,8 @@ class SetReads<V extends string | number> {
   }
 
   /**
-   * Handles the response of an operation. It raises the floor of each element that the operation changed or revealed a
-   * change of.
+   * Handles the response of an operation. If the operation changed an element, or its answer revealed a change, that
+   * element's floor is raised.
    */
   complete(at: number): void {
     const { input } = this.#order.operations[at]!;
@@ -107,7 +108,8 @@ class SetReads<V extends string | number> {
       if (shown.has(element.value)) continue;
       const change = this.#explain(read, element, false, isSettled);
       if (change === undefined) return this.#blame(read, element, false);
-      // This change also explains the absence from all later reads, until the floor rises.
+      // Until the floor rises, this change also explains why later reads lack the element, so stop examining the
+      // element.
       if (change <= (this.#keepsShown ? element.floor : read)) expected.delete(element);
     }
     return undefined;
@@ -171,8 +173,8 @@ class SetReads<V extends string | number> {
 
 /**
  * Implements `checkSetInterval`. With `keepsShown`, a settled read must also see each change that an earlier read
- * showed, even if that change was never acknowledged. Jepsen's set-full checker reports an element as lost in this
- * case.
+ * showed, even if that change was never acknowledged. Jepsen's set-full checker has the same rule: it reports an
+ * element as lost if the element disappears after it was read.
  */
 export const checkSetReads = <V extends string | number>(
   history: History<SetInput<V>, SetOutput<V>>,

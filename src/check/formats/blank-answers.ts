@@ -29,8 +29,8 @@ interface Blank {
 interface Usage {
   holdsAnswers: boolean;
   /**
-   * True if the field's name is a synonym of `output`, and some query leaves it blank while another field has an
-   * answer.
+   * True if the field's name suggests that it holds the answer (it is a synonym of `output`), but some query leaves it
+   * blank and has its answer in another field.
    */
   isNamedAnswer: boolean;
   readonly blanks: Blank[];

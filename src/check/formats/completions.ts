@@ -98,7 +98,7 @@ export const withError = ({ name, key, value }: Call, stated: Stated | undefined
   return { type: stated ?? "info", value, error };
 };
 
-/** Some recorders put the error of a query in its value, as in `:fail :dequeue :empty`. */
+/** Finds the error of a query in its value, where some recorders put it: `:fail :dequeue :empty`. */
 export const errorInValue = (name: string, type: string, value: unknown): string | undefined =>
   (type === "fail" || type === "info") && isQuery(name) && typeof value === "string" && meaningOf(value) !== undefined
     ? value
@@ -156,7 +156,10 @@ const withExistence = (name: string, value: unknown, exists: boolean, refuse: (w
   return refuse("found a value, but has none: null stands for a missing one, so record the value that was found");
 };
 
-/** Statuses that explain why a call has no answer. Like an error, they leave the other fields at their zero values. */
+/**
+ * Statuses that explain why a call has no answer. With these statuses, as with an error, the record's other fields hold
+ * only zero values.
+ */
 const unanswered = /^(?:timeout|pending|unknown)$/i;
 
 /** Interprets a call that is said to have failed or timed out, but has no error. */

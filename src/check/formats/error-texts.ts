@@ -25,13 +25,13 @@ const infrastructure =
 interface Phrases {
   readonly kind: ErrorMeaning["kind"];
   /**
-   * Phrases that say what is missing or mismatched, such as "key not found". They stay certain if the key or the
-   * compared values follow them.
+   * Phrases that say what is missing or mismatched, such as "key not found". Their meaning is certain even if the key
+   * or the compared values follow them.
    */
   readonly specific: string;
-  /** Phrases that are certain only if they stand alone. */
+  /** Phrases whose meaning is certain only if no other text follows them. */
   readonly bare: string;
-  /** Words that suggest the meaning, but are never certain. */
+  /** Words that suggest the meaning, but never make it certain. */
   readonly vague: string;
 }
 

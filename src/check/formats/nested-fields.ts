@@ -63,8 +63,8 @@ interface Usage {
 /** Facts about the whole history that help to interpret any of its structs. */
 interface Context {
   /**
-   * Whether the history has a compare-and-set or another attempt. If so, `Ok` may exist only for those calls, and be
-   * unused in the others.
+   * Whether the history has a call that returns whether it succeeded, such as a compare-and-set. If so, `Ok` may exist
+   * only for those calls, and be unused in the others.
    */
   readonly hasAttempts: boolean;
   /** The zero values, such as 0 or "", that some client writes. */
@@ -90,8 +90,9 @@ const flagAnswerOf = (name: string, struct: RecordFields, { set, isDenied }: Usa
   const flags = order.filter(isFlag);
   const field = flags.find((one) => set.has(one)) ?? flags.find((one) => one !== "exists") ?? flags[0];
   if (field === undefined) return { field: (struct.value ?? null) === null ? undefined : "value" };
-  // Whether another field could be the answer instead. `Ok` may only mean that the call returned, if it is always true
-  // or if the struct has another boolean. That other field is then a candidate even if it is never set.
+  // Whether the field `one` could be the answer instead of the chosen field. It could if some call sets it. It also
+  // could if the chosen field is `Ok`, and `Ok` may only mean that the call returned: this is so if `Ok` is never false
+  // without an error, or if `one` is a boolean too.
   const mayAnswerToo = (one: StructField): boolean =>
     set.has(one) || (field === "success" && (!isDenied || typeof struct[one] === "boolean"));
   const other = flags.find(
@@ -107,7 +108,8 @@ const answerOf = (name: string, struct: RecordFields, usage: Usage): Answer => {
   if (updates.has(name)) return {};
   if (usage.set.has("value")) return { field: "value" };
   // `Value` is zero in every call, so it may be unused. It is still the likely answer if it is 0 from `fetchadd`, or
-  // false from `remove` or `broadcast`. For other updates, it would imply that none of the calls changed anything.
+  // false from `remove` or `broadcast`. For other updates it is unlikely to be the answer, because then none of the
+  // calls would have changed anything.
   const isLikely =
     name === "fetchadd" ? struct.value === 0 : mayAnswer.has(name) && name !== "add" && struct.value === false;
   if (isLikely) return { field: "value", rival: rivalOf("output.value is never set, and may be unused", null) };

@@ -122,8 +122,8 @@ const hasAnswer = ({ f, value, output, exists }: RecordFields, completion: Compl
 };
 
 /**
- * If an update has an answer although its outcome was read as unknown, it may have been executed. It is then read as
- * successful, with a doubt.
+ * Handles an update whose outcome was read as unknown, but whose record has an answer. The answer suggests that the
+ * update was executed, so the update is read as successful and marked with a `Doubt`.
  */
 const withAnswerOfUpdate = ({ f, type, value, output }: RecordFields, completion: Completion): Completion => {
   const isSum = typeof output === "number" && standardName(f as string).endsWith("add");

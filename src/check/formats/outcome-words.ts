@@ -22,8 +22,8 @@ const isOutcomeWord = (value: unknown): value is string =>
 const textsIn = (value: unknown): readonly unknown[] => [value].flat(2).filter((part) => typeof part === "string");
 
 /**
- * Finds a field that is a synonym of `output` but holds an outcome word, while another field of the record holds the
- * answer. Returns the name of the first field.
+ * Returns the name of a field that is a synonym of `output` but holds an outcome word, provided that another field of
+ * the record holds the answer.
  */
 const wordBesideAnswer = (fields: Fields, vocabulary: Vocabulary): string | undefined => {
   for (const name in fields) {

@@ -56,8 +56,8 @@ const meaningOf = (
   calls: readonly RecordedOperation[],
   operations: readonly RecordedOperation[],
 ): "values" | "positions" | "ambiguous" => {
-  // If a function without arguments has a list, the recorder must wrap all arguments in lists. Lists of two items are
-  // no such evidence, because they may be Jepsen's `[key nil]`.
+  // If even a function without arguments is recorded with a list, the recorder must wrap all arguments in lists. A list
+  // of two items doesn't prove this, because it may be Jepsen's `[key nil]`.
   const bare = calls.filter((call) => argumentCount(call) === 0 && listOf(call).length <= 1);
   const isNamedArgs = calls.every(({ listField }) => listField?.toLowerCase() === "args");
   if (bare.length === 0 && !isNamedArgs) return "values";

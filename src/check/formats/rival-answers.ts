@@ -36,10 +36,7 @@ const disagreements: { readonly [Name in Field]?: (other: unknown, read: unknown
   status: differInMeaning(statedBy),
 };
 
-/**
- * Throws if a record has two synonyms of one field, and the unread one disagrees with the other about the answer or the
- * outcome.
- */
+/** Throws if a record has two fields whose names are synonyms, and they disagree about the call's answer or outcome. */
 export const assertOneAnswer = (
   source: SourceText,
   vocabulary: Vocabulary,

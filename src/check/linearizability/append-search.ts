@@ -1,9 +1,11 @@
 /*
  * A specialized search for a string register with reads, writes and appends, whose values may repeat. The general
- * search tries all k! orders of k concurrent appends. This one places a write or an append early only if the result is
- * a prefix of a value that some unplaced read returned. No order is missed: an operation that no read observes is
- * followed by a write before the next read. It can therefore wait until its response, and then either takes effect or
- * counts as overwritten by a concurrent write.
+ * search tries all k! orders of k concurrent appends. This search adds a write or an append to the order before its
+ * response only if the resulting string is a prefix of what some remaining read returned.
+ *
+ * No solution is missed. If no read observes an operation, a write must overwrite it before the next read. Such an
+ * operation can therefore wait until its response, and then either takes effect or counts as overwritten by a
+ * concurrent write.
  *
  * Benchmark: the rows "linearizability of c01 … c50" of `npm run bench -- checkers`.
  */

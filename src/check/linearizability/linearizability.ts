@@ -137,9 +137,9 @@ const partsOf = <State, Input, Output>(
 
 /**
  * Merges the linearizations of the parts into one for the whole history. Each operation is given a linearization point:
- * the latest invocation of any operation up to and including it in its part's order. That point lies between the
- * operation's own invocation and response, so sorting by it respects real-time order (locality: Herlihy and Wing 1990,
- * theorem 1).
+ * the time at which it and all its predecessors in its part's order have been invoked. That point lies between the
+ * operation's own invocation and response, so sorting by these points respects real-time order (locality: Herlihy and
+ * Wing 1990, theorem 1).
  */
 const mergedWitness = <Input, Output>(
   order: EndpointOrder<Input, Output>,
@@ -222,8 +222,9 @@ class Check<State, Input, Output> {
   }
 
   /**
-   * The completed operations of a small part in invocation order, if that order is legal. A history may have a million
-   * small parts, and a search for each would take far more memory than the history itself.
+   * Returns the completed operations of a small part in invocation order, if that order is legal. This shortcut matters
+   * because a history may have a million small parts, and a search for each would take far more memory than the history
+   * itself.
    */
   #invocationOrder({ members }: Part<State, Input, Output>): readonly number[] | undefined {
     if (members.length > smallPartMax) return undefined;

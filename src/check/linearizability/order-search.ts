@@ -241,10 +241,10 @@ export class OrderSearch<State, Input, Output> {
   /**
    * Whether an operation is tried in the given pass. Illegal operations are never tried.
    *
-   * Pass 0 tries operations that have been illegal in some other state, since their chance may not come again. Pass 1
-   * tries the operation that blocks progress (`constraint.urgent`), and any operation after which that one is legal.
-   * Pass 2 tries the rest. An operation may first turn out to be illegal somewhere after pass 0 is over, so passes 1
-   * and 2 do not exclude the operations of pass 0.
+   * Pass 0 tries operations that have been illegal in some other state, since they may not be legal again later. Pass 1
+   * tries the operation that blocks progress (`constraint.urgent`), and any operation that leaves the blocking
+   * operation legal. Pass 2 tries the rest. Passes 1 and 2 do not exclude the operations that qualify for pass 0,
+   * because an operation may begin to qualify only after pass 0 is over.
    */
   #belongsToPass(operation: number, pass: number): boolean {
     const action = this.#action[operation]!;

@@ -358,8 +358,9 @@ class Placement {
 
   /**
    * Returns the order with the failed compare-and-sets inserted. Each is normally placed right after its invocation. If
-   * the register holds the expected value at that moment, the compare-and-set is placed after the next write instead.
-   * Returns `undefined` if no write occurs before its response.
+   * the register holds the expected value at that moment, the compare-and-set could not have failed there, so it is
+   * placed after the next write instead. Returns `undefined` if there is no such write before the compare-and-set's
+   * response.
    */
   orderWith(
     failed: readonly number[],

@@ -129,8 +129,8 @@ const whyUndecided = (operations: readonly RecordedOperation[], initial: unknown
   const firstEnd = reads.reduce((end, { returnEvent }) => Math.min(end, returnEvent!), Number.POSITIVE_INFINITY);
   const lastStart = reads.reduce((start, { invokeEvent }) => Math.max(start, invokeEvent), Number.NEGATIVE_INFINITY);
   const between = answered.filter(({ invokeEvent, returnEvent }) => firstEnd < invokeEvent && returnEvent! < lastStart);
-  // If no acknowledged transfer moves money, a refused one will do: the reads would show if it had wrongly taken
-  // effect.
+  // If no acknowledged transfer moves money, a refused transfer between two reads is enough of a test: the reads would
+  // show it if it had wrongly taken effect.
   const isTelling = answered.some(movesMoney) ? movesMoney : isRefusal;
   return between.some(isTelling)
     ? undefined

@@ -45,7 +45,10 @@ export interface HistoryModel<State = unknown, Input = unknown, Output = unknown
    * otherwise undefined.
    */
   readonly whyUndecided?: (operations: readonly RecordedOperation[], initial: unknown) => string | undefined;
-  /** Finds a violation that needs no order of the operations. It receives the translated operations of one key. */
+  /**
+   * Finds a violation that can be detected without ordering the operations. It receives the translated operations of
+   * one key.
+   */
   readonly findViolation?: (
     operations: History<Input, Output>,
     initial: unknown,

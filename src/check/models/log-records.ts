@@ -92,8 +92,9 @@ class LogReader {
     const isRepeated = equalContent(called, completed);
     const offset = isPair(completed) ? offsetOf(completed[0]) : undefined;
     const isPlaced = isPair(completed) && (offset !== undefined || completed[0] === null);
-    // If one record holds both the call and its completion, the argument is `[offset value]` too. So a completion that
-    // repeats the argument may still give an offset, unless polls show that the whole pair is the value.
+    // In a history with one record per operation, the argument is `[offset value]` just like the completion. So a
+    // completion that repeats the argument may still give an offset, unless polls show that the whole pair is the value
+    // that was sent.
     if (isRepeated && (!isPlaced || operation.outcome !== "ok" || this.#polledPairs.has(value)))
       return { offset: undefined, value };
     if (isPlaced && (isRepeated || equalContent(called, completed[1])))

@@ -78,8 +78,8 @@ const flowsOf = (accesses: readonly LogAccess[], logs: Logs, guesses?: Guesses):
   accesses.flatMap(({ operation: to, polled }) =>
     polled.flatMap((record) => {
       const from = (logs.of(record.key).senderOf(record) ?? guesses?.get(record.key)?.get(record.offset!))?.operation;
-      // Keep only flows from another transaction with several micro-operations. No other flow can be part of a cycle,
-      // or prove that further records of its sender were committed.
+      // Keep a flow only if its sender is another transaction that has several micro-operations. No other flow can be
+      // part of a cycle, or prove that further records of its sender were committed.
       const isTelling = from !== undefined && from !== to && (from.argument as readonly unknown[]).length > 1;
       return isTelling ? { from, to, key: record.key } : [];
     }),

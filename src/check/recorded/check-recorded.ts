@@ -155,8 +155,8 @@ class ObjectCheck {
 }
 
 /**
- * Finds the keys that could not have revealed a violation, according to `model.whyUndecided`. Keys without updates are
- * ignored unless no key has an update, because reading them says nothing about the updates of other keys.
+ * Finds the keys that could not have revealed a violation, according to `model.whyUndecided`. If any key has an update,
+ * the keys without updates are ignored, because reading them tests none of the updates.
  */
 const blindKeys = (
   history: RecordedHistory,
@@ -175,9 +175,9 @@ const blindKeys = (
 };
 
 /**
- * Says why a history that holds is undecided because of its doubtful answers, which may really be timeouts. For most
- * checks, turning an answer into a timeout cannot change `holds`. The checks of final reads and drains are different,
- * because they need those answers to show that nothing was lost.
+ * Says why a history that holds must be reported as undecided: some of its answers may really be timeouts. For most
+ * checks this doesn't matter, because a history still holds if an answer becomes a timeout. But the checks of final
+ * reads and drains need those answers to show that nothing was lost.
  */
 const whyDoubtful = (history: RecordedHistory, { consistency }: RecordedCheck, run: Check): string | undefined => {
   const other = ["final-interval", "delivery"].includes(consistency) ? doubtsAsTimeouts(history) : undefined;

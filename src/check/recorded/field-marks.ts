@@ -96,9 +96,10 @@ const describesValue = ({ name = "", result }: RecordedOperation, value: unknown
   typeof value === "number" && isQuery(name) && isFilled(result);
 
 /**
- * The calls whose value at `path` differs from the usual value among the calls of their function. A call is also
- * compared with the usual value of the whole history, if that value occurs in its function or the function has few
- * calls. If the field is a boolean and both values occur, either may be the unusual one, so both mark their calls.
+ * The calls whose value at `path` is unusual. A value is unusual if it differs from the usual value among the calls of
+ * the same function. It is also unusual if it differs from the usual value of the whole history, provided that the
+ * function has few calls or some call of the function has that usual value. If the field is a boolean and both values
+ * occur, either may be the unusual one, so all calls that have the field are marked.
  */
 export const markedBy = (path: FieldPath, answered: Operations): Operations => {
   const groups = byFunction(answered).map((calls) => ({ calls, values: calls.map((one) => valueAt(one, path)) }));

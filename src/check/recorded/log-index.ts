@@ -44,8 +44,8 @@ export class LogIndex {
   readonly #sends: Observation[] = [];
   readonly #sendsOf = new Map<string, Observation[]>();
   /**
-   * `#named` indexes by offset the sends whose acknowledgement gives an offset. `#unnamedOf` groups the other sends by
-   * value.
+   * `#named` holds the sends whose acknowledgement gives an offset, keyed by that offset. `#unnamedOf` groups the other
+   * sends by value.
    */
   readonly #named = new Map<bigint, Observation>();
   readonly #unnamedOf = new Map<string, Observation[]>();
@@ -197,7 +197,10 @@ export class LogIndex {
     return this.violation(what, last.operation, operation, ...polls);
   }
 
-  /** Finds the records with this value at offsets that no acknowledgement gives. Returns the first poll of each. */
+  /**
+   * Finds the records that have this value and whose offset appears in no acknowledgement. Returns the first poll of
+   * each.
+   */
   #unnamedRecords(value: string): readonly Observation[] {
     const offsets = (this.#byValue.get(value) ?? []).map(({ record }) => record.offset!);
     return offsets.filter((offset) => !this.#named.has(offset)).map((offset) => this.#polled.get(offset)!);

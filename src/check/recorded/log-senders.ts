@@ -125,9 +125,11 @@ export const matchByFloor = (
 const triesMax = 32;
 
 /**
- * A heuristic matching for histories with acknowledged sends, which also constrain the offsets of their client's other
- * sends. It matches the records in offset order. For each record it prefers the send with the lowest upper bound, which
- * is the next known offset of the same client. Ties go to the earliest acknowledged send.
+ * A heuristic matching for histories with acknowledged sends. An acknowledged send constrains the offsets of its
+ * client's other sends.
+ *
+ * The records are matched in offset order. Each record prefers the send with the lowest upper bound on its offset. That
+ * bound is the next known offset among the sends of the same client. Ties go to the earliest acknowledged send.
  */
 export const matchInTurn = (
   all: readonly Observation[],

@@ -98,8 +98,8 @@ const isAnyObserved = (
   updates: readonly RecordedOperation[],
   observations: readonly RecordedOperation[],
 ): boolean => {
-  // If no answer shows the state, the model is a custom one. It may reject an update just for succeeding, so any update
-  // counts as observed.
+  // If no answer shows the state, the model must be a custom one. A custom model may find a violation in the mere
+  // success of an update, so any update counts as observed.
   if (observations.length === 0) return updates.length > 0;
   const keying = updates.some(({ argument }) => isTransaction(argument)) ? "field" : keyingOf(history);
   const names = new KeyNames();
@@ -114,8 +114,8 @@ const isAnyObserved = (
 
 /**
  * Says why the history tested none of its updates. Returns undefined if it tested at least one, or has no updates. An
- * update counts as tested if it was acknowledged and an answer that shows the state may follow it, or if some answer
- * depends on it.
+ * update counts as tested in two cases: it was acknowledged and may be followed by an answer that shows the state, or
+ * some answer would be illegal without it.
  */
 const whyNoEffect = (history: RecordedHistory, roles: Roles, check: Check): string | undefined => {
   const { operations } = history;

@@ -57,8 +57,9 @@ export class ObservedKeys {
    * built-in model.
    */
   add(history: RecordedHistory, operations: readonly SourcedOperation[], custom: Custom | undefined): void {
-    // A custom model may reject a call just for succeeding, as a lock does with a second acquire. So any answer counts
-    // as an observation, provided that every function has an answered call and not all calls are plain updates.
+    // A custom model may find a violation in the mere success of a call, such as a second acquire of a held lock. So
+    // any answer counts as an observation, provided that every function has an answered call and not all calls are
+    // plain updates.
     const isComplete = custom !== undefined && hasAnswersToAll(history) && !history.operations.every(isPlainUpdate);
     for (const operation of operations) {
       const recorded = (operation.input as { readonly key?: unknown }).key ?? history;

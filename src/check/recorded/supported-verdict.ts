@@ -1,7 +1,8 @@
 /*
- * Turns a checker's verdict into the reported verdict. All checks of recorded histories go through this file. It
- * combines each guess about an unread field (unread-fields.ts) with every reading of the other fields
- * (other-readings.ts). A violation is confirmed only if it remains under all of these combinations.
+ * Turns a checker's verdict into the reported verdict. All checks of recorded histories go through this file. An
+ * ambiguous history is checked several times: each guess about an unread field (unread-fields.ts) is combined with
+ * every interpretation, or reading, of the other fields (other-readings.ts). A violation is confirmed only if it
+ * remains under all of these combinations.
  */
 
 import type { RecordedHistory } from "../formats/recorded-history.ts";
@@ -26,8 +27,8 @@ export interface Checking {
 }
 
 /**
- * Wraps `run` so that it calls `onCut` if the time limit stops a check. The reading that was being checked has then not
- * been ruled out.
+ * Wraps `run` so that it calls `onCut` if the time limit stops a check. The caller then knows that one reading of the
+ * history remains unchecked.
  */
 const beforeDeadline =
   ({ run, expired }: Checking, onCut: () => void): Check =>

@@ -244,15 +244,16 @@ const isRefusal = ({ outcome, error, result }: RecordedOperation): boolean =>
 export const misplacedResults = ({ operations }: RecordedHistory, isViolated: boolean): string | undefined => {
   const fields = answerFieldsIn(operations);
   if (fields.length === 0) return undefined;
-  // Only attempts, such as a compare-and-set, are assumed to have succeeded, so only their missing answers can cause a
-  // false violation. The missing answer of another update can only hide a violation.
+  // A missing answer can cause a false violation only for a call such as a compare-and-set, which is then assumed to
+  // have succeeded. For any other update, a missing answer can only hide a violation.
   const blank = operations.filter(
     (one) => mayAnswer(one) && lacksAnswer(one) && (!isViolated || isAttempt(one.name ?? "")),
   );
   if (blank.length === 0) return undefined;
   const answered = operations.filter(isAnswered);
   const others = answered.filter((one) => !mayAnswer(one));
-  // If a function has a recognized refusal somewhere in the history, its refusals are not hidden in an unread field.
+  // If a refusal of some function was recognized anywhere in the history, assume that no unread field hides that
+  // function's refusals.
   const refusing = new Set(operations.filter(isRefusal).map(({ name }) => name));
   const assumed = new Set(blank.filter(({ name }) => isAttempt(name ?? "") && !refusing.has(name)));
   const holdsAnswer = (path: FieldPath): boolean => {

@@ -28,12 +28,12 @@ const unknownOrder = (index: RegisterIndex, [first, second]: readonly [number, n
 
 /**
  * Determines whether a model lets the checker infer the order of a key's versions from session order or real-time
- * order. Suppose one transaction sees version A and a later one sees version B. If B were older than A, the two would
- * form a G-single cycle with a session or real-time edge. So if the model forbids such cycles, B must be newer.
+ * order. Suppose one transaction sees version A and a later one sees version B. If B were older than A, there would be
+ * a G-single cycle with a session or real-time edge. So if the model forbids such cycles, B must be newer.
  */
 const impliedBy = (consistency: ConsistencyModel): VersionImplications => {
   const variants = cyclesForbiddenBy(consistency).includes("G-single") ? variantsOf(consistency) : [];
-  // Real-time order implies almost all of session order, so one of the two suffices.
+  // Real-time order implies almost all of session order, so if it applies, session order is not used.
   const realTime = variants.includes("-realtime");
   return { sessions: !realTime && variants.includes("-process"), realTime };
 };

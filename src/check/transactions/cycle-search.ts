@@ -48,9 +48,9 @@ const hasAdjacentRw = (cycle: Cycle): boolean =>
 const has = (cycle: Cycle, labels: number): boolean => cycle.some(({ label }) => (label & labels) !== 0);
 
 /**
- * Classifies a cycle. Some edges assume that a key's versions follow session order or real-time order. If that
- * assumption is wrong, this cycle may not exist, but a G-single cycle then does. A cycle with such an edge is therefore
- * never reported as G0 or G1c, which are more severe.
+ * Classifies a cycle. Some edges rest on the assumption that a key's versions follow session order or real-time order.
+ * If that assumption is wrong, this cycle may not exist, but then some G-single cycle exists instead. A cycle with such
+ * an edge therefore proves no more than G-single, and is never reported as the more severe G0 or G1c.
  */
 const cycleKindOf = (cycle: Cycle): CycleKind => {
   const reads = cycle.filter(isRw).length;
@@ -183,8 +183,9 @@ class CycleSearch {
    */
   #keep(cycle: Cycle): void {
     const found = cycleKindOf(cycle);
-    // If an indeterminate transaction on a G0 cycle aborted, the real anomaly is an aborted read. Report G1c instead,
-    // because exactly the same models forbid G1c and aborted reads.
+    // If a G0 cycle contains an indeterminate transaction, that transaction may have aborted, and the real anomaly
+    // would then be an aborted read. Report G1c, which covers both cases: exactly the same models forbid G1c and
+    // aborted reads.
     const isObserved = found === "G0" && cycle.some(({ from }) => this.#isIndeterminate(from));
     const kind: AnomalyKind = `${isObserved ? "G1c" : found}${variantOf(cycle)}`;
     const best = this.cycles.get(kind);

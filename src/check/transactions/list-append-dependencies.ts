@@ -45,8 +45,8 @@ export class ListAppendDependencies {
   readonly #anomalies: PlainAnomalies;
   readonly #uses: readonly OwnAccesses[];
   /**
-   * `#next[key][n]` is the target of the rw edge from a read that saw n elements. It is the committed transaction that
-   * appended next, skipping the transaction that appended element n.
+   * `#next[key][n]` is the target of the rw edge from a read that saw n elements. It is the first committed transaction
+   * that appended a later element, other than the transaction that appended the nth element.
    */
   readonly #next: readonly Int32Array[];
   /** `#updater[key][n]` is a transaction that read exactly the first n elements of the list and then appended to it. */

@@ -179,9 +179,9 @@ class SerialOrder {
   }
 
   /**
-   * Finds a transaction that must be placed before `vertex`, which is about to write version `wrote` of a key. This is
-   * an unplaced writer of the same key on which a reader of `wrote` depends. If it came after `vertex`, it would
-   * overwrite `wrote` before the read.
+   * Finds a transaction that must be placed before `vertex`, which is about to write version `wrote` of a key. The
+   * transaction is an unplaced writer of the same key, and some reader of `wrote` depends on it. If it came after
+   * `vertex`, it would overwrite `wrote` before that reader could read it.
    */
   #earlierWriter(vertex: number, key: number, wrote: number): number | undefined {
     const { predecessors, readersOf } = this.#problem;

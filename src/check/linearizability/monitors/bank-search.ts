@@ -79,7 +79,7 @@ const positionsExtraMax = 500_000;
 
 const countOf = (used: Used | undefined): number => used?.count ?? 0;
 
-/** Follows two lists back to their shared tail, and returns the transfers that each has in front of that tail. */
+/** Takes two linked lists that share a tail, and returns the transfers that each list has in front of that tail. */
 const ownParts = (first: Used | undefined, second: Used | undefined): readonly [number[], number[]] => {
   const parts: [number[], number[]] = [[], []];
   const lists = [first, second];
@@ -112,8 +112,8 @@ class BankSearch {
   readonly #pool: TransferPool;
   readonly #readCount: number;
   /**
-   * When positions are ranked, each placed read offsets this many indeterminate transfers. The value is more than a
-   * correct history needs per read on average.
+   * The number of indeterminate transfers that a position may use per placed read without losing priority. It is more
+   * than a correct history needs per read on average.
    */
   readonly #credit: number;
   readonly #positions: Position[] = [];
@@ -256,8 +256,8 @@ class BankSearch {
     const optional = transfers.slice(chosen.length).sort((a, b) => lowerOf(a) - lowerOf(b));
     const change = reads[read]!.map((balance, account) => balance - (balances?.[account] ?? 0));
     for (const at of chosen) applyMove(change, moves[at]!, -1);
-    // For each account, the index of the last transfer in `optional` that touches it. Beyond that index, only the pool
-    // can make up a difference in the account.
+    // For each account, the index of the last transfer in `optional` that touches it. Beyond that index, only
+    // indeterminate transfers from the pool can still change the account's balance.
     const lastOf = change.map(() => -1);
     for (const [index, at] of optional.entries()) lastOf[moves[at]!.from] = lastOf[moves[at]!.to] = index;
     const visit = (taken: readonly number[]): boolean => {

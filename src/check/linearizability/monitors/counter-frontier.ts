@@ -188,8 +188,8 @@ export class CounterFrontier {
   }
 
   /**
-   * Whether another pending addition of the same amount completes earlier and is not linearized yet. The two are
-   * interchangeable, so the search always linearizes the earlier one first.
+   * Whether another pending addition of the same amount completes earlier and is not linearized yet. The two additions
+   * are interchangeable, so the search always linearizes the one that completes earlier first.
    */
   #hasTwin(placed: number, { delta, returned }: PendingOperation): boolean {
     for (let slot = 0; slot < this.pending.length; slot++) {

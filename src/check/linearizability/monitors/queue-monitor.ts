@@ -145,9 +145,9 @@ class QueueChecker<V extends string | number | boolean> {
   }
 
   /**
-   * The values that must have left the queue although no completed dequeue returned them. The proof, `by`, is either
-   * the dequeue of a later value or a dequeue that found the queue empty. The list is sorted by the response time of
-   * that dequeue.
+   * The values that must have left the queue although no completed dequeue returned them. For each value, `by` is the
+   * dequeue that proves this: it either returned a later value or found the queue empty. The list is sorted by the
+   * response time of `by`.
    */
   #overtakenValues(): readonly { readonly value: QueueValue; readonly by: QueueValue }[] {
     const takers = sortedBy(

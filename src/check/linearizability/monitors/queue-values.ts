@@ -14,8 +14,9 @@ export interface QueueValue {
   dequeuedAfter: number;
   dequeuedBefore: number;
   /**
-   * Tells `orderOfValues` when this value may come next. It is incremented once when the order of enqueues allows that,
-   * and once when the order of dequeues does. So 2 means ready, and 3 (`placed`) means already in the order.
+   * A counter that tells `orderOfValues` when this value may come next. It is incremented once when the real-time order
+   * of the enqueues allows the value to come next, and once when the order of the dequeues does. So 2 means ready, and
+   * 3 (`placed`) means already in the order.
    */
   satisfied: number;
   /**

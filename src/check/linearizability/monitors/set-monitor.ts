@@ -128,8 +128,8 @@ class GrowingSet<V extends string | number> {
     }
     const before = new Set(this.#membersOf(smaller!));
     const missed = [...before].find((value) => !members.has(value))!;
-    // `read` has at least as many elements as `smaller` and lacks one of them, so it must contain an element that
-    // `smaller` lacks.
+    // `read` has at least as many elements as `smaller`, but lacks one of its elements. So `read` must also contain an
+    // element that `smaller` lacks.
     const other = [...members].find((value) => !before.has(value))!;
     const adders = [missed, other].map((value) => this.#adder.get(value)!);
     throw new Violation(

@@ -79,8 +79,9 @@ export class TransferPool {
   }
 
   /**
-   * Calls `choice.visit` for sets of unused transfers whose net effect is `change`. If `countMax` is infinite, every
-   * such set is visited, or has a subset that is. Returns true if `visit` or the step limit ended the search.
+   * Calls `choice.visit` for sets of unused transfers whose net effect is `change`. If `countMax` is infinite, the
+   * search is complete: for every such set, it visits the set itself or one of its subsets. Returns true if `visit` or
+   * the step limit ended the search.
    */
   explain(change: number[], choice: Choice, taken: number[] = []): boolean {
     if (!this.#effort.spend()) return true;
