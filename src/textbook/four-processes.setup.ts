@@ -1,8 +1,8 @@
 import type { AnyScenario, Scenario } from "../simulate/index.ts";
 
 /**
- * A copy of a scenario with four processes. With an odd number of processes, "at least half" and "more than half" are
- * the same. With an even number, two halves may be disjoint.
+ * A copy of a scenario with four processes. An even number reveals a quorum of "at least half" where "more than half"
+ * is needed, because two halves may be disjoint. With an odd number, the two conditions are the same.
  */
 export const withFourProcesses = (scenario: AnyScenario): AnyScenario => {
   // Stories are scripted for the usual number of processes.

@@ -21,8 +21,8 @@ export type TimedCall = readonly [ms: number, process: string, request: string, 
 export type MessageOnLink = readonly [from: NodeId, to: NodeId, count: number];
 
 /**
- * A virtual time, or an event given as a process and a prefix of its label: `p1 deliver(p0`. A message belongs to the
- * process at which it ends.
+ * A virtual time, or an event given as a process and a prefix of its label: `p1 deliver(p0`. For a message, name the
+ * process at which its arrow ends.
  */
 export type Moment = number | string;
 

@@ -42,16 +42,23 @@ const validity = (id: string, text: string, owedTo: "sender" | "all"): AnyProper
   });
 
 /**
- * Validity of best-effort broadcast: every correct process delivers what a correct process broadcasts (BEB1). CGR M3.1.
+ * Validity of best-effort broadcast: every correct process delivers what a correct process broadcasts (BEB1). Cachin,
+ * Guerraoui, Rodrigues 2011, module 3.1.
  */
 export const bestEffortValidity = (id: string): AnyProperty =>
   validity(id, "If a correct process broadcasts a message, then every correct process eventually delivers it.", "all");
 
-/** Validity: a correct process delivers its own broadcasts (RB1 and its stronger variants). CGR M3.2. */
+/**
+ * Validity: a correct process delivers its own broadcasts (RB1 and its stronger variants). Cachin, Guerraoui, Rodrigues
+ * 2011, module 3.2.
+ */
 export const broadcastValidity = (id: string): AnyProperty =>
   validity(id, "If a correct process broadcasts a message, then it eventually delivers it itself.", "sender");
 
-/** No creation: a message delivered with a sender was broadcast by that sender (BEB3, RB3 …). CGR M3.1. */
+/**
+ * No creation: a message delivered with a sender was broadcast by that sender (BEB3, RB3 …). Cachin, Guerraoui,
+ * Rodrigues 2011, module 3.1.
+ */
 export const broadcastNoCreation = (id: string): AnyProperty =>
   property<{ readonly broadcast: Set<string> }>({
     id,
@@ -96,7 +103,7 @@ const agreement = (id: string, text: string, uniform: boolean): AnyProperty =>
     },
   });
 
-/** Agreement among correct processes (RB4). CGR M3.2. */
+/** Agreement among correct processes (RB4). Cachin, Guerraoui, Rodrigues 2011, module 3.2. */
 export const broadcastAgreement = (id: string): AnyProperty =>
   agreement(
     id,
@@ -106,7 +113,7 @@ export const broadcastAgreement = (id: string): AnyProperty =>
 
 /**
  * Uniform agreement: if any process delivers a message, even one that then crashes, all correct processes deliver it
- * (URB4). CGR M3.3.
+ * (URB4). Cachin, Guerraoui, Rodrigues 2011, module 3.3.
  */
 export const uniformBroadcastAgreement = (id: string): AnyProperty =>
   agreement(
@@ -115,11 +122,14 @@ export const uniformBroadcastAgreement = (id: string): AnyProperty =>
     true,
   );
 
-/** Validity, no duplication, no creation: `BEB1` to `BEB3`. CGR M3.1. */
+/** Validity, no duplication, no creation: `BEB1` to `BEB3`. Cachin, Guerraoui, Rodrigues 2011, module 3.1. */
 export const bestEffortBroadcastProperties = (): readonly AnyProperty[] =>
   properties(bestEffortValidity("BEB1"), noDuplication("BEB2"), broadcastNoCreation("BEB3"));
 
-/** The four properties of reliable broadcast: `RB1` to `RB4`, or with the given prefix. CGR M3.2. */
+/**
+ * The four properties of reliable broadcast: `RB1` to `RB4`, or with the given prefix. Cachin, Guerraoui, Rodrigues
+ * 2011, module 3.2.
+ */
 export const reliableBroadcastProperties = (prefix = "RB"): readonly AnyProperty[] =>
   properties(
     broadcastValidity(`${prefix}1`),
@@ -128,7 +138,9 @@ export const reliableBroadcastProperties = (prefix = "RB"): readonly AnyProperty
     broadcastAgreement(`${prefix}4`),
   );
 
-/** The four properties of uniform reliable broadcast: `URB1` to `URB4`. CGR M3.3. */
+/**
+ * The four properties of uniform reliable broadcast: `URB1` to `URB4`. Cachin, Guerraoui, Rodrigues 2011, module 3.3.
+ */
 export const uniformBroadcastProperties = (prefix = "URB"): readonly AnyProperty[] =>
   properties(
     broadcastValidity(`${prefix}1`),
@@ -139,7 +151,8 @@ export const uniformBroadcastProperties = (prefix = "URB"): readonly AnyProperty
 
 /**
  * Probabilistic validity of a single run: a correct process's broadcast reaches at least this share of the correct
- * processes (PB1). The fraction of runs that satisfy it is the book's 1 - ε. CGR M3.7.
+ * processes (PB1). The fraction of runs that satisfy it is the book's 1 - ε. Cachin, Guerraoui, Rodrigues 2011, module
+ * 3.7.
  */
 export const probabilisticValidity = (id: string, share: number): AnyProperty =>
   property<Spread>({
@@ -178,7 +191,10 @@ const deliveriesOf = (all: Deliveries, node: NodeId): Map<string, Delivery> => {
   return own;
 };
 
-/** FIFO delivery: messages of one process are delivered in the order in which it broadcast them (FRB5). CGR M3.8. */
+/**
+ * FIFO delivery: messages of one process are delivered in the order in which it broadcast them (FRB5). Cachin,
+ * Guerraoui, Rodrigues 2011, module 3.8.
+ */
 export const fifoOrder = (id: string): AnyProperty =>
   property<{
     readonly before: Map<string, string>;
@@ -210,7 +226,7 @@ export const fifoOrder = (id: string): AnyProperty =>
 
 /**
  * Causal delivery: a process delivers a message only after everything that its sender had broadcast or delivered before
- * sending it (CRB5). CGR M3.9.
+ * sending it (CRB5). Cachin, Guerraoui, Rodrigues 2011, module 3.9.
  */
 export const causalOrder = (id: string): AnyProperty =>
   property<{
@@ -267,7 +283,10 @@ const totalOrderText = "If two processes both deliver m1 and m2, then they deliv
 const orderClause = (first: string, second: string, p: NodeId, q: NodeId): string =>
   `process ${p} delivers ${first} before ${second}, process ${q} the other way round`;
 
-/** Total order among correct processes (TOB5): deliveries of processes that crash don't count. CGR M6.1. */
+/**
+ * Total order among correct processes (TOB5): deliveries of processes that crash don't count. Cachin, Guerraoui,
+ * Rodrigues 2011, module 6.1.
+ */
 export const totalOrder = (id: string): AnyProperty =>
   property<{ readonly deliveries: Deliveries }>({
     id,
@@ -290,7 +309,10 @@ export const totalOrder = (id: string): AnyProperty =>
     },
   });
 
-/** Total order among all processes, including those that crash later (UTOB5). CGR M6.2. */
+/**
+ * Total order among all processes, including those that crash later (UTOB5). Cachin, Guerraoui, Rodrigues 2011, module
+ * 6.2.
+ */
 export const uniformTotalOrder = (id: string): AnyProperty =>
   property<{ readonly deliveries: Deliveries }>({
     id,
@@ -310,7 +332,7 @@ export const uniformTotalOrder = (id: string): AnyProperty =>
     },
   });
 
-/** A message that one process delivered before `key` and the other didn't. */
+/** Finds a message that precedes `key` in the deliveries `mine`, but not in the deliveries `theirs`. */
 const skipped = (
   mine: ReadonlyMap<string, Delivery>,
   theirs: ReadonlyMap<string, Delivery>,

@@ -10,8 +10,8 @@ export interface Standing {
 }
 
 /**
- * A view counts as short if it times out within this time. A timeout that starts at 8 ms and grows by 4 ms per view
- * exceeds it long before `shortInARowMax` views have failed.
+ * A view counts as short if it times out within this time. Even a timeout that starts at 8 ms and grows by only 4 ms
+ * per view exceeds this time long before `shortInARowMax` views have failed.
  */
 const shortMs = 150;
 const shortInARowMax = 128;

@@ -139,7 +139,7 @@ const three: readonly LessonRun[] = [
   },
 ];
 
-/** The loyal reports share a row, so that the orders stay in view. */
+/** The reports of the loyal generals share one row, so that the earlier rows with the orders stay in view. */
 const reportsOfFour = [roundEnds(3), fires("g4", "roundEnds"), allArrive()];
 
 const withFour = { parameters: { n: 4 }, picture: generalsPicture(4) };

@@ -121,7 +121,8 @@ export const signedEchoBroadcast = <M>({
             case "echo": {
               if (s.isFinal || m.echo.body.origin !== io.self || !isFirstOfSigner(io, s.echoes, m.echo)) return;
               s.echoes = [...s.echoes, m.echo];
-              // A traitor may echo another message, also before any correct process has answered.
+              // Count only the echoes that agree with this one. A traitor may echo a different message, and its echo
+              // may even be the first to arrive.
               const echoes = s.echoes.filter(({ body }) => equal(body, m.echo.body));
               s.isFinal = certifies(echoes.length, io.nodes.length, f);
               if (s.isFinal) sendAll(io, { kind: "final", echoes });

@@ -110,7 +110,8 @@ const acceptor = ({ acceptors, participants, timeoutMs, bug }: PaxosCommitOption
       const promises = [...s.promises].map(([node, all]) => ({ acceptor: node, accepted: all[instance] ?? null }));
       return bug === "ignores-accepted-votes" ? null : highestAccepted(promises);
     });
-    // If no acceptor of a majority has a participant's vote, none was chosen. The leader proposes no on its behalf.
+    // If no acceptor of a majority has accepted a participant's vote, no vote was chosen for that participant. The
+    // leader then proposes the vote "no" on its behalf.
     if (found.includes(null)) io.up.gaveUp();
     else io.mark("recovers all votes");
     const votes = found.map((vote) => vote?.value ?? "no");

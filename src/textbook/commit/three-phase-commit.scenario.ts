@@ -42,7 +42,7 @@ export const threePhaseCommitScenario: AnyScenario = scenario({
     const allTurnsMs = 3 * roundMs * (count + 1);
     return {
       processes: [{ name: "coordinator", stack: process }, ...processesOf("participant", count, process)],
-      // Transactions overlap, so a fault finds one in each phase.
+      // Transactions overlap, so that each phase has a transaction in it when a fault occurs.
       workload: (draw) =>
         transactionsOf(
           participants,

@@ -20,13 +20,14 @@ interface CoordinatorSpec {
 /** The rules of a coordinator. */
 export interface CoordinatorRules {
   /**
-   * Whether a commit decision may be sent before it is durable. If so, some participants commit, the coordinator
-   * crashes and recovers without the record, and by presumed abort it tells the others to abort.
+   * Whether a commit decision may be sent before it is durable. If so, some participants may commit just before the
+   * coordinator crashes. The coordinator recovers without the record, presumes an abort, and tells the other
+   * participants to abort.
    */
   readonly tellsEarly: () => boolean;
   /**
-   * Whether a timeout ends the vote. If not, the coordinator sends an abort, then receives the last yes, and sends a
-   * commit.
+   * Whether a timeout ends the vote. If not, the coordinator may send an abort after the timeout, then receive the last
+   * yes, and send a commit too.
    */
   readonly endsVote: () => boolean;
   /** The answer to a question about an unknown transaction: that it was aborted, or none. */

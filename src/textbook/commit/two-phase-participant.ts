@@ -3,8 +3,8 @@ import { type Bound, byKey, type IO, type Links, type Log, type Module, network,
 import type { CommitFrame, CommitVote, Decision, Participation, TransactionParticipant } from "./transaction.ts";
 
 /**
- * The state of a participant: before its vote, in doubt after it, or decided. DS4, figure 8.27: INIT, READY, COMMIT,
- * ABORT.
+ * The state of a participant: before its vote, in doubt after it, or decided. These are INIT, READY, COMMIT and ABORT
+ * in van Steen and Tanenbaum, Distributed Systems, 4th ed., figure 8.27.
  */
 export type Phase = "init" | "ready" | Decision;
 
@@ -41,7 +41,10 @@ export interface ParticipantRules {
   readonly mayAbortAlone: (phase: Phase, at: "timeout" | "recovery" | "question") => boolean;
   /** Whether the yes vote is logged. If not, a participant that recovers believes that it hasn't voted. */
   readonly logsVote: () => boolean;
-  /** Whether the yes vote may be sent before it is durable. The effect is the same, with a smaller window. */
+  /**
+   * Whether the yes vote may be sent before it is durable. If so, a crash before the write completes makes the
+   * participant forget that it has voted.
+   */
   readonly votesEarly: () => boolean;
 }
 
@@ -100,8 +103,8 @@ const participation = ({
     const others = whomToAsk(s, io);
     const turn = s.questions % others.length;
     io.links.send(others[turn]!, { kind: "ask" });
-    // Store whose turn it is, not the total number of questions. A participant may stay in doubt forever, but the state
-    // space must stay finite.
+    // Store which process to ask next, not the total number of questions. A participant may stay in doubt forever, but
+    // the state space must stay finite.
     s.questions = turn + 1;
   };
 

@@ -2,7 +2,10 @@ import { type IO, type Links, type Module, perNode } from "../../model/index.ts"
 import type { DeltaType, ReplicatedData } from "./replicated-data.ts";
 import { hasSeenAllOf, type Seen, unionOfSeen, withDot } from "./seen.ts";
 
-/** The join of the sender's unacknowledged deltas before number `end`, and its acknowledgement. */
+/**
+ * A `delta` message carries the join of the sender's unacknowledged deltas before number `end`. An `ack` acknowledges
+ * those deltas.
+ */
 export type DeltaMessage<State> =
   | { readonly kind: "delta"; readonly end: number; readonly delta: State; readonly seen: Seen }
   | { readonly kind: "ack"; readonly end: number };

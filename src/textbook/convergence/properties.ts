@@ -136,7 +136,8 @@ export const replicatedValue = (specification: ReplicatedSpecification, id = "CR
       const before = s.seen.get(node) ?? [];
       s.seen.set(node, seen);
       const number = seen[node]?.upTo ?? 0;
-      // The first value that includes a replica's own update shows what the replica had seen before it.
+      // When a replica first shows one of its own updates, its previous `seen` is what it had seen when it made that
+      // update.
       if (number > (before[node]?.upTo ?? 0)) {
         const asked = s.asked.get(node) ?? [];
         // If the network forges messages, a replica may report updates that were never requested.

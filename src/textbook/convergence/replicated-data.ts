@@ -34,8 +34,8 @@ export interface StateBasedType<State, Update, Value> {
   /** The value shown to readers. */
   readonly value: (state: State) => Value;
   /**
-   * Removes data kept only for replicas that haven't seen some update. `mayForget` returns whether all replicas have
-   * seen it.
+   * Removes data, such as tombstones, that is needed only as long as some replica hasn't seen an update. `mayForget`
+   * returns whether all replicas have seen that update.
    */
   readonly collect?: (state: State, mayForget: (dot: Dot) => boolean) => State;
 }

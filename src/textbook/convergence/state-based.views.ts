@@ -8,7 +8,7 @@ const dataOf = <Data>(node: number, { state }: Snapshot): Data => state<{ readon
 const netCount = (data: Counts | PositiveNegative, node: number): number =>
   "plus" in data ? (data.plus[node] ?? 0) - (data.minus[node] ?? 0) : (data[node] ?? 0);
 
-/** What each replica knows of each one's count, and the sum that it shows. */
+/** For each replica: the counts that it knows of all replicas, and the sum that it shows. */
 export const counterViews = (snapshot: Snapshot): readonly StateView[] => {
   const { names } = snapshot;
   const rowOf = (name: string, node: number) => {

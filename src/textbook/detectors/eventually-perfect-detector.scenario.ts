@@ -38,8 +38,8 @@ export const eventuallyPerfectDetectorScenario: AnyScenario = scenario({
     properties: properties(strongCompleteness("EPFD1"), eventualStrongAccuracy("EPFD2", calmMs * slowdownOf(settings))),
     f,
     ...timing,
-    // If a timeout is just below the bound, only a rare long delay reveals that. Harsh runs skew the delays, so such a
-    // delay can come late in the run.
+    // If a timeout is just below the bound on delays, only a rare long delay causes the false suspicion that raises it.
+    // Harsh runs skew the delays, so such a delay can come late in the run.
     patienceMs: 8_000,
   }),
   views: detectorViews,

@@ -35,7 +35,7 @@ const timerOf = ({ timers }: Snapshot): RunningTimer => timers.find(({ node }) =
 /** The longest timeout of the story fills a bar. */
 const barMs = 60;
 
-/** A bar for each round with a ping, as long as its timeout. */
+/** One bar for each round that has a ping. The length of the bar is the round's timeout. */
 const rounds = (snapshot: Snapshot): BarsView["rows"] => {
   const { events } = snapshot;
   const starts = events.filter(isRoundStart).map(({ at }) => at);

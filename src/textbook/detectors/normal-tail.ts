@@ -1,4 +1,5 @@
-// Only + − × ÷: the results of Math.exp and Math.log may differ between engines, and a seed must give the same run on all.
+// This file uses only + − × ÷. The results of Math.exp and Math.log may differ between JavaScript engines, and a seed
+// must give the same run on all of them.
 
 const terms = 50;
 /** ln √(2π). */

@@ -19,7 +19,10 @@ export interface AccrualFailureDetector extends Port {
 export interface PhiAccrualRules {
   /** By how much the next heartbeat is overdue: negative while it is not due yet. */
   readonly overdueMs: (silenceMs: number, meanMs: number) => number;
-  /** The window starts with an estimate, since a process may crash before its first heartbeat. */
+  /**
+   * The initial window of heartbeat intervals. It must hold an estimate, since a process may crash before its first
+   * heartbeat.
+   */
   readonly firstWindow: (intervalMs: number) => readonly number[];
 }
 

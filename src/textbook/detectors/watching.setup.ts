@@ -8,11 +8,13 @@ export const watching = <P extends Port>(n: number, stack: Bound<P>): Pick<Setup
 });
 
 /**
- * Long enough for the timeouts to exceed the bound. With steps of 40 ms, the first timeout either exceeds the random
- * bounds (round trips of at most 20, 38, 56 or 74 ms) or misses them clearly. If it just missed a bound, the delay that
- * reveals this would be rare, and the last mistake could come after any time limit: with steps of 30 ms, 8 of 500 runs
- * still have a false suspicion in their last half second. This isn't a fault of the detector, and the simulator reports
- * that the liveness timeout was too short.
+ * Runs last long enough for the growing timeouts to exceed the bound on delays.
+ *
+ * Each run draws that bound, so that round trips take at most 20, 38, 56 or 74 ms. With steps of 40 ms, the first
+ * timeout is either above the bound or clearly below it. If it were just below, only a rare delay would exceed it, and
+ * the last false suspicion could come after any time limit. For example, with steps of 30 ms, 8 of 500 runs still have
+ * a false suspicion in their last half second. That isn't a fault of the detector, and the simulator reports that the
+ * liveness timeout was too short.
  */
 export const timing: Pick<Setup, "windowMs" | "patienceMs" | "dials"> = {
   windowMs: 200,

@@ -30,10 +30,10 @@ export const eventualDetection = (id: string): AnyProperty =>
   });
 
 /**
- * Accuracy: all previous leaders have crashed (LE2). Each process is notified separately, and a slow one may still
- * receive the name of a leader that has crashed since. So the property compares the notifications of one process. If a
- * process is notified that it is the leader itself, the property compares that with the earlier notifications of all
- * processes. Cachin, Guerraoui, Rodrigues 2011, module 2.7.
+ * Accuracy: when a leader is elected, all previous leaders have crashed (LE2). Each process is notified separately, and
+ * a slow process may still receive the name of a leader that has crashed since. So the property compares a notification
+ * only with the earlier notifications of the same process. There is one exception: if a process is notified that it is
+ * the leader itself, the earlier notifications of all processes count. Cachin, Guerraoui, Rodrigues 2011, module 2.7.
  */
 export const leaderAccuracy = (id: string): AnyProperty =>
   property<{ readonly crashed: Set<NodeId>; readonly elected: Naming[] }>({
@@ -60,7 +60,10 @@ export const leaderAccuracy = (id: string): AnyProperty =>
     },
   });
 
-/** Eventual accuracy: eventually every correct process trusts a correct one (ELD1). CGR 2011, module 2.9. */
+/**
+ * Eventual accuracy: eventually every correct process trusts a correct one (ELD1). Cachin, Guerraoui, Rodrigues 2011,
+ * module 2.9.
+ */
 export const eventualAccuracy = (id: string): AnyProperty =>
   property<{ readonly trusted: Map<NodeId, NodeId> }>({
     id,
@@ -82,8 +85,8 @@ export const eventualAccuracy = (id: string): AnyProperty =>
 
 /**
  * Eventual agreement: eventually no two correct processes trust different correct processes (ELD2). "Eventually" is
- * bounded here: trust must not change in the last `calmMs` of the run. Otherwise leaders could alternate forever. CGR
- * 2011, 2.9.
+ * bounded here: trust must not change in the last `calmMs` of the run. Otherwise leaders could alternate forever.
+ * Cachin, Guerraoui, Rodrigues 2011, module 2.9.
  */
 export const eventualAgreement = (id: string, calmMs = 1_000): AnyProperty =>
   property<{ readonly trusted: Map<NodeId, Naming>; changes: Naming[] }>({

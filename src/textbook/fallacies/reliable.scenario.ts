@@ -21,7 +21,8 @@ export const reliableScenario: AnyScenario = scenario({
     properties: properties(reliableDelivery("PL1"), noDuplication("PL2")),
     dials: { loss: 0.3, duplication: 0.3 },
     f: 0,
-    // The workload has only one order, so the network has no other message to copy as a forgery. This gives it one.
+    // The network forges a message by copying another one, but the workload sends only one order. The vocabulary
+    // supplies a second message.
     vocabulary: [{ body: { kind: "message", sequence: 0, message: "forged order" } }],
   }),
   counterexamples: [

@@ -58,12 +58,15 @@ const renew = <M>(session: Session<M>, number: number): void => {
 const dials = (self: NodeId, peer: NodeId): boolean => self < peer;
 
 /**
- * Maximum number of sessions that a process can dial per incarnation before its numbers overlap with those of the next
- * one.
+ * Maximum number of sessions that a process can dial in one incarnation. Beyond that, its session numbers would overlap
+ * with those of its next incarnation.
  */
 const sessionsPerLife = 1_000_000;
 
-/** Session numbers also grow across crashes. If they were reused, the other end would reject each session in turn. */
+/**
+ * Session numbers keep growing across crashes. If they started again, the other end would reject each reused number as
+ * that of an old session.
+ */
 const firstSession = (incarnation: number): number => incarnation * sessionsPerLife + 1;
 
 const open = <M>(io: IO<SessionSpec<M>>, peer: NodeId, session: Session<M>, life: number): void => {

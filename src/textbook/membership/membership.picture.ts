@@ -6,7 +6,7 @@ import type { Belief, MemberStatus, Swim, SwimMessage } from "./swim-types.ts";
 
 const lanes = ["Ann", "Bob", "Cem"];
 
-/** The member that the lesson is about: it follows what the others believe about this member. */
+/** The member that the lesson is about. The picture shows what the others believe about this member. */
 const followed = 2;
 
 const kindNames = { sync: "join", list: "my list", ping: "ping", "ping-req": "please ping Cem", ack: "ack" } as const;

@@ -1,6 +1,6 @@
 import type { Links, NodeId, Port } from "../../model/index.ts";
 
-/** Within one incarnation, a later status overrides an earlier one. */
+/** The statuses of a member. Within one incarnation, a status overrides those that are listed before it. */
 export const memberStatuses = ["alive", "suspect", "dead", "left"] as const;
 
 /** What a process believes about a member. */

@@ -5,7 +5,10 @@ import { isMember, type MemberStatus, type Swim } from "./swim-types.ts";
 interface Undetected {
   readonly n: number;
   readonly crashed: Map<NodeId, EventId>;
-  /** By observer, crashed member and incarnation: the observer's period in which that belief became wrong. */
+  /**
+   * For each observer, crashed member and incarnation: the observer's period in which its belief that the member is
+   * alive became wrong.
+   */
   readonly since: Map<string, number>;
 }
 

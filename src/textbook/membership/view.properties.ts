@@ -81,7 +81,10 @@ const viewAccuracy = (id: string): AnyProperty =>
     },
   });
 
-/** Monotonicity, uniform agreement, completeness and accuracy: `GM1` to `GM4`. CGR 2011, section 6.7. */
+/**
+ * Monotonicity, uniform agreement, completeness and accuracy: `GM1` to `GM4`. Cachin, Guerraoui, Rodrigues 2011,
+ * section 6.7.
+ */
 export const groupMembershipProperties = (): readonly AnyProperty[] => [
   viewMonotonicity("GM1"),
   viewAgreement("GM2"),

@@ -11,8 +11,8 @@ export interface MaekawaRules {
   /** The votes of a process after it has returned one. */
   readonly votesAfterRelinquish: (votes: readonly NodeId[], voter: NodeId) => readonly NodeId[];
   /**
-   * Whether a request that loses the first place in a queue receives `failed` too. Otherwise its process would never
-   * return its other votes.
+   * Whether a voter also sends `failed` for a request that loses the first place in its queue. Otherwise the process
+   * that made the request would never return the votes that it holds from other voters.
    */
   readonly failsOvertaken: () => boolean;
 }
@@ -121,7 +121,8 @@ export const maekawa = ({ inquires = true, rules: changed }: MaekawaOptions = {}
               s.hasFailed = true;
               break;
             case "inquire":
-              // An inquiry that crossed the release is about an earlier request.
+              // Ignore an inquiry unless this process holds the sender's vote. Otherwise it was sent before the release
+              // arrived, and is about an earlier request.
               if (s.votes.includes(from)) s.inquirers.push(from);
               break;
             case "relinquish":

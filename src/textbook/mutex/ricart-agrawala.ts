@@ -13,8 +13,9 @@ const ricartAgrawalaRules: RicartAgrawalaRules = {
 };
 
 /**
- * A process enters once all others have replied. A process with priority defers its reply until it has left, so the
- * reply also serves as the release: 2 (n − 1) messages per entry, in any order.
+ * A process enters once all others have replied to its request. A process with priority defers its reply until it has
+ * left the critical section, so the reply also serves as the release. Each entry takes 2 (n − 1) messages, which may
+ * arrive in any order.
  *
  * Source: Ricart and Agrawala 1981, An Optimal Algorithm for Mutual Exclusion in Computer Networks.
  */

@@ -180,8 +180,8 @@ export const oneWriterRegisterScenario: AnyScenario = scenario({
       properties: properties(
         operationTermination("ONAR1"),
         regularValidity("ONAR2"),
-        // Linearizability adds only ordering (ONAR3) to validity. A run ends at the first violated property, so a
-        // violation of LIN is a violation of ordering.
+        // Linearizability is validity plus ordering (ONAR3). Validity is checked above, and a run ends at the first
+        // violated property. So a violation of LIN is a violation of ordering.
         linearizableRegister("LIN"),
       ),
       f,

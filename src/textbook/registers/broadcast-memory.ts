@@ -4,7 +4,9 @@ import type { SharedMemory } from "./shared-memory.ts";
 
 /** Options of a memory by broadcast. */
 export interface BroadcastMemoryOptions {
-  /** The operations that never wait for a message. The others must (Lipton and Sandberg 1988). */
+  /**
+   * The kind of operation that never waits for a message. The other kind then has to wait (Lipton and Sandberg 1988).
+   */
   readonly fast: "reads" | "writes";
   /** A known bug to inject. */
   readonly bug?: "store-buffer" | undefined;

@@ -57,7 +57,10 @@ const pointsOf = (operations: readonly RegisterOperation[], chosen: readonly str
     }),
   );
 
-/** The student shrinks each operation to a point, which leaves the checker only one order to try. */
+/**
+ * A game in which the student chooses a linearization point for each operation. The checker then has only that one
+ * order to test.
+ */
 export const linearizationGame = (initial: string): Game => ({
   turn: (snapshot, chosen) => {
     const next = puzzleOf(snapshot)[chosen.length];

@@ -51,7 +51,8 @@ export interface QuorumCallOptions {
   readonly repeatMs?: number | undefined;
 }
 
-// Byzantine registers use these calls too. They check questions and answers themselves.
+// Byzantine registers use these calls too, so validate the envelope of each message. The registers check the questions
+// and answers themselves.
 const isCallId = fieldsOf<CallId>({ incarnation: wholeNumber, number: wholeNumber });
 const isAsked = fieldsOf<Asked<unknown>>({ call: isCallId, question: anything });
 const isAnswered = fieldsOf<Answered<unknown>>({ call: isCallId, answer: anything });

@@ -127,7 +127,10 @@ export const copiesView = ({ names, state, events }: Snapshot): TableView => ({
   ],
 });
 
-/** The replicas whose answers an operation has counted. Late answers to earlier calls have other numbers. */
+/**
+ * The replicas whose answers an operation has counted. Late answers to earlier calls are excluded by their call
+ * numbers.
+ */
 const answerersOf = ({ events, node }: RegisterOperation): readonly NodeId[] => {
   const own = events.filter((one) => one.node === node);
   const fieldsOf = ({ data }: TraceEvent): Partial<Asked<unknown> & Answered<unknown>> => Object(data);

@@ -11,8 +11,8 @@ import { type BroadcastData, type BroadcastReplicaOptions, broadcastReplica } fr
 export const broadcastStrengths: readonly string[] = ["total-order", "causal", "reliable", "best-effort"];
 
 /**
- * Kinds of updates, each with a data type that has such updates, and the weakest broadcast that the textbook allows for
- * them.
+ * Kinds of updates. For each kind, `data` names a data type that has such updates, and `needs` is the weakest broadcast
+ * that the textbook allows for them.
  */
 export const updateKinds: readonly { readonly data: string; readonly updates: string; readonly needs: string }[] = [
   { data: "text", updates: "deterministic", needs: "total-order" },

@@ -86,7 +86,8 @@ const adopt = (s: State, io: Io, chain: Chain): void => {
   s.chain = chain;
   if (successor(s, io) !== oldSuccessor) Object.assign(s, { isLinked: false, resumeAt: null });
   const previous = predecessor(s, io);
-  // The message carries the chain, so the old tail stops answering reads before a new one starts.
+  // The message carries the new chain, so an old tail that receives it stops answering reads before the new tail
+  // starts.
   if (previous !== undefined && previous !== oldPredecessor)
     io.peers.send(previous, { kind: "resume", chain, received: s.history.length, committed: s.committed });
 };
@@ -95,7 +96,7 @@ const update = (s: State, io: Io, request: ListUpdate, bug: Bug): void => {
   if (s.chain.servers[0] !== io.self || !s.hasHistory) return io.note("not the head");
   const position = s.history.findIndex((known) => isSameRequest(known, request));
   if (position < 0) store(s, io, [request]);
-  // The tail may have crashed before it replied.
+  // The request is a retry of a committed update. Reply here, because the tail may have crashed before it replied.
   else if (position < s.committed) reply(s, io, request, s.committed);
   if (bug === "head-acknowledges") reply(s, io, request, s.history.length);
 };

@@ -44,7 +44,10 @@ export const backupFirst = (firstView: View): AnyProperty =>
     },
   });
 
-/** Termination, except after the failure that primary-backup cannot mask. */
+/**
+ * Termination, unless the primary crashes while no live backup is known to have its state. Primary-backup cannot mask
+ * that failure.
+ */
 export const terminationWithState = (firstView: View): AnyProperty =>
   property<{ view: View; acknowledged: boolean; readonly operations: never }>({
     id: listTermination.id,

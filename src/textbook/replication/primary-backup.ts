@@ -50,7 +50,10 @@ interface State {
   history: readonly ListUpdate[];
   /** The latest view whose state transfer this server has completed, as sender or receiver. */
   transferred: number;
-  /** At most one request of each client. Only the first is forwarded, so the backup applies them in the same order. */
+  /**
+   * Holds at most one request of each client. Only the first request in the queue is forwarded, so the backup applies
+   * requests in the same order as the primary.
+   */
   queue: ListRequest[];
   unansweredPings: number;
 }
@@ -93,7 +96,7 @@ const adopt = (s: State, io: Io, view: View): void => {
 const install = (s: State, io: Io, { view, history }: Extract<Message, { kind: "state" }>): void => {
   adopt(s, io, view);
   if (view.number < s.view.number) return;
-  // A duplicate must not undo the updates that were forwarded since.
+  // A duplicate of the state transfer must not undo the updates that were forwarded after the first copy.
   if (s.transferred < view.number) s.history = history;
   s.transferred = view.number;
   io.peers.send(view.primary, { kind: "installed", view: view.number });

@@ -11,7 +11,10 @@ import { everyCallEnds, notExecutedLate } from "./properties.ts";
 import { type Likes, likes } from "./services.setup.ts";
 import { type Stub, stub } from "./stub.ts";
 
-/** The default bounds of this scenario in milliseconds: for a message, and for a sync before the server indicates an effect. */
+/**
+ * The default bounds of this scenario, in milliseconds: on the delay of a message, and on the disk sync that precedes
+ * the server's indication of an effect.
+ */
 const delayMsMax = 10;
 const syncMsMax = 2;
 

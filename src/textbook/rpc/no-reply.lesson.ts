@@ -109,7 +109,7 @@ const silences: readonly LessonStep[] = [
   },
 ];
 
-/** The scenario does not promise this, and each timeout of the broken run violates it. */
+/** Every call ends with a reply. The scenario does not promise this, and each timeout of the broken run violates it. */
 const outcomeIsKnown: AnyProperty = property<Record<never, never>>({
   id: "outcome-known",
   kind: "safety",

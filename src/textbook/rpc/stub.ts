@@ -17,7 +17,9 @@ export interface Stub<S extends Methods<S>> extends Port {
   };
 }
 
-/** Handlers get a fixed number of arguments: those at the end that the caller did not pass are undefined. */
+/**
+ * Drops trailing `undefined` arguments. A handler gets a fixed number of arguments, even if the caller passed fewer.
+ */
 const withoutMissing = (args: readonly unknown[]): readonly unknown[] =>
   args.slice(0, args.findLastIndex((arg) => arg !== undefined) + 1);
 

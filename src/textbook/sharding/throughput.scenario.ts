@@ -39,7 +39,8 @@ export const throughputScenario: AnyScenario = scenario({
     _rules,
     settings,
   ) => {
-    // A transaction takes four messages. Meanwhile the other clients must keep the group busy.
+    // A transaction takes four message delays. The delays must be short enough for the other clients to keep the group
+    // busy during that time.
     const boundMs = Math.max(delayMsMax, ((values.clients - 1) * costMs) / 4);
     requireDelaysUpTo(
       boundMs,

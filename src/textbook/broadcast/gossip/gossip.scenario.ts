@@ -15,10 +15,12 @@ const share = integer("share of the correct processes that must be reached, in %
 const partitions = toggle("the network may be cut in two", false);
 
 /**
- * Gossip gives only probabilistic guarantees. Messages are lost rarely and independently here, because a partition
- * loses many at once and gossip never retransmits. The groups are small, so with the default rates (10 % lost, 5 %
- * duplicated) some runs miss the required share: of 3,000 runs each, 1 with eager gossip, 15 with lazy gossip and none
- * with rumours. With the rates below, none of 20,000 runs of each scenario missed it.
+ * The faults of the gossip scenarios. Gossip gives only probabilistic guarantees and never retransmits, so messages are
+ * lost rarely and independently here. A partition would lose many at once.
+ *
+ * The groups are small, so with the default rates (10 % lost, 5 % duplicated) some runs fail to reach the required
+ * share of processes. Of 3,000 runs each, that happened in 1 with eager gossip, 15 with lazy gossip and none with
+ * rumours. With the rates below, it happened in none of 20,000 runs of each scenario.
  */
 const odds = (cuts: boolean): Pick<Setup, "faults" | "dials" | "windowMs" | "patienceMs"> => ({
   faults: cuts ? {} : { partitions: 0 },

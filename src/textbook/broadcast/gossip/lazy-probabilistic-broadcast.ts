@@ -59,9 +59,9 @@ const hold = <M>(s: LazyProbabilistic<M>["state"], relayed: Relayed<M>): void =>
 };
 
 /**
- * Gossip that spends messages only on losses: messages go out by an unreliable broadcast. A process that sees a gap in
- * an origin's sequence numbers asks a few random processes for the missing messages, and skips the gap after a timeout.
- * If the last message of an origin is lost, there is no gap, so the loss goes unnoticed.
+ * A broadcast that uses gossip only to recover lost messages. Messages first go out by an unreliable broadcast. A
+ * process that sees a gap in an origin's sequence numbers asks a few random processes for the missing messages, and
+ * skips the gap after a timeout. If the last message of an origin is lost, there is no gap, so the loss goes unnoticed.
  *
  * After a timeout, the book also skips the message that revealed the gap. Here that message is delivered, since it is
  * available.

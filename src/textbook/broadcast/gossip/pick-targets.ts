@@ -13,6 +13,6 @@ export const pickTargets = (
     const drawn = random("target", last + 1);
     picked.push(picked.includes(drawn) ? last : drawn);
   }
-  // Nodes are ascending, so positions from this process on shift up by one.
+  // Skip this process: `nodes` is sorted, so each position from this process's own onwards moves up by one.
   return picked.map((place) => (nodes[place]! < self ? nodes[place]! : nodes[place + 1]!));
 };

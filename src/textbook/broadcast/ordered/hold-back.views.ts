@@ -29,7 +29,10 @@ const deliveredView = ({ names, events, atFault }: Snapshot): StateView => ({
   })),
 });
 
-/** A message in a hold-back queue, and the first one that it waits for. Numbers count from 1. */
+/**
+ * A message in a hold-back queue. `origin` and `number` identify the first message that it waits for; numbers count
+ * from 1.
+ */
 interface Held {
   readonly message: string;
   readonly origin: NodeId;

@@ -53,7 +53,7 @@ export const sequencerScenario: AnyScenario = scenario({
       }),
     ),
     workload: everybodyBroadcasts(n, messages),
-    // A protocol above total order claims only the guarantees of the broadcast below it.
+    // Apart from the order, the protocol promises only what the broadcast below it does.
     properties: properties(
       ...(below === "uniform" ? uniformBroadcastProperties("TOB") : reliableBroadcastProperties("TOB")),
       uniformTotalOrder("TOB5"),

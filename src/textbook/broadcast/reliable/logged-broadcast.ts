@@ -41,7 +41,7 @@ const identified = <M>(
   message: M,
   { bug }: LoggedBroadcastOptions,
 ): LoggedMessage<M> => {
-  // The sequence is volatile, so the id needs the number of restarts too.
+  // The sequence number starts again after a crash, so the id must include the number of restarts too.
   const restarts = bug === "reuses-broadcast-ids" ? 0 : io.incarnation;
   return { id: `${io.self}.${restarts}.${sequence}`, origin: io.self, message };
 };
@@ -57,7 +57,8 @@ const logDeliver = <M>(io: IO<BasicSpec<M>>, m: LoggedMessage<M>): void => {
 };
 
 /**
- * Stubborn links reach a process after its restart, and the log filters their duplicates. If the sender crashes, some
+ * Best-effort broadcast for processes that recover. Stubborn links retransmit forever, so a message reaches a process
+ * even after its restart, and the log of delivered messages filters out the duplicates. If the sender crashes, some
  * processes may miss the message.
  *
  * Source: Cachin, Guerraoui, Rodrigues 2011, algorithm 3.7, "Logged Basic Broadcast".

@@ -52,8 +52,8 @@ export const byzantineConsensus = <V>({
         const f = faultyMax(io.nodes.length);
         // Decide a value that f + 1 processes proposed: at least one of them is correct.
         if (s.proposals.filter(({ body }) => equal(body.proposal, proposal)).length > f) return decide(proposal);
-        // Of 2f + 1 proposers, f + 1 are correct. If those had all proposed the same value, it would have been decided
-        // already.
+        // Of 2f + 1 proposers, at least f + 1 are correct. If those had all proposed the same value, it would have been
+        // decided above. So the correct processes disagree, and null may be decided.
         if (s.proposals.length > 2 * f) decide(bug === "never-decides-null" ? proposal : null);
       },
     },

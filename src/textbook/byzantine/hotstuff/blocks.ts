@@ -9,7 +9,7 @@ import {
   wholeNumber,
 } from "../../../model/index.ts";
 
-/** A block names its parent by digest, so its own digest stands for its whole branch. */
+/** A block of the chain. It names its parent by digest, so its own digest identifies all its ancestors too. */
 export interface Block<Command> {
   readonly view: number;
   /** Null in an empty block, which helps to commit the blocks before it. */

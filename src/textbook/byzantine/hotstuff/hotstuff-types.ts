@@ -52,7 +52,7 @@ export interface HotStuffSpec<Command> {
     pending: Command[];
     /** The latest view that each replica has announced to this one. */
     newViews: Map<NodeId, number>;
-    /** The latest proposal of each leader, until this replica is in its view. */
+    /** The latest proposal of each leader. It is kept until this replica has entered the proposal's view. */
     proposals: Map<NodeId, Block<Command>>;
     /** The latest message of each replica that refers to an unknown block. */
     deferred: Map<NodeId, HotStuffMessage<Command>>;

@@ -57,7 +57,10 @@ const propose = <C>(s: State<C>, io: Io<C>, config: Config, view: number): void 
   for (const node of io.nodes) send(s, io, config, node, { kind: "proposal", block, qc });
 };
 
-/** A replica votes once in a view, for a block whose parent is its locked block or was certified later (safeNode). */
+/**
+ * A replica votes at most once per view. It votes only if the block's parent is its locked block, or was certified
+ * later than its locked block (safeNode in the paper).
+ */
 const vote = <C>(s: State<C>, io: Io<C>, config: Config, block: Block<C>): void => {
   const isFirst = block.view > io.disk.votedView.value || config.bug === "votes-for-both-blocks";
   const isSafe = s.tree.get(block.parent)!.view >= io.disk.lockedView.value || config.bug === "ignores-lock";
@@ -77,7 +80,10 @@ const onVote = <C>(s: State<C>, io: Io<C>, config: Config, m: Message<C, "vote">
   for (const node of io.nodes) send(s, io, config, node, { kind: "certified", qc });
 };
 
-/** The three-chain rule: a certificate locks the parent, and commits the grandparent if the three views are consecutive. */
+/**
+ * The three-chain rule. A certificate for a block locks that block's parent. It also commits the grandparent, if the
+ * three blocks have consecutive views.
+ */
 const update = <C>(s: State<C>, io: Io<C>, config: Config, qc: QuorumCertificate): void => {
   const certified = s.tree.get(qc.block)!;
   const locked = config.bug === "two-chain" ? certified : s.tree.get(certified.parent)!;
@@ -85,7 +91,8 @@ const update = <C>(s: State<C>, io: Io<C>, config: Config, qc: QuorumCertificate
   if (qc.view > io.disk.highQC.value.view) io.disk.highQC.set(qc);
   if (locked.view > io.disk.lockedView.value) io.disk.lockedView.set(locked.view);
   if (qc.view >= io.disk.view.value) io.pacemaker.advance(qc.view + 1);
-  // A view in a gap could have certified a conflicting block, which would override the lock.
+  // If the three views were not consecutive, a view in between could have certified a conflicting block, which would
+  // override the lock.
   const isConsecutive =
     certified.view - oldest.view === certified.height - oldest.height || config.bug === "commits-across-gaps";
   if (!isConsecutive) return;
@@ -102,7 +109,10 @@ const onFetch = <C>(s: State<C>, io: Io<C>, from: NodeId, { qc, afterView }: Mes
   io.links.send(from, { kind: "branch", blocks, qc });
 };
 
-/** The certificate vouches for the last block of a fetched branch, and each block for its parent. */
+/**
+ * A fetched branch can be trusted without further signatures: the certificate authenticates its last block, and each
+ * block authenticates its parent by digest.
+ */
 const onBranch = <C>(
   s: State<C>,
   io: Io<C>,

@@ -39,7 +39,10 @@ export interface PacemakerSpec {
 
 /** Options of a pacemaker. */
 export interface PacemakerOptions {
-  /** The first timeout of a view. Each view that fails adds half of it, until a block is committed. */
+  /**
+   * The initial timeout of a view. Each view that fails makes the timeout longer by half of this value, until a block
+   * is committed.
+   */
   readonly viewTimeoutMs?: number;
   readonly bug?: "wishes-only-once";
 }

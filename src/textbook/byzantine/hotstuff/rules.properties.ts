@@ -18,8 +18,8 @@ import {
 } from "./replica-view.properties.ts";
 
 /*
- * The rules from which the paper derives safety, for replicas at the port `log`. They check certificates themselves: an
- * invariant that called the protocol's checks would share their bugs.
+ * The rules from which the paper derives safety, as invariants of the replicas at the port `log`. These invariants have
+ * their own code to check certificates. If they called the protocol's checks, they would share the protocol's bugs.
  */
 
 /** Whether a certificate has the votes of n − f distinct replicas. A repeated vote is allowed, but counts only once. */

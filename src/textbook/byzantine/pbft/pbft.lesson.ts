@@ -170,7 +170,10 @@ const handler = (file: string, name: string, wanted: Kind): Handler => ({
   handles: isArrivalOf({ kind: wanted }),
 });
 
-/** The lesson runs on the scenario that verifies the service's PBFT, which the textbook can't import. */
+/**
+ * Builds the lesson on the scenario that verifies the service's PBFT. The caller passes that scenario in, because the
+ * textbook can't import it.
+ */
 export const pbftLessonOn = (scenario: Lesson["scenario"]): Lesson => ({
   id: "pbft",
   number: 20,

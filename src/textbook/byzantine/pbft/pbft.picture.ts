@@ -47,8 +47,8 @@ const messagesAt = <Kind extends PbftMessage["kind"]>(
     .map(({ data }) => data as Extract<PbftMessage, { readonly kind: Kind }>);
 
 /**
- * Labels the two arrivals at which a replica emits no event of its own: it executes an empty batch, or it has received
- * all prepares and still lacks a quorum.
+ * Labels an arrival at which a replica emits no event of its own, although the arrival matters. There are two cases:
+ * the replica executes an empty batch, or it has received all prepares and still lacks a quorum.
  */
 const arrivalLabel = (
   event: TraceEvent,

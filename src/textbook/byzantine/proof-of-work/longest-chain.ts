@@ -28,7 +28,7 @@ export interface MinerSpec {
 
 /** Options of a miner. */
 export interface MinerOptions {
-  /** The names that it mines under. */
+  /** The names under which the miner creates blocks. */
   readonly identities: readonly string[];
   /** Milliseconds that one try takes, whichever name the miner uses. */
   readonly tryMs: number;

@@ -7,8 +7,8 @@ import { comparisonViews, vectorText, vectorViews } from "./vector.views.ts";
 import { isVectorBefore, type VectorStamp } from "./vector-clock.ts";
 
 /**
- * The two events that the story compares: normally the latest two titles. If there is only one title, and the vector of
- * the latest receipt fails to include it, that title and the receipt.
+ * The two events that the story compares. Normally they are the latest two changes of the title. If there is only one
+ * such change, and the vector of the latest receipt fails to include it, they are that change and that receipt.
  */
 const pairOf = (events: readonly TraceEvent[]): readonly Stamped<VectorStamp>[] => {
   const stamped = stampedOf<VectorStamp>(events);

@@ -88,7 +88,7 @@ export const panicIsIndicated = (id: string, server: NodeId): AnyProperty =>
     init: () => ({ ahead: new Map(), panicked: new Set() }),
     on(s, { kind, name, node, wall, at: now }, report) {
       if (kind === "crash") s.panicked.delete(node);
-      // The offset at boot: a clock that has been corrected once isn't far off any more.
+      // Judge by the offset at boot, because a clock that has been corrected once isn't far off any more.
       if (kind === "boot" || kind === "recover") {
         s.ahead.set(node, wall - now);
         if (node !== server && Math.abs(wall - now - (s.ahead.get(server) ?? 0)) >= panicMs) report.premise();
@@ -98,7 +98,8 @@ export const panicIsIndicated = (id: string, server: NodeId): AnyProperty =>
     },
     pending(s, { correct }) {
       const serverAheadMs = s.ahead.get(server) ?? 0;
-      // The measured offset may differ from the actual one by half of a delay and a manual clock change.
+      // Allow a margin: the offset that the client measures may differ from the actual offset by half of a delay, plus
+      // any manual change of the clock.
       const isFarOff = (node: NodeId): boolean => Math.abs(s.ahead.get(node)! - serverAheadMs) >= panicMs + 10_000;
       for (const node of correct)
         if (node !== server && s.ahead.has(node) && isFarOff(node) && !s.panicked.has(node))

@@ -36,7 +36,7 @@ const driftViews = ({ events }: Snapshot): readonly StateView[] => [
   },
 ];
 
-/** Both clocks, whenever the script sets the rate of one. */
+/** Draws the readings of both clocks whenever the script sets the rate of either clock. */
 export const driftPicture: Picture = {
   lanes,
   legend: "Dots in one row are readings of the two clocks at the same instant.",
@@ -73,7 +73,10 @@ export const exchangePicture: Picture = {
   event: timestampLabel,
 };
 
-/** The exchange before the lesson has explained the offset: only the timestamps, and the calculation of the delay. */
+/**
+ * Draws the exchange for the steps before the lesson has explained the offset. It shows only the timestamps and the
+ * calculation of the delay.
+ */
 export const delayPicture: Picture = {
   ...exchangePicture,
   views: (snapshot) =>

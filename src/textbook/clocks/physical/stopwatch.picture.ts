@@ -60,8 +60,8 @@ const eventLabel = (event: TraceEvent, before: readonly TraceEvent[]): EventLabe
 const barMs = 2_000;
 
 /**
- * One bar for each row of the figure, as long as the time of day. The bars form a staircase, in which a jump of the
- * clock stands out.
+ * Draws one bar for each row of the figure. The length of a bar shows the time of day, so the bars form a staircase in
+ * which a jump of the clock stands out.
  */
 const staircase = ({ events, nowMs }: Snapshot, ticksMs: readonly number[]): StateView => {
   const jumps = events.filter(jumpText).map(({ at }) => at);

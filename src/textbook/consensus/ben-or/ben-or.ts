@@ -22,7 +22,9 @@ export type BenOrMessage = RoundVote | { readonly phase: "decided"; readonly val
 export interface BenOrRules {
   /** Number of votes to wait for. Waiting for more could block forever. */
   readonly waitsFor: (n: number, f: number) => number;
-  /** Whether this many equal phase 1 votes are a majority of all processes, so that no two values can have one. */
+  /**
+   * Whether this many equal phase 1 votes are a majority of all processes. At most one value can have such a majority.
+   */
   readonly showsMajority: (votes: number, n: number) => boolean;
   /**
    * Number of equal phase 2 votes needed to decide: then every process that waits for n - f votes sees at least one of

@@ -25,8 +25,8 @@ export const uniformFloodingConsensus = <V extends string | number>({
   source: "Cachin, Guerraoui, Rodrigues 2011, algorithm 5.3",
   init: () => ({ crashed: [], round: 1, received: [] }),
   whenever(s, io) {
-    // Ignore the sets of crashed processes. A message of such a process may arrive although its previous message was
-    // lost, and one crash would then spoil two rounds.
+    // Ignore the sets that crashed processes have sent. Such a process's message may arrive although its previous
+    // message was lost. If that message counted, a single crash could hide a value in two rounds.
     const sets = s.received.filter(({ from }) => !s.crashed.includes(from));
     if (sendersIn(sets, s.round).length + s.crashed.length < io.nodes.length) return;
     let values = valuesIn(sets, s.round);

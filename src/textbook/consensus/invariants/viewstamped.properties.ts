@@ -272,7 +272,8 @@ const promisesKept = (path: string): AnyProperty =>
     port: `${path}.links`,
     text: "A replica that has sent its log or an acknowledgement for a view never returns to an earlier one, even after a crash.",
     init: ({ nodes }) => ({ nodes, promised: perNode(nodes, () => 0), views: perNode(nodes, () => null) }),
-    // Only a message that arrives counts: a crash may take back one that waits for the disk.
+    // Count a message only when it arrives. A message that still waits for the sender's disk write is lost if the
+    // sender crashes.
     on(s, { kind, name, node, args }, report) {
       if (kind === "crash") s.views[node] = null;
       if (name !== "deliver") return;
@@ -321,8 +322,8 @@ interface Recovery {
 }
 
 /**
- * Counts the responses to a recovery directly, because a recovery from too few responses can lose a command only among
- * five or more replicas.
+ * Checks directly that a recovery waits for enough responses. The other invariants would often miss this bug, because
+ * too few responses can lose a command only among five or more replicas.
  */
 const recoveryHasQuorum = (path: string): AnyProperty =>
   property<{ readonly n: number; readonly recoveries: Map<NodeId, Recovery> }>({

@@ -31,7 +31,7 @@ export interface MultiPaxosSpec<Command> {
   provides: CommandLog<Command>;
   uses: { links: Links<MultiPaxosMessage<Command>> };
   state: {
-    /** The ballot of a candidate or a leader is the one that it has promised. */
+    /** A candidate or a leader needs no field for its own ballot: that is the ballot that it has promised. */
     role: "follower" | "candidate" | "leader";
     /** Phase 1: the votes that each acceptor reported. */
     promises: Map<NodeId, readonly SlotVote<Command>[]>;

@@ -50,7 +50,10 @@ const onPromise = <C>(s: State<C>, io: Io<C>, config: Config, from: NodeId, m: M
   if (isQuorum([...s.promises.keys()], io.nodes) || config.bug === "skips-phase-1") lead(s, io, config);
 };
 
-/** A new leader finishes the slots of its predecessors: with the vote of the highest ballot, or with a no-op. */
+/**
+ * A new leader finishes the slots that earlier leaders left open. For each slot it proposes the command of the vote
+ * with the highest ballot, or a no-op if there is no vote.
+ */
 const lead = <C>(s: State<C>, io: Io<C>, config: Config): void => {
   s.role = "leader";
   io.timers.election.cancel();

@@ -32,7 +32,7 @@ const messageLabel = (send: TraceEvent, before: readonly TraceEvent[]): MessageL
   const isRequest = kind === "prepare" || kind === "accept";
   const [proposer, other] = isRequest ? [node, peer] : [peer, node];
   if (other !== acceptor || proposer === acceptor) return null;
-  // The picture of Paxos labels only the “accepted” that goes to the owner of the ballot.
+  // `paxosPicture` labels an “accepted” only if it goes to the owner of the ballot, so pretend that this one does.
   const label = paxosPicture.message!(kind === undefined ? { ...send, peer: ballot % 3 } : send, before)!;
   const lane = proposerLane(proposer);
   return isRequest ? { ...label, from: lane, to: 1 } : { ...label, from: 1, to: lane };
@@ -42,7 +42,7 @@ const messageOf = ({ data }: TraceEvent): ToAcceptor<string> | FromAcceptor<stri
 
 const isSendOf = (kind: string, event: TraceEvent): boolean => event.kind === "send" && messageOf(event).kind === kind;
 
-/** An accept is held back unless its arrival is the next thing that happens. */
+/** An accept request counts as held back unless its arrival is the next thing that happens. */
 const isHeld = (send: TraceEvent, after: readonly TraceEvent[]): boolean => {
   const nextMs = after.find(({ kind, at }) => at > send.at && (kind === "deliver" || kind === "timer"))?.at;
   return !after.some(({ kind, cause, at }) => kind === "deliver" && cause === send.id && at === nextMs);

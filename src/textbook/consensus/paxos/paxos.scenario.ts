@@ -181,7 +181,7 @@ export const paxosSafetyScenario: AnyScenario = scenario({
     learners: integer("number of processes, from the first, that learn what was accepted", 9, 1, 9),
   },
   setup: (values, model, rules: Partial<PaxosChanges>) => setup(values, model, rules, consensusSafety()),
-  // Two ballots and a crash; three ballots; or two ballots and one more timeout.
+  // Three searches: two ballots and a crash, three ballots, and two ballots with one more timeout.
   stateSearches: [
     {
       parameters: { n: 3, proposers: 2, attempts: 1, learners: 2 },

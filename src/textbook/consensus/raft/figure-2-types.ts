@@ -82,7 +82,10 @@ export interface Figure2Spec<Command> extends Spec {
     matchIndex: number[];
     /** On candidates: the servers that granted their vote. */
     votes: NodeId[];
-    /** Not in the figure: the elections that this server has started after two terms without a commit. */
+    /**
+     * Not in the figure: the number of elections that this server has started since its last commit. The elections of
+     * the first two terms after the last committed entry's term don't count.
+     */
     failedElections: number;
   };
   /** Persistent state on all servers. */

@@ -88,7 +88,10 @@ const replicate = <C>(s: State, io: Io<C>, follower: NodeId): void => {
   if (entries.length > 0) appendEntries(s, io, follower, entries);
 };
 
-/** A leader without followers learns from its disk that its entries are durable. */
+/**
+ * Counts the leader's own entries once its disk reports them durable. A leader without followers has no
+ * acknowledgements that would prove this.
+ */
 const countOwnEntries = <C>(s: State, io: Io<C>, index: number): void => {
   s.matchIndex[io.self] = index;
 };
@@ -107,7 +110,8 @@ export const figure2 = <Command>({
   const conditions = { ...correctRules, ...rules };
 
   const awaitLeader = (s: State, io: FigureIo): void => {
-    // The paper assumes delays far below the timeout. Terms without a commit suggest that they are not.
+    // Back off if elections fail. The paper assumes that delays are far below the timeout, but terms without a commit
+    // suggest that they are not.
     const timeoutMs = backedOffMs(electionTimeoutMs, s.failedElections);
     io.timers.election.set({ from: timeoutMs, to: 2 * timeoutMs });
   };

@@ -42,7 +42,10 @@ const once = { id: "PL2", name: "No message is delivered twice" };
 const onceAsNew = { id: "new-only-once", name: "No message is delivered as new twice" };
 const twice = noDuplication(onceAsNew.id);
 
-/** No duplication across restarts. What a process delivers in the step of its restart comes from its log. */
+/**
+ * No duplication, even across restarts. Deliveries in the step of a restart don't count, because they only replay the
+ * process's log.
+ */
 const newOnlyOnce: AnyProperty = property<{ readonly inner: unknown; isRestarting: boolean }>({
   id: onceAsNew.id,
   kind: "safety",

@@ -62,7 +62,7 @@ const applications = ({ events }: Snapshot): StateView => {
   };
 };
 
-/** The numbers by which the bank recognizes a copy. A logged link has them on disk. */
+/** The sequence numbers by which the bank recognizes a duplicate. A logged link keeps them on disk. */
 const remembered = ({ state, entries }: Snapshot): StateView => {
   const { delivered } = state<{ readonly delivered: readonly NumberSet[] | ReadonlySet<string> }>(1, "");
   const count = "size" in delivered ? delivered.size : delivered[0]!.next;

@@ -34,8 +34,8 @@ export const timelyDelivery = (id: string, boundMs: number): AnyProperty =>
   });
 
 /**
- * Delays are eventually bounded (GST1): eventual synchrony. Pending while the latest message sent after `settledMs`
- * exceeded the bound. Dwork, Lynch, Stockmeyer 1988, 2.3.
+ * Delays are eventually bounded (GST1): eventual synchrony. The property stays pending once any message sent after
+ * `settledMs` has exceeded the bound. Dwork, Lynch, Stockmeyer 1988, 2.3.
  */
 export const eventuallyTimelyDelivery = (id: string, boundMs: number, settledMs: number): AnyProperty =>
   property<Timed & { late: string | null }>({

@@ -15,7 +15,7 @@ interface Owner {
   readonly incarnation: number;
   readonly event: EventId;
   readonly commands: Map<number, unknown>;
-  /** Until an acceptor answers, a crash may undo the whole ballot. */
+  /** Whether an acceptor has answered. Until then, a crash of the proposer may undo the whole ballot. */
   isAnswered: boolean;
 }
 

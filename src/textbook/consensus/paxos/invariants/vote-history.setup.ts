@@ -17,7 +17,9 @@ export interface VoteHistory {
   readonly nodes: readonly NodeId[];
   /** By slot. */
   readonly tallies: Map<number, Tally[]>;
-  /** Each acceptor's votes when it was last read, so that most steps cost one comparison. */
+  /**
+   * The votes of each acceptor as they were last read. Most steps change no vote, and then cost only one comparison.
+   */
   readonly lastRead: (readonly SlotVote<unknown>[])[];
   /** The acceptors that have crashed since the last inspection. */
   readonly crashed: NodeId[];

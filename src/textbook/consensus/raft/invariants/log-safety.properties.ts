@@ -163,8 +163,8 @@ export const electableIsComplete = (path: string): AnyProperty =>
       isAnybodysTurn: false,
     }),
     on(s, { kind, node }) {
-      // A crashed server may restart with a shorter log, so check all servers again. Until it restarts it can't vote,
-      // which an unbeatable log end models.
+      // A crashed server may restart with a shorter log, so check all servers again. Until it restarts it can't vote.
+      // Model that by giving it a log that is more up to date than any candidate's.
       if (kind !== "crash") return;
       s.isAnybodysTurn = true;
       s.ends[node] = { index: Number.MAX_SAFE_INTEGER, term: Number.MAX_SAFE_INTEGER };
