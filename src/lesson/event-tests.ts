@@ -14,8 +14,8 @@ export const isTraitor = (node: NodeId | undefined, events: readonly TraceEvent[
   events.some((event) => event.name === "byzantine begin" && event.node === node);
 
 /**
- * Whether the event that follows `before` is part of a restart, in which a process reads its log before any message
- * arrives.
+ * Whether the next event after `before` is part of a restart: a process has recovered and is reading its log, and no
+ * message has arrived since.
  */
 export const isReplay = (before: readonly TraceEvent[]): boolean =>
   before.findLast(({ kind }) => kind === "deliver" || kind === "recover")?.kind === "recover";

@@ -5,7 +5,7 @@ import type { Lesson, LessonPart, Question, Verdict } from "./lesson.ts";
 interface Marked {
   readonly text: string;
   readonly tone: Tone;
-  /** Whether it is part of this step, or the caption names it. The others are context. */
+  /** Whether the mark is part of this step, or is named by the caption. All other marks are shown only as context. */
   readonly isCurrent: boolean;
 }
 
@@ -22,7 +22,7 @@ export interface Point extends Marked {
   readonly row: number;
   readonly stamp?: string | undefined;
   readonly detail?: string | undefined;
-  /** Whether the checker names it in a violation. */
+  /** Whether the checker names this event in a violation. */
   readonly isAtFault: boolean;
 }
 

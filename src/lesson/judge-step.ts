@@ -50,7 +50,8 @@ const livenessVerdict = ({ id, name }: LessonProperty, progress: Progress): Verd
           sentence: `No message or timer is left, so by itself this run never achieves “${name}”.`,
         };
   const crashes = aroundCrashes(progress);
-  // The completeness of a failure detector, for example, has a case to check only once a process has crashed.
+  // Some properties have a case to check only once a process has crashed, such as the completeness of a failure
+  // detector.
   const isAboutCrashes = crashes.some(({ before, after }) => casesIn(after, id) > casesIn(before, id));
   if (!isAboutCrashes && isPendingIn(run, id, [...run.snapshot.names.keys()]))
     return prepared.model.nodes === "crash-recovery" ? pending : undefined;
@@ -86,8 +87,8 @@ export const verdictOf = (property: LessonProperty, progress: Progress): Verdict
 };
 
 /**
- * Throws if the run violates any property. Only a deliberately broken run may violate other properties before it
- * violates the lesson's property.
+ * Throws if the run violates any property. A deliberately broken run may violate other properties before it violates
+ * the lesson's property, so its steps are not checked unless they expect `holds`.
  */
 export const refuseViolations = ({ run }: Progress): void => {
   const [first] = run.result.violations;

@@ -33,7 +33,7 @@ class FigureBuilder {
 
   /** Returns the row of the inputs. */
   addInputs(events: readonly TraceEvent[], ms: number, isCurrent: boolean, instant?: EventLabel | null): number {
-    // A fan of arrows needs the height of two rows for its labels.
+    // If several messages arrive together, their arrows need the height of two rows for their labels.
     const sentRows = events.flatMap(({ kind, cause }) =>
       kind === "deliver" ? (this.#sent.get(cause!)?.sentRow ?? []) : [],
     );
@@ -76,7 +76,7 @@ class FigureBuilder {
     const last = this.rows - 1;
     const pending = [...this.#inTransit].map((id) => ({ id, ...this.#sent.get(id)! }));
     for (const { id, from, to, sentRow, isCurrent } of pending) {
-      // A slow message must not seem to arrive before a later one of another sender.
+      // A slow message must not seem to arrive before a message that another process sent later.
       const later = pending.filter((one) => one.to === to && one.from !== from && one.sentRow > sentRow + 1);
       const ends = [last + Number(!isCurrent), sentRow + 2, ...later.map((one) => one.sentRow + 2.7)];
       this.#end(id, Math.max(...ends), "in transit", isCurrent);

@@ -41,7 +41,7 @@ export interface Game {
     readonly text: string;
     readonly options: readonly { readonly text: string; readonly moves: readonly Move[] }[];
   } | null;
-  /** The verdict that wins. */
+  /** The verdict that the student must reach to win. */
   readonly goal: Verdict["outcome"];
   /** What the page says at the end. */
   readonly won: string;
@@ -87,7 +87,10 @@ export interface LessonRun {
   readonly action?: string;
   /** The name of a known bug of the scenario. */
   readonly bug?: string;
-  /** What breaks this run, in a few words beside each title: "messages may be lost". Default with a bug: "with a bug". */
+  /**
+   * A few words that say what breaks this run, shown beside the title of each step: "messages may be lost". If the run
+   * has a bug, the default is "with a bug".
+   */
   readonly condition?: string;
   readonly scenario?: AnyScenario;
   readonly parameters?: Parameters;

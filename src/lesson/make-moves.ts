@@ -33,7 +33,7 @@ interface Effect {
   readonly lost: readonly number[];
 }
 
-/** Moves are a millisecond apart, and a write takes less than this. */
+/** The duration of a disk write. It is just under the millisecond that lies between two moves. */
 const syncMs = 0.9;
 const wavesMax = 200;
 
@@ -83,7 +83,10 @@ const withInputs = (prepared: Prepared, run: ScriptedRun, move: Extract<Move, { 
   return extended(prepared, run, inputSteps(move.inputs, atMs, run), [], atMs);
 };
 
-/** A reliable network loses a message only if its sender or its receiver has crashed, and only when it would arrive. */
+/**
+ * Loses messages. A reliable network can lose a message only if its sender or its receiver has crashed, and the loss
+ * happens at the moment when the message would arrive.
+ */
 const withLoss = (prepared: Prepared, before: ScriptedRun, messages: Messages): Effect => {
   const wanted = onTheirWay(messages, before);
   if (wanted.length === 0) throw noSuchMessage(messages, before);
@@ -131,8 +134,8 @@ const effectOf = (prepared: Prepared, run: ScriptedRun, move: Move): Effect => {
 };
 
 /**
- * A script can delay a message at will, but must keep the bound of its model. An eventually synchronous network keeps it
- * only from `gstMs` on, and not before its partitions have healed.
+ * Throws if a script delays a message beyond the bound of its timing model. In an eventually synchronous model, the
+ * bound applies only from `gstMs` on, and only after all partitions have healed.
  */
 const refuseLateMessages = ({ model, dials }: Prepared, { pending, snapshot }: ScriptedRun): void => {
   if (model.timing !== "synchronous" && model.timing !== "eventually-synchronous") return;

@@ -8,7 +8,7 @@ import { withViolation } from "../trace/index.ts";
 import type { Drawing, DrawnViolation } from "./draw-violation.ts";
 import { drawViolation } from "./draw-violation.ts";
 
-/** Rows of a diagram: the first few steps, and all that repeat. */
+/** The maximum number of rows in a diagram. It leaves room for the first few steps and for the part that repeats. */
 const rowsMax = 72;
 const rowsLast = 60;
 /** The number of runs with other coin tosses, if the protocol is randomized. */

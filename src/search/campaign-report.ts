@@ -15,7 +15,7 @@ import { neverFaultyIn } from "./never-faulty.ts";
 import { type RandomSearchOptions, randomSearch } from "./random-search.ts";
 import type { RunReport } from "./reports.ts";
 
-// `quorate/testing` imports this module, so it must not load the scenarios of the lab.
+// `quorate/testing` imports this module, so this module must not load the scenarios of the lab.
 
 interface Task {
   readonly drawing: Drawing;

@@ -27,8 +27,8 @@ export const decidingVerdict = (verdicts: readonly Verdict[], outcome: Outcome):
 };
 
 /**
- * Searches a cell, and stops `runsAfter` runs after a stated property is violated. An exception does not end the
- * search, because a violated property in a later run is more informative.
+ * Searches a cell. Once one of the scenario's properties is violated, the search makes `runsAfter` more runs and stops.
+ * An exception in a handler does not end the search, because a violated property in a later run is more informative.
  */
 export const decideCell = (prepared: Prepared, options: RandomSearchOptions, runsAfter: number): CellResult => {
   const until = { isWanted: (property: string) => property !== thrownId, runsAfter };
@@ -61,7 +61,8 @@ const replayStored = (
 
 /**
  * Decides a cell of the lab with default settings. If a counterexample is stored for the cell, it is replayed when the
- * search finds no violation. If the stored counterexample names its property, it is replayed before the search.
+ * search finds no violation. If the stored counterexample must violate a particular property, it is replayed first, and
+ * the search runs only if the replay shows no violation.
  */
 export const decideLabCell = (prepared: Prepared, options: RandomSearchOptions, runsAfter: number): CellResult => {
   const stored = refutationOf(prepared.scenario as unknown as AnyScenario, prepared.model);

@@ -4,7 +4,7 @@ import { type Counterexample, isChangeAfterSending, type Prepared, runCampaign }
 import type { Drawing, DrawnViolation } from "./draw-violation.ts";
 import { drawViolation, rowsShownOfMany } from "./draw-violation.ts";
 
-/** Runs of this search: a module with this fault shows it in most runs. */
+/** The number of runs to search. A few are enough, because a module that changes a sent value does so in most runs. */
 const runsMax = 20;
 const eventsMax = 3_000;
 const shrinkRunsMax = 200;

@@ -5,14 +5,14 @@ import { drawDiagram, focusOn, type ViolationToDraw } from "../trace/index.ts";
 import type { DrawnOptions } from "./drawn-options.ts";
 import { wrapText } from "./text/terminal-text.ts";
 
-/** Rows of a diagram if it is one result of a search: more than a page is hard to read. */
+/** The maximum number of rows if the diagram is one of the results of a search. More than a page is hard to read. */
 export const rowsShownOfMany = 60;
-/** Rows of a diagram if the user asked for this run. */
+/** The maximum number of rows if the user asked for this particular run. */
 export const rowsShownOfOne = 400;
 
 /**
- * Says how many requests and indications before the violation the diagram leaves out, since a property may have seen
- * them.
+ * Says how many requests and indications before the violation the diagram leaves out. They matter because the violated
+ * property may have observed them.
  */
 const omittedText = (
   { events }: Trace,

@@ -19,8 +19,8 @@ const noting = (draw: Draw, seen: [string, unknown][]): Draw => {
     chance: (name, probability) => note(name, draw.chance(name, probability)),
     pick: (name, from) => {
       const picked = draw.pick(name, from);
-      // Describe a value that is not data, such as a stack or a function, since reports go to other threads and into
-      // JSON.
+      // If the value is not data, such as a stack or a function, record a description instead. Reports must be sent to
+      // other threads and written as JSON.
       note(name, isData(picked) ? picked : `alternative ${from.indexOf(picked) + 1} of ${from.length}`);
       return picked;
     },
@@ -28,7 +28,10 @@ const noting = (draw: Draw, seen: [string, unknown][]): Draw => {
   };
 };
 
-/** The options that a run drew, if its scenario draws some per run: repeats the draws without running the protocol. */
+/**
+ * The options that a run drew, if its scenario draws options per run. They are found by repeating the run's random
+ * draws without running the protocol.
+ */
 export const drawnOptions = (prepared: Prepared, source: RunSource): DrawnOptions | undefined => {
   const { setup } = prepared;
   const { swarm } = setup;

@@ -12,8 +12,8 @@ export interface ExampleRun {
 const id = "example";
 
 /**
- * The events that the search may simulate, which takes a fraction of a second. Unlike a time limit, a count gives the
- * same example on every machine.
+ * The total number of events that the search may simulate. That many take a fraction of a second. Unlike a time limit,
+ * a count gives the same example on every machine.
  */
 const eventsMax = 50_000;
 
@@ -36,8 +36,8 @@ type Goal = (seen: Seen, node: NodeId) => boolean;
 const isFailure = (name: string): boolean => /^(?:failed|gaveUp|restored)$/.test(name);
 
 /**
- * A property which claims that a goal is never reached. Its shortest counterexample is the example, so shrinking can
- * find it.
+ * A property which claims that a goal is never reached. A counterexample to it is a run that reaches the goal, so
+ * shrinking the counterexample yields a short example.
  */
 const neverReaches = (goal: Goal): AnyProperty =>
   property<Seen>({
@@ -53,7 +53,7 @@ const neverReaches = (goal: Goal): AnyProperty =>
     },
   });
 
-/** Seeds whose runs are tried as starts. */
+/** The seeds of the runs that are tried as starting points for shrinking. */
 const seeds: readonly number[] = [1, 2, 3, 4, 5];
 
 interface Survey {

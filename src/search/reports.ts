@@ -17,7 +17,7 @@ export interface RunReport {
   readonly parameters: Parameters;
   readonly seed: number;
   readonly runs: number;
-  /** Every choice was tried instead of random seeds. */
+  /** True if the search tried every choice instead of random seeds. */
   readonly exhaustive: boolean;
   /** Eight hexadecimal digits, or `hashUnknown`. */
   readonly hash: string;

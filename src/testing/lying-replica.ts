@@ -66,6 +66,9 @@ const equivocatingLinks = (links: Bound<PbftLinks>): Bound<PbftLinks> => {
 export const lyingStack: PbftStackFactory = (options, links) =>
   stack(lyingToClients(2 ** 50), { replica: pbftStack(options, equivocatingLinks(links)) });
 
-/** A replica that follows the protocol, but gives clients wrong answers. A client accepts them from f + 1 such replicas. */
+/**
+ * A replica that follows the protocol, but gives clients wrong answers. A client accepts a wrong answer if f + 1 such
+ * replicas give it.
+ */
 export const wrongAnswersStack: PbftStackFactory = (options, links) =>
   stack(lyingToClients(null), { replica: pbftStack(options, links) });

@@ -6,8 +6,8 @@ const host = "127.0.0.1";
 const connectionsMax = 10_000;
 
 /**
- * A fixed address in front of a replica, which gets a new port at each start. No port is ever released and bound again,
- * so tests that run in parallel cannot take each other's ports.
+ * Forwards connections from a fixed address to a replica, whose own port changes at each start. Thus no port is ever
+ * released and bound again, so tests that run in parallel cannot take each other's ports.
  */
 export class Relay {
   readonly #server = createServer({ noDelay: true }, (caller) => this.#accept(caller));

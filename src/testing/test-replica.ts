@@ -79,7 +79,7 @@ export class TestReplica {
         if (event.kind === "diverged") this.#onFailure(new Error(`replica ${member}: ${eventText(event)}`));
       },
       onFailure: (cause) => {
-        // A failure during the start rejects the start.
+        // A failure during the start needs no handling here, because it rejects the promise of the start.
         if (this.#server === null) return;
         this.#changing = Promise.allSettled([this.#changing, this.#server.close()]);
         this.#server = null;

@@ -12,7 +12,8 @@ export interface BoundedSystem {
   /** The smallest n worth searching. With fewer processes, too few are correct for any two to disagree. */
   readonly smallest: (f: number) => number;
   /**
-   * Present if a search can try all lies of the traitors: the largest such n, and the parameters that the search needs.
+   * Present if a search can try all lies of the traitors. `nMax` is the largest n for which it can, and `set` holds the
+   * parameters that the search needs.
    */
   readonly exhaustive?: { readonly nMax: number; readonly set: { readonly [name: string]: string } };
 }

@@ -41,7 +41,7 @@ const ofMutant = (mutant: Mutant): KnownBug => ({
   changes: changesOf(mutant.id),
 });
 
-/** A counterexample of a scenario that changes a rule is a known bug as well. */
+/** If a scenario's expected counterexample changes a rule, it counts as a known bug too. */
 const ofCounterexample = (scenario: string, counterexample: ExpectedCounterexample): readonly KnownBug[] => {
   const { name, rules, violates, change, model, parameters } = counterexample;
   if (name === undefined || rules === undefined) return [];

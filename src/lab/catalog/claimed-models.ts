@@ -47,11 +47,14 @@ export interface Claim {
 /** The weakest claimed models. */
 export const claimedModels = ({ model, alsoModels = [] }: Claim): readonly SystemModel[] => [model, ...alsoModels];
 
-/** Whether a claim covers a model: it is claimed itself, or stronger than a claimed one. */
+/** Whether a claim covers a model: the model is either claimed itself, or stronger than a claimed model. */
 export const isClaimed = (claim: Claim, model: SystemModel): boolean =>
   claimedModels(claim).some((claimed) => isAtMostAsWeakAs(model, claimed));
 
-/** The models to search for a claim: the claimed ones, then all others or only those one step weaker. */
+/**
+ * The models to search for a claim. The claimed models come first. With `all`, every other model follows, and otherwise
+ * only those that are one step weaker.
+ */
 export const modelsAround = (claim: Claim, all: boolean): readonly SystemModel[] => {
   const claimed = claimedModels(claim);
   const others = all ? allModels : claimed.flatMap(oneStepBelow).filter((model) => !isClaimed(claim, model));

@@ -15,7 +15,10 @@ export interface WantedRun {
 }
 
 export type TheoryException =
-  /** The scenario's properties need not break, although the protocol doesn't promise them. */
+  /**
+   * The protocol doesn't promise the scenario's properties in this model, but theory doesn't predict a violation
+   * either.
+   */
   | { readonly kind: "no claim"; readonly reason: string }
   | ({ readonly kind: "run" } & WantedRun)
   /** Theory expects a violation, but only with faults that never end. In a simulated run, the faults always end. */
@@ -45,7 +48,10 @@ const detector = {
     "The detector trusts a process again after its restart, and restarts stop when the fault window ends.",
   ),
 };
-/** Default timeouts grow with the delays, so the run sets a probe period that is shorter than its delays. */
+/**
+ * Default timeouts grow with the delays, so they would not be exceeded. The run therefore sets a probe period that is
+ * shorter than its delays.
+ */
 const slowerThanProbes = { asynchronous: needs({ delayMsMin: 30, delayMsMax: 40, periodMs: 12 }) };
 const moreForgery = { arbitrary: needs({ forgery: 0.6, windowMs: 1_000 }) };
 

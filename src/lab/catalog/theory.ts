@@ -53,8 +53,8 @@ const whyUnaffected = (prepared: Prepared, weakening: Weakening): string | undef
 };
 
 /**
- * This violation has no stored run. It takes an adversary's endless schedule, which the scenario named in `adversaryIn`
- * shows.
+ * The violation that FLP predicts. It has no stored run, because it takes an endless schedule chosen by an adversary.
+ * The scenario named in `adversaryIn` shows that schedule.
  */
 const flp: Expectation = {
   expected: "violated",

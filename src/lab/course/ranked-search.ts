@@ -34,9 +34,9 @@ const fillerWeight = 0.1;
  * breaks ties between entries with the same name.
  */
 const repeatShare = 0.1;
-/** A match is listed if it has this share of the best score. */
+/** A match is listed only if its score is at least this fraction of the best score. */
 const shareOfBestMin = 0.55;
-/** Below this score, only a stray word of a description matches. */
+/** The lowest score that is listed. A lower score means that only a stray word of a description matches. */
 const scoreMin = 0.2;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
@@ -108,7 +108,8 @@ export class RankedSearch<Item> {
     const matches = this.#entries
       .map(({ fields }) => Math.max(...fields.map((field) => (likenessIn(field, term) > 0 ? field.weight : 0))))
       .filter((weight) => weight > 0);
-    // A fourth root in place of the usual logarithm, whose last digits differ between engines.
+    // Use a fourth root instead of the usual logarithm, because the last digits of a logarithm differ between
+    // JavaScript engines.
     const rarity = Math.sqrt(Math.sqrt(this.#entries.length / matches.length));
     return { ...term, weight: Math.max(...matches) * rarity };
   }

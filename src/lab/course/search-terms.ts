@@ -27,7 +27,10 @@ const likeness = { same: 1, stem: 0.85, prefix: 0.9, typo: 0.9 } as const;
 const isCompound = (first: string, second: string | undefined, known: KnownWords): boolean =>
   second !== undefined && !isFiller(first) && known.has(first + second);
 
-/** Joins two words wherever another text writes them as one, so that both spellings find both texts. */
+/**
+ * Joins two adjacent words if another text writes them as one word, so that a query in either spelling finds both
+ * texts.
+ */
 export const withCompounds = (words: readonly string[], known: KnownWords): readonly string[] => {
   const joined: string[] = [];
   for (let at = 0; at < words.length; at++)

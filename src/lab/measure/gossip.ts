@@ -11,8 +11,8 @@ interface Epidemic extends LockStepGroup {
   readonly pushes: number;
   readonly pushesPerRound: number;
   /**
-   * The share of processes that spread the message in the next round, given the shares that spread it and that were
-   * newly infected in this round.
+   * Computes the share of processes that spread the message in the next round. `spreading` is the share that spread it
+   * in this round, and `infected` the share that this round newly infected.
    */
   readonly spreadingNext: (spreading: number, infected: number) => number;
 }

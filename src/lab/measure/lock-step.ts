@@ -37,8 +37,8 @@ const hostOf = (timers: Map<TimerBox, number>, self: number, random: NodeHost["r
 });
 
 /**
- * Process 0 broadcasts one message. Returns how many processes have delivered it after each round, from round 0 until the
- * protocol stops. In a round all timers fire and all messages arrive, which is the model of the formulas for epidemics.
+ * Process 0 broadcasts one message. Returns how many processes have delivered it after each round, from round 0 until
+ * the protocol stops. In each round all timers fire and all messages arrive, as the formulas for epidemics assume.
  */
 export const deliveriesByRound = ({ stack, n, hops }: LockStepGroup, seed: number): readonly number[] => {
   const program = programOf(stack);

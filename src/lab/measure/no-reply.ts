@@ -6,7 +6,10 @@ import { type MeasuredTable, type Measurement, measurement } from "./measurement
 const causes = troubles.filter((trouble) => trouble !== "none");
 const [server, client] = [0, 1];
 
-/** Runs the scenario with the given trouble, and returns the events after the first call, which always succeeds. */
+/**
+ * Runs the scenario with the given fault (`trouble`). The client's first call always succeeds, so only the events after
+ * its answer are returned.
+ */
 const runWith = (trouble: string): readonly TraceEvent[] => {
   const set = { trouble, loss: 0, duplication: 0, delayMsMin: 5, delayMsMax: 5, syncMsMin: 1, syncMsMax: 1 };
   const prepared = prepare(noReplyScenario, set, { network: "fair-loss" });

@@ -4,7 +4,7 @@ import { propagationMs, regions } from "../../textbook/links/network/regions.ts"
 import { packetsScenario } from "../../textbook/links/packets.scenario.ts";
 import { type Measurement, measurement } from "./measurement.ts";
 
-/** The delay within a region, which every message has in addition to its distance. */
+/** The delay within a region. Every message has this delay in addition to the time that it needs for its distance. */
 const localMs = 0.25;
 const noJitter = { delayMsMin: localMs, delayMsMax: localMs };
 const payload = 1_400;

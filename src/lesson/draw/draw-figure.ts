@@ -171,7 +171,7 @@ const arrowLabel = (
  */
 const hasLabel = (arrow: Arrow, arrows: readonly Arrow[]): boolean => {
   const alike = arrows.filter(({ text, isCurrent }) => text === arrow.text && isCurrent === arrow.isCurrent);
-  // When all send to all, a label for each sender would hide the arrows.
+  // If every process sends to every other, a label for each sender would hide the arrows.
   const wave = alike.filter(
     ({ sentRow, endRow, fate }) => sentRow === arrow.sentRow && endRow === arrow.endRow && fate !== "lost",
   );
@@ -180,7 +180,7 @@ const hasLabel = (arrow: Arrow, arrows: readonly Arrow[]): boolean => {
   const fanIn = alike.filter(({ to, endRow }) => to === arrow.to && endRow === arrow.endRow);
   const fanOut = alike.filter(({ from, sentRow }) => from === arrow.from && sentRow === arrow.sentRow);
   const lanesOf = ({ from, to, fate }: Arrow): number => (fate === "lost" ? 0 : Math.abs(to - from));
-  // Of arrows that are equally long, those in different directions each get a label.
+  // If equally long arrows point in different directions, each of them gets a label.
   const yieldsTo = (other: Arrow): boolean =>
     lanesOf(other) > lanesOf(arrow) ||
     (lanesOf(other) === 0 &&

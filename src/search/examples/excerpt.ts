@@ -22,7 +22,9 @@ export interface Drawn {
 }
 
 const reasonsNamedMax = 5;
-/** A message that has been under way for longer is late, which may be the point of the example. */
+/**
+ * A message that has been in transit for longer than this counts as late. Its lateness may be the point of the example.
+ */
 const recentMs = 6;
 
 const omissionText = (reasons: readonly string[]): string => {
@@ -35,8 +37,8 @@ const omissionText = (reasons: readonly string[]): string => {
 };
 
 /**
- * The redundant copies: messages that a process merely passes on, except those that are the first with their label to
- * reach their receiver.
+ * Finds the redundant copies. A message is redundant if its sender merely relays it, unless it is the first message
+ * with its label to reach its receiver.
  */
 const copiesIn = (arrows: readonly Transmission[]): ReadonlySet<Transmission> => {
   const knownSince = new Map<string, EventId>();

@@ -19,7 +19,7 @@ export const symbols = [
 /** The index of an event's symbol; -1 if it has none. */
 export const symbolOf = ({ kind }: TraceEvent): number => (symbols as readonly string[]).indexOf(kind);
 
-/** The events that a diagram draws on a lane, with `showsOwn` also the messages of a process to itself. */
+/** The events that a diagram draws on a lane. With `showsOwn`, they include the messages of a process to itself. */
 export const localEventsOf = (view: TraceView, showsOwn: boolean): readonly TraceEvent[] => {
   const delivered = new Set(
     showsOwn ? view.events.filter(({ kind }) => kind === "deliver").map(({ cause }) => cause) : [],

@@ -9,7 +9,7 @@ const excerptIn = (trace: Trace, excerpt: Excerpt): Pick<Narration, "excerpt"> =
   const view = viewOf(trace);
   const all = { arrows: transmissionsOf(view), locals: localEventsOf(view, true) };
   const { arrows, locals, omitted = "" } = excerptOf(view, all, excerpt);
-  // The page draws these as bands.
+  // Keep faults and pauses too, because the page draws them as bands.
   const faults = trace.events.filter(({ kind }) => kind === "fault" || kind === "pause");
   const shown = [...arrows.flatMap(({ send, end = send }) => [send, end]), ...locals, ...faults];
   return omitted === "" ? {} : { excerpt: { events: new Set(shown.map(({ id }) => id)), omitted } };

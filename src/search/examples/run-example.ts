@@ -16,7 +16,10 @@ import type { Narration } from "../../trace/view/narration.ts";
 import { beginningOf } from "../run-trace.ts";
 import type { Excerpt } from "./excerpt.ts";
 
-/** An example shows the beginning of a run. The limit bounds the time until its first frame. */
+/**
+ * The maximum number of events to simulate. An example shows only the beginning of a run, and this limit bounds the
+ * wait for its first frame.
+ */
 const eventsMax = 4_000;
 /** The delays of usual and of late messages, as indexes among the 1,024 quantiles of the delay. */
 const quantiles = { usual: 400, late: 940 } as const;

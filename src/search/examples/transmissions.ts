@@ -34,8 +34,8 @@ const endsBySend = ({ events }: TraceView): ReadonlyMap<EventId, readonly TraceE
 type Sent = Pick<Transmission, "send" | "text">;
 
 /**
- * Whether a message repeats another. Their full texts are slow to produce, so they are compared only if the labels are
- * equal and the messages are not, as in a retried call.
+ * Whether a message repeats another. Messages with equal labels may still differ, as those of a retried call do. Only
+ * then are their full texts compared, because those are slow to produce.
  */
 const repeats = (one: Sent, other: Sent, view: TraceView): boolean =>
   one.text === other.text &&

@@ -8,9 +8,12 @@ import type { RunReport } from "../reports.ts";
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
 
 /**
- * Ranks the verdicts of shards on one property; the lowest rank decides. If a run could not be judged, the property is
- * undecided, even if it holds in other shards. If a shard is undecided only because it missed a premise or a fault, a
- * shard that holds overrules it: that shard has tried them all, unless it had very few runs.
+ * Ranks the verdicts of shards on one property; the lowest rank decides. If some run could not be judged, the property
+ * is undecided, even if it holds in other shards.
+ *
+ * A shard may also be undecided only because a premise or a kind of fault never occurred in its runs. Its verdict is
+ * overruled by a shard that holds, since the premise and all faults did occur there. A shard with very few runs gives
+ * no such assurance, and overrules nothing.
  */
 const rankOf = ({ verdict, strength }: Verdict): number => {
   if (verdict === "violated") return 0;

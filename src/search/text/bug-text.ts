@@ -30,10 +30,10 @@ export const bugText = ({ name, change, changes, equivalent }: BugReport, termin
   return [head, ...changes.map((one) => changeText(one, terminal))].join("\n\n");
 };
 
-/** Why a search with a known bug and no violation has no verdict. */
+/** Explains why there is no verdict if a search with a known bug finds no violation. */
 export const missedBugClause = "The bug was not reproduced, so this search is undecided.";
 
-/** Stands in place of the verdicts. `remedy` says how to search further. */
+/** The text that replaces the verdicts if the bug was missed. `remedy` says how to search further. */
 export const missedBugText = (remedy: string, { paint, width }: Terminal): string =>
   `${paint(wrapText(missedBugClause, width), "bold")}\n${wrapText(`${remedy} Another system model or other parameters may hide the bug.`, width)}`;
 

@@ -12,7 +12,10 @@ import { storyText } from "./story-text.ts";
 import { escapeControls, type Paint, type Terminal, wrapText } from "./terminal-text.ts";
 import { verdictLines } from "./verdict-text.ts";
 
-/** What the simulator counts beside the faults that it injects: lost messages, and what traitors do. */
+/**
+ * Reasons why a message was lost. The simulator counts them together with the injected faults, but they are only
+ * effects of faults, so the report leaves them out.
+ */
 const effectsOfFaults: ReadonlySet<string> = new Set([
   "node is down",
   "partition cut",
@@ -51,7 +54,10 @@ export const effortOf = (report: RunReport, { paint, width, ascii }: Terminal): 
   return paint(lines.map((line) => wrapText(line, width)).join("\n"), "dim");
 };
 
-/** What follows the replay string in a command, quoted for the user's shell: the file, if the scenario is in one. */
+/**
+ * The words that follow the replay string in a command, quoted for the user's shell. If the scenario comes from a file,
+ * they name that file.
+ */
 type QuotedWords = readonly string[];
 
 const replayText = (replay: string, paint: Paint, file: QuotedWords, hash?: string): string => {
@@ -126,7 +132,7 @@ const timeLimitText = ({ runs, runsWanted, violations }: RunReport): readonly st
         `The time limit ended the search after ${grouped(runs)} of ${counted(runsWanted, "run")}. --runs ${runsWanted} alone makes them all.`,
       ];
 
-/** Whether its counterexamples may be called minimal. */
+/** Whether the report's counterexamples may be called minimal. */
 export const wasShrunk = ({ wasShrinkingCut, isReplay, processes }: RunReport): boolean =>
   wasShrinkingCut !== true && isReplay !== true && processes === undefined;
 

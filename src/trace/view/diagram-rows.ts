@@ -113,8 +113,9 @@ const broadcastsOf = (drawn: readonly TraceEvent[]): readonly (readonly TraceEve
 
 /**
  * Finds the sends that can be folded into the rows of their deliveries. It walks the trace backwards and keeps a bound
- * for each node: the earliest row that shows a later step of the node, or a later send that is delivered. A broadcast
- * is folded, as a whole, if its messages arrive in order and none is delivered or lost after that bound.
+ * for each node. The bound is the earliest row that shows a later step of that node, or a later message of that node
+ * which is delivered. A broadcast is folded, as a whole, if its messages arrive in order and none is delivered or lost
+ * after the sender's bound.
  */
 const foldedSends = (
   groups: readonly (readonly TraceEvent[])[],

@@ -54,8 +54,8 @@ export const unwrapped = (value: unknown, depth = 0): unknown => {
   const isEnvelope =
     envelopeKinds.has(kind) || (conditionalEnvelopeKinds.has(kind) && typeof inner?.["kind"] === "string");
   if (!isEnvelope) return value;
-  // Use the direction as the kind. Otherwise the question of a call would look like its answer, since both may consist
-  // of a timestamp and a value.
+  // If a call has no kind, use "question" or "answer" as its kind. Otherwise the two would look alike, since both may
+  // consist of a timestamp and a value.
   const isUnnamedCall = kind === undefined && "call" in fields && inner !== undefined && !("kind" in inner);
   if (isUnnamedCall && (name === "question" || name === "answer")) return { ...fields, kind: name };
   const extras = shownFields(fields).slice(1);

@@ -10,8 +10,8 @@ import { fieldsOf, unwrapped } from "./envelopes.ts";
 const TEMPLATE_LENGTH_MAX = 200;
 const PLACEHOLDER = /\{(\w+(?:\.\w+)*)(?::(process|id|text|[^{}/?]*\/[^{}/?]*))?(\?)?\}/g;
 /**
- * A placeholder for an empty optional value, until the whole argument is removed from the label. No real value contains
- * this character, because values are escaped.
+ * Marks an optional value that is empty, so that its whole argument can later be removed from the label. No real value
+ * contains this character, because values are escaped.
  */
 const OMITTED = "\u0000";
 const OMITTED_ARGUMENT = new RegExp(`, [^,()]*${OMITTED}[^,()]*|[^,()]*${OMITTED}[^,()]*(?:, )?`, "g");

@@ -28,7 +28,10 @@ const ITEMS_SHOWN = [20, 3, 2, 1, 0] as const;
  * nothing.
  */
 const VECTOR_LENGTH_MAX = 8;
-/** A field is named like its message if this many first letters match: `decide {decision: "commit"}`. */
+/**
+ * A field counts as named after its message if this many first letters of both names match, as in `decide {decision:
+ * "commit"}`.
+ */
 const STEM_LENGTH = 4;
 
 /**
@@ -187,9 +190,9 @@ export const inParentheses = (texts: readonly string[]): string => {
 };
 
 /**
- * Writes a label with at most `limit` characters for each value. If the whole label is too long, it is written again
- * with fewer items in its lists. The whole label should fit into `limit`, and also into `LABEL_WIDTH` if the scenario
- * declares it.
+ * Writes a label with at most `limit` characters for each value. The whole label should fit into `limit` too, and a
+ * label that the scenario declares should also fit into `LABEL_WIDTH`. If it is too long, it is written again with
+ * fewer items in its lists.
  */
 export const writeLabel = (context: LabelContext, limit: number, write: (writer: LabelWriter) => string): string => {
   let shortest: string | undefined;

@@ -2,8 +2,8 @@ import { type EventId, hashPlain, type TraceEvent } from "../../model/index.ts";
 import type { TraceView } from "./trace-view.ts";
 
 /**
- * Indications of detectors, which never count as restored. A detector starts afresh after a restart, so it may repeat
- * an indication without having read it from a log.
+ * The indications of detectors. They never count as restored from a log: a detector starts afresh after a restart, so
+ * it may repeat an indication without having read it from a log.
  */
 const opinions = /^(?:suspect|restore|crash|trust|leader|restored)$/;
 
