@@ -51,7 +51,10 @@ export const programFor = (args: readonly string[], finish: Finish): Promise<Com
   return makeProgram(finish, (name) => name === called || called === "completion");
 };
 
-/** `lock` and `elect` run another command, whose options commander would take for its own. */
+/**
+ * Inserts `--` before the command that `lock` or `elect` runs. Without it, commander would parse that command's options
+ * as options of quorate.
+ */
 const separated = (program: Command, given: readonly string[]): readonly string[] => {
   const command = program.commands.find((one) => one.name() === given[0]);
   if (command?.registeredArguments.at(-1)?.name() !== "COMMAND") return given;

@@ -23,7 +23,10 @@ const endWithoutReader = (): void => {
   });
 };
 
-/** At exit Node restores the settings of its terminal, and aborts if that has hung up. It skips closed descriptors. */
+/**
+ * At exit, Node restores the settings of its terminal, and aborts if the terminal has hung up. Node skips closed
+ * descriptors, so close those of a lost terminal first.
+ */
 const closeLostTerminalAtExit = (): void => {
   const terminals = [0, 1, 2].filter((descriptor) => isatty(descriptor));
   process.on("exit", () => {
@@ -33,7 +36,8 @@ const closeLostTerminalAtExit = (): void => {
 
 const [, , command] = process.argv;
 if (["serve", "up", "lock", "elect"].includes(command ?? "")) packageRunner();
-// See bin/quorate.mjs; needed here too, for replicas that `quorate up` starts.
+// Ignore SIGHUP until `quorate serve` installs its handler. bin/quorate.mjs does this too, but the replicas that
+// `quorate up` starts don't run that file.
 if (command === "serve") process.on("SIGHUP", () => undefined);
 process.on("uncaughtException", (thrown) => void (isUnnamedConnectError(thrown) || end(thrown)));
 process.on("unhandledRejection", end);

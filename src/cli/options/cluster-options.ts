@@ -4,7 +4,7 @@ import { memberMax } from "../../wire/configuration-fields.ts";
 import { dataDefault } from "./data-default.ts";
 import { secondsOption, wholeNumber } from "./option-values.ts";
 
-/** Exit codes for --help. Code 1 means something only to some of the commands. */
+/** The exit codes, as text for --help. `one` describes code 1, which only some commands use. */
 export const exitCodes = (one = ""): string =>
   `\n${wrapText(
     `Exit codes: 0 done, ${one === "" ? "" : `1 ${one}, `}64 bad usage or input, 70 internal error, 74 the disk failed or its data is damaged, 75 temporary, try again later: no replica responded in time, or a replica cannot start yet (serve), 130 interrupted by Ctrl-C.`,

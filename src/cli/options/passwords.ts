@@ -1,4 +1,4 @@
-// Passwords are never arguments: other users of the machine can read those.
+// Passwords are never passed as arguments, because other users of the machine can read a process's arguments.
 import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { Writable } from "node:stream";
@@ -40,12 +40,12 @@ const firstLineOf = (path: string): string => {
 export const loginOf = async ({ user, passwordFile }: ClusterFlags): Promise<LoginOptions> => {
   if (user === undefined && passwordFile !== undefined) throw usage("--password-file needs --user");
   if (user === undefined) return {};
-  // Such a name is valid, so this is no error. It isn't repeated, since it may contain a password.
+  // A name with a colon is valid, so only warn. The warning doesn't quote the name, which may contain a password.
   if (user.includes(":"))
     complain("note: --user takes only a name, not NAME:PASSWORD, so the colon is part of the name");
   const password = passwordFile === undefined ? process.env["QUORATE_PASSWORD"] : firstLineOf(passwordFile);
   if (password !== undefined) return { user, password };
-  // The standard input may carry a value or a transaction.
+  // Prompt only at a terminal. A piped standard input may carry a value or a transaction instead of the password.
   if (process.stdin.isTTY !== true)
     throw usage("--user needs a password: set QUORATE_PASSWORD, or give --password-file");
   return { user, password: await readLine(`Password of ${user}: `) };

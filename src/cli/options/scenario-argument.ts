@@ -24,6 +24,9 @@ export const upgradedFrom = (reference: ScenarioReference, old: string | undefin
 const stepSecondsOfFile = 5;
 const stepSecondsOfLab = 60;
 
-/** Time limit of one step. Steps of the lab are known to end, those of a user's file may loop forever. */
+/**
+ * The time limit of one step. The default depends on the scenario: steps of the lab's scenarios are known to end,
+ * whereas a step in a user's file may loop forever.
+ */
 export const stepSecondsFor = ({ kind }: ScenarioReference, given: number | undefined): number =>
   given ?? (kind === "file" ? stepSecondsOfFile : stepSecondsOfLab);

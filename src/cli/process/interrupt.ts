@@ -14,8 +14,9 @@ export const withSignalNumber = (exitCode: number): number =>
   exitCode === exitInterrupted ? exitCodeOfSignal(interruptedBy) : exitCode;
 
 /**
- * Asks a search to stop and return its results: on a signal, or if the npx that started it is gone. A second Ctrl-C, or no
- * response within a few seconds, ends it. A second SIGTERM does not, since npm and systemd send two.
+ * Asks a search to stop and return its results, when a signal arrives or the npx that started this process exits. The
+ * search is ended forcibly after a second Ctrl-C, or if it does not respond within a few seconds. A second SIGTERM is
+ * ignored, since npm and systemd send SIGTERM twice.
  */
 export class Interrupt {
   readonly #request = new StopRequest([]);

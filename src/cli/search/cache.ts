@@ -35,7 +35,7 @@ export class ResultCache<Result> {
       writeFileSync(temporary, JSON.stringify(Object.fromEntries(this.#results)));
       renameSync(temporary, this.#path);
     } catch {
-      // Without a writable home directory the next command only takes longer.
+      // Ignore the error. If the cache can't be written, the next command merely takes longer.
     }
   }
 

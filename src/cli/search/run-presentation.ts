@@ -21,7 +21,7 @@ const casesOf = (report: RunReport, file: FileArguments | undefined): readonly T
       name: propertyTitle(verdict),
       outcome: verdict.verdict,
       message: verdict.clause ?? line,
-      // A file has room for the replay string of the shrunk run, however long it is.
+      // Always give the replay string of the shrunk run, however long it is. Unlike a terminal, a file has room for it.
       details:
         violation === undefined
           ? line

@@ -14,9 +14,9 @@ const silenceMsMaxDefault = 60_000;
 /** Independent searches of one kind. */
 export interface Searches<Job, Report> {
   readonly jobs: readonly Job[];
-  /** The task of a job with its time limit in seconds; undefined without a limit. */
+  /** Creates the task of a job. `seconds` is its time limit, or undefined if it has none. */
   readonly taskOf: (job: Job, seconds: number | undefined) => SearchTask;
-  /** Seconds for all of them together. */
+  /** The time limit for all jobs together. */
   readonly seconds?: number | undefined;
   /** What the jobs are called on the progress line. */
   readonly noun: string;
@@ -24,8 +24,8 @@ export interface Searches<Job, Report> {
   /** Milliseconds that one step of a job may take; a minute when absent. */
   readonly silenceMsMaxOf?: (job: Job) => number;
   /**
-   * Returns the report for a job whose worker was lost, or throws to end the search. Without a report, the loss is an
-   * internal error.
+   * Returns the report for a job whose worker was lost, or throws to end the search. If it returns no report, the loss
+   * is treated as an internal error.
    */
   readonly onLost?: (
     job: Job,

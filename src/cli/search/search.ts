@@ -46,7 +46,9 @@ type Ended =
       readonly interrupted: boolean;
     };
 
-/** Runs one task in its own worker, shows its progress and its violations, and returns the results so far on a signal. */
+/**
+ * Runs one task in its own worker, shows its progress and its violations, and returns the results so far on a signal.
+ */
 const attempt = async (task: RunTask | ReplayTask, stepSeconds: number, file?: FileArguments): Promise<Ended> => {
   const pulse = makePulse();
   const pool = searchPool(1);
@@ -111,7 +113,7 @@ const replayed = async (replay: ReplayTask, stepSeconds: number): Promise<RunRep
   }
 };
 
-/** The report on a lost search, from what it had sent. */
+/** The report on a search whose worker was lost, built from the notes that the worker had sent. */
 const recovered = async (
   ended: Extract<Ended, { kind: "lost" }>,
   task: RunTask | ReplayTask,

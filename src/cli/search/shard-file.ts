@@ -87,12 +87,12 @@ const checkLateCode = (records: readonly ShardRecord[]): void => {
 };
 
 /**
- * Reads the shards of one search, in their order. Refuses a shard of another search, and a shard given twice. Unfinished
- * files are skipped, so that they do not hide the findings of the others.
+ * Reads the shards of one search, in their order. Refuses a shard of another search, and a shard given twice.
+ * Unfinished files are skipped, so that they do not hide the findings of the others.
  */
 export const readShards = (given: readonly string[]): readonly ShardRecord[] => {
   const unfinished = new Set(given.filter(isUnfinished));
-  // If no file is left, reading the first one names the cause.
+  // If all files are unfinished, don't skip them. Reading the first one then fails with an error that names the cause.
   if (given.every((path) => unfinished.has(path))) unfinished.clear();
   for (const path of unfinished) complain(`quorate: ${path} is empty or truncated: its shard counts as missing.`);
   const paths = given.filter((path) => !unfinished.has(path));

@@ -13,11 +13,11 @@ export interface TestCase {
   readonly details?: string | undefined;
 }
 
-/** An unknown verdict is an error, not a skipped test: CI systems show those as success. */
+/** An unknown verdict becomes an error and not a skipped test, because CI systems count skipped tests as success. */
 const elements = { violated: "failure", unknown: "error" } as const;
 
 const caseXml = ({ suite, name, outcome, message, details = message }: TestCase): string => {
-  // Diagrams may have been drawn for a terminal.
+  // Strip colour codes, since diagrams may have been drawn for a terminal.
   const text = escaped(stripVTControlCharacters(details));
   const body =
     outcome === "holds"

@@ -4,15 +4,15 @@ import { escapeControls, painter } from "../../search/text/terminal-text.ts";
 import { terminalOf } from "./terminal.ts";
 
 const everyMs = 100;
-/** A short task needs no progress. */
+/** Progress is shown only after this time, so that short tasks print none. */
 const firstAfterMs = 400;
-/** In a pipe, the pause between two lines doubles from the first value up to the second. */
+/** In a pipe, the pause between two lines starts at `pauseMsMin`, and doubles up to `pauseMsMax`. */
 const pauseMsMin = 5_000;
 const pauseMsMax = 60_000;
 
 /**
- * Reports the progress of a long task. On a terminal it is one line that is updated in place. In a pipe, or on a terminal
- * that cannot overwrite a line, it is a plain line now and then.
+ * Reports the progress of a long task. On a terminal it is one line that is updated in place. In a pipe, or on a
+ * terminal that cannot overwrite a line, it is a plain line now and then.
  */
 export class ProgressLine {
   readonly #text: () => string;
@@ -43,7 +43,9 @@ export class ProgressLine {
     this.update();
   }
 
-  /** Prints what is due. A timer calls it, and so must a task that blocks this thread. */
+  /**
+   * Prints the progress if an update is due. A timer calls this, but a task that blocks the thread must call it itself.
+   */
   update(): void {
     const elapsedMs = performance.now() - this.#startedAt;
     if (elapsedMs < firstAfterMs) return;

@@ -1,6 +1,6 @@
 /*
- * Names that 0.1.0 exported from `quorate/simulate`. They keep working, and the documentation leaves them out. The build marks each
- * name as deprecated, with the notice above its list.
+ * Names that 0.1.0 exported from `quorate/simulate`. They keep working, and the documentation leaves them out. The
+ * build marks each name as deprecated, with the notice above its list.
  */
 
 /** @deprecated Internal to quorate. Use `runOnce` or `runWith` from `quorate/simulate`. */

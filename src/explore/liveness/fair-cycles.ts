@@ -17,12 +17,12 @@ export interface FairGraph {
    */
   readonly masks: ((vertex: number, action: number) => boolean) | null;
   /**
-   * Fair loss: by edge, the actions that it causes (the deliveries of what it sends). An action that is caused
-   * infinitely often must be taken infinitely often.
+   * For fair loss: by edge, the actions that the edge *causes*, which are the deliveries of the messages that it sends.
+   * An action that is caused infinitely often must be taken infinitely often.
    */
   readonly causedFirst: Int32Array;
   readonly caused: Int32Array;
-  /** Whether an action can be taken infinitely often only if it is caused infinitely often. */
+  /** True for an action that a run may take infinitely often only if the run also causes it infinitely often. */
   readonly needsCause: (action: number) => boolean;
 }
 

@@ -75,7 +75,10 @@ export class Confluence {
   readonly #scope: AmpleScope;
   readonly #prediction: Prediction;
   readonly #quotient: LocalQuotient;
-  /** Steps to add to the prediction: a message that may arrive after an ample step may also arrive before it. */
+  /**
+   * Steps that must be added to the prediction. If a message may arrive after an ample step, it may also arrive before
+   * that step, so the earlier delivery must be analysed too.
+   */
   readonly lifted: (readonly [state: number, event: number])[] = [];
   #comparisons = 0;
 
@@ -242,7 +245,8 @@ export class Confluence {
 
   #doesNothing(state: number, row: number): boolean {
     const { rowFirst, rowCount, to, sendsCount, observed, thrown } = this.#local;
-    // A busy process accepts no message now. Its successor states decide whether the message is dead.
+    // A row without outcomes means that the process is busy and accepts no message in this state. Whether the message
+    // is dead then depends only on the successor states.
     if (rowCount.at(row) === 0) return true;
     const at = rowFirst.at(row);
     const isNothing = this.#quotient.of(to.at(at)) === state && sendsCount.at(at) === 0;

@@ -62,8 +62,8 @@ export class Symmetry {
   orbit = 1;
   readonly #permutations: readonly Permutation[];
   /**
-   * The images of the original local states, before any were merged. `#learned` is normally the same object. While a
-   * reduction is active, it is a separate copy that holds the images of representatives.
+   * The images of the original local states, before any were merged. `#learned` is normally the same object as
+   * `#exact`. While a reduction is active, `#learned` is a separate copy that holds the images of representatives.
    */
   readonly #exact: Learned;
   #learned: Learned;

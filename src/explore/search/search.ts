@@ -127,8 +127,8 @@ export class Search {
   /** The record of the last state taken from the frontier, or null if no state was expanded. */
   lastRecord(): Int32Array | null {
     if (this.#status.expanded === 0) return null;
-    // In breadth-first order, the record is still in the frontier's queue. A stack may have overwritten it, so use the
-    // copy.
+    // In breadth-first order, the record is still in the frontier's queue. In the other orders the frontier is a stack,
+    // which may have overwritten the record, so use the successor generator's copy.
     const isQueue = this.#in.order === "breadth-first";
     const data = isQueue ? this.#store.frontier.taken : this.#successors.state;
     const at = isQueue ? this.#lastAt : 0;

@@ -52,7 +52,7 @@ export const terminalRow = 2;
 /** The number of low bits of a classified row that hold its class. */
 export const classBits = 2;
 
-/** Offset in a `packed` outcome: the next local state. */
+/** The offsets of the fields within one outcome in `packed`. This one holds the next local state. */
 export const outcomeTo = 0;
 /** The atom of the observed events. */
 export const outcomeObserved = 1;
@@ -62,7 +62,7 @@ export const outcomeSendsCount = 3;
 /** The change of the fingerprint: the new local state and the sent messages, minus the old local state. */
 export const outcomeLow = 4;
 export const outcomeHigh = 5;
-/** The same change without the sent messages. */
+/** The change of the fingerprint without the sent messages. */
 export const outcomeOwnLow = 6;
 export const outcomeOwnHigh = 7;
 /** The number of integers per outcome in `packed`. */

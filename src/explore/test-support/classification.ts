@@ -45,7 +45,10 @@ const graphOf = (all: Configurations, configurationsMax: number): readonly Node[
   return nodes;
 };
 
-/** Classifies all configurations of a finite protocol by the decisions that remain reachable; null if there are too many. */
+/**
+ * Classifies all configurations of a finite protocol by the decisions that remain reachable; null if there are too
+ * many.
+ */
 export const classify = (all: Configurations, configurationsMax = 100_000): Classification | null => {
   const nodes = graphOf(all, configurationsMax);
   if (nodes === null) return null;

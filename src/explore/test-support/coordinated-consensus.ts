@@ -3,7 +3,10 @@ import { type AnyScenario, integer, scenario } from "../../simulate/index.ts";
 
 type Message = { readonly kind: "proposal" | "decision"; readonly value: number };
 
-/** Process 0 decides the smallest of the first proposals that reach it, and announces it. If it crashes, no process decides. */
+/**
+ * Process 0 decides the smallest of the first proposals that reach it, and announces it. If it crashes, no process
+ * decides.
+ */
 const coordinated = (
   wanted: number,
 ): Module<{

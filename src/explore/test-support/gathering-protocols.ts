@@ -13,8 +13,8 @@ interface Gathering {
   readonly tells: readonly number[];
   readonly shows: number;
   /**
-   * The receivers that replace `tells` if the favoured sender has an odd id. `favours` says whether that is the sender
-   * of the first or of the last message.
+   * The receivers that replace `tells` if the favoured sender has an odd id. Depending on `favours`, the favoured
+   * sender is the sender of the first or of the last message.
    */
   readonly alsoTells: readonly number[];
   readonly favours: "none" | "first" | "last";

@@ -2,7 +2,7 @@ import { type AnyProperty, property } from "../../check/index.ts";
 import { type Choices, type Links, type Module, network, seeded, stack } from "../../model/index.ts";
 import { type AnyScenario, integer, scenario, toggle } from "../../simulate/index.ts";
 
-/** A message of a generated protocol: its value, and the remaining hops of the messages that it triggers. */
+/** A message of a generated protocol. `says` is its value, and `left` limits how many more hops may follow from it. */
 interface Word {
   readonly says: number;
   readonly left: number;

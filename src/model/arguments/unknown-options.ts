@@ -43,8 +43,8 @@ const remedyFor = (name: string, names: readonly string[], path: string): string
 
 const warn = (call: string, path: string, name: string, known: object): void => {
   const names = Object.keys(known);
-  // Warn once for each mistake. Nested options are passed on from function to function, so the key has their list of
-  // known names instead of the call.
+  // Warn once for each mistake. Nested options are passed on from function to function, so one mistake would show up
+  // under several calls. They are therefore identified by their list of known names instead of by the call.
   const key = `${path === "" ? call : names}: ${name}`;
   if (warned.has(key) || warned.size >= warningsMax) return;
   warned.add(key);
@@ -54,8 +54,8 @@ const warn = (call: string, path: string, name: string, known: object): void => 
 };
 
 /**
- * Emits a process warning for each unknown option, once for each call and name. It does not throw, since programs that pass
- * such an option must keep running. `known` is a `KnownOptions`.
+ * Emits a process warning for each unknown option, once for each call and name. It does not throw, since programs that
+ * pass such an option must keep running. `known` is a `KnownOptions`.
  */
 export const warnOfUnknownOptions = (call: string, options: unknown, known: object, path = ""): void => {
   if (typeof options !== "object" || options === null || Array.isArray(options) || ArrayBuffer.isView(options)) return;

@@ -19,10 +19,11 @@ const requestsOf = (blueprint: Blueprint): readonly string[] => {
 
 /**
  * Offers a family of instances as one port, for protocols that treat each transaction, object or peer separately. The
- * protocol is written for a single one, and no module has to keep a table of instances or forward calls. As in every
- * family, the members are restored from their records on disk. A member's requests and indications don't pass through
- * the step's queue a second time, so indications and messages stay in order. They have at most three arguments besides
- * the key.
+ * protocol is written for a single transaction, object or peer, and no module has to keep a table of instances or
+ * forward calls. As in every family, the members are restored from their records on disk.
+ *
+ * A member's requests and indications don't pass through the step's queue a second time, so indications and messages
+ * stay in order. A request or indication may have at most three arguments besides the key.
  */
 export const byKey = <P extends Port>(template: Bound<P>): Bound<ByKey<P>> => {
   const owner: ErasedModule = {

@@ -12,7 +12,7 @@ export interface Choices {
   /** True with the given probability. An exhaustive source tries both values if it lies strictly between 0 and 1. */
   chance(name: string, which: number, count: number, probability: number): boolean;
   /**
-   * A decision that is only changed by an edit (omit this request, never deliver that message); otherwise 0. It lets a
+   * A decision that is 0 unless an edit sets it, for example to omit a request or never to deliver a message. It lets a
    * shrinker make changes that a seed would only produce by luck.
    */
   forced(name: string, which: number, count: number): number;
@@ -128,7 +128,7 @@ export const observing = (base: Choices, hear: (decision: Decision) => void): Ch
     hear({ name, which, count, alternatives: 2, value: value ? 1 : 0 });
     return value;
   },
-  // Reported with one alternative: a shrinker sees that the decision occurred, and may force it.
+  // A forced decision is reported as having one alternative. A shrinker then sees that it occurred, and may edit it.
   forced: (name, which, count) => {
     const value = base.forced(name, which, count);
     hear({ name, which, count, alternatives: 1, value });

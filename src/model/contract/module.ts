@@ -109,7 +109,10 @@ export type IO<S extends Spec> = {
   /** The processes in this module's group, including itself, ascending. */
   readonly nodes: readonly NodeId[];
   readonly incarnation: number;
-  /** A record may have a field named `log`, if it has other fields too. */
+  /**
+   * The module's records and logs, by name. A type whose only field is `log` declares a log. A type with a field `log`
+   * and other fields is still a record.
+   */
   readonly disk: {
     readonly [K in keyof S["disk"]]: S["disk"][K] extends Log<infer E>
       ? keyof S["disk"][K] extends "log"
@@ -171,18 +174,22 @@ export interface Module<S extends Spec> {
   init(site: Site): S["state"];
   /** Called at boot and reboot. `io.disk` holds the durable data. Modules below start first. */
   start?(s: S["state"], io: IO<S>): void;
-  /** A shared module gained a user after boot: indicate the current facts again. Only the new user receives them. */
+  /**
+   * Called when a shared module gains a user after boot. The module should indicate its current facts again. Only the
+   * new user receives these indications.
+   */
   joined?(s: S["state"], io: IO<S>): void;
   /**
    * The textbook's "upon exists … such that". Runs after each handler of this module. Use it for actions that are due
    * as soon as a condition on the state holds, whichever handler made it true.
    */
   whenever?(s: S["state"], io: IO<S>): void;
-  /** The host has no more input available: send the batch. */
+  /** Called when the host has no more input available. A module that batches its messages sends the batch here. */
   settled?(s: S["state"], io: IO<S>): void;
   /**
-   * Whether `settled` would do nothing now. Called at the end of a step that touched the module, to save the host an
-   * event. Must not change the state. Without it, `settled` follows every input of the module.
+   * Whether `settled` would do nothing now, in which case the host skips that event. Called at the end of each step in
+   * which the module received input, and must not change the state. If a module lacks `idle`, `settled` follows every
+   * input of the module.
    */
   idle?(s: S["state"], io: IO<S>): boolean;
   readonly upon: { readonly request: Upon<S, S["provides"]["requests"]> } & {

@@ -39,7 +39,10 @@ export interface ErasedModule {
   /** Whether it has nothing to send, so that `settled` isn't needed. */
   idle?(s: object, io: object): boolean;
   whenever?: Handler;
-  /** Only set by `byKey`: requests that are forwarded to a family member, as its indications are forwarded up. */
+  /**
+   * The names of the requests to forward to a family member. The member's indications are forwarded up. Only `byKey`
+   * sets this.
+   */
   readonly passesOn?: readonly string[];
   readonly upon: { readonly [table: string]: { readonly [name: string]: Handler } };
 }
@@ -48,8 +51,8 @@ export interface ErasedModule {
 export type Blueprint =
   | { readonly kind: "module"; readonly module: ErasedModule; readonly below: { readonly [port: string]: Blueprint } }
   /**
-   * Receives one channel and sends on another, or on the same one if `sends` is null. A null channel is named after its
-   * path in the stack.
+   * A network port that receives on `channel` and sends on `sends`, or on `channel` too if `sends` is null. If
+   * `channel` is null, the channel is named after the port's path in the stack.
    */
   | { readonly kind: "network"; readonly channel: string | null; readonly sends: string | null }
   | { readonly kind: "many"; readonly template: Blueprint }
@@ -68,7 +71,10 @@ const blueprintsOf = (below: { readonly [port: string]: AnyBound }): { readonly 
 /** Handler tables that belong to no port. */
 const ownTables = ["request", "timer", "durable"];
 
-/** The compiler reports this too, but the command strips types without checking them. */
+/**
+ * Throws if a module has handlers for a port that it doesn't use. The compiler reports this too, but the `quorate`
+ * command loads a user's file without checking its types.
+ */
 const checkTables = ({ name, upon }: ErasedModule, ports: readonly string[]): void => {
   const known = [...ownTables, ...ports];
   const unknown = Object.keys(upon).find((table) => !known.includes(table));
@@ -137,8 +143,9 @@ export const many = <P extends Port>(template: Bound<P>): Bound<Many<P>> =>
   ({ kind: "many", template: blueprintOf(template as AnyBound) }) satisfies Blueprint as unknown as Bound<Many<P>>;
 
 /**
- * One instance per process, however many modules use it (a failure detector under ten slots). Its indications go to all
- * its users, so it must announce facts, not deliver messages. Use a separate module as demultiplexer.
+ * Shares one instance per process among all modules that use this stack, such as one failure detector for ten consensus
+ * slots. Every indication goes to all users. So the module should announce facts, and not deliver messages that are
+ * meant for one user. To route such messages, use a separate module as a demultiplexer.
  */
 export const shared = <P extends Port>(one: Bound<P>): Bound<P> =>
   ({ kind: "shared", one: blueprintOf(one as AnyBound) }) satisfies Blueprint as Bound<P>;

@@ -17,11 +17,14 @@ export interface DiskSpace {
    * its size.
    */
   readonly filesRoomBytes: number;
-  /** Bytes of files that are not on disk yet. On a full disk they wait in memory, until a sync takes their space from the reserve. */
+  /**
+   * Bytes of files that are not on disk yet. On a full disk they wait in memory, until a sync takes their space from
+   * the reserve.
+   */
   readonly unwrittenBytes: number;
   /**
-   * A sixteenth of the base reserve, which is the part that doesn't depend on the data. Enough for many elections and
-   * restarts.
+   * A sixteenth of the base reserve, and enough for many elections and restarts. The base reserve is the part of the
+   * reserve whose size doesn't depend on the data.
    */
   readonly floorBytes: number;
   /**

@@ -47,7 +47,8 @@ const takeVarint = (): number => {
 };
 
 /**
- * A count of parts that take at least `width` bytes each. The check ensures that no count allocates more than was sent.
+ * Reads a count of parts that take at least `width` bytes each. It rejects a count that the remaining input can't hold,
+ * so a false count can't cause a large allocation.
  */
 const takeCount = (width: number): number => {
   const count = takeVarint();
@@ -176,7 +177,10 @@ const takeBigint = (): bigint => {
   return BigInt(digits);
 };
 
-/** The one magnitude that `encode` rejects although its bytes would fit: -2^n as -1-(2^n-1). */
+/**
+ * The one bigint that `encode` rejects although its bytes would fit. A negative value v is stored as -1 - v, so -2^n
+ * needs only the bytes of 2^n - 1.
+ */
 const NEGATIVE_BIGINT_END = -(1n << BigInt(8 * BIGINT_BYTES_MAX));
 
 const takeNegativeBigint = (): bigint => {
@@ -186,7 +190,7 @@ const takeNegativeBigint = (): bigint => {
 };
 
 const takeArray = (count: number, depth: number): unknown[] => {
-  // The first `push` reserves room for 17 items.
+  // Use a literal for a single item, because the first `push` would reserve room for 17 items.
   if (count === 1) return [take(depth)];
   const array: unknown[] = [];
   for (let index = 0; index < count; index++) array.push(take(depth));

@@ -16,7 +16,7 @@ export interface Shape {
 
 /**
  * A shape is compiled after this many uses. Compiling takes about as long as decoding that many objects, so no input
- * can waste much time on it.
+ * can make the decoder spend much more time on compiling than on decoding.
  */
 export const USES_TO_COMPILE = 500;
 const SHAPES_KEPT_MAX = 256;

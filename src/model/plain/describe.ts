@@ -56,8 +56,9 @@ const addSet = (line: Line, value: ReadonlySet<unknown>): boolean =>
   add(line, "Set{") && addAll(line, value, (item) => addValue(line, item)) && add(line, "}");
 
 /**
- * The value that the bytes encode, if it is a non-empty array or object; otherwise undefined. For display: commands of
- * clients are encoded once and sent as bytes. Other bytes rarely look like an encoding, except for a few short ones.
+ * The value that the bytes encode, if it is a non-empty array or object; otherwise undefined. It lets diagrams show
+ * clients' commands, which are encoded once and then sent as bytes. Other bytes rarely happen to be a valid encoding,
+ * except for a few short ones.
  */
 export const encodedIn = (value: Uint8Array): object | undefined => {
   if ((value[0] !== FORMAT && value[0] !== COMPACT_FORMAT) || value.length > ENCODED_SHOWN_MAX) return undefined;
@@ -107,7 +108,7 @@ const addContainer = (line: Line, value: object): boolean => {
   return prototype === Uint8Array.prototype ? addBytes(line, value as Uint8Array) : addInstance(line, prototype);
 };
 
-/** The depth is limited separately: with a large text limit, a cycle would overflow the stack. */
+/** The depth has its own limit. With only a large limit on the text, a cyclic value would overflow the stack. */
 const addObject = (line: Line, value: object): boolean => {
   if (line.depth === DEPTH_MAX) return add(line, ELLIPSIS);
   line.depth++;

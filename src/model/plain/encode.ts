@@ -160,7 +160,8 @@ const putShaped = (value: { readonly [name: string]: unknown }, keys: readonly s
     putCount(keys.length, tag.SHORT_OBJECT, tag.SHORT_END, tag.OBJECT);
     for (const key of keys) putKey(key);
   }
-  // In `for … in` the engine knows where each field is. Own fields come first, in the order of `keys`.
+  // `for … in` is fast, because the engine knows where each field is. It visits own fields first, in the order of
+  // `keys`, so counting them skips any inherited fields.
   let left = keys.length;
   for (const key in value) if (left-- > 0) put(value[key], depth);
 };

@@ -2,10 +2,10 @@ import { prototypeOf } from "./realm.ts";
 import { located, unlocatedError } from "./refusal.ts";
 
 /*
- * Every part of a value is mixed in as 32-bit words by a step based on MurmurHash3 (Appleby, 2011): for a given hash,
- * different words give different results. The last multiplier is a large one instead of Murmur's 5, with which arrays
- * of small numbers had a tenth more collisions; it costs nothing. The type of each part is included in its first word,
- * so 1, "1", [1] and true differ. Lengths or an end mark separate adjacent parts.
+ * Every part of a value is mixed in as 32-bit words, by a step based on MurmurHash3 (Appleby, 2011). For a given hash,
+ * different words give different results. The step's last multiplier is large, at no extra cost: with Murmur's
+ * multiplier of 5, arrays of small numbers have a tenth more collisions. The type of each part is included in its first
+ * word, so 1, "1", [1] and true differ. Lengths or an end mark separate adjacent parts.
  */
 const UNDEFINED = 0x1a2b_3c01;
 const NULL = 0x2b3c_4d13;
@@ -91,7 +91,7 @@ const hashNumber = (hash: number, value: number): number => {
   return hashWord(hashWord(hash ^ FLOAT, halves[0] as number), halves[1] as number);
 };
 
-/** From this length on, reading whole words pays for creating a view. */
+/** From this length on, it is faster to create a view and read whole words than to read single bytes. */
 const VIEW_BYTES_MIN = 512;
 
 const hashBytes = (hash: number, value: Uint8Array): number => {
@@ -124,7 +124,7 @@ const hashObject = (hash: number, value: { readonly [key: string]: unknown }): n
   for (const key in value) {
     const part = value[key];
     mixed = hashName(mixed, key);
-    // `kind` has few different values too.
+    // Like field names, the values of `kind` come from a small set, so they use the same cache.
     mixed = key === "kind" && typeof part === "string" ? hashName(mixed, part) : hashPart(mixed, part);
   }
   return hashWord(mixed, END);
@@ -188,7 +188,7 @@ export const hashPlain = (hash: number, value: unknown): number => {
   }
 };
 
-/** Spreads every bit of a hash over all others, so that a part of its bits can represent it. */
+/** Mixes every bit of a hash into all other bits, so that any subset of the bits is a good hash too. */
 const finish = (hash: number): number => {
   const once = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   const twice = Math.imul(once ^ (once >>> 13), 0xc2b2ae35);

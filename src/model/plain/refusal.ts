@@ -10,7 +10,7 @@ export const BIGINT_BYTES_MAX: number = 65_536;
 /** The first bigint whose magnitude is too large. */
 export const BIGINT_MAGNITUDE_END: bigint = 1n << BigInt(8 * BIGINT_BYTES_MAX);
 
-/** The path of a cycle repeats itself, so its start is enough. */
+/** Errors shorten a path to this length. The path into a cycle repeats itself, so its start is enough. */
 const PATH_SHOWN_MAX = 80;
 
 const CANONICAL_INTEGER = /^(?:0|[1-9][0-9]*)$/;

@@ -1,7 +1,7 @@
 /*
  * A custom UTF-8 coder: the pure folders have no TextEncoder, which would also silently replace a lone surrogate by
- * U+FFFD. Here a lone surrogate is preserved, encoded as the three bytes of its code (WTF-8). Each string has exactly one
- * encoding, so the reader rejects overlong forms and surrogate pairs encoded as two halves.
+ * U+FFFD. Here a lone surrogate is preserved, encoded as the three bytes of its code (WTF-8). Each string has exactly
+ * one encoding, so the reader rejects overlong forms and surrogate pairs encoded as two halves.
  */
 
 /*
@@ -41,7 +41,8 @@ export const writeAscii = (text: string, bytes: Uint8Array, at: number): boolean
   return true;
 };
 
-// Shift instead of mask: these are also called with code points, whose bits above the 16th matter.
+// These tests shift instead of masking, because they also receive code points, and a mask would ignore the bits above
+// the 16th.
 const isHigh = (point: number): boolean => point >> 10 === 0xd800 >> 10;
 const isLow = (point: number): boolean => point >> 10 === 0xdc00 >> 10;
 
@@ -131,7 +132,7 @@ const readLong = (bytes: Uint8Array, start: number, end: number): string | undef
   try {
     if (decoder !== null) return decoder.decode(bytes.subarray(start, end));
   } catch {
-    // Lone surrogates are valid here, but not for the platform.
+    // The platform's decoder rejects lone surrogates, which are valid here, so fall back to the custom decoder.
   }
   return readAnyUtf8(bytes, start, end);
 };

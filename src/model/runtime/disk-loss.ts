@@ -1,7 +1,7 @@
 /*
- * The contract between a host and a module that repairs a damaged disk. The module names a few records in `keptTwice`. If
- * the disk has lost synced writes, the host starts from an earlier or empty disk, with the latest values of those records,
- * and sets the module's record `loss`. The module resets it once the loss is repaired.
+ * The contract between a host and a module that repairs a damaged disk. The module names a few records in `keptTwice`.
+ * If the disk has lost synced writes, the host starts from an earlier or empty disk, with the latest values of those
+ * records, and sets the module's record `loss`. The module resets it once the loss is repaired.
  */
 import type { AnyBound } from "../contract/stack.ts";
 import { modulesOf } from "./program.ts";

@@ -22,8 +22,8 @@ export const makeIO = (
   const { host, queue } = machine;
   const { path } = instance;
   const note = host.note;
-  // The ports come last: V8 builds an object literal field by field if it starts with fields that differ between
-  // modules.
+  // The ports are added last. If an object literal starts with fields that differ between modules, V8 builds it field
+  // by field, which is slower.
   const io: { [name: string]: unknown } = {
     up: makeIndications(machine, instance),
     self: machine.self,
@@ -50,7 +50,7 @@ export const makeIO = (
     verify: (signed: Signed<unknown>): boolean => host.verify(signed),
     mark: (name: string): void => {
       const { name: who, marks = [] } = instance.module;
-      // Not `assert`, here and for requests and indications: building its message would cost more than the call.
+      // Don't use `assert` here, or for requests and indications: building its message would cost more than the call.
       if (!marks.includes(name))
         throw new AssertionError(`${who} marks "${name}", which is not declared in its marks: ${marks.join(", ")}`);
       host.mark?.(who, name);
@@ -125,7 +125,7 @@ const makeIndication = (machine: MachineContext, instance: Instance, name: strin
     host.observe?.("indication", path, name, args);
     if (machine.joining !== null) deliverTo(machine, machine.joining, name, args, instance);
     else if (users.length === 0) machine.answer(name, args);
-    // The list may grow during the iteration (a user that joins). Only the current users receive this indication.
+    // Iterate over a copy, because a user may join during the loop. Only the current users receive this indication.
     else for (const user of users.slice()) deliverTo(machine, user, name, args, instance);
   };
   const [user] = users;

@@ -73,7 +73,8 @@ export class InstanceTree {
   /** Recreates the saved instances in their original order, with their states. No handler runs. */
   restore(image: TreeImage): void {
     for (const [path, key] of image.members) this.#memberAt(`${path}[${key}]`);
-    // A shared module outlives the family members that use it.
+    // Recreate the shared modules that are still missing. A shared module outlives the family members that used it, so
+    // recreating the members may not have recreated it.
     for (const [path] of image.states) {
       const one = this.at(path) === undefined ? sharedAt(this.#program, path, this.top.nodes) : undefined;
       if (one !== undefined) this.#buildShared(one.blueprint, path, one.nodes);
@@ -172,7 +173,8 @@ export class InstanceTree {
     const sharedBefore = this.#shared.size;
     const below = this.#build(under, path, scope, nodes, user, false);
     const joins: User = { instance: user, port, key: null };
-    // If no shared instance was created just now, this user joins an existing one, whose earlier users may all be gone.
+    // If `#build` created no shared instance, this user joins an existing one. The list of users can't tell that,
+    // because all earlier users may be gone.
     if (below.shared && this.#shared.size === sharedBefore && this.#booted) this.#join(below, joins);
     below.users.push(joins);
     return below.requests;

@@ -2,9 +2,10 @@ import type { NodeId } from "../contract/ids.ts";
 import type { ErasedModule } from "../contract/stack.ts";
 
 /**
- * A timer of an instance with one list of arguments. `due`, `armed`, `generation`, `comesUp` and `order` belong to the
- * host. A timer that is often postponed, such as an election timeout reset by every message, keeps its old queue
- * position until that is reached.
+ * One timer of an instance, identified by its name and arguments. The fields `due`, `armed`, `generation`, `comesUp`
+ * and `order` belong to the host. Some timers are postponed often, such as an election timeout that every message
+ * resets. So a postponed timer keeps its old position in the host's queue, and is moved only when that position is
+ * reached.
  */
 export interface TimerBox {
   instance: Instance;

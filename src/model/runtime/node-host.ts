@@ -3,7 +3,7 @@ import type { FileStore } from "../files/file-store.ts";
 import type { Frame } from "./disk-image.ts";
 import type { TimerBox } from "./instance.ts";
 
-/** What the runtime requires from a host. The simulator, the odometer and the TCP host each implement it. */
+/** What the runtime requires from a host. The simulator, the explorer and the TCP host each implement it. */
 export interface NodeHost {
   /** All writes of a step. The host advances the gate to `position` once they are durable. */
   write(frame: Frame, position: number): void;

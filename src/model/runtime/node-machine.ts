@@ -216,7 +216,8 @@ export class NodeMachine {
       (record) => record.startsWith(`${path}[`) && Number.parseInt(record.slice(path.length + 1), 10) < below,
     );
     for (const record of records) this.write(owner, { kind: "forget", path: record });
-    // The key limit must survive a crash: a late message must not recreate a member that has lost its promises.
+    // Store the key below which members are dropped, so that it survives a crash. Otherwise a late message could
+    // recreate a member that has forgotten its promises.
     if (records.length > 0)
       this.write(owner, { kind: "set", path: `${path}[]`, name: forgottenBelowRecord, value: below });
     const gone = new Set(dropped);

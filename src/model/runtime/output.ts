@@ -36,9 +36,9 @@ export interface DurableNotice {
 export type Output = Message | Answer | DurableNotice;
 
 /**
- * Holds outputs until the writes before them are durable (law 1 of ARCHITECTURE.md). This includes writes of earlier steps:
- * otherwise a node that is asked twice could send its second answer before the write of the first one is durable. A crash
- * discards the gate and the outputs in it.
+ * Holds outputs until the writes before them are durable (law 1 of ARCHITECTURE.md). This includes writes of earlier
+ * steps: otherwise a node that is asked twice could send its second answer before the write of the first one is
+ * durable. A crash discards the gate and the outputs in it.
  */
 export class OutputGate {
   readonly #leave: (output: Output) => void;
@@ -90,8 +90,8 @@ export class OutputGate {
   }
 
   /**
-   * Takes the outputs that wait for at most this position. The rest moves up before any output is released, because a
-   * release may add more.
+   * Moves the outputs that wait for `position` or an earlier one to `leaving`. The remaining outputs are compacted
+   * before any output is released, because releasing an output may add new ones.
    */
   #takeUpTo(position: number, leaving: (Output | undefined)[]): number {
     const held = this.#held;

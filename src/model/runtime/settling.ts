@@ -9,7 +9,10 @@ import type { NodeHost } from "./node-host.ts";
 export class Settling {
   readonly #host: NodeHost;
   readonly #instances: Instance[] = [];
-  /** Number of valid instances. Emptying the array instead would make it grow anew each time. */
+  /**
+   * The number of entries of the array that are in use. The array is never emptied, since it would then have to grow
+   * again each time.
+   */
   #end = 0;
   /**
    * The instances before this position certainly need `settled`. For the others, `idle` decides at the end of the step.

@@ -20,11 +20,12 @@ interface Entry {
 }
 
 /**
- * The local events of one step, in FIFO order. Each handler runs to completion before the next. Without the queue, a
- * reply inside an indication would run before the rest of the indicating handler. Causal broadcast would then stamp the
- * answer too early, and deliver it before its question.
+ * The local events of one step, in FIFO order. Each handler runs to completion before the next one starts. Without the
+ * queue, a handler that emits an indication would be interrupted by its user's reaction. For example, if the user of a
+ * causal broadcast replies to a message, the reply would be stamped too early, and be delivered before that message.
  *
- * A linked list: stores into a new object need no write barrier, unlike stores into long-lived arrays.
+ * The queue is a linked list, because stores into a new object need no write barrier, unlike stores into a long-lived
+ * array.
  */
 export class StepQueue {
   #head: Entry | null = null;
@@ -82,7 +83,8 @@ export class StepQueue {
           `one step ran ${handlersPerStepMax} handlers and has more: modules send each other requests in an endless loop`,
         );
       const { handler, instance } = entry;
-      // Dropped earlier in this step. A record written now would restore the member at the next boot.
+      // Skip an instance that was dropped earlier in this step. If its handler wrote a record, that record would
+      // restore the family member at the next boot.
       if (instance.dropped) continue;
       instance.touched = true;
       this.early = entry.early;

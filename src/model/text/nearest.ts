@@ -1,6 +1,9 @@
 import { editDistance } from "../index.ts";
 
-/** Edit distance to an id. A match with its last part counts almost as much as one with the whole id. */
+/**
+ * The edit distance from a word to an id such as `family/name`. Matching only the part after the slash counts almost as
+ * much as matching the whole id.
+ */
 const unlikeness = (word: string, id: string): number => {
   const whole = editDistance(word, id);
   const name = editDistance(word, id.slice(id.indexOf("/") + 1));

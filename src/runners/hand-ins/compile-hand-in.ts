@@ -12,7 +12,10 @@ import { handInText } from "./hand-in-text.ts";
 export interface CompiledHandIn {
   /** Runs the top level of the file anew. */
   readonly evaluate: () => HandInExports;
-  /** Makes the stack trace of an error name the lines of the source. Node does that only for modules. */
+  /**
+   * Maps the stack trace of an error to the lines of the source file. Node does this by itself only for modules, and a
+   * hand-in runs as a script.
+   */
   readonly locate: (thrown: unknown) => unknown;
 }
 
@@ -32,8 +35,8 @@ const oneFile = (path: string): Plugin => ({
 });
 
 /**
- * Compiles a file to `prefix` followed by an expression for its `TopLevel`. The bundle has no exports, because their
- * getters would make each evaluation many times slower.
+ * Compiles a file to code that consists of `prefix` and an expression for the file's `TopLevel`. The bundle has no
+ * exports, because the getters of exports would make each evaluation many times slower.
  */
 export const bundleHandIn = async (
   path: string,

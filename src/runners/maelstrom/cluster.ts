@@ -85,7 +85,7 @@ export class Cluster {
     await Promise.all(this.#nodes.map((node) => this.#finishSetup(node)));
   }
 
-  /** A node that is being set up again must not receive other requests yet. */
+  /** Whether a client may call its node. A restarted node must not receive calls until it has been set up again. */
   canCall({ node }: Client): boolean {
     return !this.#nodes.find(({ name }) => name === node)!.isRestarting;
   }
@@ -196,7 +196,7 @@ export class Cluster {
 
   #report(node: NodeProcess, sentence: string, end?: ProcessEnd): void {
     const [stdout, stderr] = [node.lastLines("stdout"), node.lastLines("stderr")];
-    // Nothing that happens after the first failure says anything about the program.
+    // Stop the run, because events after the first failure say nothing about the program.
     this.scheduler.stop();
     for (const one of this.#nodes) void one.stop();
     this.#options.onFailure({ node: node.name, sentence, end, stdout, stderr });

@@ -30,7 +30,8 @@ const isTooDeep = (value: unknown, depth: number): boolean =>
   (depth > depthMax || Object.values(value).some((inner) => isTooDeep(inner, depth + 1)));
 
 /**
- * Reads a line of a node's standard output. If it is not a message, returns the reason as the predicate of a sentence.
+ * Parses a line of a node's standard output. If the line is not a message, returns the reason, worded as the rest of a
+ * sentence about the node.
  */
 export const readEnvelope = (line: string, isAddress: (name: string) => boolean): Envelope | string => {
   let message: unknown;

@@ -32,7 +32,7 @@ const digitsOf = (value: unknown): string | undefined =>
 
 export const isInteger = (value: unknown): boolean => Number.isInteger(value) || integer.test(digitsOf(value) ?? "");
 
-/** The value of something that `isInteger`. */
+/** Converts a value for which `isInteger` is true to a bigint. */
 export const toBigInt = (value: unknown): bigint => BigInt(digitsOf(value) ?? (value as number));
 
 export const fromBigInt = (value: bigint): unknown => parseExact(`${value}`);

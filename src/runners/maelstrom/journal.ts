@@ -6,7 +6,7 @@ const journalLengthMax = 64 * 1024 * 1024;
 /** The trace has only the beginning of a message that is longer than this. */
 const messageLengthMax = 16 * 1024;
 
-/** An event whose processes are still names, and whose message is still text. */
+/** An event before its conversion to a trace event: processes are given by name, and the message is unparsed text. */
 export interface Entry {
   readonly kind: TraceKind;
   readonly node?: string;
@@ -21,8 +21,8 @@ export interface Entry {
 }
 
 /**
- * A message as the trace shows it. Its `type` becomes `kind`, by which diagrams label messages. Its ids are dropped,
- * since the arrows show the same.
+ * A message as the trace shows it. Its `type` is renamed to `kind`, because diagrams label messages by that field.
+ * `msg_id` and `in_reply_to` are dropped, since the arrows give the same information.
  */
 const shownMessage = (line: string, isStale: boolean): unknown => {
   if (line.length > messageLengthMax) return { kind: "long message", beginning: line.slice(0, 200) };

@@ -9,7 +9,7 @@ export class NodeLog {
   readonly #file: number;
   #buffer = "";
   #length = 0;
-  /** The end of a long log, in two generations. */
+  /** The end of a long log, in two buffers. When `#newer` is full, it replaces `#older`. */
   #older = "";
   #newer = "";
   #omitted = 0;

@@ -1,6 +1,6 @@
 /** The time between two lines to one node. */
 const gapMs = 0.2;
-/** With more lines waiting, the node is busy, and all are written at once. */
+/** If more lines than this are waiting, the node counts as busy, and all lines are written at once. */
 const pacedLinesMax = 8;
 
 /**
@@ -38,7 +38,7 @@ export class PacedInput {
       this.#writtenAt = this.#now();
     }
     this.#isScheduled = this.#lines.length > 0;
-    // A timer would take at least a millisecond.
+    // Use `setImmediate`, because a timer would wait at least a millisecond, which is longer than the gap.
     if (this.#isScheduled) setImmediate(() => this.#flush());
   }
 }

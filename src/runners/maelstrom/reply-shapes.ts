@@ -15,7 +15,7 @@ export interface ReplyShape {
 export const anyValue: Shape = { text: "any value", fits: () => true };
 export const anInteger: Shape = { text: "an integer", fits: isInteger };
 
-/** Maelstrom takes null for an empty list, which is how Go writes one. */
+/** The shape of a list. Like Maelstrom, it accepts null for an empty list, because Go encodes empty lists that way. */
 export const listOf = (text: string, fits: (item: unknown) => boolean = () => true): Shape => ({
   text,
   fits: (value) => value === null || (Array.isArray(value) && value.every(fits)),

@@ -89,7 +89,7 @@ const drive = async (
   const { scheduler } = cluster;
   onPhase?.("starting the nodes");
   await cluster.start();
-  // Starting the processes keeps the machine busy, but delays no request.
+  // Discard the lag so far. It comes from starting the processes, and has delayed no request.
   scheduler.forgetLag();
   onPhase?.("sending requests");
   let isHealed = false;

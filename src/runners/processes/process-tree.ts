@@ -73,7 +73,10 @@ export class ProcessTree {
     while (performance.now() < dueMs && cancel?.aborted !== true && this.signal(0)) await sleep(pollMs);
   }
 
-  /** The processes of the tree, parents first: a shell that saw its child end would start its next command. */
+  /**
+   * The processes of the tree, parents first. Signals must go in this order, because a shell that saw its child end
+   * would start its next command.
+   */
   #membersAmong(all: readonly RunningProcess[]): readonly RunningProcess[] {
     const found = all.filter(({ pid, group, isMarked }) => isMarked || group === this.#root || this.#known.has(pid));
     const pids = new Set(found.map(({ pid }) => pid));

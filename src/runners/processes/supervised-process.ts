@@ -17,7 +17,7 @@ export type ProcessEnd =
   | { readonly kind: "exited"; readonly code: number }
   | { readonly kind: "signalled"; readonly signal: NodeJS.Signals };
 
-/** Describes how a process ended, as the predicate of a sentence: `exited with code 1`. */
+/** Describes how a process ended, as the rest of a sentence about the process: `exited with code 1`. */
 export const endText = (end: ProcessEnd): string => {
   switch (end.kind) {
     case "not started":
@@ -106,7 +106,7 @@ export class SupervisedProcess {
     const child = this.#child;
     let closing: NodeJS.Timeout | undefined;
     child.once("exit", () => {
-      // End the rest of the process's group with it.
+      // When the process exits, kill the other processes of its group too.
       this.signal("SIGKILL");
       this.#hasExited = true;
       closing = setTimeout(() => {

@@ -35,7 +35,10 @@ export class Supervisor implements AsyncDisposable {
     return new Supervisor(marker, watchdog);
   }
 
-  /** Names the one process that all others descend from. The watchdog then also finds those that dropped the marker. */
+  /**
+   * Tells the watchdog the process from which all others descend. The watchdog can then also find descendants that have
+   * removed the marker from their environment.
+   */
   watch(pid: number): void {
     this.#watchdog.stdin!.write(`${pid}`);
   }

@@ -8,12 +8,12 @@ export class Alarm {
     this.#ring = ring;
   }
 
-  /** Replaces an earlier setting, unless that is about to ring. */
+  /** Sets the alarm. This replaces an earlier setting, unless the alarm is already about to ring. */
   set(delayMs: number): void {
     clearTimeout(this.#timer);
     if (this.#immediate !== undefined) return;
     if (delayMs > 0) this.#timer = setTimeout(() => this.set(0), Math.ceil(delayMs));
-    // Node reads its sockets after the timers and before `setImmediate`.
+    // Node reads its sockets after the timers and before `setImmediate`, so the pending input is read first.
     else
       this.#immediate = setImmediate(() => {
         this.#immediate = undefined;

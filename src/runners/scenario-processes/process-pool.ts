@@ -23,8 +23,8 @@ const printedLengthMax = 1_000;
 export class RemoteProcess {
   readonly child: SupervisedProcess;
   /**
-   * Resolves after the process has ended and its last report was passed on. The value says how it ended, as the
-   * predicate of a sentence.
+   * Resolves after the process has ended and its last report was passed on. The value says how it ended, as the rest of
+   * a sentence about the process.
    */
   readonly ended: Promise<string>;
   onReport: (report: Report) => void = () => undefined;

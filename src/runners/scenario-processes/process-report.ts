@@ -37,7 +37,7 @@ export interface Findings {
 
 interface Searched {
   readonly loaded: Loaded;
-  /** The scenario as the simulator runs it, and as the processes do. */
+  /** `whole` is the scenario as the simulator runs it. `prepared` is the reduced form that real processes run. */
   readonly whole: Prepared;
   readonly prepared: Prepared;
   readonly task: RunTask;

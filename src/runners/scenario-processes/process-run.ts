@@ -11,7 +11,8 @@ import { TraceMerger } from "./trace-merger.ts";
 
 const pollMs = 20;
 /**
- * If a protocol never stops sending, the run waits for a chain of this many messages, each delayed by the longest lag.
+ * Limits the wait for messages in transit, for protocols that never stop sending. The wait allows for a chain of this
+ * many messages, each delayed by the longest lag of the run.
  */
 const lateHopsMax = 10;
 
@@ -41,7 +42,7 @@ class ProcessRun {
   readonly #isCancelled: () => boolean;
   /** The events before this time have been judged. */
   #judgedUs = 0;
-  /** The last time at which the relay still had a call or a fault to come. */
+  /** The last time at which the relay still had a call or a fault scheduled. */
   #busyUs = 0;
   /** The first time after `#busyUs` at which all messages had arrived, or the wait for them had ended. */
   #settledUs: number | undefined;
@@ -167,7 +168,7 @@ class ProcessRun {
     }
   }
 
-  /** Returns whether that ends the run by a violation. */
+  /** Checks the events up to a time. Returns whether a violation ends the run. */
   #judgeUpTo(timeUs: number): boolean {
     const { recorder } = this.#judge;
     const before = recorder.violations.length;

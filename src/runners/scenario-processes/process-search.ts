@@ -17,8 +17,8 @@ import { type ProcessRunResult, runOnProcesses } from "./process-run.ts";
 import { forRealProcesses, inputOf } from "./real-setup.ts";
 
 /**
- * If the model bounds delays, the time scale is chosen to tolerate this much real lag. A machine that is not busy lags
- * less.
+ * If the model bounds delays, the time scale is chosen so that this much real lag stays within the bound. An idle
+ * machine lags less than this.
  */
 const lagMsUsual = 50;
 /** A run in which the machine was too slow is repeated more slowly, up to this many times. */
@@ -26,8 +26,8 @@ const repetitionsMax = 2;
 const slowdownFactor = 3;
 const screenedSeedsMax = 2_000;
 /**
- * If a run is stopped after this many times the duration of the longest complete run, it may hang, and the verdicts are
- * unknown.
+ * If a run is stopped after it has taken this many times as long as the longest complete run, it may have been hanging.
+ * The verdicts are then unknown.
  */
 const hangingFactor = 3;
 const beatMs = 100;

@@ -26,8 +26,9 @@ export interface Invitation {
 }
 
 /**
- * The first frame of a connection. Each direction has its own connection: if a process dies with unread input, the
- * operating system resets that connection, which on a shared connection would discard the process's last reports.
+ * The first frame of a connection. Commands and reports use separate connections. If a process dies with unread input,
+ * the operating system resets the connection that carried the input. With a single connection, that reset would discard
+ * the process's last reports.
  */
 export interface Greeting {
   readonly token: string;
@@ -87,7 +88,10 @@ export type Effect =
   | { readonly kind: "answer"; readonly name: string; readonly args: readonly unknown[] }
   | { readonly kind: "thrown"; readonly text: string };
 
-/** `atUs` is the time that the step reads, `lagUs` how long after `dueUs` it really began. */
+/**
+ * The start of a step. `atUs` is the time that the step sees on its clock, and `lagUs` is how long after `dueUs` it
+ * really began.
+ */
 export interface StepBegin {
   readonly kind: "begin";
   readonly trigger: Trigger;

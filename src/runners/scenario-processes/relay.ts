@@ -208,7 +208,8 @@ export class Relay {
     this.#agenda.now = atUs;
     for (const entry of unhandled.values()) this.#agenda.postpone(entry);
     if (unsyncedFrames > 0) this.world.recorder.strike("unsynced write lost");
-    // The end of the fault window restarts the nodes that are down, but this report may come after it.
+    // Nodes that are down restart at the end of the fault window. If this report of a crash arrives after that, restart
+    // the node at once.
     const recoverAt = crash?.recoverAt ?? (this.world.healed ? atUs / microseconds : undefined);
     if (leaves) this.faults.leave(node);
     else this.faults.crash(node, recoverAt);

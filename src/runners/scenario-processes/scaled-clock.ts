@@ -17,9 +17,9 @@ export const nowUs = ({ originUs, scale }: TimeBase): number => Math.floor((mach
 export const msUntil = (timeUs: number, time: TimeBase): number => ((timeUs - nowUs(time)) * time.scale) / 1_000;
 
 /**
- * The lag that a step may have. Models with a bound on delays assume that steps take no time. So a step that begins at
- * most this late reads the time at which it was due, and the machine's lag does not add up. A step that begins later
- * breaks the model.
+ * The longest lag that a step may have. Models with a bound on delays assume that steps take no time. So a step that
+ * begins at most this late sees the time at which it was due, instead of the real time, and the machine's lag does not
+ * accumulate. A step that begins later violates the model.
  */
 export const lagUsMaxOf = ({ model, dials }: Pick<Prepared, "model" | "dials">): number =>
   model.timing === "asynchronous" ? 0 : Math.max(1, dials.delayMsMax) * 1_000;

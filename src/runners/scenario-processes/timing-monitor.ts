@@ -27,15 +27,18 @@ export class TimingMonitor {
   }
 
   /**
-   * Defined if the lag uses up much of the liveness timeout, which makes a run useless in every model. Such a run
-   * rarely recovers, since timeouts then add retries to the load.
+   * Describes the lag if it uses up much of the liveness timeout, and is undefined otherwise. That much lag makes a run
+   * useless in every model. The run rarely recovers from it, since timeouts then cause retries, which add to the load.
    */
   get overload(): string | undefined {
     const limitUs = deadlineUs(this.#world.input.setup, 1) / 4;
     return this.lagUs > limitUs ? `it fell ${msText(this.lagUs)} behind the scenario` : undefined;
   }
 
-  /** Defined if the delays did not become bounded after the fault window. A few late steps cannot prevent progress. */
+  /**
+   * Describes the late steps if the delays did not become bounded after the fault window, and is undefined otherwise. A
+   * few late steps are tolerated, since they cannot prevent progress.
+   */
   get unstable(): string | undefined {
     const { steps, late } = this.#afterWindow;
     if (late <= lateShareMax * steps) return undefined;

@@ -30,7 +30,7 @@ import { noteOf } from "./run-search.ts";
 import { SearchClock } from "./search-clock.ts";
 
 const bytesAMegabyte = 1 << 20;
-/** The share of the time for the look-ahead of the reduction. */
+/** The share of the time that the analysis for partial-order reduction may take before the search. */
 const timeAhead = 0.25;
 
 /** The options that concern time and memory. */

@@ -36,15 +36,15 @@ const moduleRemedies: readonly (readonly [string, readonly string[], string])[] 
 /** Thrown if a protocol or state machine uses a forbidden global: its runs could not be repeated. */
 export class ForbiddenGlobalError extends Error {
   override readonly name: string = "ForbiddenGlobalError";
-  /** Tells the host of a state machine that this is not the error of one command. */
+  /** Lets the host of a state machine tell this error from an ordinary error that a command throws. */
   readonly code: "FORBIDDEN_GLOBAL" = "FORBIDDEN_GLOBAL";
 }
 
 type StandIn = (...args: never[]) => unknown;
 
 /**
- * Replacements that apply while a file loads. Packages such as lodash read the clock or draw a random number at that
- * time, and constants keep their loading repeatable.
+ * Constant results that replace these functions while a file loads. Packages such as lodash read the clock or draw a
+ * random number when they are loaded, and constants keep that repeatable.
  */
 const standIns: { readonly [name: string]: StandIn } = { "Math.random": () => 0.5, "performance.now": () => 0 };
 let isLoading = false;
@@ -73,8 +73,7 @@ const refusal = (name: string, remedy: string, standIn: StandIn | undefined = st
 
 const forbid = (owner: object, ownerName: string, names: readonly string[], remedy: string): void => {
   for (const name of names) {
-    // Some exports of node: modules are read-only. Those are the objects of web APIs, whose methods are replaced
-    // instead.
+    // Skip the read-only exports of node: modules. They are objects of web APIs, whose methods are replaced instead.
     if (!(name in owner) || Object.getOwnPropertyDescriptor(owner, name)?.configurable === false) continue;
     const refuse = refusal(ownerName === "" ? name : `${ownerName}.${name}`, remedy);
     const value =

@@ -22,7 +22,7 @@ export interface Loaded {
   readonly exercise?: Exercise;
 }
 
-/** The scenario of an id. Throws a usage error that names the nearest one. */
+/** The scenario with this id. If there is none, throws a usage error that suggests the most similar id. */
 export const scenarioOf = (id: string): Scenario => {
   const found = findScenario(id);
   if (found !== undefined) return found as unknown as Scenario;
@@ -111,8 +111,8 @@ export const loadScenario = async (reference: ScenarioReference): Promise<Loaded
 };
 
 /**
- * Only a user's file has its messages frozen, which costs time. For scenarios of the lab, the conformance suite shows
- * that they never change a sent message.
+ * Freezing messages costs time, so it is done only for a user's file. The lab's scenarios don't need it, because the
+ * conformance suite shows that they never change a sent message.
  */
 export const lawsFor = ({ file }: Loaded): Pick<RunOptions, "laws"> =>
   file === undefined ? { laws: { rebuild: false, freeze: false } } : {};

@@ -4,7 +4,7 @@ import type { Mutant } from "../../simulate/index.ts";
 import { usage } from "../cli-error.ts";
 import { isModulePath } from "../user-files/module-path.ts";
 
-/** The known bug with an id. Throws a usage error that names the nearest one. */
+/** The known bug with this id. If there is none, throws a usage error that suggests the most similar id. */
 export const mutantOf = (id: string): Mutant => {
   const found = mutants.find((mutant) => mutant.id === id);
   if (found !== undefined) return found;

@@ -27,8 +27,8 @@ import { noteOf } from "./run-search.ts";
 import { SearchClock } from "./search-clock.ts";
 
 /**
- * Refuses to replay a file that has changed. Strings from programs and tests have an id in place of the file's hash,
- * and the string of an upgrade has two hashes.
+ * Refuses to replay a file that has changed. A replay string that a program or a test created has an id in place of the
+ * file's hash, and is not checked. The replay string of an upgrade has two hashes, one for each file.
  */
 const checkUnchanged = ({ replayId }: Loaded, { scenario, replay, anyway }: ReplayTask): void => {
   if (anyway === true || scenario.kind !== "file" || !replay.scenario.startsWith("file:")) return;

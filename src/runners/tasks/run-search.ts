@@ -67,7 +67,7 @@ const savedRunOf = ({ scenario }: Loaded, prepared: Prepared, result: CampaignRe
   try {
     return writeSavedRun({ ...saveRun(prepared, source, broken.property), scenario: scenario.id });
   } catch (thrown) {
-    // The violation must be reported all the same.
+    // The run can't be saved as steps. Don't fail, because the violation must still be reported.
     if (thrown instanceof UsageError && source.kind === "seed") return undefined;
     throw thrown;
   }

@@ -14,7 +14,7 @@ import { type AheadTask, pulseRuns, type Team } from "../workers/search-task.ts"
 
 /** A window has this many runs for each worker. At most one run per worker and window is computed twice. */
 const runsPerWorker = 32;
-/** Bounds the results that wait for the campaign. */
+/** The workers compute at most this many windows ahead, which bounds the results that wait for the campaign. */
 const windowsAheadMax = 4;
 const pauseMs = 10;
 

@@ -41,9 +41,10 @@ const optionsFor = (path: string, platform: Platform) =>
     metafile: true,
     format: "esm",
     platform,
-    // The same code on every Node version.
+    // A fixed target gives the same code on every Node version.
     target: "es2023",
-    // Unlike bundlers, Node ignores the condition "module", keeps names, and runs every module that is imported.
+    // These options imitate Node. Unlike a bundler, Node ignores the export condition "module", keeps the names of
+    // functions and classes, and runs every module that is imported.
     conditions: ["module-sync"],
     keepNames: true,
     ignoreAnnotations: true,
@@ -92,7 +93,7 @@ const isUsersCode = (path: string): boolean =>
 
 /** The hash of a file, its static imports, and the other files that it loaded when it ran. */
 export const hashOfProgram = async (path: string, loaded: readonly string[]): Promise<string> => {
-  // Node runs some programs that the bundler refuses.
+  // If the bundler refuses the program, go on without its static imports, because Node may still be able to run it.
   const graph = await staticGraph(path).catch(() => ({ files: [path], targets: [] }));
   const known = new Set(graph.files);
   const read = (files: Iterable<string>) =>

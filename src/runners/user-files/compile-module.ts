@@ -74,8 +74,8 @@ const renamingWarning = (path: string, plain: string): string | undefined => {
 };
 
 /**
- * The settings for a file with legacy decorators. Only their option is set, so that classes keep the fields that 0.2.0
- * gave them.
+ * The settings for a file with legacy decorators. Of the options in tsconfig.json, only `experimentalDecorators` is
+ * set, so that classes get the same fields as in release 0.2.0.
  */
 const legacyDecoratorSettings = (path: string): Settings => ({
   options: { tsconfigRaw: { compilerOptions: { experimentalDecorators: true } }, keepNames: stripsTypes },
@@ -88,7 +88,7 @@ const legacyDecoratorSettings = (path: string): Settings => ({
  * computed. That release ignores tsconfig.json, and lets Node strip types if it can, which keeps unused imports.
  */
 const replicaSettings = async (path: string, simulated: string): Promise<Settings> => {
-  // JSX doesn't work without tsconfig.json.
+  // JSX files are compiled as tsx compiles them, because JSX needs the settings in tsconfig.json.
   if (!/\.[cm]?ts$/.test(path)) return asTsx;
   if (/^var __decorateClass = /m.test(simulated)) return legacyDecoratorSettings(path);
   const plain = await compile(path, { tsconfigRaw: {} });
@@ -134,7 +134,8 @@ export const compileModule = async (path: string, isReplica: boolean): Promise<C
     return { format: "commonjs", source, warning };
   }
   const define = commonJsDefines(code);
-  // A user's file is never the main module, so any object will do for this comparison.
+  // Define `module` if the code compares it with `require.main`. A user's file is never the main module, so any object
+  // gives the right result.
   if (/require\.main [!=]==? module\b|\bmodule [!=]==? require\.main/.test(code) && !code.includes("typeof module"))
     define["module"] = "import.meta";
   const js = banner + ("require" in define ? requireBanner : "");

@@ -89,7 +89,7 @@ let searched: { readonly path: string; readonly seen: Set<string> } | undefined;
 const hashOfRequired = (specifier: string, importer: string): string => {
   try {
     const path = createRequire(importer).resolve(specifier);
-    // Native addons differ between platforms.
+    // Don't hash a native addon, since its bytes differ between platforms.
     if (path.endsWith(".node")) return "native";
     const { text } = readSource(dirname(path), path);
     // This runs inside a step with a time limit, so the slow bundler is used only for ES modules. The dependencies of a
@@ -121,7 +121,7 @@ const noteRequire = (specifier: string, importer: string): void => {
   try {
     required!.add(createRequire(importer).resolve(specifier));
   } catch {
-    // `require` reports the cause.
+    // Ignore the error here. The `require` call itself will throw it.
   }
 };
 
@@ -130,7 +130,8 @@ const runAndHash = async (path: string): Promise<UserModule> => {
   const files = new Set<string>();
   required = files;
   const namespace = await run(path, false);
-  // A module that an earlier file has loaded does not require its dependencies again.
+  // Add the dependencies from the require cache. A module that was loaded for an earlier file does not call `require`
+  // again, so its dependencies were not noted.
   for (const file of files)
     if (libraryPath(file, "") === undefined)
       for (const { filename } of requireCache[file]?.children ?? []) files.add(filename);

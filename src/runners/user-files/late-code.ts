@@ -1,5 +1,5 @@
-// The hash of a user's file is computed before the search, so it can't cover code that is loaded later. Workers announce
-// such code at once, because a worker may end without a report.
+// The hash of a user's file is computed before the search, so it can't cover code that is loaded later. Workers
+// announce such code at once, because a worker may end without a report.
 import { BroadcastChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
 
 /** A module that a worker required after the user's file had run. */

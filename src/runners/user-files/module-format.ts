@@ -26,15 +26,16 @@ export const declaredCommonJsNames = (code: string): readonly string[] =>
 export const isCommonJs = async (path: string, code: string): Promise<boolean> => {
   if (parse(code)[1].length > 0) return false;
   if (path.endsWith(".cts")) return true;
-  // CommonJS would refuse these declarations.
+  // A file that declares such a name itself is an ES module, because the declaration would be an error in CommonJS.
   if (declaredCommonJsNames(code).length > 0) return false;
-  // As CommonJS, its imports would become calls of `require`, and the imported modules could not use top-level `await`.
+  // Keep a declared ES module with imports as it is. If it were compiled to CommonJS, its imports would become calls of
+  // `require`, and the imported modules could not use top-level `await`.
   if (isDeclaredModule(path) && staticImports(code).length > 0) return false;
   const { metafile } = await withEsbuild(({ build }) =>
     build({ stdin: { contents: code }, format: "esm", metafile: true, write: false, logLevel: "silent" }),
   );
   const { format } = Object.values(metafile.inputs)[0]!;
   if (format !== undefined) return format === "cjs" && !path.endsWith(".mts");
-  // Imports and exports of types leave no trace in the compiled code.
+  // Look at the source, because imports and exports of types leave no trace in the compiled code.
   return !isDeclaredModule(path) && !/^\s*(?:import|export)\s/m.test(readFileSync(path, "utf8"));
 };

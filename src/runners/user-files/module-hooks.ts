@@ -132,7 +132,7 @@ export const resolve: ResolveHook = async (specifier, context, next) => {
   return { url: encodeCall(await Reflect.apply(handlers(context, next)[name], undefined, args)), shortCircuit: true };
 };
 
-/** Compiles TypeScript, JSX, and ES modules that their package.json calls CommonJS. */
+/** Compiles TypeScript, JSX, and files that have ES module syntax although their package.json declares CommonJS. */
 export const load: LoadHook = async (url, context, next) => {
   const path = pathOf(url);
   if (path === "") return next(url, context);
@@ -141,6 +141,6 @@ export const load: LoadHook = async (url, context, next) => {
   const isMislabelled = context.format === "commonjs" && path.endsWith(".js") && !isInPackage(path) && !isScript(path);
   if (!needsCompiler(path) && !isMislabelled) return next(url, context);
   const { format, source } = await compileOnce(path);
-  // Without a source, Node uses `require` and its cache.
+  // Return no source for CommonJS. Node then loads the file with `require`, and so uses the require cache.
   return format === "commonjs" ? { format, shortCircuit: true } : { format, source, shortCircuit: true };
 };

@@ -26,7 +26,10 @@ const exportsOf = async (start: string, graph: ModuleGraph): Promise<ReadonlySet
   return names;
 };
 
-/** The imported names that may be types. As with tsx, a declared ES module must write `export type`. */
+/**
+ * The re-exported names that may be types. As with tsx, a file that is declared as an ES module has none, because it
+ * must write `export type`.
+ */
 export const possibleTypes = (path: string, source: string, names: readonly string[]): readonly string[] => {
   const reexported = names.filter((name) => parse(source)[1].some(({ ln: local }) => local === name));
   return reexported.length > 0 && isDeclaredModule(path) ? [] : reexported;

@@ -13,7 +13,10 @@ const loader = Module as unknown as {
   _resolveFilename(specifier: string, parent: Module | undefined, ...rest: unknown[]): string;
 };
 
-/** Older Nodes call no hooks for the imports of a required ES module, but find them if they are loaded already. */
+/**
+ * Older versions of Node call no hooks for the imports of an ES module that is loaded by `require`. They do find
+ * imports that are already loaded, so those are resolved and loaded first.
+ */
 const needsLinking = !("registerHooks" in Module);
 const linking = new Set<string>();
 
@@ -33,7 +36,7 @@ const requireImports = (module: Module, imports: readonly string[]): void => {
 const compile = (module: LoadingModule, path: string): void => {
   const { source, format, imports } = callLoader("compile", path, needsLinking);
   if (imports.some(needsCompiler)) requireImports(module, imports);
-  // An ES module stays one, so `import` gets the same instance.
+  // Pass the format, so that an ES module is loaded as an ES module and a later `import` gets the same instance.
   module._compile(source, path, format);
 };
 
@@ -49,7 +52,7 @@ export const onRequire = (listener: (specifier: string, importer: string) => voi
 
 /** Lets `require` find and compile the same files as `import`. */
 export const registerRequireHooks = (): void => {
-  // Not enumerable, or Node would prefer a.ts to a/index.js.
+  // The properties must not be enumerable, or Node would prefer a.ts to a/index.js.
   for (const extension of [".ts", ".cts", ".mts", ".tsx", ".jsx"])
     Object.defineProperty(loader._extensions, extension, { value: compile, configurable: true, writable: true });
   const resolveInNode = loader._resolveFilename.bind(loader);

@@ -29,8 +29,8 @@ export const withTrace = async (
 };
 
 /**
- * Adds the violations that a search had found before its worker was lost. Their runs were complete, so `run` can replay
- * them for a diagram. It returns undefined if a replay fails.
+ * Adds the violations that a search had found before its worker was lost. Their runs were complete, so they can be
+ * replayed for a diagram. `run` replays one, and returns undefined if that fails.
  */
 export const withFoundViolations = async (
   report: RunReport,

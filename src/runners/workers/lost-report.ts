@@ -163,8 +163,8 @@ const foundCell = ({ model }: CellTask, id: string, { property, replay }: FoundV
 });
 
 /**
- * The cell of a search whose worker was lost: a violation found earlier, or a step that does not end; undefined if neither
- * is known.
+ * The cell of a search whose worker was lost: a violation found earlier, or a step that does not end; undefined if
+ * neither is known.
  */
 export const lostCell = (
   task: CellTask,
@@ -179,7 +179,8 @@ export const lostCell = (
   if (stated !== undefined) return foundCell(task, id, stated);
   const isSilent = lost.reason === "silent" || lost.reason === "stalled";
   const why = isSilent ? whyUndecided(lost, pulse, stepSeconds) : "";
-  // Report an earlier violation only if no handler loops, since a loop says more than an earlier exception.
+  // Any remaining violation is an exception of a handler. Report it only if no handler loops, since the loop is more
+  // informative.
   if (found[0] !== undefined && why !== null) return foundCell(task, id, found[0]);
   if (!isSilent || Atomics.load(pulse, pulsePhase) === phaseLoading) return undefined;
   if (why !== null)

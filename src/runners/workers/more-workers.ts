@@ -9,9 +9,9 @@ const lookEveryMs = 100;
 const aloneMsMax = 1_000;
 
 /**
- * Starts the workers that compute runs ahead of a campaign, once the campaign has run for a while. They end when the
- * campaign stops making progress, since their CPU time must not be charged to a slow step. Returns a function that ends
- * them.
+ * Starts the workers that compute runs ahead of a campaign, once the campaign has run for a while. The workers end when
+ * the campaign stops making progress, because their CPU time would otherwise count against the time limit of the
+ * campaign's slow step. Returns a function that ends them.
  */
 export const addWorkers = (
   run: RunTask,

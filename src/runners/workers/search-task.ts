@@ -52,7 +52,7 @@ export interface RunTask extends Common {
   /** Absent: as many as the time allows. */
   readonly runs?: number | undefined;
   readonly seconds?: number | undefined;
-  /** Time for shrinking all violations. Absent: it follows `seconds`. */
+  /** The time for shrinking all violations. If absent, it is derived from `seconds`. */
   readonly shrinkSeconds?: number | undefined;
   /** End soon after any property is violated. */
   readonly endsAtViolation?: boolean;
@@ -76,11 +76,11 @@ export interface RunTask extends Common {
 export interface ProcessOptions {
   /** Real milliseconds per millisecond of the scenario. Absent: as few as the timing model and the machine allow. */
   readonly timeScale?: number | undefined;
-  /** No run begins after this time. The task's `seconds` also end a run that has begun. */
+  /** No new run begins after this time. Unlike the task's `seconds`, this limit doesn't stop a run in progress. */
   readonly newRunsSeconds?: number | undefined;
 }
 
-/** What real processes need from the command that outlives them. */
+/** What real processes need from the command, which outlives them. */
 export interface ProcessSite extends ProcessOptions {
   /** The marker of its `Supervisor`. */
   readonly marker: string;
@@ -130,7 +130,9 @@ export interface CellTask extends Common {
   readonly exhaustive?: boolean;
   /** In an asynchronous model, the scenario's scheduling adversary tries first. */
   readonly adversary?: boolean;
-  /** For a scenario of the lab with default settings: if the search misses an expected violation, replay its stored run. */
+  /**
+   * For a scenario of the lab with default settings: if the search misses an expected violation, replay its stored run.
+   */
   readonly usesStoredRun?: boolean;
 }
 

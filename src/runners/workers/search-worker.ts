@@ -41,7 +41,7 @@ const search = async (task: SearchTask, { pulse, note }: TaskSite): Promise<unkn
       ? { scenario: reference.scenario, replayId: reference.scenario.id }
       : await loadScenario(task.scenario);
   try {
-    // Published counts include every state, so there is no reduction.
+    // Reference models are searched without reduction, because their published counts include every state.
     if (task.kind === "explore")
       return searchStates(loaded, reference === undefined ? task : { ...task, reduction: false }, pulse, note);
     if (task.kind === "run" && site !== undefined)

@@ -1,7 +1,7 @@
 import { parentPort } from "node:worker_threads";
 import { pulseBeat, type TaskMessage, type TaskReply } from "./worker-pool.ts";
 
-/** Saved now, because loading a protocol replaces it with a function that throws. */
+/** Saved at startup, because loading a protocol replaces `process.nextTick` with a function that throws. */
 const { nextTick } = process;
 
 /** What a task can use besides its input. */

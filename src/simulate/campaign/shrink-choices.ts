@@ -92,7 +92,10 @@ export const shrinkChoices = (
   return confirmed ? unconfirmed : new Shrinker(prepared, first, property, budget, options).shrink();
 };
 
-/** Whether only one process takes part, which can happen when its messages to itself are reordered. */
+/**
+ * Whether a counterexample involves only one process. That can happen if the process's messages to itself are
+ * reordered.
+ */
 const involvesOneProcess = ({ slice, result }: Counterexample): boolean =>
   new Set(result.trace!.events.filter(({ id, node }) => slice.has(id) && node !== undefined).map(({ node }) => node))
     .size === 1;

@@ -52,8 +52,8 @@ interface Pass {
    */
   readonly keyOf: (step: Step) => string | number | undefined;
   /**
-   * Whether to try removing several neighbouring groups together before single groups. Such groups belong to the same
-   * period of the run.
+   * Whether to try removing several neighbouring groups at once before trying single groups. Neighbouring groups belong
+   * to the same period of the run.
    */
   readonly bisects: boolean;
   /**

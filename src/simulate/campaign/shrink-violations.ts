@@ -34,7 +34,7 @@ function* shrinkBest(
   const inOrder = kindOf(prepared, property) === "safety" ? starts.toSorted((a, b) => a.events - b.events) : starts;
   let best: { readonly reached: Counterexample; readonly at: number } | undefined;
   for (const start of inOrder) {
-    // Stop when the time is up, because each start costs a traced run even if its budget is 0.
+    // Stop when the time is up, because each starting run costs one traced run even if its budget is 0.
     if (best !== undefined && isPast(0.5)) break;
     const reached = attempt(start, 0.5 / starts.length, 0.5);
     if (reached === undefined) continue;

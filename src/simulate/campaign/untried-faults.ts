@@ -26,7 +26,9 @@ export const untriedFaults = (prepared: Prepared, totals: CampaignTotals): reado
 export const neverInjectedText = (faults: readonly string[]): string | null =>
   faults.length === 0 ? null : `faults that were never injected: ${faults.join(", ")}`;
 
-/** Faults that an exhaustive search covers without injecting them: it tries every delay, and every effect of a crash. */
+/**
+ * Faults that an exhaustive search covers without injecting them: it tries every delay, and every effect of a crash.
+ */
 const isCoveredImplicitly = (fault: string): boolean =>
   /partition$|^partition cut$|^pause$|^slow|^unsynced write lost$|^step torn apart$/.test(fault);
 

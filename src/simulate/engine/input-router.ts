@@ -16,7 +16,8 @@ const onMessage: Handler<Message> = ({ machine }, message, { recorder }) => {
 const onTimer: Handler<TimerBox> = ({ machine }, box) => machine.fire(box);
 
 const onSettle: Handler<null> = (node) => {
-  // Clear the flag only after `rebuild`, which would otherwise schedule a second settle event.
+  // Clear the flag here, after the step runner has called `rebuild`. If the flag were cleared earlier, `rebuild` would
+  // schedule a second settle event.
   node.settleScheduled = false;
   node.machine.settle();
 };

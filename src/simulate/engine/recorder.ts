@@ -247,7 +247,8 @@ export class Recorder {
 
   /** Allocates an id for an event that is not hashed. */
   number(): number {
-    // After `close` these events are not counted, so tracing does not change when the event budget runs out.
+    // After `close`, unhashed events are not counted. Otherwise a traced run would use up its event budget earlier than
+    // the same run without a trace.
     return this.#closedAt === null ? this.#events++ : this.#events;
   }
 

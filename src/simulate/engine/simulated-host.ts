@@ -22,7 +22,7 @@ export const simulatedHost = (world: World, getNode: () => SimulatedNode): NodeH
     verify: verifySymbolically,
     files: () => {
       const node = getNode();
-      // An exhaustive run would branch on every byte of a torn file.
+      // Exhaustive runs have no files, because they would branch on every byte of a torn file.
       if (world.input.schedule === "timed") node.files ??= filesOf(world, node);
       return node.files ?? undefined;
     },

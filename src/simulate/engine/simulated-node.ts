@@ -30,7 +30,9 @@ export type Machine = Pick<
   "boot" | "deliver" | "request" | "fire" | "durable" | "settle" | "at" | "volatile" | "changed" | "disk" | "instances"
 >;
 
-/** Creates a copy of a node's stack. Its writes are durable at once, and its timers take `timerFactor` times as long. */
+/**
+ * Creates a copy of a node's stack. Its writes are durable at once, and its timers take `timerFactor` times as long.
+ */
 export type CopyOfNode = (emit: (output: Output) => void, timerFactor: number) => NodeMachine;
 
 export interface NodeOptions {

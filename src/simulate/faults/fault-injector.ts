@@ -42,7 +42,8 @@ export class FaultInjector {
   schedule(fault: Fault): void {
     const { agenda, input } = this.#world;
     this.#unfinished++;
-    // Byzantine nodes are faulty from the start. Scheduling that as an event would only multiply the schedules.
+    // In an exhaustive run, make a node Byzantine at once. It is faulty from the start anyway, and scheduling that as
+    // an event would only multiply the schedules.
     if (fault.kind === "byzantine" && input.schedule === "ordered") return this.begin(fault);
     agenda.push(fault.at * microseconds, { kind: "begin", fault });
   }

@@ -237,7 +237,10 @@ export const drawPlan = (choices: Choices, site: PlanSite): Fault[] => {
   return withinBudget(plan, site).sort((a, b) => a.at - b.at);
 };
 
-/** In a Byzantine model, limits Byzantine nodes plus crashes to `f` (at least 1), unless the budget sets `crashes` or `restarts`. */
+/**
+ * In a Byzantine model, limits Byzantine nodes plus crashes to `f` (at least 1), unless the budget sets `crashes` or
+ * `restarts`.
+ */
 const withinBudget = (plan: readonly Fault[], { model, f, budget }: PlanSite): Fault[] => {
   if (model.nodes !== "byzantine" || budget.crashes !== undefined || crashesRecover(model, budget)) return [...plan];
   let left = Math.max(1, f ?? 0);

@@ -2,8 +2,8 @@ import type { NodeId } from "../../model/index.ts";
 
 /**
  * How a Byzantine node misbehaves.
- *
- * - `fabricate`: it withholds messages, reveals them late, and builds new ones from everything that it knows and can sign.
+ * - `fabricate`: it withholds messages, reveals them late, and builds new ones from everything that it knows and can
+ *   sign.
  * - `twins`: it runs twice with one key, and each copy talks to a part of the others. In some runs it also fabricates.
  * - `arbitrary`: it may send any message of the vocabulary, or else any that it has seen.
  * - `silent`, `replay`: it drops or repeats messages.
@@ -79,7 +79,10 @@ export type Fault =
       readonly node: NodeId;
       readonly hasReserve: boolean;
     }
-  /** Reads of a state machine's files fail or return a flipped bit. A node that notices crashes until the fault ends. */
+  /**
+   * Reads of a state machine's files fail or return a flipped bit. A node that detects this crashes, and stays down
+   * until the fault ends.
+   */
   | { readonly kind: "bad-reads"; readonly at: number; readonly until: number; readonly node: NodeId }
   /** The disk loses synced data, and the node restarts. The fault is skipped if `f` other nodes are still repairing. */
   | {
@@ -89,7 +92,10 @@ export type Fault =
       readonly node: NodeId;
       readonly form: DamageForm;
     }
-  /** A restore from backups. The nodes' disks are copied at `at`. At `until` the nodes crash, and restart from the copies. */
+  /**
+   * A restore from backups. The nodes' disks are copied at `at`. At `until` the nodes crash, and restart from the
+   * copies.
+   */
   | { readonly kind: "set-back"; readonly at: number; readonly until: number; readonly nodes: readonly NodeId[] }
   /** The wall clock jumps by `byMs`; the monotonic clock does not. */
   | { readonly kind: "clock-step"; readonly at: number; readonly node: NodeId; readonly byMs: number }

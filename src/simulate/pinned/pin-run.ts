@@ -40,8 +40,8 @@ class StepLog extends TimedAgenda {
   readonly #booted = new Set<NodeId>();
   readonly #delivered = new WeakSet<Message>();
   /**
-   * The candidate step for the item that was popped last. It is recorded only if the node handles the item, which a
-   * node that is down or paused does not.
+   * The candidate step for the item that was popped last. The step is recorded only if the node handles the item. A
+   * node that is down or paused does not handle it.
    */
   #offered: Untimed | "restarts" | undefined;
   /**

@@ -30,7 +30,9 @@ const isCounted = (step: SavedStep): boolean =>
 /** The reasons for which a `receive` step ends in a drop. */
 const dropsOnArrival: readonly (string | undefined)[] = ["node is down", "lost with its sender"];
 
-/** The row number of each numbered step. Messages that are lost when they are sent take up rows too, but are not steps. */
+/**
+ * The row number of each numbered step. Messages that are lost when they are sent take up rows too, but are not steps.
+ */
 const rowsOfSteps = ({ events }: Trace): readonly number[] => {
   let row = 0;
   return events.flatMap((event) => {

@@ -77,8 +77,9 @@ export const saveRun = (prepared: Prepared, source: RunSource, property: string)
   const run = (recorded: RecordedSteps, skips: boolean) =>
     runSteps(prepared, recorded, skips, { stopAtViolation: property });
   const drawn = stepsOf(prepared, source, property);
-  // A harsh run may have had a faster disk than the replay of its steps has, so a sync may not be ready for its step.
-  // As a fallback, drop the decisions on sync times, which gives every sync its shortest duration.
+  // The disk of a harsh run may be faster than the disk in the replay of its steps, so a sync may not have completed
+  // when its step comes up. As a fallback, drop the decisions on sync times, which gives every sync its shortest
+  // duration.
   const quickSyncs = { ...drawn, decisions: drawn.decisions.filter(({ name }) => name !== "sync") };
   const all = [drawn, quickSyncs].find((recorded) => violationOf(run(recorded, true).result) !== undefined);
   if (all === undefined)

@@ -200,8 +200,8 @@ export class ScriptedAgenda implements Agenda {
       if (at >= 0) {
         const planned = this.#items.splice(at, 1)[0]!;
         if (this.#duplicates && planned.item.kind === "message") this.#delivered.push(planned);
-        // Use the exact time if it matches. A pause may end within a microsecond, and rounding down would land inside
-        // it.
+        // If the step's time matches the planned time, use the planned time unrounded. A pause may end at a fraction of
+        // a microsecond, and a time that is rounded down would still lie inside the pause.
         this.now = Math.max(
           this.now,
           isAtSameTime(planned, step) ? planned.timeUs : Math.round(step.ms * microseconds),

@@ -281,9 +281,10 @@ export interface StateSearch {
  * A key is the `kind` of a message or value; for an object without one, its field names (`"time, node"`); for the items
  * of a list, its field (`"gossip[]"`); or `request`, `indication`, `timeout` or `note` with the event's name.
  *
- * A placeholder names a field (`{vote.ballot}`) or an argument (`{0}`). `{to:process}` is a process name, `{phase:text}`
- * a string without quotes, `{digest:id}` the end of a long id, `{granted:yes/no}` a word for a boolean and
- * `{log:entry/entries}` a count. `{log?}` omits its comma-separated part if the value is missing, null or an empty list.
+ * A placeholder names a field (`{vote.ballot}`) or an argument (`{0}`). `{to:process}` is a process name,
+ * `{phase:text}` a string without quotes, `{digest:id}` the end of a long id, `{granted:yes/no}` a word for a boolean
+ * and `{log:entry/entries}` a count. `{log?}` omits its comma-separated part if the value is missing, null or an empty
+ * list.
  */
 export interface Labels {
   readonly [name: string]: string;

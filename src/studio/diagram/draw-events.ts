@@ -22,14 +22,14 @@ type Ink = readonly [colour: string, width: number, opacity: number];
 
 const dimmed = 0.3;
 /**
- * The pixels of width that each visible message needs for its label to show all of its content, some of it, or only its
- * name.
+ * The width in pixels that must be available per visible message for labels to show the whole content, a part of the
+ * content, or only the name.
  */
 const roomForWhole = 56;
 const roomForContent = 36;
 const roomForName = 9;
 
-/** How an event is drawn, or a message from its first event to its last. */
+/** The colour, line width and opacity of an event or a message. For a message, `first` and `last` are its two ends. */
 const inkOf = ({ selection, highlighted, marked }: Picture, palette: Palette, first: EventId, last: EventId): Ink => {
   if (selection?.id === first || selection?.id === last) return [palette.text, 2.5, 1];
   if (marked.has(first) || marked.has(last)) return [palette.violation, 2.5, 1];

@@ -106,7 +106,7 @@ const drawNames = (pen: Pen, { scene, lanes, viewport }: Picture): void => {
   for (const [node, y] of lanes.clients) write(`at ${scene.processes[node]}`, y, "400 12px");
 };
 
-/** Tints the run from a position on, and says why. */
+/** Tints the diagram to the right of the position `from`, and labels that area with `text`. */
 const drawRest = (pen: Pen, { viewport, lanes }: Picture, from: number | null, text: string, colour: string): void => {
   if (from === null) return;
   const { namesWidth } = viewport;

@@ -7,7 +7,7 @@ export interface Entry {
   readonly event: EventId;
   readonly node: NodeId;
   readonly at: number;
-  /** Its own virtual time. Events that share a column of the diagram may differ in it. */
+  /** The event's own virtual time. Events that share a column of the diagram may have different times. */
   readonly timeMs: number;
   readonly text: string;
   /** The row of its message, if it has one. */
@@ -67,7 +67,10 @@ export const entriesOf = (scene: Scene): readonly Entry[] =>
     ...Array.from({ length: scene.messages.count }, (_, row) => messageEntry(scene, row)),
   ].sort((a, b) => a.event - b.event);
 
-/** Where each of two runs first differs from the other. A message that is only late differs when it arrives. */
+/**
+ * For each of two runs, the position at which it first differs from the other. A message that is merely late counts as
+ * a difference where it arrives, not where it is sent.
+ */
 export const divergenceOf = (one: Scene, other: Scene): readonly [number, number] => {
   const happened = (scene: Scene): readonly Entry[] =>
     entriesOf(scene).filter(({ text }) => !text.endsWith(`: ${pending}`));

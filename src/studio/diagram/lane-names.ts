@@ -1,4 +1,4 @@
-/** Pixels of an average character of a name, and around the names. */
+/** In pixels: the average width of a character of a name, and the padding around the names. */
 const characterWidth = 7.6;
 const padding = 20;
 const namesWidthMin = 48;

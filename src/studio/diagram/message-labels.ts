@@ -20,7 +20,7 @@ const kindOf = ({ labels, messages }: Scene, row: number): string =>
 
 /** In an example with several kinds of message, the colour that an arrow shares with its label. */
 export const colourOfKind = (scene: Scene, { terms }: Palette, row: number): string | undefined => {
-  // Where lanes have the colours of terms, a coloured arrow would seem to belong to a term.
+  // Use no colours if the lanes are coloured by term, because a coloured arrow would seem to belong to a term.
   if (!isShortExample(scene) || scene.terms.length > 0) return undefined;
   const kinds = [...new Set(rowsOf(scene).map((other) => kindOf(scene, other)))];
   // The fifth colour is close to that of a violation, so it comes last.
@@ -29,8 +29,8 @@ export const colourOfKind = (scene: Scene, { terms }: Palette, row: number): str
 };
 
 /**
- * Whether a message can go without its label. One label is enough for all copies of a broadcast, and in an example for
- * a round of equal replies.
+ * Whether a message's label can be omitted. All copies of a broadcast share one label. In a short example, so do all
+ * equal replies of one round.
  */
 export const repeatsLabel = (scene: Scene, row: number): boolean => {
   const { label, from, to, sentAt, outcome, traits } = scene.messages;

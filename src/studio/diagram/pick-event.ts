@@ -43,7 +43,7 @@ export const pickHead = (picture: Picture, x: number, y: number): number | null 
     return arrow === null ? far : Math.hypot(arrow[2] - x, arrow[3] - y);
   });
 
-/** The process whose part of the cut is at a point; null if there is none. */
+/** The process on whose lane the cut passes near a point; null if there is none. */
 export const pickCut = ({ lanes: { processes }, viewport, cut }: Picture, x: number, y: number): NodeId | null =>
   nearest(processes.keys(), 16, (node) =>
     Math.hypot(xOf(viewport, cut?.get(node) ?? far) - x, processes.get(node)! - y),

@@ -83,7 +83,7 @@ export const visiblePoints = (picture: Picture): readonly number[] => {
   return length > rowsMax ? [] : Array.from({ length }, (_, row) => first + row);
 };
 
-/** The arrow of a message as far as it has come; null if one of its lanes is hidden. */
+/** The arrow of a message, up to the playhead. Null if one of its lanes is hidden. */
 export const arrowOf = ({ scene: { messages }, lanes, viewport, playhead }: Picture, row: number): Segment | null => {
   const [fromY, toY] = [lanes.processes.get(messages.from[row]!), lanes.processes.get(messages.to[row]!)];
   if (fromY === undefined || toY === undefined) return null;

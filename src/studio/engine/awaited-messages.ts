@@ -2,7 +2,7 @@ import type { EventId } from "../../model/index.ts";
 import type { Transmission } from "../../search/examples/transmissions.ts";
 import type { TraceView } from "../../trace/index.ts";
 
-/** Timeouts that a process acts on: it gives a result, or sends something new. */
+/** The timeouts that have a visible effect: the process gives an answer, or sends a message that is not routine. */
 const decisiveTimeouts = (
   { events }: TraceView,
   arrows: readonly Transmission[],
@@ -15,9 +15,10 @@ const decisiveTimeouts = (
   ]);
 
 /**
- * The sends of the lost or late messages that the timeouts in a slice waited for. They are not in the causal past of a
- * timeout, but they explain it. For each peer, this is the peer's latest message to the process that timed out, or if
- * that has arrived, the process's latest message to the peer.
+ * Finds the lost or late messages that the timeouts in a slice were waiting for, and returns their send events. These
+ * messages are not in the causal past of a timeout, but they explain it. For each peer, the candidate is the peer's
+ * latest message to the process that timed out. If that message has arrived, the candidate is the process's latest
+ * message to the peer.
  */
 export const awaitedMessages = (
   view: TraceView,

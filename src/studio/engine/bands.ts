@@ -18,7 +18,7 @@ const sidesOf = ({ kind, name, data }: TraceEvent): { left: NodeId[]; right: Nod
 
 const isEnd = ({ kind, name }: TraceEvent): boolean => kind === "recover" || name?.endsWith(" end") === true;
 
-/** The bands that an event begins or ends. A partition is drawn at its smaller side. */
+/** The bands that an event begins or ends. A partition is drawn on the lanes of its smaller side. */
 const bandsAt = (event: TraceEvent, { nameOf }: TraceView): readonly Beginning[] => {
   const { kind, node } = event;
   if (node !== undefined && (kind === "crash" || kind === "recover")) return [{ kind: "down", node, text: "down" }];
@@ -32,7 +32,9 @@ const bandsAt = (event: TraceEvent, { nameOf }: TraceView): readonly Beginning[]
   return few.map((one) => ({ kind: "cut off", node: one, text: `${verb} ${many.map(nameOf).join(", ")}` }));
 };
 
-/** A minimized run may lack the event that ends a pause. The pause then ends at the first event after its time is up. */
+/**
+ * A minimized run may lack the event that ends a pause. The pause then ends at the first event after its time is up.
+ */
 const plannedEndOf = ({ id, kind, data }: TraceEvent, { events, indexOf }: TraceView): EventId | undefined => {
   const { until } = Object(data) as { readonly until?: unknown };
   if (kind !== "pause" || typeof until !== "number") return undefined;

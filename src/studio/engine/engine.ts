@@ -128,8 +128,8 @@ export class Engine {
     const scenario = await this.#scenario(id);
     if (bug === undefined) return withFaults(prepare(scenario, set, model), faults);
     const found = (await lab()).bugOf(scenario, bug);
-    // Refer to a bug in a user's file by its name. Its id contains the file's hash here, but the scenario's id on the
-    // command line.
+    // Refer to a bug in a user's file by its name, because its id is not stable: the id contains the file's hash in the
+    // studio, but the scenario's id on the command line.
     const mutant = scenario === this.#own ? found.name : found.id;
     return withFaults(prepare(scenario, set, model, { rules: found.rules, mutant }), faults);
   }

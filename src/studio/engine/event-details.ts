@@ -47,7 +47,7 @@ const titleOf = ({ kind, node, peer }: TraceEvent, view: TraceView): string => {
 export const eventSentence = (event: TraceEvent, view: TraceView): string =>
   `${titleOf(event, view)}: ${eventText(event, view, chainTextLengthMax)}`;
 
-/** Following the states of longer runs would take too long. */
+/** States are shown only for runs of up to this many events, since computing them for longer runs takes too long. */
 const eventsFollowedMax = 200_000;
 
 /** Answers questions about the events of one run. The logical clocks are computed at the first question. */
@@ -71,7 +71,7 @@ export class EventBook {
     if (event === undefined) throw new Error(`The run has no event ${id}.`);
     this.#causality ??= causalityOf(this.#outer);
     const causality = this.#causality;
-    // No process learns of what the network does.
+    // Drops and faults are not steps of a process, so no process learns of them.
     const isUnnoticed = event.node === undefined || event.kind === "drop" || event.kind === "fault";
     const outer = this.#outerOf(id);
     this.#clocks ??= logicalClocksOf(this.#view);
@@ -133,7 +133,10 @@ export class EventBook {
     return this.#messages.edit(id, fate);
   }
 
-  /** The last step that had begun at an event. Throws if the run cannot be repeated up to it. */
+  /**
+   * The first event of the latest step that began at or before the event `id`. Throws if the run cannot be repeated up
+   * to there.
+   */
   #stepAt(id: EventId): EventId {
     const { events } = this.#view;
     if (events.length > eventsFollowedMax)

@@ -25,8 +25,8 @@ import { stampsOf } from "./stamps.ts";
 import { termsOf } from "./terms.ts";
 
 /**
- * Unless the user decides otherwise, a run with more messages than this is folded, and a run with more events than the
- * next limit is drawn on the axis of time.
+ * Limits for the default layout, which the user can override. A run with more than `unfoldedMessagesMax` messages is
+ * folded. A run with more than `orderedEventsMax` events is drawn on the time axis.
  */
 const unfoldedMessagesMax = 40;
 const orderedEventsMax = 5_000;
@@ -99,7 +99,7 @@ const pointsOf = (
   label: Int32Array.from(events, (event) => labels.numberOf(localText(event, view))),
 });
 
-/** All that can be drawn, or what led to the violation. */
+/** The arrows and local events to draw: all of them or, if `isFocused` is set, only those that led to the violation. */
 const drawable = (view: TraceView, isFocused: boolean, isCrowded: boolean, marked: ReadonlySet<EventId>): Drawn => {
   const { violation } = view.header;
   const arrows = transmissionsOf(view);
@@ -116,7 +116,7 @@ const drawable = (view: TraceView, isFocused: boolean, isCrowded: boolean, marke
   };
 };
 
-/** Leaves out routine messages, and the timers and notes that belong to nothing else. */
+/** Folds a diagram: leaves out routine messages, the notes that they cause, and timeouts without a visible effect. */
 const folded = ({ arrows, locals, awaited }: Drawn, marked: ReadonlySet<EventId>): Drawn => {
   const causes = new Set(locals.filter(({ kind }) => kind === "answer").map(({ cause }) => cause));
   for (const id of marked) causes.add(id);
@@ -142,7 +142,7 @@ const markedIn = (view: TraceView): ReadonlySet<EventId> => {
   return new Set(named.filter((id) => view.events[view.indexOf(id)]?.node !== undefined).sort((a, b) => a - b));
 };
 
-/** Makes the scene of a run. What the user has not chosen is chosen by the size of the run. */
+/** Makes the scene of a run. Layout options that the user has not chosen get defaults that depend on the run's size. */
 export const layOut = (run: PerformedRun, chosen: Partial<Layout> = {}): Scene => {
   const { trace, isTimed, captions = [], excerpt } = run;
   const view = viewOf(trace);
@@ -158,7 +158,7 @@ export const layOut = (run: PerformedRun, chosen: Partial<Layout> = {}): Scene =
   const drawn = isFolded ? few : all;
   const { axis = drawn.arrows.length * 2 + drawn.locals.length > orderedEventsMax ? "time" : "order" } = chosen;
   const layout: Layout = { axis: isTimed ? axis : "order", isFocused, isFolded, labels: labelling };
-  // A timeout is drawn after the message that it waited for.
+  // Start a new column after each awaited message, so that a timeout is drawn after the message that it waited for.
   const breaks = new Set([...captions.map(({ last }) => last), ...(all.awaited ?? [])]);
   const columnMsMax = isTimed && captions.length > 0 ? exampleColumnMsMax : undefined;
   const { positions, timesMs } =

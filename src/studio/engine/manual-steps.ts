@@ -48,7 +48,7 @@ interface Decision {
   readonly alternatives: number;
 }
 
-/** Choices that a function makes, and the list of them. */
+/** A source of choices that asks a function for each choice, and records the choices in `made`. */
 class ListedChoices implements Choices {
   readonly made: Decision[] = [];
   readonly #choose: (name: string, place: number) => number;
@@ -173,7 +173,7 @@ const fatesOf = ({ dials }: Prepared, decision: number | undefined): readonly St
   return decision === undefined ? [] : kinds.map((kind, at) => ({ kind, decision, value: at + 1 }));
 };
 
-/** Runs a path up to the first choice after it. Null if the run is over before. */
+/** Runs a path and continues to the next choice, whose alternatives it returns. Null if the run ends before that. */
 export const nextStepsOf = (prepared: Prepared, chosen: StepPath): NextSteps | null => {
   const { processes } = prepared.setup;
   const nameOf = (node: NodeId): string => processes[node]!.name;

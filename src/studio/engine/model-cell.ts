@@ -11,7 +11,7 @@ export interface ModelCell {
   /** The violated property, and the string that shows its counterexample. */
   readonly violates: string;
   readonly replay: string;
-  /** What a cell without a violation leaves out, and what theory says. */
+  /** For a cell without a violation: what theory predicts, and which processes the search never made faulty. */
   readonly remark: string;
 }
 
@@ -25,7 +25,7 @@ export interface ModelColumn {
 const runsMax = 50;
 const shrinkRunsMax = 100;
 
-/** Searches a few random runs for a violation, and then the stored one. */
+/** Searches a few random runs for a violation. If they find none, tries the stored counterexample. */
 export const cellFor = (prepared: Prepared, code: string, isOver: () => boolean): ModelCell => {
   const options = { runs: runsMax, shrinkRunsMax, code, expired: isOver };
   const { outcome, runs, deciding, neverFaulty } = decideLabCell(prepared, options, 0);

@@ -57,7 +57,8 @@ export const positionsByOrder = (
       timesMs.push(Math.max(event.at, timesMs.at(-1)!));
       busy.clear();
       answering.clear();
-      // A reply in the column of a call would hide that their operations overlap.
+      // A call closes its column. If a reply shared that column, the diagram would hide that the two operations
+      // overlap.
       isClosed = event.kind === "call";
     }
     if (isDrawn && event.kind !== "drop") busy.add(event.node);

@@ -2,7 +2,10 @@ import type { Verdict } from "../../check/index.ts";
 import { thrownId } from "../../check/properties/thrown-id.ts";
 import { propertyTitle } from "../../search/text/property-title.ts";
 
-/** The title of a property as the command prints it. An exception has its own words. */
+/**
+ * The title of a property as the command line prints it. The implicit property that no handler throws has a fixed
+ * title.
+ */
 export const titleOf = ({
   property,
   name,

@@ -5,8 +5,8 @@ import type { AdversarySchedule, Fault, Replay, RunSource } from "../../simulate
 export type ParameterValue = number | string | boolean;
 
 /**
- * The order of a run's events, as the number of the alternative at each choice. After the end of the path, events
- * happen in the order in which they were scheduled.
+ * The order of a run's events. The path holds the index of the alternative that is taken at each choice. After the end
+ * of the path, events happen in the order in which they were scheduled.
  */
 export interface StepPath {
   readonly path: readonly number[];

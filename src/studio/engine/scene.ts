@@ -12,12 +12,12 @@ export const traits = { duplicate: 1, held: 2, forged: 4, lie: 8 } as const;
 
 export { symbols } from "../../search/examples/local-events.ts";
 
-/** Up to this many events, labels have the content of messages and can be clock stamps. */
+/** In runs of up to this many events, labels can show the content of messages, or logical clocks. */
 export const labelledEventsMax = 200_000;
 
 /** How a run is laid out. */
 export interface Layout {
-  /** `order` gives each event room, however close their times are. */
+  /** On the axis `order`, events are spread over columns, however close their times are. */
   readonly axis: "time" | "order";
   /** Only what led to the violation is drawn. */
   readonly isFocused: boolean;
@@ -104,7 +104,7 @@ export interface Stamp {
 /** All that the diagram draws of a run. */
 export interface Scene {
   readonly layout: Layout;
-  /** Delays decided the order of its events. If a user or a script did, times say little. */
+  /** True if simulated delays decided the order of the events. If a user or a script decided it, times mean little. */
   readonly isTimed: boolean;
   /** On the axis of order, the virtual time of each column. */
   readonly timesMs: Float64Array;

@@ -6,7 +6,7 @@ export type StateText = (field: string, value: unknown) => string;
 
 const textLengthMax = 160;
 const depthMax = 4;
-/** Further items can't appear in the text, since each takes at least one character. */
+/** The most items to describe. Further items would not fit into the text, since each takes at least one character. */
 const itemsMax = textLengthMax;
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(" "));
@@ -19,7 +19,10 @@ const byProcess = words("nextIndex matchIndex");
 const isRecord = (value: unknown): value is object =>
   typeof value === "object" && value !== null && Object.getPrototypeOf(value) === Object.prototype;
 
-/** Names are put in ‹ ›, so that their quotes can be told from those of strings. */
+/**
+ * Replaces process ids by names. The names are wrapped in ‹ ›, so that `stateTextOf` can remove the quotes around them
+ * and keep the quotes of real strings.
+ */
 const named = (field: string, value: unknown, names: readonly string[], depth: number): unknown => {
   const nameOf = (item: unknown): unknown => (typeof item === "number" && item in names ? `‹${names[item]}›` : item);
   const inner = (key: string, item: unknown): unknown => (depth < depthMax ? named(key, item, names, depth + 1) : item);
@@ -34,7 +37,8 @@ const named = (field: string, value: unknown, names: readonly string[], depth: n
 
 /** Describes fields with the names of processes in place of their ids. */
 export const stateTextOf = ({ header: { scenario, nodes } }: TraceView): StateText => {
-  // The fields of a user's file may mean anything, and the `leader` of Paxos Commit is a place in its list of acceptors.
+  // Don't replace numbers by names in these scenarios. The fields of a user's file may mean anything, and in Paxos
+  // Commit, `leader` is an index into the list of acceptors.
   if (scenario.startsWith("file:") || scenario.startsWith("commit/paxos"))
     return (_field, value) => describe(value, textLengthMax);
   const names = nodes.map(({ name }) => name);

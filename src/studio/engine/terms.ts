@@ -25,14 +25,17 @@ const indicatedChanges = ({ events }: TraceView): readonly TermChange[] =>
 
 const figure2Message = /^(?:RequestVote|AppendEntries)(?:Reply)?$/;
 
-/** The term that a message of figure 2 carries; 0 for other events. */
+/** The term in a message of basic Raft (figure 2 of the Raft paper); 0 for other events. */
 const carriedTerm = (event: TraceEvent, view: TraceView): number => {
   if (event.kind !== "send" && event.kind !== "deliver") return 0;
   const { kind, term } = Object(event.data ?? view.sendOf(event)?.data) as { readonly [field: string]: unknown };
   return typeof kind === "string" && figure2Message.test(kind) && typeof term === "number" ? term : 0;
 };
 
-/** The Raft of figure 2 indicates only `elected(term)`. A server is in the highest term that it has sent or received. */
+/**
+ * Basic Raft indicates only `elected(term)`, so a server's term is inferred: it is the highest term that the server has
+ * sent or received.
+ */
 const inferredChanges = (view: TraceView): readonly TermChange[] => {
   const changes: TermChange[] = [];
   const present = new Map<NodeId, number>();

@@ -23,8 +23,9 @@ const outside = `fetch XMLHttpRequest WebSocket WebSocketStream WebTransport Eve
 let isLoading = false;
 
 /**
- * Whether the caller is a package that is being loaded. Only V8 calls `prepareStackTrace`, which names the packages. In
- * other engines, whose traces lack "at", all code counts as a package while the file loads.
+ * Whether the caller is a package that is being loaded. This relies on `prepareStackTrace` to put the names of packages
+ * into stack traces, and only V8 calls that function. Other engines are recognized by the missing "at" in their traces.
+ * There, all code counts as a package while the file loads.
  */
 const isPackageLoading = (): boolean => {
   const { stack = "" } = new Error();
@@ -52,8 +53,8 @@ const forbid = (owner: object, names: string, remedy: string, standIn?: (refuse:
 };
 
 /**
- * A stand-in that returns a constant, the same as on the command line. A package that saves the function can't use it
- * after loading.
+ * A stand-in that returns the same constant as on the command line. It works only while a package is loading, so a
+ * package that saves the function can't use it later.
  */
 const constant = (value: number) => (refuse: () => never) => (): number => (isPackageLoading() ? value : refuse());
 

@@ -65,7 +65,7 @@ const Field = ({ label, text }: { readonly label: string; readonly text: string 
   </label>
 );
 
-/** What a lecturer needs: presenting, links, a frame for notes, and the step as a file. */
+/** Tools for a lecturer: the presentation mode, a link to the step, an iframe for course notes, and the step as SVG. */
 export const LectureTools = ({ walk }: WalkProps): JSX.Element => {
   const { lesson, frame, at, mode } = walk;
   const urlOf = (hash: string): string => new URL(hash, location.href).href;

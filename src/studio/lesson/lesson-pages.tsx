@@ -50,7 +50,10 @@ const playOwn =
     positions.find((one) => one.index === index && JSON.stringify(one.frame.play!.chosen) === JSON.stringify(chosen))!
       .frame;
 
-/** The code that draws a lesson is loaded with the first one, so that the other pages don't grow with it. */
+/**
+ * Loads a lesson or the list of lessons. The code that draws lessons is imported when the first lesson is opened, so
+ * that the other pages don't have to load it.
+ */
 const load = async ({ simulator }: RunStore, address: Address): Promise<ComponentChild> => {
   const [own, course] = await Promise.all([fetchOwnLessons(), simulator.ask("lessons", {})]);
   if (address.kind !== "lesson") return <LessonList own={own} course={course} />;

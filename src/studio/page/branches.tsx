@@ -1,11 +1,11 @@
 import type { JSX } from "preact";
 import { Button, type StoreProps } from "./controls.tsx";
 
-/** The runs that the user made. None is lost: each can be shown again. */
+/** Lists the runs that the user has made on this page. Each of them can be shown again. */
 export const Branches = ({ store }: StoreProps): JSX.Element | null => {
   const [branches, present] = [store.branches.value, store.branch.value ?? 0];
   if (branches.length < 2) return null;
-  // A run that was changed further is not listed, since Undo leads back to it.
+  // A run from which another run was derived is not listed, since Undo leads back to it.
   const parents = new Set(branches.map(({ parent }) => parent));
   return (
     <section class="bar branches" aria-label="Branches">

@@ -24,10 +24,10 @@ interface ButtonProps {
   readonly onClick: () => unknown;
   readonly children: ComponentChildren;
   readonly class?: string;
-  /** Its name, if its text is a symbol. */
+  /** The button's accessible name, for a button whose text is only a symbol. */
   readonly label?: string;
   readonly isPressed?: boolean;
-  /** Unless this is empty, the button is disabled. */
+  /** Why the button is disabled. If this is empty, the button is enabled. */
   readonly whyNot?: string;
 }
 

@@ -11,7 +11,7 @@ import { type Gesture, gestureAt } from "./gestures.ts";
 import type { RunStore } from "./run-store.ts";
 import type { View } from "./view.ts";
 
-/** Drags that are shorter are clicks. */
+/** A drag of fewer pixels than this counts as a click. */
 const clickReach = 4;
 /** From this width on, an example has room for taller lanes, between which more labels fit. */
 const tallWidthMin = 900;
@@ -72,7 +72,10 @@ const keepPainted = (canvas: HTMLCanvasElement, view: View, picture: ReadonlySig
   };
 };
 
-/** The plain wheel is left to the page. A pinch arrives as the wheel with Ctrl. */
+/**
+ * Zooms or scrolls the diagram. Without a modifier key, vertical wheel movement scrolls the page instead. Browsers
+ * report a pinch as a wheel event with Ctrl.
+ */
 const onWheel = (view: View, event: WheelEvent): void => {
   const { deltaX, deltaY, shiftKey, ctrlKey, metaKey, offsetX } = event;
   if (ctrlKey || metaKey) view.move(zoomed(view.viewport.value, Math.exp(-deltaY / 250), offsetX));

@@ -5,7 +5,10 @@ import { FaultButtons } from "./fault-buttons.tsx";
 import { MessageButtons } from "./message-buttons.tsx";
 import { StateChanges } from "./state-table.tsx";
 
-/** States come from a replay. For longer runs that is too slow for each click, so only the tab “State” does it. */
+/**
+ * The panel shows an event's state changes only for runs of up to this many events. Computing them takes a replay,
+ * which in a longer run is too slow for every click. Such runs show states only in the tab “State”.
+ */
 const quickEventsMax = 5_000;
 
 /** Whether the selected event and another one are ordered, and by which messages. */

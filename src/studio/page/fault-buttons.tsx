@@ -13,7 +13,7 @@ export const FaultButtons = ({
 }: StoreProps & { readonly node: NodeId; readonly at: number }): JSX.Element => {
   const { faults, model } = store.request.value!;
   const { processes } = store.view.scene.value!;
-  // One microsecond after the event, so that it still happens.
+  // Inject the fault one microsecond after the selected event, so that the event itself still happens.
   const at = (Math.round(eventMs * 1_000) + 1) / 1_000;
   const until = at + faultMs;
   const right = [...processes.keys()].filter((other) => other !== node);

@@ -40,7 +40,7 @@ const follow = (store: RunStore): void => {
 
 type Actions = { readonly [key: string]: (store: RunStore) => unknown };
 
-/** These keys mean something else outside of the diagram. */
+/** The keys that act on the diagram only while it has the focus, because they have other uses elsewhere. */
 const inDiagram: Actions = {
   ArrowRight: (store) => step(store, 1, inLane(store, cursorOf(store).node)),
   ArrowLeft: (store) => step(store, -1, inLane(store, cursorOf(store).node)),
@@ -64,7 +64,7 @@ const anywhere: Actions = {
   "/": () => document.querySelector<HTMLElement>("input[type=search]")?.focus(),
 };
 
-/** The remote controls of presenters send Page Up and Page Down. */
+/** The keys that step through an example. Page Up and Page Down are included because presentation remotes send them. */
 const walkSteps: { readonly [key: string]: 1 | -1 } = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
 
 /** In an example these keys walk through its parts, except on a slider, or in the diagram with a selected event. */

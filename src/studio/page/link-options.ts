@@ -5,7 +5,7 @@ import type { RunStore } from "./run-store.ts";
 
 const labellings: readonly Layout["labels"][] = ["messages", "lamport", "vector", "physical", "none"];
 
-/** The options of what a page shows now, with their `?`. Defaults are left out. */
+/** The query string, including `?`, that describes what the page shows. Options at their defaults are left out. */
 export const optionsOf = ({ branches, branch, view, request }: RunStore): string => {
   const { run } = branches.value[branch.value ?? -1] ?? {};
   const labels = view.scene.value?.layout.labels ?? "messages";
@@ -19,7 +19,7 @@ export const optionsOf = ({ branches, branch, view, request }: RunStore): string
   return options.length === 0 ? "" : `?${options.join("&")}`;
 };
 
-/** The place that a link names in a list; undefined if it names none. */
+/** The list index that the option `name` selects, counted from 0. Undefined if the link lacks that option. */
 const placeIn = (options: URLSearchParams, name: string, count: number): number | undefined => {
   const text = options.get(name);
   if (text === null) return undefined;
@@ -34,7 +34,9 @@ export const exampleIn = ({ card }: RunStore, options: URLSearchParams): number 
   return card.value?.stories[story] === undefined ? 0 : story;
 };
 
-/** A replay string has only the choices of a manual run. Its link also counts the events that the user has gone past. */
+/**
+ * A replay string has only the choices of a manual run. Its link also counts the events that the user has gone past.
+ */
 export const withTaken = (request: RunRequest, options: URLSearchParams): RunRequest => {
   const text = options.get("taken");
   if (text === null || request.steps === undefined) return request;

@@ -1,5 +1,5 @@
-// A replay string is `q1:`, bytes in base64url, and a checksum. A compressed link is `z1:`, the same bytes deflated, and
-// the same checksum.
+// A replay string is `q1:`, bytes in base64url, and a checksum. A compressed link is `z1:`, the same bytes deflated,
+// and the same checksum.
 
 const plainLengthMax = 240;
 const sumLength = 4;

@@ -6,7 +6,10 @@ import { Button, type StoreProps } from "./controls.tsx";
 
 const delayMs = 20;
 
-/** Decides what happens to the message of the selected event. What the system model forbids is disabled, with the reason. */
+/**
+ * Decides what happens to the message of the selected event. What the system model forbids is disabled, with the
+ * reason.
+ */
 export const MessageButtons = ({
   store,
   message,

@@ -52,7 +52,10 @@ const outcomeText = (before: RunVerdict | undefined, now: RunVerdict | undefined
 
 const runsWithoutFaults = 100;
 
-/** A hand-in is searched in the order of its grading: a counterexample without faults is easier to read. */
+/**
+ * The searches to run on the file. As in grading, a hand-in is first searched without faults, because a counterexample
+ * without faults is easier to read.
+ */
 const searchesOf = ({ request, file }: RunStore): readonly Questions["find"]["ask"][] => {
   const settings = settingsOf(request.value!);
   if (file.value?.exercise === undefined) return [{ request: settings }];

@@ -30,11 +30,11 @@ import { ViewBar } from "./view-bar.tsx";
 const aboutTraces =
   "A trace shows less than a run that is repeated here: no states, no linearization points, and it cannot be changed. A simulated run has a replay string, which opens it with those.";
 
-/** Keeps the address of the page at the run that it shows, so that it can be shared and reloaded. */
+/** Keeps the page's address in sync with the run that it shows, so that the run can be shared and reloaded. */
 const useLink = (store: RunStore): ReadonlySignal<string> => {
   const link = useSignal(location.href);
   const { replay = "", request } = store.summary.value ?? {};
-  // While the page works, its run and its branch may not belong together yet.
+  // Wait until no task is in progress. During a task, the store's run and its branch may not match yet.
   const isSettled = request != null && store.tasks.value.length === 0;
   const branch = store.branch.value;
   const place = !isSettled ? "" : replay || (store.file.value === null ? request.scenario : "file");

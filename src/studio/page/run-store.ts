@@ -108,7 +108,10 @@ export class RunStore {
     });
   }
 
-  /** Shows a run of a new version of the user's file in place of the present one. Earlier branches use that version too. */
+  /**
+   * Replaces the present run with a run of a new version of the user's file. From then on, earlier branches also run on
+   * the new version.
+   */
   adopt(file: ScenarioFile, card: ScenarioCard, shown: ShownRun): void {
     const { origin, request } = shown.summary;
     const renewed = (run: BranchRun, at: number): BranchRun => {
@@ -132,7 +135,7 @@ export class RunStore {
     });
   }
 
-  /** Shows a variation of the present run in the same place, and keeps both. */
+  /** Shows a variation of the present run without moving the viewport. Both runs are kept as branches. */
   fork(change: Partial<RunRequest>, label: string): Promise<void> {
     return this.attempt(async () => {
       const request = { ...this.request.value!, violates: undefined, ...change };
@@ -206,7 +209,9 @@ export class RunStore {
     });
   }
 
-  /** Searches random runs for a violation, and shows the shortest one. Without one it shows the first run. */
+  /**
+   * Searches random runs for a violation, and shows the shortest counterexample. If there is none, shows the first run.
+   */
   find(request: RunRequest): Promise<void> {
     return this.attempt(async () => {
       const search = await this.simulator.ask("find", { request });

@@ -45,7 +45,7 @@ export class Simulator {
     this.#abort?.(new Error(sentence));
   }
 
-  /** Ends the worker for good. Questions are rejected without a sentence. */
+  /** Ends the worker permanently. Questions are rejected with an empty message, so the user sees no error. */
   close(): void {
     this.#isClosed = true;
     this.stop("");
@@ -57,8 +57,8 @@ export class Simulator {
   }
 
   /**
-   * Loads a version of the user's file in a new worker, and lets `work` ask it before any other question. If that fails,
-   * later questions go to the earlier version and its run.
+   * Loads a version of the user's file in a new worker, and lets `work` ask that worker before any other question is
+   * sent. If loading or `work` fails, later questions go to the earlier version and its run.
    */
   switchFile<T>(file: ScenarioFile, work: (ask: Ask) => Promise<T>): Promise<T> {
     return this.#enqueue(async () => {

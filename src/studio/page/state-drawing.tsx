@@ -13,7 +13,7 @@ export const StateDrawing = ({ store }: StoreProps): ComponentChild => {
     const draw = async (): Promise<ComponentChild> => {
       const views = await store.simulator.ask("views", { id });
       if (views.length === 0) return null;
-      // Most scenarios have no views, so the page loads the code that draws them only now.
+      // Import the code that draws views only when it is needed, since most scenarios have no views.
       const { ViewsDrawing } = await import("../lesson/drawing-view.tsx");
       return <ViewsDrawing views={views} viewsBefore={[]} scale={1} />;
     };

@@ -55,7 +55,7 @@ const captionOf = (chapter: Chapter, { view }: RunStore): Caption => {
 const Actions = ({ story, store }: StoreProps & { readonly story: StaleReadStory }): JSX.Element => {
   const chapter = story.chapter.value;
   const isFirst = chapter === "running";
-  // One button element serves both purposes, so that it keeps the focus.
+  // "Cut off the leader" and "Start again" are the same button element, so that it keeps the focus.
   return (
     <div class="actions">
       {!isFirst && (

@@ -29,7 +29,7 @@ export class StaleReadStory {
     const waited = operations.find(({ node, until }) => node === 0 && until > this.#cutAtMs.value! + cutMs);
     return (marks.at(-1)?.at ?? waited?.until ?? end) + lingerMs;
   });
-  /** The last chapters follow from the checker's verdict. */
+  /** The current chapter. "stale read" and "consistent" are decided by the checker's verdict on the run. */
   readonly chapter: ReadonlySignal<Chapter> = computed(() => {
     const { view, violation, summary, request } = this.#store;
     if (this.#cutAtMs.value === null) return "running";
@@ -49,7 +49,7 @@ export class StaleReadStory {
     return this.#run(null);
   }
 
-  /** Goes on where this entry of the browser's history was left. */
+  /** Resumes the story from the state that is stored in the current entry of the browser's history. */
   async resume(): Promise<void> {
     const { cutAtMs = null, confirmsReads = false } = history.state ?? {};
     this.confirmsReads.value = confirmsReads;

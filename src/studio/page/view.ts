@@ -70,7 +70,7 @@ export class View {
     if (caption?.until === playhead) return caption.last;
     return this.entries.value.findLast(({ at }) => at <= playhead)?.event ?? 0;
   });
-  /** The viewport as `frame` left it. Until the user moves it, it follows the width of the window. */
+  /** The viewport that `frame` last set. Until the user moves the viewport, it adapts to the width of the window. */
   #framed: Viewport | null = null;
 
   /** @param twin A view that shares its viewport and lanes. */
@@ -97,7 +97,7 @@ export class View {
     if (value.width !== width || value.namesWidth !== namesWidth) this.viewport.value = { ...value, width, namesWidth };
   }
 
-  /** Stops at the end of a part of an example. Beyond its first and last part, it shows the whole run. */
+  /** Moves the playhead to the end of a part of an example. If there is no such part, shows the whole run. */
   showPart(part: number): void {
     batch(() => {
       this.#chosenPart.value = part;
@@ -162,7 +162,7 @@ export class View {
     this.cut.value = this.cut.value === null ? straightCut(scene, middle) : null;
   }
 
-  /** Moves the playhead by real time, and keeps it in view. */
+  /** Advances the playhead for `realMs` of real time, and keeps the playhead in view. */
   advance(realMs: number): void {
     const pixels = (realMs / 1_000) * pixelsPerSecond * this.speed.value;
     const at = this.playhead.value + pixels / this.viewport.value.scale;

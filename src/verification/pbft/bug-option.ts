@@ -1,4 +1,5 @@
-// The public constructors. They differ from those that a cluster runs only in the deprecated option `bug`.
+// The public constructors of PBFT's modules. They are the constructors that a cluster uses, plus the deprecated option
+// `bug`.
 
 import { type ClientSpec, clientModule, clientSettingsOf } from "../../consensus/pbft/client.ts";
 import type { PbftClientOptions, PbftOptions } from "../../consensus/pbft/options.ts";
@@ -7,10 +8,10 @@ import type { Module } from "../../model/index.ts";
 import { faultyReplicas } from "./faulty-replicas.ts";
 
 /**
- * A replica of Practical Byzantine Fault Tolerance. It replicates a service over n ≥ 3f + 1 replicas, of which f may lie.
- * The primary numbers the requests, and a quorum prepares and commits each one. If the primary makes no progress, a quorum
- * replaces it. The protocol is safe under any delays, and live once they are bounded. Links must authenticate the sender,
- * and may lose messages.
+ * A replica of Practical Byzantine Fault Tolerance. It replicates a service over n ≥ 3f + 1 replicas, of which f may
+ * lie. The primary numbers the requests, and a quorum prepares and commits each one. If the primary makes no progress,
+ * a quorum replaces it. The protocol is safe under any delays, and live once they are bounded. Links must authenticate
+ * the sender, and may lose messages.
  *
  * Source: Castro and Liskov 1999, Practical Byzantine Fault Tolerance, section 4.
  */
@@ -22,8 +23,8 @@ export const pbftReplica = <State, Operation, Result>(
 };
 
 /**
- * A client of PBFT. It sends a request to the primary, and after a timeout to all replicas. It accepts a result that f + 1
- * replicas agree on, since one of them is correct.
+ * A client of PBFT. It sends a request to the primary, and after a timeout to all replicas. It accepts a result that f
+ * + 1 replicas agree on, since one of them is correct.
  *
  * Source: Castro and Liskov 1999, section 4.1.
  */

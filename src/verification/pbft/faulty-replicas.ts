@@ -76,7 +76,9 @@ const trustsCertificates: Fault = aroundDelivery((s, io, settings, m, deliver) =
   s.viewChanges = counted;
 });
 
-/** Rewrites the votes of a slot to name its order's batch. Returns whether any named another batch. */
+/**
+ * Rewrites the votes of a slot so that all name the batch that the primary ordered. Returns whether any vote changed.
+ */
 const relabelVotes = (slot: Slot): boolean => {
   if (slot.order === null) return false;
   const { digest } = slot.order.body;

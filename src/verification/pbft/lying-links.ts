@@ -61,8 +61,8 @@ export const inventedCertificates =
   };
 
 /**
- * Equivocates as the primary: replicas with an odd number get an empty batch under the same sequence number, and a commit
- * for it.
+ * Equivocates as the primary: replicas with an odd number get an empty batch under the same sequence number, and a
+ * commit for it.
  */
 export const twoBatches =
   (digestOf: (value: unknown) => string): Lie<ReplicaMessage<never>> =>

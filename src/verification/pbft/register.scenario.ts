@@ -25,8 +25,8 @@ type Operation = RegisterInput<string>;
 type Result = string | null | undefined;
 
 /**
- * The service: a register that reads null before the first write. It keeps every value, for the invariants. Traitors can
- * sign requests in their own names, so only the scenario's clients have access.
+ * The service: a register that reads null before the first write. It keeps every value, for the invariants. Traitors
+ * can sign requests in their own names, so only the scenario's clients have access.
  */
 const registerFor = (clients: readonly NodeId[]): Application<{ written: string[] }, Operation, Result> => ({
   init: () => ({ written: [] }),
@@ -74,7 +74,7 @@ const drawOptions = (draw: Draw): Options => ({
   batchSizeMax: draw.pick("requests in a batch", [1_000, 1]),
   gatherMs: draw.pick("wait for a larger batch", [0, 0, 5]),
   clientsMax: draw.pick("clients remembered", [10_000, 10_000, 10_000, 2, 1]),
-  // As if clients had only message authentication codes.
+  // Some runs behave as if clients authenticated their requests only with message authentication codes.
   ...(draw.chance("codes", 0.15) ? { isTransferable: () => false } : {}),
 });
 

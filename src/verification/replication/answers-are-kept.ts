@@ -37,7 +37,10 @@ const record = ({ sessions }: Known, index: number, entry: Entry, end: End<unkno
   return undefined;
 };
 
-/** SMR5: the invariant behind "at most once". It fails when a retry would be applied again, even if none is sent. */
+/**
+ * SMR5: the invariant that makes commands apply at most once. It is violated as soon as a replica would apply a retry
+ * again, even if no client sends that retry.
+ */
 export const answersAreKept = (id = "SMR5"): AnyProperty =>
   property<Known>({
     id,

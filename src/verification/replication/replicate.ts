@@ -49,7 +49,10 @@ export interface ServiceScenario<Command, Query, Answer = unknown, Result = unkn
   /** Default numbers of replicas (3), clients (2) and calls of each client (3). */
   readonly replicas?: number;
   readonly clients?: number;
-  /** With 0, each run draws the number of calls, and some of the options that `replicate` was not given. */
+  /**
+   * The number of calls of each client. With 0, each run draws that number, and also draws some of the options that
+   * were not passed to `replicate`.
+   */
   readonly callsEach?: number;
   /** Custom properties, checked in addition to those of every service. */
   readonly properties?: readonly AnyProperty[];

@@ -11,11 +11,14 @@ export interface Variant {
   readonly diskFaults: number;
   readonly syncMsMax: number;
   /**
-   * The longest delay before the network becomes timely. Long delays break the links, and no leader is then elected
-   * until that time.
+   * The longest message delay before GST. Long delays end the sessions of the links, and then no leader is elected
+   * before GST.
    */
   readonly chaosDelayMsMax: number;
-  /** How often the links of clients and of forwarded requests send a message before their session ends. */
+  /**
+   * How many times a link sends a message before it ends the session. This applies to the links of clients and of
+   * forwarded requests.
+   */
   readonly attemptsMax: number;
   /**
    * The share of the scenario's `timeoutMs` that clients wait. With the whole timeout, few calls time out during the

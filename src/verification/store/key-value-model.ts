@@ -44,7 +44,10 @@ export interface ModelStore {
   readonly changes: readonly Required<EtcdEvent>[];
   /** The changes of earlier revisions are no longer available. */
   readonly oldest: number;
-  /** The revision of a manual compaction, which has discarded the values that this revision replaced. */
+  /**
+   * The revision of the last manual compaction. That compaction has also discarded the values that were overwritten at
+   * this revision.
+   */
   readonly compacted?: number;
   /** Whether there was a compaction at revision 0, which etcd's dialect allows once. */
   readonly isCompactedAtZero?: boolean;
@@ -186,12 +189,14 @@ interface Context {
   readonly before: ModelStore;
 }
 
-/** The store keeps its revision until the command has ended. */
+/**
+ * The store after one operation, and the response. The store's revision changes only when the whole command has ended.
+ */
 type Step = readonly [ModelStore, EtcdResponse | EtcdRefused];
 
 const isQueueKey = (key: string): boolean => /^_(locks|elections)\/[^/]*\//.test(key);
 
-/** The key of a lock or an election keeps its lease if a put names none. */
+/** The lease of a key after a put. The key of a lock or an election keeps its lease if the put names no lease. */
 const leaseAfter = ({ entries }: ModelStore, { key, lease = 0, ignoreLease }: EtcdPut): LeaseId =>
   ignoreLease === true || (lease === 0 && isQueueKey(key))
     ? (entries.find((entry) => entry.key === key)?.lease ?? 0)
@@ -280,7 +285,10 @@ const putsIn = (operation: EtcdOperation): readonly EtcdPut[] => {
   return operation.kind === "put" ? [operation] : [];
 };
 
-/** A full store still lets clients join the queues of locks. The limits of that reserve are not modelled. */
+/**
+ * Whether a command only joins the queues of locks, which a full store still allows. The model ignores the limit on the
+ * extra space for such commands.
+ */
 const onlyJoinsQueues = (store: ModelStore, command: EtcdOperation): boolean =>
   putsIn(command).every((put) => isQueueKey(put.key) && leaseAfter(store, put) !== 0);
 

@@ -16,7 +16,7 @@ const mutant = (
 /** A bug that needs no replication: with one replica its counterexample is much shorter. */
 const onOneReplica: typeof mutant = (...about) => ({ ...mutant(...about), parameters: { replicas: 1 } });
 
-/** A key-value store that executes another command than the one it received. */
+/** A faulty key-value store, which executes `taken(command)` in place of each command that it receives. */
 export const mistaking =
   (taken: (command: KeyValueOperation) => KeyValueOperation): NonNullable<ReplicationRules["machine"]> =>
   <State, Command, Answer, Query, Result>(machine: StateMachine<State, Command, Answer, Query, Result>) =>

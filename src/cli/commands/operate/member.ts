@@ -71,7 +71,7 @@ const tellClients = (flags: ClusterFlags, id: number, client: string | null): vo
   try {
     setClusterMember(file, id, client);
   } catch (error) {
-    // The cluster itself has changed by now.
+    // Only warn, because the change to the cluster itself has already succeeded.
     complain(`quorate: done, but ${file} cannot be written (${(error as Error).message}): update its members by hand.`);
   }
 };

@@ -27,7 +27,8 @@ export interface ServeFlags {
 }
 
 /**
- * Whether this process had a terminal that is closed by now. Then SIGHUP means "stop", not "reload the certificates".
+ * Whether this process had a terminal that has since been closed. In that case SIGHUP means "stop", not "reload the
+ * certificates".
  */
 const isTerminalClosed = (hadTerminal: boolean): boolean => {
   if (!hadTerminal) return false;

@@ -127,7 +127,7 @@ const rowOf = (id: NodeId, endpoint: string, report: ReplicaReport | null, start
   applied: report?.applied ?? null,
   stateHash: report === null || report.stateHash === null ? null : hashText(report.stateHash),
   hashedAt: report?.hashedAt ?? null,
-  // A replica that a program started itself reports an empty command.
+  // A replica that was started from a user's program reports an empty start command, so use the default.
   start: report?.start || start,
   // Replicas of older versions do not report this field.
   ...(report?.stateFault == null ? {} : { stateFault: report.stateFault }),

@@ -35,7 +35,10 @@ export const etcdModeOf = (cluster: LocalCluster): EtcdMode => {
   return etcdSecurityOf(first).kind === "tls" ? "tls" : "plain";
 };
 
-/** etcdctl adds up repeated `--endpoints`, so a long list can span lines. */
+/**
+ * Splits the endpoints over several `--endpoints` options, so that a long list can span lines. etcdctl combines
+ * repeated options.
+ */
 const endpointOptions = (urls: readonly string[]): readonly string[] => {
   const options: string[] = [];
   for (const address of urls.map((url) => shellWord(url.replace(/^https?:\/\//, "")))) {

@@ -62,11 +62,11 @@ const replicasDefault: { readonly [K in Consensus]: number } = { raft: 3, pbft: 
 const replicasOf: { readonly [K in Consensus]: readonly number[] } = { raft: [1, 3, 5], pbft: [4, 7] };
 const consensusNames: { readonly [K in Consensus]: string } = { raft: "Raft", pbft: "PBFT" };
 const leaderMs = 30_000;
-/** Time for another `up` to create its files, and for running replicas to respond. */
+/** How long to wait for another `quorate up` to create its files, and for running replicas to respond. */
 const answerMs = 10_000;
-/** Time for the remaining replicas once one has responded. */
+/** How long to wait for the remaining replicas after the first one has responded. */
 const othersMs = 2_000;
-/** Time for the replicas of a killed `up` to stop. */
+/** How long to wait for the replicas of a killed `quorate up` to stop. */
 const orphansMs = 2_000;
 const pauseMs = 50;
 const dayMs = 24 * 60 * 60 * 1_000;
@@ -101,7 +101,7 @@ const warnOfCount = (
   complain(`quorate: the cluster in ${relativePath(directory)} has ${counted(count, "replica")}: ${remedy}.`);
 };
 
-/** @throws CliError that says why a new cluster cannot have so many replicas. */
+/** @throws CliError, with the reason, if a new cluster cannot have this number of replicas. */
 const checkCount = (replicas: number, consensus: Consensus): void => {
   const counts = replicasOf[consensus];
   if (counts.includes(replicas)) return;
@@ -308,7 +308,7 @@ const renew = async (cluster: LocalCluster): Promise<void> => {
   }
 };
 
-/** Serves the studio beside the cluster; at another port if its own is in use. */
+/** Serves the studio beside the cluster. If the studio's default port is in use, takes any free port. */
 const serveStudio = async (): Promise<Server> => {
   const { url, server } = await startStudio(studioPort).catch(() => startStudio(0));
   print(`\n${terminalOf().paint("See and break protocols in the browser", "bold")}\n  ${url}\n`);
@@ -319,8 +319,8 @@ const serveStudio = async (): Promise<Server> => {
 const run = async (cluster: LocalCluster, flags: UpFlags): Promise<number> => {
   const processes = processesOf(cluster, flags.restart === true);
   using stop = new StopRequest(stopSignals);
-  // The timer also keeps this process alive when every replica was killed and restarted by hand.
   let studio: Server | undefined;
+  // The timer also keeps this process alive when every replica was killed and restarted by hand.
   const daily = setInterval(() => void renew(cluster), dayMs);
   try {
     await renew(cluster);

@@ -13,7 +13,10 @@ const endingSignals: readonly NodeJS.Signals[] = [
   ...(process.platform === "linux" ? (["SIGIO", "SIGPWR", "SIGSTKFLT"] as const) : []),
 ];
 
-/** Runs a command that lasts until Ctrl-C or another signal. These abort `signal`, so that it can release what it holds. */
+/**
+ * Runs a command that lasts until Ctrl-C or another stop signal. Such a signal aborts the `signal` that `use` receives,
+ * so that the command can release what it holds.
+ */
 export const untilStopped = async (
   flags: KeyValueFlags,
   use: (client: KeyValueClient, signal: AbortSignal) => Promise<number>,

@@ -92,7 +92,7 @@ const boundsOf = ({ runs, seconds, exhaustive, bug, processes }: RunFlags): Pick
 };
 
 const changeOf = ({ network, nodes, timing }: RunFlags): Partial<SystemModel> =>
-  // Not checked here: `prepare` names the possible values.
+  // The values are not validated here. `prepare` does that, and its error lists the possible values.
   ({
     ...(network === undefined ? {} : { network }),
     ...(nodes === undefined ? {} : { nodes }),
@@ -149,7 +149,7 @@ const saveTest = ({ savedRun, verdicts }: RunReport, path: string): void => {
   complain(`quorate: ${why}: ${path} was not written.`);
 };
 
-/** What all shards of a campaign have in common. A user's file counts by its content. */
+/** The values that all shards of a campaign must share. A user's file is identified by the hash of its content. */
 const campaignOf = (replayId: string, report: RunReport, flags: RunFlags): unknown => {
   const parameters = Object.entries(report.parameters).sort();
   return [replayId, report.scenario, report.model, parameters, flags.bug, flags.seed, flags.runs];

@@ -66,7 +66,7 @@ class Kafka implements Workload {
       isAssigned = isAssigned || (await perform(this.#assign(keys, true)));
       isAssigned = isAssigned && (await perform(this.#poll(seen)));
       if (!isAssigned) keys = this.#behind(this.#polled);
-      // A node may return few records at a time.
+      // Pause only if the poll showed nothing new, since a node may return only a few records for each poll.
       if (String([...seen.values()]) === before) await scheduler.sleep(finalPollPauseMs);
     }
   }

@@ -142,8 +142,8 @@ export class Fabricator {
     const word = broadcast[0]!;
     const sweep = sweeps[this.#tactic("sweep", sweeps.length)];
     if (sweep == null || this.#nearMissesLeft <= 0) return said;
-    // Messages with a different number of places count as different shapes. For example, the items of a list that was
-    // empty before reach checks that no earlier message reached.
+    // Messages with a different number of places count as different shapes. For example, if a list was empty in earlier
+    // messages, lies about its items now test checks that no earlier lie could reach.
     const shape = `sweep ${kindOf(word)} ${placesOf(word.body).length}`;
     if (this.#swept.has(shape)) return said;
     this.#swept.add(shape);

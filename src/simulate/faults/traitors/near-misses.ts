@@ -4,9 +4,9 @@ import { isList, type Part, placesOf, withItems } from "./message-parts.ts";
 import { type Means, mutated } from "./mutations.ts";
 
 /*
- * A near miss is a lie that changes one place of a real message, and a sweep builds near misses for every place. A
- * message such as the start of a view is large and occurs once in a run, so a few random lies would leave most of the
- * receiver's checks untested.
+ * A *near miss* is a lie that changes one place of a real message, and a *sweep* builds near misses for every place.
+ * Sweeps are needed for messages that are large and occur only once in a run, such as the one that starts a view. A few
+ * random lies about such a message would leave most of the receiver's checks untested.
  */
 
 /** The places that a sweep changes: only the lengths of lists, or every value. */

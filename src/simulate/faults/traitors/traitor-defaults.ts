@@ -6,8 +6,9 @@ import { behavioursDefault } from "../fault-plan.ts";
 /**
  * Adds defaults to the fault budget of a run with Byzantine nodes. `claimed` is the model that the scenario declares.
  *
- * A Byzantine scenario with `f` = 0 has no traitor. Any other scenario still gets a traitor under `--nodes byzantine`,
- * because its `f` counts crashes, and the Byzantine model would otherwise go untested.
+ * A scenario that claims a Byzantine model with `f` = 0 gets no traitor. A scenario that claims another model gets a
+ * traitor under `--nodes byzantine` even if its `f` is 0. Its `f` counts crashes, and without a traitor the Byzantine
+ * model would go untested.
  */
 export const withTraitorDefaults = (setup: Setup, model: SystemModel, claimed: SystemModel): Setup => {
   if (model.nodes !== "byzantine") return setup;

@@ -6,9 +6,9 @@ import { verifySymbolically } from "../../../simulate/faults/adversary.ts";
 import { forChanged, type Group, linksPath, replicaAt, type Vote, votesIn } from "./group.ts";
 
 /*
- * Checks the steps that a replica must take. A liar that can prevent one of these steps can stall every view. But a
- * random liar succeeds only sometimes, so requests still complete, and the termination property alone would not reveal
- * the bug.
+ * Checks that a replica takes the steps that the protocol requires. A traitor that can prevent one of these steps can
+ * stall every view. But a random traitor succeeds only sometimes, so requests still complete, and the termination
+ * property alone would not reveal the bug.
  */
 
 interface Received {
@@ -40,7 +40,8 @@ const omissionOf = (s: PbftState, { from, m }: Received): string | null => {
 };
 
 /**
- * The phase that a slot should have completed, given this vote and `others` further votes, but has not. Otherwise null.
+ * The phase that a slot has failed to complete although it has enough votes, or null. `others` is the number of
+ * matching votes from other correct replicas, including `vote`.
  */
 const stalledPhaseOf = (
   group: Group,
@@ -60,7 +61,10 @@ const stalledPhaseOf = (
   return slot.isPrepared && slot.sequence === s.executed + 1 && own + others >= group.quorum ? "execute" : null;
 };
 
-/** Counts a prepare or commit of a correct replica. Returns what the receiver should have done with it, or null. */
+/**
+ * Counts a prepare or commit of a correct replica. Describes the step that the receiver has failed to take in response,
+ * or returns null.
+ */
 const countVote = (group: Group, tally: Tally, s: PbftState, node: NodeId, { from, m }: Received): string | null => {
   const [key, vote] = (m.kind === "prepare" || m.kind === "commit" ? votesIn(m, from)[0] : undefined) ?? [];
   const slot = vote?.view === s.view ? s.slots.get(vote.sequence) : undefined;

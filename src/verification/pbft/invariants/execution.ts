@@ -16,8 +16,8 @@ const endOf = (log: ReturnType<Inspection["log"]>): number => (log?.first ?? 0) 
 
 /**
  * Agreement. A replica counts its own commit before its certificate is durable, but its replies wait for the disk. So a
- * state is only tentative until the log that led to it is durable: a crash may undo it, and no other process has seen
- * it.
+ * state is only tentative until the log entries that led to it are durable. Until then, a crash may undo the state, and
+ * no other process has seen it.
  */
 export const sameStateAtSequence = (group: Group): AnyProperty =>
   property<{ readonly durable: Map<number, Reached>; tentative: readonly Reached[]; readonly executed: number[] }>({

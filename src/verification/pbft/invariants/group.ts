@@ -19,7 +19,7 @@ export interface Group {
   readonly liarsMax: number;
   /** The largest distance between the watermarks of any replica. */
   readonly windowSizeMax: number;
-  /** A replica whose links lie although the simulator treats it as correct, or -1. */
+  /** The replica whose outgoing messages `lyingLinks` replaces with lies, or -1. The simulator treats it as correct. */
   readonly liar: NodeId;
 }
 

@@ -3,8 +3,8 @@ import type { PbftState } from "../../../consensus/pbft/state.ts";
 import { forChanged, type Group } from "./group.ts";
 
 /**
- * A window spans three checkpoints. A replica that restarts while it is behind also keeps the three checkpoints of its
- * earlier window.
+ * The most snapshots that a replica may keep. A window spans three checkpoints, and a replica that restarts while it is
+ * behind also keeps the three checkpoints of its earlier window.
  */
 const snapshotsMax = 6;
 /** Checkpoint signatures kept per signer: four for checkpoints that f + 1 replicas share, and four others. */

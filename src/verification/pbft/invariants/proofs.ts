@@ -142,7 +142,9 @@ export const flawOf = (s: PbftState, checks: Checks, { windowSizeMax }: Group): 
   return null;
 };
 
-/** A faulty replica can make a correct replica believe only what is proven. Every other lemma assumes this. */
+/**
+ * A correct replica accepts nothing without a valid proof, whatever faulty replicas send. All other lemmas assume this.
+ */
 export const validProofs = (group: Group): AnyProperty => {
   const checks = checksOf(group);
   return property<object>({

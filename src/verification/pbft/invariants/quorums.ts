@@ -27,7 +27,7 @@ const note = (words: Words, { args }: PropertyEvent, from: NodeId): void => {
     words.set(m.sequence, [...known, word]);
 };
 
-/** The most replicas that have committed a batch in one view. */
+/** The largest number of replicas that have committed a batch within the same view. */
 const commitsInOneView = (words: readonly Word[]): number =>
   Math.max(0, ...words.map(({ view }) => (view < 0 ? 0 : words.filter((one) => one.view === view).length)));
 
@@ -52,11 +52,11 @@ export const executedIsCommitted = (group: Group): AnyProperty =>
     inspect: ({ sent, known, executed }, look, report) =>
       forChanged(group, look, (s, node) => {
         for (let sequence = executed[node]! + 1; sequence <= s.executed; sequence++) {
-          // A number without a slot is covered by a checkpoint.
+          // Skip a sequence number without a slot, because a checkpoint covers it.
           const digest = s.slots.get(sequence)?.executedAs;
           if (digest == null) continue;
           report.premise();
-          // A single replica sends nothing.
+          // A group of one replica sends no messages, so there are no commits to count.
           if (group.n === 1) continue;
           const about = (words: Words): readonly Word[] =>
             words.get(sequence)?.filter((one) => one.digest === digest) ?? [];

@@ -100,8 +100,9 @@ const textOf = ({ phase, view, sequence }: Vote): string => {
 };
 
 /**
- * A faulty replica may complete a certificate from the votes that were sent, and show it in any later view. So each voter
- * must still have what that view needs: the batch, its own certificate, or the state of a checkpoint.
+ * A faulty replica may assemble a certificate from the votes that were sent, and present it in any later view. So each
+ * voter must keep the data that the later view would need: the batch, its own certificate, or the state of a
+ * checkpoint.
  */
 export const keptPromises = (group: Group): AnyProperty =>
   property<{
@@ -129,7 +130,7 @@ export const keptPromises = (group: Group): AnyProperty =>
           );
         open.set(cast.node, [...votes.filter(({ vote }) => !implies(cast.vote, vote)), cast]);
       }
-      // A crash may also take back a stable checkpoint.
+      // A crash may also undo a stable checkpoint, so check all of the replica's binding votes again.
       if (kind === "crash") open.set(node, bindingVotes(ledger, node));
       const change = kind === "request" ? messageOf("view-change", args)?.change.body : undefined;
       const omitted = change && open.get(node)?.find(({ vote }) => isOmitted(change, vote));
@@ -200,7 +201,7 @@ export const chosenForGood = ({ quorum, f, liar }: Group): AnyProperty =>
         if (!isForBatch(cast.vote)) continue;
         const votes = filed(sequences, cast.vote.sequence, cast);
         if (votes.length > 1) report.premise();
-        // A conflict needs two batches, and most numbers never have a second one.
+        // A conflict needs two different batches, and most sequence numbers only ever have one.
         if (votes.every(({ vote }) => vote.digest === cast.vote.digest)) continue;
         const conflict = conflictIn(
           votes.filter((one) => isBinding(ledger, one)),

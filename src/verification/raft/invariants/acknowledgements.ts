@@ -25,7 +25,7 @@ const objectionTo = (look: Inspection, path: string, leader: NodeId, { node, mat
 
 /**
  * Whenever a leader raises the `matchIndex` of a follower, the follower really has that entry. Commits are computed
- * from `matchIndex`, so this reveals a wrong value long before it tips a majority.
+ * from `matchIndex`, so this property reveals a wrong value long before it causes a wrong commit.
  */
 export const matchIndexIsTrue = (path: string): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; readonly known: number[][] }>({

@@ -13,9 +13,9 @@ interface Heard {
 }
 
 /**
- * The confirmations and the lease on which a leader answers reads are real. A stale read occurs only if a false
- * confirmation, a new leader and a commit coincide, so checking the confirmations finds a bug much sooner. Ongaro 2014,
- * 6.4. The property watches the port of Raft's sessions.
+ * A leader answers reads only on the basis of confirmations and leases that its followers really gave. Checking this
+ * finds a bug much sooner than waiting for a stale read, which occurs only if a false confirmation, a new leader and a
+ * commit coincide. Ongaro 2014, 6.4. The property watches the port of Raft's sessions.
  */
 export const confirmationsAreTrue = (path: string): AnyProperty =>
   property<Heard>({

@@ -28,8 +28,8 @@ const recordCounted = (counted: (End | null)[], look: Inspection, path: string, 
 };
 
 /**
- * A server that takes part still has every committed entry that it acknowledged. A server takes part unless its vote is
- * doubtful, that is, if its vote counts as proof that a candidate's log is complete.
+ * A server that takes part still has every committed entry that it acknowledged. A server *takes part* if its vote is
+ * not doubtful, so that the vote counts as proof that a candidate's log is complete.
  */
 export const keepsAcknowledged = (path: string): AnyProperty =>
   property<{ readonly nodes: readonly NodeId[]; readonly counted: (End | null)[] }>({

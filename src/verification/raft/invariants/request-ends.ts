@@ -8,7 +8,10 @@ interface Request {
   readonly name: string;
   readonly argument: unknown;
   readonly event: EventId;
-  /** What the request has caused so far: nothing, new learners, or an effect that a refusal must not deny. */
+  /**
+   * What the request has caused so far. `learners`: it has only added learners. `begun`: it may take effect, so a
+   * refusal must not claim that it had no effect.
+   */
   effect: "none" | "learners" | "begun";
 }
 
@@ -29,7 +32,7 @@ const requestNames = ["propose", "read", "transferLeadership", "changeMembers"];
 
 const noRequests = (): Requests => ({ pending: new Map(), configuration: null });
 
-/** Why a refusal is not true, or null. */
+/** Explains why a refusal is untruthful, or returns null if it is truthful. */
 const falseRefusal = ({ name, argument, effect }: Request, reason: Refusal, leader: unknown): string | null => {
   if (reason === "outcome unknown") return null;
   if (reason === "not elected") return leader === argument || leader === null ? "no other process leads" : null;
@@ -85,8 +88,8 @@ const endsTruthfully = (path: string): AnyProperty =>
       const { id = null, sent = false } = server.leading?.transfer ?? {};
       const transfer = sent && id !== null ? all[node!]!.pending.get(id) : undefined;
       if (transfer !== undefined) transfer.effect = "begun";
-      // Check for a read that waits for a former leader. Its timer would end it in time, so the liveness property would
-      // not notice.
+      // Check for a read that waits for a former leader. The liveness property would not notice such a read, because
+      // the read's timer ends it eventually.
       const stale = server.asked.find(({ leader }) => leader !== server.leader);
       if (stale !== undefined)
         report.violated(

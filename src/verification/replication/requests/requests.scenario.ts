@@ -19,7 +19,9 @@ export type RequestChanges = Partial<RaftChanges & Pick<ServiceRules, "replica">
 
 const nodesUpTo = (count: number): NodeId[] => Array.from({ length: count }, (_, node) => node);
 
-/** Draws what the operator asks of every replica in one round. Each replica gets its own address, to tell them apart. */
+/**
+ * Draws what the operator asks of every replica in one round. Each replica gets its own address, to tell them apart.
+ */
 const drawAction = (draw: Draw, nodes: readonly NodeId[]): ((call: number) => OperatorAction) => {
   const member = draw.pick("member", nodes);
   const kind = draw.pick("operation", [

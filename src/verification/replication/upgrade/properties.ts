@@ -18,7 +18,7 @@ const port = "replica.machine";
 const queriesMax = 32;
 const slicesMax = 100_000;
 
-/** All errors are the same outcome, since replicas do not store their text. */
+/** The answer of a call, or "throws". All errors count as the same outcome, since replicas do not store their text. */
 const outcomeOf = (call: () => unknown): { readonly answer: unknown } | "throws" => {
   try {
     return { answer: clone(call()) };

@@ -23,7 +23,7 @@ const isHolder = (store: ModelStore, prefix: string, key: string, token: number)
   );
 };
 
-/** STORE4: a lock is granted to the head of its queue. With increasing revisions, that also orders the tokens. */
+/** STORE4: a lock is granted to the head of its queue. Revisions increase, so the fencing tokens then increase too. */
 export const locksFollowQueue = (limits: StoreModelLimits): AnyProperty =>
   againstModel(limits, {
     id: "STORE4",

@@ -10,7 +10,9 @@ import { resolved, type Seen, see } from "./requests.ts";
 type Spec = {
   provides: {
     readonly requests: {
-      /** Makes a drawn request without waiting. A watch, lease or lock is released after `keepMs`, unless that is null. */
+      /**
+       * Makes a drawn request without waiting. A watch, lease or lock is released after `keepMs`, unless that is null.
+       */
       readonly ask: (drawn: Asked, keepMs: number | null) => void;
     };
     readonly indications: {
@@ -95,7 +97,8 @@ export const anyRequestClient: Module<Spec> = {
       acquired(s, io, id, grant) {
         receive(s, io, id, { kind: "acquired", grant });
         if (grant.key === "") return;
-        // The winner of an election proclaims a value in this way. Its key must keep the lease.
+        // Write to the granted key, as the winner of an election does to proclaim a value. The put names no lease, but
+        // the key must keep its lease.
         const put = { kind: "put", key: grant.key, value: "won" } as const;
         const command = { kind: "transaction", compare: [fenceOf(grant)], success: [put], failure: [] } as const;
         ask(s, io, { kind: "execute", command });

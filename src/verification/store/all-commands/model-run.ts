@@ -42,7 +42,9 @@ export interface ModelRun {
   readonly calls: Map<string, Call>;
 }
 
-/** The commands of an entry that were applied, with the replica's answers. Retries and rejected commands are left out. */
+/**
+ * The commands of an entry that were applied, with the replica's answers. Retries and rejected commands are left out.
+ */
 const executionsOf = (
   entry: Entry,
   end: End<EtcdAnswer>,
@@ -89,13 +91,19 @@ export const latestOf = ({ versions }: ModelRun): ModelStore => versions.at(-1)!
 /** The hooks of a property that compares with the model. `S` is its own state. */
 export interface ModelCheck<S> extends Pick<AnyProperty, "id" | "name" | "text"> {
   readonly init: () => S;
-  /** A replica has applied an entry, and given these answers. `isFirst` tells whether no other replica did before. */
+  /**
+   * Called when a replica has applied an entry and given these answers. `isFirst` is true if no other replica has
+   * applied the entry before.
+   */
   readonly applied?: (
     s: S & ModelRun,
     step: { node: NodeId; version: Version; answers: readonly unknown[]; isFirst: boolean; atMs: number },
     report: Report,
   ) => void;
-  /** A client has received something, or released its call. `call.followed` does not contain it yet. */
+  /**
+   * Called when a client has received something, or has released its call. `call.followed` does not contain `record`
+   * yet.
+   */
   readonly followed?: (s: S & ModelRun, step: { call: Call; record: Followed; atMs: number }, report: Report) => void;
   /** If present, the property is a liveness property. */
   readonly pending?: (s: S & ModelRun) => string | null;

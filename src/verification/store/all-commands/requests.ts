@@ -34,7 +34,7 @@ export const queues = ["_locks/a/", "_elections/b/"] as const;
 /** The longest time to live that the store grants, as a multiple of the shortest. */
 const ttlUnitsMax = 4;
 
-/** Limits that these requests reach, where the shortest lease lasts `ttlMs`. */
+/** Limits of the store that are low enough for these requests to reach. The shortest lease lasts `ttlMs`. */
 export const limitsFor = (ttlMs: number, graceMs: number): KeyValueLimits & CoordinationLimits => ({
   ...keyValueLimits,
   ...coordinationLimits,
@@ -135,7 +135,10 @@ const drawOperation = (draw: Draw, value: string, depth: number): KeyValueOperat
   };
 };
 
-/** A put, a deletion or a recent compaction. With so few keys, each kind of event often lies at a compacted revision. */
+/**
+ * Draws a put, a deletion, or a compaction at a recent revision. It uses only two keys, so that each kind of event
+ * often falls exactly on the compacted revision.
+ */
 export const drawChurn = (draw: Draw, value: string): StoreCommand => {
   const kind = draw.pick("churn", ["put", "delete", "compact"] as const);
   if (kind === "compact") return { kind, revision: draw.pick("revision", [2, 2, 2, 3]) };

@@ -75,7 +75,7 @@ export const coordinatorIgnored: Record<keyof Coordinator["indications"], () => 
 export const countMs = 50;
 const windowMs = 1_200;
 
-/** A few commands fill a file, and a deletion of three keys takes two steps. */
+/** A layout so small that a few commands fill a file, and a deletion of three keys takes two steps. */
 const smallLayout: Layout = { fileBytesMin: 8, fileBytesMax: 128, tailBytesMax: 6, batchKeys: 1, writeWork: 600_000 };
 
 const machineOf = (rules: Partial<CoordinationRules>, limits: Clients["limits"]) => {
@@ -130,7 +130,8 @@ const processesOf = (
       timeoutMs: 1_000 * slowdown,
       retryMs: { from: 60 * slowdown, to: 90 * slowdown },
       spreadsQueries,
-      // Clients resend, as real ones do. Scenarios from earlier releases don't, so that their runs stay the same.
+      // Clients resend requests, as real clients do. In the scenarios that earlier releases already had, they don't, so
+      // that those scenarios keep their runs.
       ...(hasEpochs && !isRestored && { resendMs: 500 * slowdown }),
     },
   });
@@ -172,7 +173,8 @@ export const coordinationSetup = (rules: Partial<CoordinationRules>, about: Clie
       processes: processesOf(rules, about, drawVariant(draw)),
       faults: { crashes: draw.pick("crashes", [2, 6]) },
     }),
-    // A restore should often come while a lock is held, and the first locks take most of the usual window.
+    // Double the fault window if there is a restore. The restore should often happen while a lock is held, and
+    // acquiring the first locks takes most of the usual window.
     windowMs: isRestored ? 2 * windowMs : windowMs,
     // Keep the liveness timeout short: an obligation that is never met counts as a violation only if eight of these
     // timeouts fit into the event limit.

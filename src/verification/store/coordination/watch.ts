@@ -15,7 +15,10 @@ import { orderedProgress } from "./ordered-progress.ts";
 type Spec = {
   provides: {
     readonly requests: {
-      /** Puts keys in one transaction, and waits until the client's watch has reached that revision. Meanwhile the client pauses its watch for `pauseMs` after each batch. */
+      /**
+       * Puts keys in one transaction, and waits until the client's watch has reached that revision. Meanwhile the
+       * client pauses its watch for `pauseMs` after each batch.
+       */
       readonly write: (keys: readonly string[], value: string, pauseMs?: number) => void;
     };
     readonly indications: Observations;

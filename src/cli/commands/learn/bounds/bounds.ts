@@ -27,8 +27,8 @@ const ns = [2, 3, 4, 5, 6, 7];
 const fs = [1, 2];
 
 /**
- * The verdict on a cell. Below the bound no protocol is correct, so a search that finds no counterexample there has missed
- * it: the cell is unknown.
+ * The verdict on a cell. With fewer processes than the theorem's bound, no protocol is correct. If a search finds no
+ * counterexample there, it has missed one, so the verdict is unknown.
  */
 const verdictOf = ({ system, n, f }: BoundsCell, report: CellReport | undefined): Outcome => {
   const found = report?.verdict ?? "unknown";

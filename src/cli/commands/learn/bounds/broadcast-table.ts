@@ -30,7 +30,8 @@ type Cell = (typeof cells)[number];
 type Found = Cell & { readonly verdict: Outcome; readonly report: CellReport | undefined };
 
 /**
- * The result of a cell. If the broadcast is too weak and the search found nothing, it has missed the counterexample.
+ * The result of a cell. If theory says that the broadcast is too weak, a counterexample exists. A search that found
+ * none has missed it, so the verdict is unknown.
  */
 const foundOf = (cell: Cell, report: CellReport | undefined): Found => {
   const verdict = report?.verdict ?? "unknown";

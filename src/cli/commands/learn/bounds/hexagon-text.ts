@@ -5,7 +5,7 @@ import { runStory, type StoryResult } from "../../../../simulate/index.ts";
 import { hexagonRuns } from "../../../../textbook/byzantine/hexagon.story.ts";
 import { oralMessagesScenario } from "../../../../textbook/byzantine/oral-messages.scenario.ts";
 
-/** One of the three runs: what arrived, and what loyal lieutenants obey. */
+/** One of the three runs: the messages that arrived, and the order that each loyal lieutenant obeys. */
 interface Run {
   readonly traitor: NodeId;
   readonly messages: readonly { readonly from: NodeId; readonly to: NodeId; readonly order: string }[];

@@ -11,9 +11,9 @@ import { stages } from "../../../../textbook/exercise.setup.ts";
 import type { Grade, StageGrade } from "./grade.ts";
 import type { Grading } from "./grade-stage.ts";
 
-/** What all files of one command have in common. */
+/** The settings that are the same for all files that one command grades. */
 export interface GradingSite extends Omit<Grading, "file"> {
-  /** The marker of the `Supervisor`, which ends the graders' processes with this one. */
+  /** The marker of the `Supervisor`, which kills the graders' processes when this process ends. */
   readonly marker: string;
   /** The exercise that every file must solve. */
   readonly exercise: string | undefined;

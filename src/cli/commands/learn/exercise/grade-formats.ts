@@ -44,7 +44,10 @@ export const gradesJson = (grades: readonly Grade[]): object => ({
   })),
 });
 
-/** Every file has all stages, so that the share of passed tests is a score. */
+/**
+ * One test case for each file and stage. Stages that did not run are included, so that the share of passed tests can
+ * serve as a score.
+ */
 export const gradeCases = (grades: readonly Grade[]): readonly TestCase[] =>
   grades.flatMap((grade) =>
     everyStage(grade).map((graded, at) => ({

@@ -32,7 +32,7 @@ type Report = Pick<RunReport, "verdicts" | "violations">;
 
 /** The time limit for shrinking. It affects the length of a counterexample, but never the grade. */
 const shrinkSeconds = 5;
-/** So long that the exhaustive search always reaches its limit on states first. */
+/** The time limit of the exhaustive search. It is so long that the search always reaches its limit on states first. */
 const exploreSeconds = 86_400;
 const exploreMegabytes = 1_024;
 const processRuns = 2;
@@ -147,8 +147,8 @@ const isIdle = ({ verdicts, violations, cut }: ExploreReport): boolean =>
   verdicts.some(({ kind, exercised }) => kind === "safety" && exercised === 0);
 
 /**
- * With a bound on timeouts, the search can't decide liveness for a solution that retries. So a liveness violation fails
- * this stage, but only safety has to be proved.
+ * Grades the exhaustive stage. The search limits the number of timeouts, so it can't prove liveness for a solution that
+ * retries. The stage therefore passes if safety is proved and no liveness violation is found.
  */
 const exhaustiveGrade = async (grading: Grading, { exhaustive, model }: Exercise): Promise<Judged> => {
   let timeouts = exhaustive.bounds.timeoutsMax;
@@ -207,7 +207,7 @@ const processGrade = async (grading: Grading): Promise<Judged> => {
   );
 };
 
-/** Runs one stage. Throws CliError if the hand-in does not load, or ends its search. */
+/** Runs one stage. Throws CliError if the hand-in does not load, or makes the search end abnormally. */
 export const gradeStage = async (grading: Grading, exercise: Exercise, stage: Stage): Promise<Judged> => {
   if (stage === "exhaustive") return exhaustiveGrade(grading, exercise);
   if (stage === "budget") return messageGrade(grading, exercise);

@@ -7,7 +7,7 @@ import { print, printJson, terminalOf } from "../../../terminal/terminal.ts";
 
 const names = exercises.map(({ name }) => name);
 
-/** The exercise of a name. Throws a usage error that names the nearest one. */
+/** The exercise with this name. If there is none, throws a usage error that suggests the most similar name. */
 export const exerciseNamed = (name: string): Exercise => {
   const found = findExercise(name);
   if (found !== undefined) return found;

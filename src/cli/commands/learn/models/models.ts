@@ -50,8 +50,8 @@ const foundOf = (step: ModelStep, report: CellReport | undefined): FoundStep => 
 export const models = async ({ json, markdown, seconds }: ModelsFlags): Promise<number> => {
   const code = codeVersion();
   const rows = new Map(problems.map((problem) => [problem, [] as FoundStep[]]));
-  // Each search gets a fixed share of the time. Adversaries and shrinking overrun their share, and later searches must
-  // not pay for that.
+  // Each search gets a fixed share of the time, instead of a share of the time that is left. Adversaries and shrinking
+  // can overrun their share, and that must not shorten the later searches.
   const shareSeconds = (seconds * workersFor(problems.length)) / (stepsMax * problems.length);
   let interrupted = false;
   for (let round = 0; round < stepsMax; round++) {

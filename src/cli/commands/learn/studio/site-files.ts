@@ -23,7 +23,7 @@ const needsServer = `<script>
 
 const readBuilt = (path: string): string => readFileSync(builtFile(path), "utf8");
 
-/** The modules that the page and its worker import, at once or later. */
+/** The modules that the page and its worker import, statically or dynamically. */
 const pageModules = (): readonly string[] => {
   const paths = new Set(pageEntries);
   for (const path of paths)
@@ -60,7 +60,7 @@ export const siteFiles = async (lessons: readonly OwnLesson[]): Promise<SiteFile
   return new Map([
     ...assets.map(([path, text]) => [`${folder}/${path}`, text] as const),
     [`${folder}/LICENSE.txt`, readFileSync(new URL("LICENSE", manifestUrl), "utf8")],
-    // Written last: it then refers to files that are complete.
+    // The page is written last, so that the files it refers to are already complete.
     ["index.html", page],
   ]);
 };

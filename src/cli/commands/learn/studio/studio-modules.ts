@@ -46,7 +46,8 @@ export const compileScenarioFile = async (argument: string): Promise<CompiledFil
   try {
     const exercise = exerciseOf(path);
     const bundle = await (exercise === undefined ? buildBundle(path) : handInBundle(path, exercise));
-    // The version covers the code too: if the file is saved during the build, the hash can be newer than the code.
+    // The version is a digest of the compiled code as well as of the sources' hash. If the file is saved during the
+    // build, the hash may describe newer sources than those that were compiled.
     const version = digestOf(bundle.hash + bundle.code);
     const url = `/file/${version}/${encodeURIComponent(basename(path))}`;
     const [id, sourceLines] = [`file:${bundle.hash}`, sourceLinesOf(bundle)];

@@ -21,7 +21,10 @@ const types = {
 const pagePolicy =
   "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self' 'unsafe-inline'; connect-src 'self'; img-src data: blob:; frame-ancestors 'none'";
 
-/** A worker has the policy of its script. It may run code from a file, so it gets no connection and no further worker. */
+/**
+ * The content security policy of the worker, which is the policy sent with its script. The worker may run code from a
+ * user's file, so it may neither open connections nor start further workers.
+ */
 const workerPolicy = "default-src 'none'; script-src 'self'; worker-src 'none'";
 
 const headersOf = (type: keyof typeof types): { readonly [name: string]: string } => ({

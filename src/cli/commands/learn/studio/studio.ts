@@ -34,7 +34,7 @@ export interface StudioFlags {
   readonly json?: boolean;
 }
 
-/** Where the page begins, and the file that it needs. */
+/** The address (after `#`) at which the page opens, and the user's files that it needs. */
 interface Start extends UserFiles {
   readonly hash: string;
 }
@@ -85,7 +85,7 @@ const traceStart = (path: string): Start => {
   return { hash: "trace", trace: path };
 };
 
-/** The first random run of a scenario with other parameters, as a link. */
+/** A start address that shows the first random run of a scenario, with the parameters from `--set`. */
 const startWith = (id: string | undefined, file: string | undefined, set: Settings): Start => {
   const scenario = id === undefined || file !== undefined ? undefined : findScenario(id);
   if (id === undefined || scenario === undefined)
@@ -128,7 +128,7 @@ const startOf = async (
   if (findScenario(text) !== undefined) return { hash: text };
   const reference = scenarioArgument(text);
   if (reference.kind === "file" && isModulePath(reference.path)) return fileStart(text, "file");
-  // A course's directory may well have a folder `lessons`, with traces in it.
+  // `lessons` means the lesson pages even if a folder of that name exists, as it may in a course's directory.
   const isFile = existsSync(text) && !statSync(text).isDirectory();
   if (!isFile && /^lessons?(?:\/[^.]*)?$/.test(text)) return lessonStart(text, own);
   if (existsSync(text)) return traceStart(text);

@@ -18,7 +18,10 @@ import { usage } from "../../../../runners/cli-error.ts";
 import { writeFailure } from "../../../options/output-file.ts";
 import type { SiteFiles } from "./site-files.ts";
 
-/** Lists the files that the command wrote, each with its hash. Only those are ever replaced or removed. */
+/**
+ * The name of the manifest, which lists the files that the command wrote, each with its hash. The command never
+ * replaces or removes any other file.
+ */
 const manifestName = "quorate-site.json";
 
 type Hashes = ReadonlyMap<string, unknown>;
@@ -63,7 +66,10 @@ const refuseForeignFiles = (directory: string, files: SiteFiles, written: Hashes
   }
 };
 
-/** A half-written file would count as foreign in the next run, so a file gets its name only when it is complete. */
+/**
+ * Writes a file under a temporary name and then renames it. The next run would mistake a half-written file for one of
+ * the user's, because its hash would not match the manifest.
+ */
 const writeWhole = (path: string, text: string): void => {
   const unfinished = `${path}.${process.pid}.part`;
   mkdirSync(dirname(path), { recursive: true });

@@ -113,7 +113,10 @@ export const swimJoin = async (
 const attemptsMax = 20;
 const attemptMs = 100;
 
-/** `quorate swim members`. An empty `sync` gets a member's list, and does not make its sender a member. */
+/**
+ * `quorate swim members`. It asks a member for its list by sending an empty `sync` message, which does not add the
+ * sender to the group.
+ */
 export const swimMembers = async (port: number, { json = false }: { readonly json?: boolean }): Promise<number> => {
   const socket = await openSwimSocket(0);
   const replies = new Map<number, readonly Belief[]>();

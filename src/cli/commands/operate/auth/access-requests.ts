@@ -73,7 +73,10 @@ export const change = async (
 
 type Shown = readonly [json: object, lines: readonly string[]];
 
-/** Asks a question, and prints its answer as JSON or as lines. `builtIn` is shown for a role that the store doesn't list. */
+/**
+ * Sends an access query, and prints the answer as JSON or as lines. If the store answers "no such role" and `builtIn`
+ * is given, prints `builtIn` instead.
+ */
 export const show = async <Question extends AccessQuestion>(
   flags: KeyValueFlags,
   question: Question,

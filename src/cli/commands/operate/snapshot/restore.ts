@@ -36,7 +36,10 @@ const checkMachine = (header: SnapshotHeader, { name, version }: AnyService["mac
     );
 };
 
-/** Without a password or a certificate, no client could use the cluster, or turn its access control off. */
+/**
+ * Refuses a restore that would lock every client out: access control is on, but there is neither a password nor TLS. No
+ * client could then use the cluster, or turn its access control off.
+ */
 const checkWayIn = ({ accessControl, login }: SnapshotHeader, all: readonly ReplicaConfiguration[]): void => {
   const hasTls = all.some(({ security, etcd }) => security.kind === "tls" || etcd?.security?.kind === "tls");
   if (accessControl === true && login === undefined && !hasTls)
@@ -63,7 +66,7 @@ const warningsOf = ({ security }: ReplicaConfiguration, size: StateSize | null):
   return [...warnings, `${sizes}, so writes will fail: raise the quota (quotaBytes) of every replica`];
 };
 
-/** Restores all directories before it commits one, so that an interrupted command can be repeated. */
+/** Restores all directories before it commits any of them, so that an interrupted command can be repeated. */
 const restoreAll = async (
   path: string,
   configurations: readonly ReplicaConfiguration[],

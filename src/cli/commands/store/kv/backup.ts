@@ -29,7 +29,10 @@ export interface ImportFlags extends ClusterFlags, TargetFlags {
   readonly timeout: number;
 }
 
-/** Attempts of an export to a file. It starts again if its replica stops and no other one can continue. */
+/**
+ * The maximum number of attempts of an export to a file. An export starts over if its replica stops and no other
+ * replica can continue it.
+ */
 const attemptsMax = 5;
 
 const exportToFile = async (options: ExportOptions, path: string): Promise<Exported> => {

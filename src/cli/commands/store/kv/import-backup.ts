@@ -23,8 +23,8 @@ export const importBackup = async (
   } catch (error) {
     const { exitCode, message } = failureOf(error);
     const how = `stopped after the first ${writer.written} of ${count} keys; some later ones may have been written too`;
-    // "Nothing was changed" is true only of the refused batch, so it is removed. A refusal would recur, so the user
-    // must correct its cause first.
+    // Remove "Nothing was changed" from the message: it is true of the refused batch, but not of the whole import. If
+    // the store refused the batch, a retry would be refused too, so tell the user to correct the cause first.
     const why = asSentence(message.replace(/ Nothing was changed\.?/i, ""));
     const next = error instanceof KeyValueError ? "correct that, then import again" : "import again";
     throw new CliError(exitCode, `${how}. ${why} To write all of them, ${next} with ${again}.`, { cause: error });

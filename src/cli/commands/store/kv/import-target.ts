@@ -17,7 +17,7 @@ export interface ImportTarget {
 
 const leasedKeysMax = 10_000;
 
-/** Reads what decides whether an import is allowed, and whether it is a restore. */
+/** Reads the facts about the store that decide whether an import is allowed, and whether it is a restore. */
 export const inspectTarget = async (client: KeyValueClient, cluster: string): Promise<ImportTarget> => {
   const { entries, more, revision } = await client.range({ prefix: "" }, { limit: leasedKeysMax, keysOnly: true });
   const keys = more || entries.some(({ lease }) => !lease) ? "some" : entries.length > 0 ? "leased" : "none";
@@ -27,8 +27,8 @@ export const inspectTarget = async (client: KeyValueClient, cluster: string): Pr
     revision,
     keys,
     origin: reports.find((report) => report?.origin !== undefined)?.origin,
-    // Replicas of release 0.3.0 don't report a restore. It shows in their revision, which a restore takes from the
-    // clock.
+    // Replicas of release 0.3.0 don't report that they were restored. Their revision reveals it, because a restore sets
+    // the revision from the clock, far above any ordinary revision.
     isRestored: reports.some((report) => report?.isRestored) || revision >= clockFloorMin,
     servesEtcd: reports.some((report) => report?.servesEtcd),
   };
@@ -51,7 +51,7 @@ const isReplacement = (
   return isBehind || (header.origin !== undefined && !isRestored);
 };
 
-/** The options of an import that say what may happen to the store. */
+/** The options that say whether an import may overwrite keys, and whether it is a restore. */
 export interface TargetFlags extends FloorFlags {
   readonly overwrite?: boolean;
   readonly restore?: boolean;

@@ -48,7 +48,7 @@ const printEntry = ({ value }: Entry): void => {
   print("\n");
 };
 
-/** More than any value may have, so reading stops here. */
+/** Reading a value from a file stops at this size, which is more than any value may have. */
 const fileBytesMax = 4 * 1024 * 1024;
 
 const bytesOfFile = async (path: string): Promise<Uint8Array> => {
@@ -155,7 +155,7 @@ export const get = async (key: string, flags: GetFlags): Promise<number> => {
 };
 
 const deletePrefix = async (client: KeyValueClient, prefix: string, { json }: KeyValueFlags): Promise<number> => {
-  // Most likely a variable of a script that is not set.
+  // An empty prefix most likely comes from an unset variable in a script.
   if (prefix === "") throw usage("an empty prefix would delete every key: name a prefix");
   const { deleted: count } = await client.deleteRange({ prefix });
   if (json === true) printJson({ deleted: count > 0, count });

@@ -24,7 +24,8 @@ const targets = ["exists", "value", "version", "createRevision", "modRevision", 
 
 const conditionAt = (fields: JsonFields): KeyValueCompare => {
   const keys = keysAt(fields, "key");
-  // `has` marks a field as read. The search stops at the first target, so that `noOthers` refuses a second one.
+  // `has` marks a field as read, and `noOthers` later refuses unread fields. `find` stops at the first target, so a
+  // second target stays unread and is refused.
   const target = targets.find((name) => fields.has(name));
   if (target === undefined) throw fields.wrong("key", `compared by one of the fields ${targets.join(", ")}`);
   if (target === "exists") return fields.boolean(target) ? compare.exists(keys) : compare.missing(keys);

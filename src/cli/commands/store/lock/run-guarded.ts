@@ -9,8 +9,8 @@ import { Supervisor } from "../../../../runners/processes/supervisor.ts";
 import { exitCodeOfSignal } from "../../../process/signals.ts";
 
 /**
- * Ctrl-C and service managers signal both this process and the command. This process may notice the command's exit up
- * to this long before its own signal.
+ * Ctrl-C and service managers signal both this process and the command. This process may see the command exit up to
+ * this long before it receives the signal itself.
  */
 const signalDelayMsMax = 500;
 const suspendingSignals = ["SIGTSTP", "SIGTTIN", "SIGTTOU"] as const;
@@ -38,7 +38,7 @@ const start = async ([file, ...args]: readonly string[], options: SpawnOptions):
   }
 };
 
-/** Suspends the command together with this process, which renews no lease meanwhile. */
+/** Suspends the command whenever this process is suspended, because a suspended process can't renew the lease. */
 const suspendTogether = (tree: ProcessTree): Disposable => {
   const suspend = (signal: NodeJS.Signals): void => {
     tree.signal("SIGSTOP");
@@ -72,18 +72,19 @@ const exitCodeOf = async (child: ChildProcess, tree: ProcessTree, { signal, lock
   };
   process.prependOnceListener("SIGINT", onInterrupt);
   const terminate = (): void => {
-    // Ctrl-C has reached the command too. SIGTERM would cut off the clean-up that it has begun.
+    // After Ctrl-C, wait before sending SIGTERM. The command has received Ctrl-C too, and SIGTERM would cut its
+    // clean-up short.
     terminated ??= isInterrupted ? tree.grace(lockLost).then(() => tree.terminate()) : tree.terminate();
   };
   const forget = onAbort(signal, terminate);
   if (signal.aborted) terminate();
   const [code, killedBy] = (await once(child, "exit")) as [number | null, NodeJS.Signals];
   if (killedBy === "SIGINT") onInterrupt();
-  // A script that was killed leaves its current step running.
+  // If a signal killed the command, end its children too: a killed shell script leaves its current child running.
   if (code === null) terminate();
   if (terminated === undefined && tree.signal(0)) {
     await sleep(signalDelayMsMax);
-    // On a busy machine, an overdue timer runs before a pending signal is read.
+    // Wait for one more turn of the event loop. On a busy machine, the timer may fire before a pending signal is read.
     await nextTurn();
   }
   forget();
@@ -111,7 +112,7 @@ export const runGuarded = async (
   try {
     const child = await start(command, {
       stdio: "inherit",
-      // A detached command could not open /dev/tty, as password prompts do.
+      // Don't detach if there is a terminal: a detached command can't open /dev/tty, which password prompts need.
       detached: process.platform !== "win32" && !hasTerminal(),
       env: { ...process.env, ...env, [marker]: "1" },
     });

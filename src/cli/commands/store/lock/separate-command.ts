@@ -8,8 +8,9 @@ export interface SeparatedArguments {
 }
 
 /**
- * Inserts the `--` that a user left out, so that the command keeps its options. The exception is a line that ends with
- * options of quorate and their values: `lock a ./job --cluster prod.json` must not lock on the default cluster.
+ * Inserts the `--` that a user left out before the command, so that the command keeps its options. There is one
+ * exception: options of quorate that take a value and stand at the end of the line still go to quorate. Otherwise `lock
+ * a ./job --cluster prod.json` would take the lock on the default cluster.
  */
 export const separateCommand = ({ options }: Command, args: readonly string[]): SeparatedArguments => {
   const takesValue = (word = ""): boolean => options.some(({ long, required }) => required && long === word);

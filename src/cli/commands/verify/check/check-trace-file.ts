@@ -14,10 +14,10 @@ import { readTrace } from "../../../../trace/index.ts";
 /** Whether a text is a trace file of quorate. */
 export const isTraceText = (text: string): boolean => /^\{"format":"quorate-trace"/.test(text);
 
-/** Checked by default. Of these, only properties that the run exercised are reported. */
+/** The properties that are checked by default. A property is reported only if its premise occurred in the run. */
 const namesDefault: readonly string[] = ["order", "accuracy"];
 
-/** Checks a recorded run. Without `name`, properties that the run never exercised are left out. */
+/** Checks a recorded run. Without `name`, properties whose premise never occurred are left out. */
 export const checkTraceText = (
   text: string,
   name: string | undefined,

@@ -113,7 +113,7 @@ const holdObject = (
     explainStepsMax,
     expired: expiryOf(budget),
   });
-  // Only a verdict that ran into a limit gets the hint.
+  // Suggest a weaker consistency model only if the check ran into a limit.
   const isLimited = verdict.reason?.includes("exceeded while checking") === true;
   const hasHint = verdict.reason?.includes("--consistency") === true;
   if (!isLimited || hasHint || consistency !== "linearizable" || !hasIntervals(object)) return verdict;

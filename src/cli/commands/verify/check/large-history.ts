@@ -10,7 +10,7 @@ import { historyFileOf } from "./read-history-files.ts";
 
 /** Histories of at least this size are checked in a child process. */
 const largeBytes = 24 * 1024 * 1024;
-/** If the user sets a memory limit above this, the check is assumed to need that much memory. */
+/** If the user sets a memory limit above this, the history counts as large, whatever the size of its files. */
 const usualMegabytes = 1_024;
 /** Typical compression ratio of a history. */
 const compression = 10;
@@ -28,7 +28,7 @@ export interface HistoryInput {
   readonly memoryMb: number;
 }
 
-/** Deflate compresses no better than this: a file that claims more is truncated. */
+/** The highest compression ratio of deflate. If a gzip file claims a higher one, it is truncated. */
 const compressionMax = 1_032;
 
 /**

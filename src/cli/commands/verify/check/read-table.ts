@@ -73,7 +73,7 @@ const rowsOf = (source: SourceText, { offset: start, delimiter }: Header): reado
     parse(bytes, {
       ...dialect,
       delimiter,
-      // No writer pads the cells between tabs, so their spaces are data.
+      // Programs never pad the cells of a tab-separated file, so spaces in such a file are data.
       trim: delimiter !== "\t",
       // Tab-separated files usually have no quoting, so a JSON cell has bare quotes.
       relax_quotes: delimiter === "\t",

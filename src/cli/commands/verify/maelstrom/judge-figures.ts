@@ -18,7 +18,8 @@ export interface Finding {
 }
 
 /**
- * A stall of the test runner counts from this length on, since it uses up a significant part of the nodes' timeouts.
+ * The shortest stall of the test runner that matters. A stall of this length uses up a significant part of the nodes'
+ * timeouts.
  */
 export const stallMsMin = 1_000;
 

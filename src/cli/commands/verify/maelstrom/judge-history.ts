@@ -40,7 +40,7 @@ interface Case {
   readonly consistency: string;
   /** The verdict of `quorate check`, which is not `holds`. */
   readonly strict: RecordedVerdict;
-  /** Checks the history with changed events. Their lines stay the same. */
+  /** Checks the history again, with `change` applied to each event. The events keep their line numbers. */
   recheck(change: (event: HistoryEvent) => HistoryEvent, consistency?: string): RecordedVerdict;
 }
 
@@ -74,14 +74,17 @@ const ofSet: MaelstromVerdict = ({ events, recheck }) => {
   };
 };
 
-/** Maelstrom looks only at the final reads, and at each alone. */
+/** Maelstrom checks only the final reads, and checks each of them separately. */
 const ofCounter: MaelstromVerdict = ({ events, recheck }) => {
   if (!hasFinalAnswer(events)) return noFinalAnswer;
   const isEarlyAnswer = ({ f, type, final }: HistoryEvent): boolean => f === "read" && type === "ok" && final !== true;
   return recheck((event) => (isEarlyAnswer(event) ? { ...event, type: "info", value: null } : event), "interval");
 };
 
-/** Maelstrom does not ask whether a key was really missing, or a precondition really false. A read of null always fits. */
+/**
+ * Maelstrom does not check whether a key was really missing, or a precondition really false. It also accepts every read
+ * that returns null.
+ */
 const ofRegisters: MaelstromVerdict = ({ recheck }) =>
   recheck((event) => {
     const isEmptyRead = event.f === "read" && event.type === "ok" && event.value === null;
@@ -98,7 +101,10 @@ const wasStillPolling = (events: readonly HistoryEvent[]): boolean => {
   return [...lastPolls.values()].some(([[, logs = {}]]) => Object.values(logs).some((records) => records?.length > 0));
 };
 
-/** If the final polls had all the time that they needed, a record that none of them shows counts as lost. */
+/**
+ * A record that no final poll shows counts as lost, unless the time for polling ended while records were still
+ * arriving.
+ */
 const ofLogs: MaelstromVerdict = ({ strict, events }) => {
   const hasSent = events.some(({ f, type }) => f === "send" && type === "ok");
   const unseen = /no poll shows (?:a record|.*, which may be lost)/.exec(strict.reason ?? "")?.[0];

@@ -54,7 +54,7 @@ const historyFinding = (
   const { consistency } = claim;
   const finding = { id: consistency, title, outcome: verdict.verdict, cases: statistics.succeeded };
   const explained: Finding = { ...finding, sentence: sentenceOf(verdict) };
-  // Only a verdict on final reads or polls depends on the time that the nodes had.
+  // Lag can excuse only a verdict on the final reads or polls, since only those depend on how much time the nodes had.
   const wasRushed =
     consistency === "final-interval"
       ? statistics.lag.max >= Math.max(stallMsMin, settings.recoveryMs / 2)

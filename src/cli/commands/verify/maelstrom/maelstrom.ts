@@ -17,7 +17,7 @@ import { type TestFlags, withTestOptions } from "./test-flags.ts";
 import { testPresentation } from "./test-report.ts";
 import { flagsOf, settingsOf } from "./test-settings.ts";
 
-/** While this much of the log waits for a slow reader, further lines are left out. */
+/** While this many bytes of the log are waiting for a slow reader of the output, further lines are dropped. */
 const unprintedBytesMax = 8 * 1024 * 1024;
 
 const log = (line: string): void => {
@@ -69,7 +69,7 @@ const testOnce = async (settings: TestSettings, flags: TestFlags, isLast: boolea
   const presentation = testPresentation(judged, folder);
   saveRun(folder, judged);
   writeOutputFile(folder.results, `${JSON.stringify(presentation.json(), null, 2)}\n`);
-  // Standard output is one JSON value, however many tests run.
+  // With --json, the output must be a single JSON value, so print only the last test or the one that did not hold.
   if (isLast || judged.outcome !== "holds" || flags.json !== true) present(presentation, flags);
   return exitCodeOfSearch(judged.outcome, run.ending.kind === "interrupted");
 };

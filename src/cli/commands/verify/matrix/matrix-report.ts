@@ -14,7 +14,7 @@ export interface MatrixResult {
   readonly cells: readonly { readonly subject: number; readonly report: MatrixCell }[];
 }
 
-/** A cell as JSON. The violated property is part of the replay string. */
+/** A cell as JSON. It has no field for the violated property, because the replay string contains that. */
 const cellJson = (cell: MatrixCell): object => {
   const { scenario, model, verdict, strength, clause, replay, error, adversaryIn, expected, reason, settings } = cell;
   const neverFaulty = cell.neverFaulty?.length === 0 ? undefined : cell.neverFaulty;
@@ -45,7 +45,10 @@ const caseOf = (cell: MatrixCell): TestCase => ({
   details: [evidence(cell), cell.clause ?? cell.error ?? [], cell.replay ?? []].flat().join("\n"),
 });
 
-/** The table in each form. Only claimed models and failed searches are judged: elsewhere violations are expected. */
+/**
+ * The table in each output format. Only the cells of claimed models, and searches that failed with an error, count
+ * towards the outcome. In the other cells, violations are expected.
+ */
 export const matrixPresentation = ({ subjects, cells }: MatrixResult, markdown: boolean): Presentation => {
   const blocks = subjects
     .map(

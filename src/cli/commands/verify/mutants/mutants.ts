@@ -72,7 +72,7 @@ const notTried = ({ id, equivalent }: Mutant): MutantReport => ({
 /** Whether both searches are finished. */
 const isWhole = ({ complete, byStates }: MutantReport): boolean => complete && byStates?.complete !== false;
 
-/** The cache key depends on how a result is drawn. */
+/** The part of the cache key that holds the drawing options, since cached results contain diagrams. */
 const drawingKey = (drawing: Drawing | undefined): string =>
   drawing === undefined
     ? ""
@@ -92,7 +92,7 @@ const searchMutants = async (
   }
   const deadline = seconds === undefined ? undefined : performance.now() + seconds * 1_000;
   let interrupted = false;
-  // Time that one search did not need goes to those that needed more than their share.
+  // Search in rounds. The time that is left after a round goes to the searches that did not finish within their share.
   for (let round = 0; round < roundsMax && !interrupted; round++) {
     const left = deadline === undefined ? undefined : (deadline - performance.now()) / 1_000;
     if (round > 0 && (left === undefined || left < 0.1 * seconds!)) break;

@@ -10,7 +10,10 @@ import { type EtcdSource, isTooLong } from "./etcd-source.ts";
 const pageKeysMax = 64;
 const firstPageKeys = 16;
 const pageBytes = 8_388_608;
-/** etcd counts all keys of the range for each page. Longer ranges are bisected, or the time would be quadratic. */
+/**
+ * A range with more keys than this is bisected. For each page, etcd counts all keys of the requested range, so paging
+ * through one long range would take quadratic time.
+ */
 const rangeKeysMax = 4_096;
 
 /** The lowest possible key. As the end of a range, it means that the range has no upper limit. */
@@ -23,7 +26,10 @@ interface Range {
   keysBefore: number;
 }
 
-/** A key halfway between two others, which are read as fractions; null if only trailing zeros tell them apart. */
+/**
+ * The key halfway between two keys, whose bytes are read as the digits of a fraction. Null if the two keys differ only
+ * in trailing zeros.
+ */
 const middleOf = (key: Uint8Array, end: Uint8Array): Uint8Array | null => {
   const digits = 2 * (Math.max(key.length, end.length) + 1);
   const numberOf = (bytes: Uint8Array): bigint => BigInt(`0x${Buffer.from(bytes).toString("hex").padEnd(digits, "0")}`);
@@ -35,7 +41,7 @@ const middleOf = (key: Uint8Array, end: Uint8Array): Uint8Array | null => {
 
 /** Yields the keys in ascending order. No page is empty. @throws CliError. */
 export async function* pagesOf(source: EtcdSource, revision: number): AsyncGenerator<readonly Decoded<"KeyValue">[]> {
-  // Each range lies within the one before it.
+  // A stack of nested ranges: each range lies within the one before it.
   const ranges: Range[] = [{ end: zero, keysBefore: 0 }];
   let key: Uint8Array = zero;
   for (let [limit, copied] = [firstPageKeys, 0]; ranges.length > 0; ) {
@@ -59,7 +65,8 @@ export async function* pagesOf(source: EtcdSource, revision: number): AsyncGener
     }
     if (!more || kvs.length === 0) {
       ranges.pop();
-      // This only saves requests: the outermost range is always read to its end.
+      // Skip the enclosing ranges that have no keys left. This only saves requests and can't lose keys, because the
+      // outermost range is always read to its end.
       while (ranges.length > 1 && ranges.at(-1)!.keysBefore <= copied) ranges.pop();
     } else if (range.keysBefore - copied > rangeKeysMax) {
       const end = middleOf(key, range.end);

@@ -13,7 +13,7 @@ import {
 import { codes, Status, statusOfRefusal } from "../../../../../server/frontends/etcd/statuses.ts";
 import type { EtcdOptions } from "./etcd-options.ts";
 
-/** A longer response is refused at its first bytes. That bounds the memory of a copy. */
+/** A longer response is refused as soon as its first bytes arrive, which bounds the memory that copying needs. */
 const responseBytesMax = 67_108_864;
 const attemptsPerEndpoint = 3;
 const retryMs = 200;
@@ -29,7 +29,7 @@ type Method =
   | "RoleList"
   | "RoleGet";
 
-/** The refusal of etcd behind an error of `EtcdSource.call`. */
+/** The gRPC status that caused an error of `EtcdSource.call`; undefined if the error has another cause. */
 export const statusIn = (error: unknown): Status | undefined =>
   error instanceof CliError && error.cause instanceof Status ? error.cause : undefined;
 

@@ -54,7 +54,8 @@ const writeSnapshot = async (source: EtcdSource, rules: Rules, output: Output): 
   if (keys !== entries)
     throw new CliError(exitUnavailable, `etcd has counted ${entries} keys, but sent ${keys}: check its members`);
   const { revision: latestRevision } = await currentState(source);
-  // Clients may have seen the revisions that etcd has issued during the copy, so they must not repeat.
+  // Continue at etcd's latest revision. Clients may have seen the revisions that etcd issued during the copy, so the
+  // new cluster must not issue them again.
   const last: ImportedChunk = { imported: { revision: Math.max(revision, latestRevision), leases: [], entries: [] } };
   await write([...writer.add({ kind: "machine", chunk: last }), ...writer.end()]);
   return { ...state, leases, latestRevision };

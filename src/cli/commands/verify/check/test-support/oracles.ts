@@ -13,7 +13,7 @@ const clients = 3;
 export interface Conditions {
   /** Whether updates use only two values. */
   readonly repeats: boolean;
-  /** The number of calls in eight that time out. */
+  /** How many of every eight calls time out. */
   readonly timeouts: number;
 }
 

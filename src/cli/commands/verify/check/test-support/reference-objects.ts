@@ -24,7 +24,7 @@ export type Request = Pick<Call, "f" | "argument" | "key">;
 export interface ReferenceObject<State = never> {
   /** The states in which it may begin. Histories are generated from the first. */
   readonly starts: readonly unknown[];
-  /** `serial` is unique within the history, unless values are to repeat. */
+  /** Draws a request. `serial` is unique within the history, unless the history is meant to have repeated values. */
   request(draw: Draw, serial: number): Request;
   /** Every next state and answer that the object allows. */
   run(state: State, request: Request, process: number): readonly (readonly [state: unknown, answer: unknown])[];
@@ -137,7 +137,8 @@ export const totalQueue: ReferenceObject<readonly [due: readonly number[], ever:
   run: (state, { f, argument, answer }: Request & { readonly answer?: unknown }) => {
     const [due, ever] = state;
     if (f === "enqueue") return [[[withOne(due, argument), sorted([...ever, argument as number])], undefined]];
-    // An element may come again any number of times, so the answer under test says which repeats to try.
+    // The queue may redeliver an element any number of times, so the possible answers can't be listed. Try only the
+    // redeliveries that the answer under test contains.
     const extra = Array.isArray(answer) ? due.reduce(withoutOne, answer) : undefined;
     const repeats = extra === undefined ? subsetsOf(ever) : [extra.filter((one) => ever.includes(one))];
     if (f === "drain") return repeats.map((again) => [[[], ever], again.reduce(withOne, due)]);

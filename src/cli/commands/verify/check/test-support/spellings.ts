@@ -51,7 +51,8 @@ const table = (records: readonly Fields[], draw: Draw): string => {
   const quotesAll = draw(3) === 0;
   const nullCell = pick(draw, ["", "", "NULL"]);
   const named = [...new Set(records.flatMap((record) => defined(record).map(([name]) => name)))];
-  // Any column may come first or last, where an empty cell has only one separator beside it.
+  // Rotate the columns, so that any column may come first or last. An empty cell there has a separator on only one
+  // side.
   const shift = draw(named.length);
   const columns = [...named.slice(shift), ...named.slice(0, shift)];
   const cellOf = (value: unknown): string => {
@@ -121,7 +122,7 @@ interface Event {
   readonly time: number;
 }
 
-/** With `renumbers`, a client takes a new number after a timeout, as in Jepsen. Otherwise it goes on under its own. */
+/** With `renumbers`, a client takes a new number after a timeout, as in Jepsen. Otherwise it keeps its number. */
 const eventsOf = (calls: readonly Call[], draw: Draw, renumbers = false): readonly Event[] => {
   const crashes = new Map<number, number>();
   const threads = new Set(calls.map(({ process }) => process));
@@ -212,8 +213,8 @@ const resultWords =
   (calls, draw) => {
     if (!usesOnly(calls, "read", "write", "get", "put", "append", "enqueue", "dequeue")) return undefined;
     const words = { ok: pick(draw, ["ok", "OK", "success"]), fail: "failed", info: pick(draw, ["timeout", "error"]) };
-    // The parser can tell that `result` holds outcomes only if some `value` holds an answer. Otherwise it takes
-    // `result` for the answer, and refuses the word in a write.
+    // The parser can tell that `result` holds outcomes only if some `value` holds an answer. Otherwise it reads
+    // `result` as the answer, and rejects a write whose answer is a word such as "ok".
     if (!calls.some(({ answer = null }) => answer !== null)) return undefined;
     const records = calls.map(({ process, f, key, argument, answer, outcome, start, end }) => ({
       client: process,
