@@ -23,8 +23,8 @@ export const pbftReplica = <State, Operation, Result>(
 };
 
 /**
- * A client of PBFT. It sends a request to the primary, and after a timeout to all replicas. It accepts a result that f
- * + 1 replicas agree on, since one of them is correct.
+ * A client of PBFT. It sends a request to the primary, and after a timeout to all replicas. It accepts a result that
+ * f + 1 replicas agree on, since one of them is correct.
  *
  * Source: Castro and Liskov 1999, section 4.1.
  */
