@@ -26,7 +26,7 @@ export type ToReplica<Query> =
     }
   /** Ends followed queries. This message and the next are sent only to a replica that has pushed a result. */
   | { readonly kind: "unfollow"; readonly ids: readonly number[] }
-  /** Asks for a `progress` that covers every command answered before. Ignored if the client follows no query. */
+  /** Asks for a `progress` message that covers all commands answered so far. Ignored if the client follows no query. */
   | { readonly kind: "ask progress" }
   | { readonly kind: "close"; readonly session: number }
   /**

@@ -155,11 +155,15 @@ export const sessionLimits = ({
     max: sessionsMax,
     amountOf: ({ sessions }) => sessions.size,
   }),
-  limit<Sessions>("AnswersOfSession", "The answers that a session remembers never exceed its limit of pending commands.", {
-    path: machinePath,
-    max: commandsMax,
-    amountOf: ({ sessions }) => Math.max(0, ...[...sessions.values()].map(({ ends }) => ends.size)),
-  }),
+  limit<Sessions>(
+    "AnswersOfSession",
+    "The answers that a session remembers never exceed its limit of pending commands.",
+    {
+      path: machinePath,
+      max: commandsMax,
+      amountOf: ({ sessions }) => Math.max(0, ...[...sessions.values()].map(({ ends }) => ends.size)),
+    },
+  ),
 ];
 
 /** Properties for the limits of a replica. */

@@ -134,7 +134,10 @@ export const matrixMarkdown = (blocks: readonly MatrixBlock[]): string => {
     const claimed = [first === undefined ? "unknown" : markdownCell(first), ...inside].join("<br>");
     return `| \`${subject.id}\` | ${[claimText(subject), ...neverFaultyText(cells)].join("<br>")} | ${claimed} | ${outside.join("<br>")} |`;
   };
-  return ["| scenario | claimed model | in the claimed model | in weaker models |", "| --- | --- | --- | --- |", ...blocks.map(row), ""].join(
-    "\n",
-  );
+  return [
+    "| scenario | claimed model | in the claimed model | in weaker models |",
+    "| --- | --- | --- | --- |",
+    ...blocks.map(row),
+    "",
+  ].join("\n");
 };
