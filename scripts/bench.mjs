@@ -1,5 +1,5 @@
 // `npm run bench -- NAME …`: compiles bench/ and runs one benchmark in a separate process. The test runner's module
-// wrapper would halve the results. Without a name, it measures everything in docs/reference/performance.md.
+// wrapper would halve the results. Without a name, it runs the main parts; bench/README.md lists them all.
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";

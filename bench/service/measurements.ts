@@ -39,7 +39,7 @@ const ratio = (
   peer: string,
 ): Pick<Measurement, "measured" | "unit" | "beside"> =>
   ours === undefined || theirs === undefined
-    ? { measured: null, unit: "×", beside: `needs ${peer}: see docs/reference/performance.md` }
+    ? { measured: null, unit: "×", beside: `needs ${peer}: see bench/README.md` }
     : { measured: ours / theirs, unit: "×", beside: `${figure(ours)}; ${peer}: ${figure(theirs)}` };
 
 /** Compares the shared client's put rate with TLS, with dragonboat and with the bare log. */

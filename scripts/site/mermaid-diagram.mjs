@@ -3,6 +3,9 @@ import libraryUrl from "@mermaid-js/tiny/dist/mermaid.tiny.js?url";
 import { useData } from "vitepress";
 import { h, onMounted, ref, watch } from "vue";
 
+/** In a chart, the bars take the first colour and a reference line the second. Both suit light and dark pages. */
+const themeVariables = { xyChart: { backgroundColor: "transparent", plotColorPalette: "#4a82e0, #e08a2e" } };
+
 let library;
 let drawings = 0;
 
@@ -21,7 +24,7 @@ export const MermaidDiagram = {
     const draw = async () => {
       library ??= loadLibrary();
       const mermaid = await library;
-      mermaid.initialize({ startOnLoad: false, theme: isDark.value ? "dark" : "neutral" });
+      mermaid.initialize({ startOnLoad: false, theme: isDark.value ? "dark" : "neutral", themeVariables });
       svg.value = (await mermaid.render(`diagram-${drawings++}`, source)).svg;
     };
     onMounted(draw);

@@ -51,7 +51,7 @@ const sections = [
   {
     text: "Internals",
     holds: /^(docs\/internals\/.*|ARCHITECTURE\.md|CONTRIBUTING\.md|(bench|src)\/(?!textbook\/).*README\.md)$/,
-    order: ["ARCHITECTURE", "CONTRIBUTING", "chaos", "mutants"],
+    order: ["ARCHITECTURE", "CONTRIBUTING", "chaos", "mutants", "README"],
   },
 ];
 
