@@ -71,7 +71,9 @@ const outside = files.filter(isOutsideProjects);
 // A test that imports the package gets its types from dist/, even if it loads nothing from there.
 const buildsFirst = outside.some((file) => needsBuild(file) || !existsSync(join(root, "dist")));
 const buildsLater = !buildsFirst && tests.some(needsBuild);
-const generates = !buildsFirst && (!generated.every(existsSync) || tests.some(needsGenerated));
+// What is generated are excerpts of protocols, and a lesson or an exercise contains none.
+const changesProtocol = files.some((file) => !/\.(lesson|picture|views)\.ts$|\/exercise\//.test(file));
+const generates = !buildsFirst && (!generated.every(existsSync) || (changesProtocol && tests.some(needsGenerated)));
 const [first, later] = [tests.filter(isPure), tests.filter((test) => !isPure(test))];
 const stages = [
   files.length > 0 && { name: "lint", run: () => lintFiles(files) },

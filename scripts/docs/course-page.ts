@@ -62,6 +62,15 @@ Start here. A lesson runs a real protocol in the browser: you watch it, break it
 | --- | --- | --- | --- |
 ${lessonRows.join("\n")}
 
+## Reading
+
+The course mostly follows these texts. The source of each protocol cites its own paper or section.
+
+- Kleppmann, *Distributed Systems*, the lecture notes of the University of Cambridge. Read these first.
+- Cachin, Guerraoui and Rodrigues, *Introduction to Reliable and Secure Distributed Programming*, 2nd edition, 2011. This
+  is "the textbook" whose modules and property ids the lab uses.
+- Van Steen and Tanenbaum, *Distributed Systems*, 4th edition.
+
 ## Concepts
 
 The tables below list ${concepts.length} concepts of a course on distributed systems, in the order in which they are taught. The

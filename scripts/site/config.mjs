@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { slug } from "github-slugger";
 import { htmlAtAnyPath, placeholderBase, scriptsAtAnyPath } from "./any-path.mjs";
+import { runInHeadings, search } from "./search.mjs";
 
 const frontPageScript = readFileSync(new URL("./front-page.js", import.meta.url), "utf8");
 
@@ -9,7 +10,9 @@ function plainMarkdown(markdown) {
   const { rules } = markdown.renderer;
   rules.html_inline = (tokens, index) => {
     const { content } = tokens[index];
-    return /^<(\/?(a|br|kbd|sub|sup)\b|!--)/.test(content) ? content : markdown.utils.escapeHtml(content);
+    // The entity is the content of a heading's anchor.
+    const isMarkup = /^(<(\/?(a|br|kbd|sub|sup)\b|!--)|&ZeroWidthSpace;$)/.test(content);
+    return isMarkup ? content : markdown.utils.escapeHtml(content);
   };
   for (const name of ["text", "code_inline"]) {
     const render = rules[name];
@@ -45,16 +48,6 @@ function proseCells(markdown) {
   };
 }
 
-/** Ranks a guide above a generated page that has the same words. VitePress sends this function to the browser as text. */
-const boostDocument = (id) => (/\/(api|scenarios|known-bugs)\/|\/CHANGELOG\./.test(id) ? 0.3 : 1);
-
-/** In the API reference, a result names an export and not its "Parameters" or "Returns". */
-function searchedHtml(text, env, markdown) {
-  const html = markdown.render(text, env);
-  if (env.frontmatter?.search === false) return "";
-  return env.relativePath.startsWith("api/") ? html.replace(/<(\/?)h[4-6]/g, "<$1p") : html;
-}
-
 export default {
   title: "quorate",
   description: "Fault-tolerant services in TypeScript",
@@ -67,19 +60,9 @@ export default {
     anchor: { slugify: (heading) => slug(heading) },
     attrs: { disable: true },
     theme: { light: "github-light-high-contrast", dark: "github-dark-default" },
-    config: (markdown) => markdown.use(plainMarkdown).use(fileNames).use(diagrams).use(proseCells),
+    config: (markdown) => markdown.use(plainMarkdown).use(fileNames).use(diagrams).use(proseCells).use(runInHeadings),
   },
-  themeConfig: {
-    outline: [2, 3],
-    search: {
-      provider: "local",
-      options: {
-        detailedView: true,
-        miniSearch: { searchOptions: { combineWith: "AND", fuzzy: 0.1, boostDocument } },
-        _render: searchedHtml,
-      },
-    },
-  },
+  themeConfig: { outline: [2, 3], search },
   vite: { plugins: [scriptsAtAnyPath], build: { chunkSizeWarningLimit: 4_000 } },
   transformHtml(html, _file, { page }) {
     const script = page === "index.md" ? `<script>${frontPageScript}</script>` : "";

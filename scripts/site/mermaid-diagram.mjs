@@ -25,7 +25,10 @@ export const MermaidDiagram = {
       library ??= loadLibrary();
       const mermaid = await library;
       mermaid.initialize({ startOnLoad: false, theme: isDark.value ? "dark" : "neutral", themeVariables });
-      svg.value = (await mermaid.render(`diagram-${drawings++}`, source)).svg;
+      // Mermaid measures its labels in this element. On a phone it would measure them scaled down, and cut them off.
+      const wide = document.body.appendChild(document.createElement("div"));
+      wide.style = "position: fixed; visibility: hidden; width: 1000px";
+      svg.value = (await mermaid.render(`diagram-${drawings++}`, source, wide).finally(() => wide.remove())).svg;
     };
     onMounted(draw);
     watch(isDark, draw);

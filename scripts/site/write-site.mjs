@@ -19,7 +19,26 @@ function writtenPages() {
   const inRoot = readdirSync(root).filter((name) => name.endsWith(".md"));
   // A clone may still have what TypeDoc wrote into docs/api for release 0.3.
   const inDocs = markdownIn(root, "docs").filter((path) => !path.startsWith("docs/api/"));
-  return read(root, [...inDocs, ...inRoot, ...markdownIn(root, "src")]);
+  const paths = [...inDocs, ...inRoot, ...markdownIn(root, "src")];
+  return read(root, paths).map(([path, text]) => [path, path === coursePage ? withLessonLinks(text) : text]);
+}
+
+const coursePage = "docs/learn/course.md";
+
+/** In the repository, the table of lessons has commands. The site contains the lessons, so there it has links. */
+const withLessonLinks = (text) =>
+  text.replace(
+    /\| `npx quorate studio (lesson\/[\w-]+)` \|$/gm,
+    '| <a href="../../studio/#$1" target="_self">Open the lesson</a> |',
+  );
+
+/** "Do not edit" is meant for readers of the repository. */
+const withoutEditNote = ([path, text]) => [path, text.replace(/^\*Generated .*Do not edit\.\*\n\n/m, "")];
+
+/** The purpose of an entry, from the comment at the top of its source. */
+function purposeOf(entry) {
+  const source = readFileSync(join(root, "src", "entries", `${entry}.ts`), "utf8");
+  return /^\/\*\n(.*?)\n \*\//s.exec(source)[1].replace(/^ \* ?/gm, "");
 }
 
 /** A page for each entry of the package, titled with the name that programs import. */
@@ -30,7 +49,8 @@ function apiPages() {
     execFileSync(process.execPath, ["node_modules/typedoc/bin/typedoc", ...options], { cwd: root, stdio: "inherit" });
     return read(folder, markdownIn(folder, "api")).map(([path, text]) => {
       if (path === "api/index.md") return [path, text.replace(/^# .*/, "# API reference")];
-      return [path, text.replace(/^# (?!quorate$)([a-z]+)$/m, "# quorate/$1")];
+      const introduced = (_, entry) => `# quorate${entry === "quorate" ? "" : `/${entry}`}\n\n${purposeOf(entry)}`;
+      return [path, text.replace(/^# ([a-z]+)$/m, introduced)];
     });
   } finally {
     rmSync(folder, { recursive: true, force: true });
@@ -63,7 +83,7 @@ export async function writeSiteOf(source, pages, out) {
 }
 
 export async function writeSite() {
-  const pages = new Map([...writtenPages(), ...labPages(), ...apiPages()]);
+  const pages = new Map([...writtenPages(), ...labPages(), ...apiPages()].map(withoutEditNote));
   await writeSiteOf(root, [frontPage(navigation(pages)), ...pages], join(root, "site"));
   console.log("site/ has the manual and the studio. To read it, run: python3 -m http.server -d site");
 }

@@ -76,6 +76,7 @@ const closestMax = 3;
 /**
  * The tests of a pure file: those named after it, or else those in or named after its folder, or else those of `testsOf`.
  * If a fast pure test reaches the file, only such tests count. Of too many, it keeps the ones whose folders are nearest.
+ * Code of the service also gets the fast tests of its verification.
  */
 function closestTestsOf(file, distances, allTests) {
   const pure = pureTestsOf(distances, allTests);
@@ -84,7 +85,14 @@ function closestTestsOf(file, distances, allTests) {
   const kinds = [tests.filter((test) => isNamedAfter(test, stemOf(file))), tests.filter(isOfFolder)];
   const steps = (test) => posix.relative(dirname(file), test).split("/").length;
   const closest = kinds.find((kind) => kind.length > 0) ?? tests;
-  return closest.toSorted((one, other) => steps(one) - steps(other)).slice(0, closestMax);
+  const nearest = closest.toSorted((one, other) => steps(one) - steps(other)).slice(0, closestMax);
+  return [...nearest, ...pure.filter((test) => verifies(test, file))];
+}
+
+/** The simulations of `src/consensus/raft` are in `src/verification/raft`, and those of `src/store` likewise. */
+function verifies(test, file) {
+  const folder = /^src\/(?:consensus\/)?(\w+)\//.exec(file)?.[1];
+  return test.startsWith(`src/verification/${folder}/`);
 }
 
 /** A file with only types or re-exports has nothing to test. */

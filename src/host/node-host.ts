@@ -316,9 +316,9 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
     this.#gate.stop();
     this.#log.waitForSpace(false);
     this.#steps.stopTimers();
-    this.#steps.endTurn();
+    this.#steps.endIteration();
     await this.#log.drained();
-    this.#steps.endTurn();
+    this.#steps.endIteration();
     await this.#transport.close(true);
     await this.#log.close();
     await this.#stop();

@@ -27,9 +27,9 @@ const traceEventsByDefault = 8_192;
  * The most internal events that are handled in one iteration of the event loop, so that sockets and disks are served
  * too.
  */
-const eventsPerTurnMax = 10_000;
+const eventsPerIterationMax = 10_000;
 /** The most `settled` events in one iteration of the event loop. */
-const settlesPerTurnMax = 4;
+const settlesPerIterationMax = 4;
 
 /** Work that a step left for this node itself. */
 type Pending =
@@ -58,7 +58,7 @@ const messageOf = (
 
 /**
  * Runs the steps of one node. Each external event is a step with a single reading of the clocks, followed by the steps
- * that it causes within the node. At the end of an iteration of the event loop (a *turn*), modules that asked for it
+ * that it causes within the node. At the end of an iteration of the event loop, modules that asked for it
  * are notified that no more input is available (`settled`).
  */
 export class NodeSteps {
@@ -78,7 +78,7 @@ export class NodeSteps {
   /** Whether a step or its internal events are being handled. New events are queued. */
   #busy = false;
   #settleWanted = false;
-  #turnDue = false;
+  #isEndDue = false;
   #cause = -1;
   #monotonic = 0;
   #wall = 0;
@@ -141,24 +141,24 @@ export class NodeSteps {
     this.#event("durable", -1, "", "", () => this.gate.advance(position));
   }
 
-  /** Ends the turn now. */
-  endTurn(): void {
-    // Keep the flag set, so that the steps below don't schedule another turn. Whether one is needed is decided at the
+  /** Does at once what is due at the end of this iteration of the event loop. */
+  endIteration(): void {
+    // Keep the flag set, so that the steps below don't schedule another iteration. Whether one is needed is decided at the
     // end.
-    this.#turnDue = true;
+    this.#isEndDue = true;
     if (this.#stopped) return;
     this.#drain();
     // When a module sends its batch, the module below may need a `settled` event too.
-    for (let round = 0; this.#settleWanted && !this.#stopped && round < settlesPerTurnMax; round++) {
+    for (let round = 0; this.#settleWanted && !this.#stopped && round < settlesPerIterationMax; round++) {
       this.#settleWanted = false;
       this.#busy = true;
       this.#run("settled", -1, "", "", () => this.machine.settle());
       this.#drain();
     }
-    this.#turnDue = false;
+    this.#isEndDue = false;
     if (this.#stopped) return;
     this.#io.flush();
-    if (this.#settleWanted || this.#pending.length > 0) this.#endTurnSoon();
+    if (this.#settleWanted || this.#pending.length > 0) this.#endIterationSoon();
   }
 
   /** Cancels all timers. */
@@ -182,7 +182,7 @@ export class NodeSteps {
       disarm: (box) => this.#timers.disarm(box),
       wantSettled: () => {
         this.#settleWanted = true;
-        this.#endTurnSoon();
+        this.#endIterationSoon();
       },
       clock: (which) => (which === "wall" ? this.#wall : this.#monotonic),
       random: (_path, _name, below) => Math.floor(Math.random() * below),
@@ -200,7 +200,7 @@ export class NodeSteps {
     this.#busy = true;
     this.#run(kind, peer, path, name, step);
     this.#drain();
-    this.#endTurnSoon();
+    this.#endIterationSoon();
   }
 
   #run(kind: TraceKind, peer: number, path: string, name: string, step: () => void): void {
@@ -223,7 +223,7 @@ export class NodeSteps {
   /** Handles internal events: messages to itself, disk notifications, indications. Each is a separate step. */
   #drain(): void {
     this.#busy = true;
-    for (let count = 0; this.#pending.length > 0 && count < eventsPerTurnMax; ) {
+    for (let count = 0; this.#pending.length > 0 && count < eventsPerIterationMax; ) {
       const pending = this.#pending;
       this.#pending = [];
       for (const one of pending) {
@@ -233,7 +233,7 @@ export class NodeSteps {
       count += pending.length;
     }
     this.#busy = false;
-    if (this.#pending.length > 0) this.#endTurnSoon();
+    if (this.#pending.length > 0) this.#endIterationSoon();
   }
 
   #handle(one: Pending): void {
@@ -274,10 +274,10 @@ export class NodeSteps {
     else this.#io.send(to, channel, keys, body);
   }
 
-  #endTurnSoon(): void {
-    if (this.#turnDue || this.#stopped) return;
-    this.#turnDue = true;
+  #endIterationSoon(): void {
+    if (this.#isEndDue || this.#stopped) return;
+    this.#isEndDue = true;
     // Sockets are read before the check phase, so this runs after all input that is available now.
-    setImmediate(() => this.endTurn());
+    setImmediate(() => this.endIteration());
   }
 }

@@ -69,6 +69,7 @@ describe("the code version", () => {
       "model/assert.test.ts",
       "textbook/consensus/paxos/paxos.lesson.ts",
       "textbook/consensus/paxos/paxos.picture.ts",
+      "textbook/commit/two-phase-commit.views.ts",
       "lab/course/lessons.ts",
     ])
       expect([path, changed(path)]).toEqual([path, false]);
@@ -80,6 +81,16 @@ describe("the code version", () => {
       .flatMap(modulesIn)
       .filter((one) => isPart(one) && !isShown(one));
     expect(counted.filter((module) => importsOf(module).some(isShown))).toEqual([]);
+  });
+
+  it("code that counts takes only views from a file of views, since nothing else there may affect a run", () => {
+    const names = ["textbook", "verification", "lab"]
+      .flatMap(modulesIn)
+      .filter((one) => isPart(one) && !/\.(lesson|picture|views)\.ts$/.test(one))
+      .flatMap((module) => [...readFileSync(module, "utf8").matchAll(/\{([^{}]*)\} from "[^"]+\.views\.ts"/g)])
+      .flatMap(([, list]) => list!.split(",").map((name) => name.trim()));
+    expect(names).toContain("twoPhaseCommitViews");
+    expect(names.filter((name) => !/Views$|^type |^$/.test(name))).toEqual([]);
   });
 
   it("the code version lists only paths that exist", () => {

@@ -53,8 +53,9 @@ export const codeParts: readonly string[] = [
   "verification",
 ];
 
-/** Tests don't run in a search. Lessons and their pictures only show a run. */
-const isCode = (name: string): boolean => name.endsWith(".ts") && !/\.(test|test-d|lesson|picture)\.ts$/.test(name);
+/** Tests don't run in a search. Lessons, their pictures and the views of a state only show a run. */
+const isCode = (name: string): boolean =>
+  name.endsWith(".ts") && !/\.(test|test-d|lesson|picture|views)\.ts$/.test(name);
 
 const modulesIn = (path: string): string[] => {
   if (!existsSync(path)) return [];

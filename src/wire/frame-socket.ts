@@ -1,6 +1,6 @@
 import type { Socket } from "node:net";
 import { FrameError } from "../host/index.ts";
-import { atTurnEnd } from "../host/timers/turn-end.ts";
+import { atIterationEnd } from "../host/timers/iteration-end.ts";
 import { FrameSplitter, frameLengthBytes } from "../host/transport/frame-splitter.ts";
 import { SendBuffer } from "../host/transport/send-buffer.ts";
 import { heartbeatFrame } from "../host/transport/wire.ts";
@@ -155,10 +155,10 @@ export class FrameSocket {
     if (this.#out.length >= flushedBytes) return this.flush();
     if (this.#flushing) return;
     this.#flushing = true;
-    atTurnEnd(this.#flushAtTurnEnd);
+    atIterationEnd(this.#flushAtIterationEnd);
   }
 
-  readonly #flushAtTurnEnd = (): void => {
+  readonly #flushAtIterationEnd = (): void => {
     this.#flushing = false;
     this.flush();
   };

@@ -21,6 +21,7 @@ describe("npm run quick", () => {
   it.each([
     ["src/textbook/links", "src/textbook/links/conformance.test.ts"],
     ["src/consensus/raft/commitment.ts", "src/consensus/raft/invariants.test.ts"],
+    ["src/consensus/raft/raft-rules.ts", "src/verification/raft/scenarios/figures.test.ts"],
     ["src/client/coordination", "test/e2e/service/coordination.test.ts"],
     ["src/cli/commands/store/compact.ts", "test/e2e/service/coordination-commands.slow.test.ts"],
     ["test/determinism/print-hashes.mjs", "test/determinism/determinism.slow.test.ts"],

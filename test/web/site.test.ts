@@ -112,6 +112,13 @@ it("the front page leads to the manual, to a source file, to the studio and back
   expect([page.url(), ...missing]).toEqual([pageUrl("")]);
 });
 
+it("the course's page opens a lesson", async () => {
+  const page = await open(pageUrl("docs/learn/course.html"));
+  await page.getByRole("link", { name: "Open the lesson" }).first().click();
+  await page.locator("main[data-step]").waitFor();
+  expect(page.url()).toContain("/course/studio/#lesson/");
+});
+
 it("a scenario's page opens it in the studio", async () => {
   const page = await open(pageUrl("docs/reference/scenarios/generals.html"));
   await page.getByRole("link", { name: "Open it in the studio" }).first().click();
@@ -122,6 +129,8 @@ it("a scenario's page opens it in the studio", async () => {
 it.each([
   ["Patroni PostgreSQL standby", "CONTRIBUTING.html#judges"],
   ["LeaseLostError", "api/client.html#leaselosterror"],
+  ["how do I replace a replica", "docs/store/operations.html#replace-a-replica-whose-disk-is-lost"],
+  ["quorums", "docs/glossary.html#quorum"],
 ])("the search finds %s, and asks no other site", async (words, found) => {
   const page = await open("about:blank");
   const requested: string[] = [];
@@ -180,4 +189,5 @@ it("the site shows brackets and braces as they are written, and draws a mermaid 
   const page = await open(pageUrl("sample/other.html"));
   await page.locator("main figure svg").getByText("tools").waitFor();
   expect(await page.locator("main p").first().textContent()).toBe("A Set<T> of {{ braces }}, {{ too }}.");
+  expect(await page.locator("main h1").textContent()).toBe("Other \u200b");
 });

@@ -6,8 +6,8 @@ import { parseReplay } from "../../simulate/index.ts";
 import { search } from "./search.ts";
 
 /**
- * Adds the line of a looping handler to a cell. It replays the run in a single worker, since the debugger cannot tell
- * several workers apart.
+ * If a handler looped forever in the search of a matrix cell, adds that handler's source line to the cell's report. To
+ * find the line, it replays the run in a single worker, since the debugger cannot tell several workers apart.
  */
 export const withLine = async (
   cell: CellReport,

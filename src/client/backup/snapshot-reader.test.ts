@@ -11,7 +11,7 @@ const chunks: readonly SnapshotChunk[] = [
   { kind: "machine", chunk: new Uint8Array([4, 5, 6]) },
 ];
 
-/** The signature with the header, each chunk, and the end. */
+/** The records of a snapshot file: first its signature and header, then one record for each chunk, then the end. */
 const recordsOf = (more: object = {}): Buffer[] => {
   const writer = new SnapshotWriter();
   const parts = [writer.begin({ ...header, ...more }), ...chunks.map((chunk) => writer.add(chunk)), writer.end()];

@@ -1,6 +1,6 @@
 import { type Authenticator, hostSessions, type SessionNews, sessionChannelPrefix } from "../../host/index.ts";
+import { atIterationEnd } from "../../host/timers/iteration-end.ts";
 import { TimerQueue } from "../../host/timers/timer-queue.ts";
-import { atTurnEnd } from "../../host/timers/turn-end.ts";
 import { authenticatorOf } from "../../host/tls/signatures.ts";
 import { listenerOf, type PortOf, requestsOf } from "../../host/typed-port.ts";
 import {
@@ -147,7 +147,7 @@ export class ClientHost<Stack extends AnyBound> {
   #wantSettled(): void {
     if (this.#settling) return;
     this.#settling = true;
-    atTurnEnd(this.#settle);
+    atIterationEnd(this.#settle);
   }
 
   readonly #settle = (): void => {

@@ -1,4 +1,4 @@
-import { setImmediate as nextTurn } from "node:timers/promises";
+import { setImmediate as nextIteration } from "node:timers/promises";
 import { onAbort } from "../../host/abort-actions.ts";
 import type { KnownOptions } from "../../model/arguments/unknown-options.ts";
 import type { Bytes, Keys } from "../../store/index.ts";
@@ -126,7 +126,7 @@ class WatchedCache implements KeyValueCache {
       );
       await this.#waitFor(() => this.#isConnected, signal);
       // Let pending events be applied first: they must not reach a callback before the caller has received the cache.
-      await nextTurn();
+      await nextIteration();
       this.#isStarted = true;
     });
   }

@@ -102,7 +102,7 @@ export const replyOf = <Reply extends StoreAnswer | StoreResult, Kind extends Re
   if (reply?.kind === kind) return reply as Extract<Reply, { kind: Kind }>;
   if (reply?.kind === "refused") throw errorOf(reply);
   throw new ConfigurationError(
-    "this cluster runs a custom state machine, not the key-value store: use ServiceConnection with the commands and queries " +
-      "of that state machine",
+    "this cluster runs a custom state machine, not the key-value store: call it from a program, with " +
+      "connect(service, options)",
   );
 };

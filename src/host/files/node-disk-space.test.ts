@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { setImmediate as nextTurn } from "node:timers/promises";
+import { setImmediate as nextIteration } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { applyFrame, type Write } from "../../model/index.ts";
 import { DiskFullError } from "../errors.ts";
@@ -57,7 +57,7 @@ afterEach(() => {
 const passSeconds = async (seconds: number): Promise<void> => {
   for (let second = 0; second < seconds; second++) {
     vi.advanceTimersByTime(1_000);
-    for (let turn = 0; turn < 5; turn++) await nextTurn();
+    for (let turn = 0; turn < 5; turn++) await nextIteration();
   }
 };
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setImmediate as nextTurn } from "node:timers/promises";
+import { setImmediate as nextIteration } from "node:timers/promises";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { seeded } from "../../model/index.ts";
 import { MemoryFiles } from "./memory-files.ts";
@@ -39,7 +39,7 @@ it.each([1, 2, 3])(
         store.remove(name);
         model.delete(name);
       } else if (action < 4) store.sync();
-      else if (action < 7) await nextTurn();
+      else if (action < 7) await nextIteration();
       else {
         const bytes = Array.from({ length: 1 + below(30) }, () => below(256));
         store.append(name, Uint8Array.from(bytes));

@@ -182,7 +182,8 @@ export const onSnapshotSaved = (s: Replica, io: ReplicaIO, index: number): void 
 
 /** The state machine has restored a snapshot. */
 export const onRestored = (s: Replica, io: ReplicaIO, index: number, timeMs: number): void => {
-  // A paused entry may have begun a snapshot when it finished, and the restore has cancelled that snapshot.
+  // An entry that was being applied in several steps may have ended just before the restore, and started a snapshot.
+  // The restore has cancelled that snapshot.
   s.takingAt = null;
   s.applied = Math.max(s.applied, index);
   s.snapshotAt = index;

@@ -21,7 +21,10 @@ const changedUrls = ({ configuration, features, forwarding, urls }: Replica, sel
   return changed;
 };
 
-/** Older releases can't read a log with a `urls` entry, so only a cluster with an etcd listener logs the first one. */
+/**
+ * Whether the leader may begin to log `urls` entries. After the first such entry, no replica can go back to an older
+ * release. So only a cluster that needs the URLs, because it has an etcd listener, ever logs them.
+ */
 const mayBeginRecords = (s: Replica, self: NodeId): boolean =>
   membersOf(s.configuration).some((member) => s.features.get(member)?.some(isEtcdFeature)) &&
   everyMemberKnows(s, self, clientUrlsFeature);

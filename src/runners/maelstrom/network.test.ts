@@ -1,4 +1,4 @@
-import { setImmediate as nextTurn } from "node:timers/promises";
+import { setImmediate as nextIteration } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { envelopeOf } from "./envelope.ts";
 import { faultPlan } from "./fault-plan.ts";
@@ -97,11 +97,11 @@ it("writes a few lines apart in time, and many at once", async () => {
     () => now,
   );
   for (const line of "abc") input.push(line);
-  for (let turn = 0; turn < 3; turn++) await nextTurn();
+  for (let turn = 0; turn < 3; turn++) await nextIteration();
   expect(writes).toEqual(["a"]);
   now = 1;
-  for (let turn = 0; turn < 3; turn++) await nextTurn();
+  for (let turn = 0; turn < 3; turn++) await nextIteration();
   for (const line of "defghijkl") input.push(line);
-  for (let turn = 0; turn < 3; turn++) await nextTurn();
+  for (let turn = 0; turn < 3; turn++) await nextIteration();
   expect(writes).toEqual(["a", "b", "cdefghijkl"]);
 });

@@ -11,7 +11,7 @@ import { msUntil, nowUs, type TimeBase } from "./scaled-clock.ts";
  */
 const progressMs = 50;
 /** After this many steps the process reads its input again, even if the protocol keeps itself busy. */
-const stepsPerTurnMax = 500;
+const stepsPerIterationMax = 500;
 
 /** Runs the steps of a process when they are due by the machine's clock, and sends its reports. */
 export class ProcessHost {
@@ -49,7 +49,7 @@ export class ProcessHost {
     this.#isInTurn = true;
     // Stop at the current time: messages that are due later may not have been read yet.
     const limitUs = nowUs(this.#time);
-    for (let count = 0; count < stepsPerTurnMax && steps.nextDueUs <= limitUs; count++) {
+    for (let count = 0; count < stepsPerIterationMax && steps.nextDueUs <= limitUs; count++) {
       const work = steps.take();
       // Send the reports before a sync, so that the trace has the cause of everything that a later incarnation finds on
       // the disk.

@@ -67,7 +67,7 @@ const chooseExport = (
   if (chosen !== undefined && names.includes(chosen)) return exports[chosen] as { readonly [name: string]: unknown };
   if (names.length === 0)
     throw usage(
-      `${shown} exports no scenario: write \`export const mine = scenario({ id, model, parameters, setup })\`.`,
+      `${shown} exports no scenario: write \`export const mine = scenario({ id, model, parameters, setup })\`, or for a state machine \`replicate(machine).scenario({ … })\`.`,
     );
   if (chosen !== undefined) throw usage(`${shown} has no scenario "${chosen}": it exports ${names.join(", ")}.`);
   throw usage(`${shown} exports several scenarios: add #NAME to the path, one of ${names.join(", ")}.`);

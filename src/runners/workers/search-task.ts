@@ -192,9 +192,9 @@ export interface ExploreTask extends Common {
   readonly stages: readonly string[];
   /** The goal of the search; absent: search for a violation. */
   readonly goal?: string | undefined;
-  /** Id of a known bug to inject. */
+  /** A known bug to inject, given by its id, as in `--mutant raft/R11`. */
   readonly mutant?: string | undefined;
-  /** Name of a known bug to inject. Its searches bring their own bounds. */
+  /** A known bug to inject, given by its name within the scenario, as in `--bug`. It also sets the search's bounds. */
   readonly bug?: string | undefined;
   readonly drawing: Drawing;
   readonly trace: boolean;

@@ -15,7 +15,7 @@ export interface Excerpt extends Omissions {
 export interface Drawn {
   readonly arrows: readonly Transmission[];
   readonly locals: readonly TraceEvent[];
-  /** Sends of the messages that explain a timeout. */
+  /** The send events of lost or late messages, if a timeout in the excerpt was waiting for them. */
   readonly awaited?: ReadonlySet<EventId>;
   /** What an excerpt leaves out, in words. */
   readonly omitted?: string;

@@ -6,16 +6,16 @@ import { warnOfUnknownOptions } from "../../model/arguments/unknown-options.ts";
 import { configurationOptions, replicaServerOptions, serveOptions } from "./known-options.ts";
 
 const checkService = (call: string, service: unknown): void => {
-  const example = `${call}(replicate(machine), …)`;
+  const example = `${call}(replicatedService(machine), …)`;
   const { apply } = Object(service) as { readonly apply?: unknown };
   if (typeof apply === "function")
-    throw new ArgumentError("the service", "what replicate returns", "the state machine itself", call, example);
+    throw new ArgumentError("the service", "what replicatedService returns", "the state machine itself", call, example);
   checkFields(call, service, { machine: anObject, options: anObject }, example);
 };
 
 /** Validates the arguments of `serve`. @throws ArgumentError. */
 export const checkServe = (service: unknown, options: unknown): void => {
-  const example = 'serve(replicate(machine), { config: "replica-0.json" })';
+  const example = 'serve(replicatedService(machine), { config: "replica-0.json" })';
   checkService("serve", service);
   checkFields("serve", options, serveOptions, example);
   warnOfUnknownOptions("serve", options, serveOptions);
@@ -25,14 +25,14 @@ export const checkServe = (service: unknown, options: unknown): void => {
       "serve: config",
       given,
       configurationOptions,
-      'serve(replicate(machine), { config: readReplicaConfiguration("replica-0.json") })',
+      'serve(replicatedService(machine), { config: readReplicaConfiguration("replica-0.json") })',
     );
 };
 
 /** Validates the options of `ReplicaServer.start`. @throws ArgumentError. */
 export const checkReplicaServer = (options: unknown): void => {
   const call = "ReplicaServer.start";
-  const example = `${call}({ configuration: readReplicaConfiguration("replica-0.json"), service: replicate(machine), onFailure })`;
+  const example = `${call}({ configuration: readReplicaConfiguration("replica-0.json"), service: replicatedService(machine), onFailure })`;
   checkFields(call, options, replicaServerOptions, example);
   warnOfUnknownOptions(call, options, replicaServerOptions);
   const { configuration, service } = options as { readonly configuration: unknown; readonly service: unknown };

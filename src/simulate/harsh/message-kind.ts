@@ -29,13 +29,13 @@ const withTags = (hash: number, value: object, depth: number): number => {
     const field = (value as { readonly [name: string]: unknown })[name];
     names ^= hashOfTag(name);
     if (typeof field === "string" && tagFields.includes(name)) tag = field;
-    else if (inner === undefined && isRecord(field)) inner = field;
+    else if (inner === undefined && mayHaveTags(field)) inner = field;
   }
   const mixed = hashWord(hash, tag === "" ? names : hashOfTag(tag));
   return inner === undefined || depth === depthMax ? mixed : withTags(mixed, inner, depth + 1);
 };
 
-const isRecord = (value: unknown): value is object =>
+const mayHaveTags = (value: unknown): value is object =>
   typeof value === "object" && value !== null && !Array.isArray(value) && !ArrayBuffer.isView(value);
 
 /**
@@ -43,7 +43,7 @@ const isRecord = (value: unknown): value is object =>
  * so the kind is guessed from the channel and the shape of the body. A wrong guess only makes faults less well aimed.
  */
 export const kindOf = ({ channel, body }: Pick<Message, "channel" | "body">): number => {
-  if (isRecord(body)) return withTags(channel, body, 1);
+  if (mayHaveTags(body)) return withTags(channel, body, 1);
   return Array.isArray(body) && typeof body[0] === "string" ? hashWord(channel, hashOfTag(body[0])) : channel;
 };
 
@@ -54,8 +54,8 @@ const withDetails = (hash: number, value: object, depth: number): number => {
     const field = (value as { readonly [name: string]: unknown })[name];
     const last: unknown = Array.isArray(field) ? field.at(-1) : undefined;
     if (typeof field === "boolean") mixed = hashWord(mixed, field ? 1 : 2);
-    else if (last !== undefined) mixed = isRecord(last) ? withTags(mixed, last, depthMax) : hashWord(mixed, 3);
-    else if (depth < depthMax && isRecord(field)) mixed = withDetails(mixed, field, depth + 1);
+    else if (last !== undefined) mixed = mayHaveTags(last) ? withTags(mixed, last, depthMax) : hashWord(mixed, 3);
+    else if (depth < depthMax && mayHaveTags(field)) mixed = withDetails(mixed, field, depth + 1);
   }
   return mixed;
 };
@@ -65,7 +65,7 @@ const withDetails = (hash: number, value: object, depth: number): number => {
  * messages with different sorts of entries.
  */
 export const variantOf = (message: Pick<Message, "channel" | "body">): number =>
-  isRecord(message.body) ? withDetails(kindOf(message), message.body, 1) : kindOf(message);
+  mayHaveTags(message.body) ? withDetails(kindOf(message), message.body, 1) : kindOf(message);
 
 /** A hash of the sorts of disk writes in one step. It distinguishes a vote, an append, a truncation and a snapshot. */
 export const variantOfWrites = (frame: Frame): number => {

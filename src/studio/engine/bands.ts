@@ -62,7 +62,7 @@ export const faultBandsOf = (view: TraceView, positionOf: PositionOf, end: numbe
   return bands;
 };
 
-/** Sends across a partition. A reliable network holds their messages back until it heals. */
+/** The send events of messages that cross a partition. A reliable network delivers these after the partition heals. */
 export const sendsAcrossPartitions = ({ events }: TraceView): ReadonlySet<EventId> => {
   const cuts = new Map<string, number>();
   const sends = new Set<EventId>();

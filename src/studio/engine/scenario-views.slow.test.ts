@@ -11,7 +11,10 @@ import { plainRequest, type RunRequest } from "./run-request.ts";
 const isCampaign = process.env["QUORATE_CAMPAIGN"] === "1";
 const { answers } = new Engine("test", () => 0);
 
-/** The defaults, each other option of a choice, and each number at its lowest value and above its default. Outside the campaign, only `n` changes. */
+/**
+ * The settings to test: the defaults, and then one changed parameter at a time. A choice takes each of its options, and
+ * a number its minimum and a value above its default. Only `npm run campaign` varies parameters other than `n`.
+ */
 const settingsOf = ({ parameters }: Scenario): RunRequest["set"][] => [
   {},
   ...Object.entries(parameters).flatMap(([name, definition]): RunRequest["set"][] => {

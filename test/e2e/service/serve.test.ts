@@ -146,7 +146,12 @@ describe("a wrong argument of a caller in JavaScript", () => {
     ["a time as text", ServiceConnection.open, [{ cluster: "a", timeoutMs: "5" }], "timeoutMs must be a number"],
     ["half a cluster", ServiceConnection.open, [{ cluster: { cluster: "a" } }], "members must be an array"],
     ["nothing to serve", serve, [], "serve: the argument must be an object, not undefined"],
-    ["no options of serve", serve, [replicate(machine)], 'serve(replicate(machine), { config: "replica-0.json" })'],
+    [
+      "no options of serve",
+      serve,
+      [replicate(machine)],
+      'serve(replicatedService(machine), { config: "replica-0.json" })',
+    ],
     [
       "a path instead of options of serve",
       serve,
@@ -159,7 +164,12 @@ describe("a wrong argument of a caller in JavaScript", () => {
       [replicate(machine), { config: { member: 0 } }],
       "cluster must be a non-empty string",
     ],
-    ["a bare state machine", serve, [machine, { config: "a" }], "what replicate returns, not the state machine itself"],
+    [
+      "a bare state machine",
+      serve,
+      [machine, { config: "a" }],
+      "what replicatedService returns, not the state machine itself",
+    ],
     ["no options of a server", ReplicaServer.start, [], "ReplicaServer.start: the argument must be an object"],
     ["no state machine", replicate, [], 'replicate({ name: "counter", version: 1, init, apply, query })'],
     ["a state machine without queries", replicate, [withoutQuery], "query must be a function, not undefined"],

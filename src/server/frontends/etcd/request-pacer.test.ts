@@ -7,25 +7,25 @@ async function* numbers(count: number): AsyncGenerator<number> {
 
 it("passes on at most 500 requests in a turn, and lets a short stream through beside floods", async () => {
   const pacer = new RequestPacer();
-  const perTurn = [0];
-  const nextTurn = (): void => {
-    perTurn.push(0);
-    immediate = setImmediate(nextTurn);
+  const perIteration = [0];
+  const nextIteration = (): void => {
+    perIteration.push(0);
+    immediate = setImmediate(nextIteration);
   };
-  let immediate = setImmediate(nextTurn);
+  let immediate = setImmediate(nextIteration);
   const read = async (count: number): Promise<number> => {
     let expected = 0;
     for await (const at of pacer.pace(numbers(count))) {
       expect(at).toBe(expected++);
-      perTurn[perTurn.length - 1]!++;
+      perIteration[perIteration.length - 1]!++;
     }
-    return perTurn.length;
+    return perIteration.length;
   };
   const floods = Promise.all([read(3_000), read(3_000)]);
   await new Promise(setImmediate);
   expect(await read(1)).toBeLessThan(5);
   await floods;
   clearImmediate(immediate);
-  expect(Math.max(...perTurn)).toBeLessThanOrEqual(500);
-  expect(perTurn.reduce((sum, count) => sum + count)).toBe(6_001);
+  expect(Math.max(...perIteration)).toBeLessThanOrEqual(500);
+  expect(perIteration.reduce((sum, count) => sum + count)).toBe(6_001);
 });

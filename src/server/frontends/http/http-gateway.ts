@@ -179,13 +179,13 @@ export class HttpGateway {
     });
     const isWrite = method === "PUT" || method === "DELETE";
     const connection = this.#connections.get(socket);
-    const turn = connection?.order.add(request, response, isWrite);
+    const earlierAnswered = connection?.order.add(request, response, isWrite);
     toOriginForm(request);
     // Send a refusal without waiting for earlier requests. Node queues it behind their responses, and stops reading
     // when too many responses are unsent, which bounds the queue.
     const refused = headerRefusalOf(request) ?? this.#refusalOf(request);
     if (refused !== null) return send(response, refused);
-    await turn;
+    await earlierAnswered;
     if (connection === undefined || !socket.writable || this.#isClosed) return;
     send(
       response,

@@ -1,4 +1,4 @@
-import { setImmediate as nextTurn } from "node:timers/promises";
+import { setImmediate as nextIteration } from "node:timers/promises";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { CommandError } from "../../../client/service-errors.ts";
 import { onAbort } from "../../../host/abort-actions.ts";
@@ -60,7 +60,7 @@ it("lets connections take turns", async () => {
   for (let at = 0; at < 6; at++) {
     expect(sent).toHaveLength(at + 1);
     sent[at]!.end();
-    await nextTurn();
+    await nextIteration();
   }
   expect(sent.map(({ connection }) => connection)).toEqual([a, a, b, a, b, a]);
 });
@@ -72,7 +72,7 @@ it("shares one budget among all callers, which take turns", async () => {
   for (let at = 0; at < 6; at++) {
     expect(sent).toHaveLength(at + 1);
     sent[at]!.end();
-    await nextTurn();
+    await nextIteration();
   }
   expect(sent.map(({ session }) => session.at(-1)).join("")).toBe("ppqrpq");
 });
@@ -102,7 +102,7 @@ it("sends as much as the cluster has recently committed in 100 ms, between 1 and
     for (let at = 0; at < 5 * mibPerSecond; at++) {
       vi.advanceTimersByTime(1_000 / mibPerSecond);
       sent.shift()!.end();
-      await nextTurn();
+      await nextIteration();
     }
     return sent.length;
   };
@@ -124,7 +124,7 @@ it("sends a large command that waited for its session's limit of commands", asyn
   for (let at = 0; at < 2_000; at++) void run(a);
   void run(b, { bytes: MiB });
   sent[0]!.end();
-  await nextTurn();
+  await nextIteration();
   expect(sent.slice(1_024)).toMatchObject([{ connection: b }]);
 });
 
@@ -134,11 +134,11 @@ it("drops a canceled command that waits, and counts one that was sent until it e
   const outcomes = [run(a, { bytes: 8 * MiB }, controller), run(a, { bytes: MiB }, controller)];
   void run(b, { bytes: MiB });
   controller.abort();
-  await nextTurn();
+  await nextIteration();
   expect(sent).toHaveLength(1);
   sent[0]!.end();
   expect(await Promise.all(outcomes)).toEqual(["ok", "cancelled: no"]);
-  await nextTurn();
+  await nextIteration();
   expect(sent.map(({ connection }) => connection)).toEqual([a, b]);
 });
 

@@ -1,4 +1,4 @@
-import { setImmediate as nextTurn } from "node:timers/promises";
+import { setImmediate as nextIteration } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import type { ReplicaResponse } from "../../requests/request-handler.ts";
 import { slowBytes } from "../client-limits.ts";
@@ -24,7 +24,7 @@ const openLink = async () => {
       onEnd: () => seen.events.push("ended"),
     },
   );
-  await nextTurn();
+  await nextIteration();
   return { link, seen, respond };
 };
 
@@ -38,7 +38,7 @@ describe("LocalLink", () => {
     respond(response);
     request.id = response.id = 2;
     expect(seen.responses).toEqual([]);
-    await nextTurn();
+    await nextIteration();
     expect(seen).toEqual({ requests: [{ kind: "status", id: 1 }], responses: [done(1)], events: ["open"] });
   });
 
@@ -47,10 +47,10 @@ describe("LocalLink", () => {
     link.pause();
     respond({ kind: "failed", id: 1, why: "x".repeat(slowBytes), leader: null });
     respond(done(2));
-    await nextTurn();
+    await nextIteration();
     expect(seen).toMatchObject({ responses: [], events: ["open", "slow"] });
     link.resume();
-    await nextTurn();
+    await nextIteration();
     expect(seen).toMatchObject({ responses: [{ id: 1 }, { id: 2 }], events: ["open", "slow", "keeps up"] });
   });
 
@@ -60,7 +60,7 @@ describe("LocalLink", () => {
     link.destroy();
     link.close();
     link.send({ kind: "status", id: 2 });
-    await nextTurn();
+    await nextIteration();
     expect(seen).toEqual({ requests: [], responses: [], events: ["open", "closed", "ended"] });
   });
 });

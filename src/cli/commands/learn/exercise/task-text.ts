@@ -74,7 +74,7 @@ export const taskText = (exercise: Exercise): string => {
   const parts = [
     `# ${title}`,
     paragraph(
-      `Complete \`${name}.ts\`. The manual explains modules, timers and disks: \`node_modules/quorate/docs/verify/writing-a-protocol.md\`.`,
+      `Complete \`${name}.ts\`. The manual explains modules, timers and disks in \`docs/verify/writing-a-protocol.md\`. That file is in your clone of quorate, or else in \`node_modules/quorate\`.`,
     ),
     ["```sh", ...commands, "```"].join("\n"),
     "## Task",

@@ -1,7 +1,7 @@
 import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, openSync } from "node:fs";
-import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
+import { setImmediate as nextIteration, setTimeout as sleep } from "node:timers/promises";
 import { onAbort } from "../../../../host/abort-actions.ts";
 import { missing } from "../../../../runners/cli-error.ts";
 import { ProcessTree } from "../../../../runners/processes/process-tree.ts";
@@ -85,7 +85,7 @@ const exitCodeOf = async (child: ChildProcess, tree: ProcessTree, { signal, lock
   if (terminated === undefined && tree.signal(0)) {
     await sleep(signalDelayMsMax);
     // Wait for one more turn of the event loop. On a busy machine, the timer may fire before a pending signal is read.
-    await nextTurn();
+    await nextIteration();
   }
   forget();
   process.off("SIGINT", onInterrupt);

@@ -1,4 +1,4 @@
-import { setImmediate as nextTurn } from "node:timers/promises";
+import { setImmediate as nextIteration } from "node:timers/promises";
 import type { EtcdEvent } from "../../../../../store/etcd/etcd-types.ts";
 import { bytesOfEvent } from "../../backend/revision-assembly.ts";
 import type { Call } from "../../call.ts";
@@ -60,7 +60,7 @@ export class WatchOutput {
    */
   async #sendInPieces(head: Response, pieces: EtcdEvent[][], allowsFragments: boolean): Promise<void> {
     while (pieces.length > 0) {
-      await nextTurn();
+      await nextIteration();
       if (this.#call.isOver) return;
       const piece = pieces.shift()!;
       this.#call.hold(-bytesOf(piece));

@@ -1,16 +1,16 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { atTurnEnd } from "./turn-end.ts";
+import { atIterationEnd } from "./iteration-end.ts";
 
 afterEach(() => void vi.useRealTimers());
 
 it("runs the tasks of a turn in order with one immediate, and the remaining ones after an exception", () => {
   vi.useFakeTimers({ toFake: ["setImmediate"] });
   const ran: number[] = [];
-  atTurnEnd(() => ran.push(1));
-  atTurnEnd(() => {
+  atIterationEnd(() => ran.push(1));
+  atIterationEnd(() => {
     throw new Error("a task failed");
   });
-  atTurnEnd(() => ran.push(2));
+  atIterationEnd(() => ran.push(2));
   expect([ran, vi.getTimerCount()]).toEqual([[], 1]);
   expect(() => vi.runAllTimers()).toThrow("a task failed");
   vi.runAllTimers();
@@ -19,7 +19,7 @@ it("runs the tasks of a turn in order with one immediate, and the remaining ones
 
 it("runs later tasks after fake timers have discarded its immediate", async () => {
   vi.useFakeTimers({ toFake: ["setImmediate"] });
-  atTurnEnd(() => undefined);
+  atIterationEnd(() => undefined);
   vi.useRealTimers();
-  await expect(new Promise((resolve) => atTurnEnd(() => resolve("ran")))).resolves.toBe("ran");
+  await expect(new Promise((resolve) => atIterationEnd(() => resolve("ran")))).resolves.toBe("ran");
 });

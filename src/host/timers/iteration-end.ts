@@ -13,7 +13,7 @@ const runTasks = (): void => {
     while (done < due.length) due[done++]!();
   } finally {
     // If a task throws, schedule the remaining tasks again, so that their connections don't stall.
-    for (const task of due.slice(done)) atTurnEnd(task);
+    for (const task of due.slice(done)) atIterationEnd(task);
   }
 };
 
@@ -21,7 +21,7 @@ const runTasks = (): void => {
  * Runs a task after the input of this iteration of the event loop. All tasks share one `setImmediate`, since a process with
  * hundreds of connections would otherwise pay for one with each message.
  */
-export const atTurnEnd = (task: () => void): void => {
+export const atIterationEnd = (task: () => void): void => {
   if (tasks.push(task) > 1 && scheduledWith === setImmediate) return;
   scheduledWith = setImmediate;
   setImmediate(runTasks);

@@ -1,0 +1,51 @@
+// The site's full-text search. VitePress sends the functions in `miniSearch` to the browser as text, so they can use
+// nothing else from this file.
+import { slug } from "github-slugger";
+
+/**
+ * Gives an id to each paragraph that begins with a bold term, as in the glossary, so that a search result can lead to it.
+ */
+export function runInHeadings(markdown) {
+  markdown.core.ruler.push("run-in headings", ({ tokens }) => {
+    const ids = new Set(tokens.map((token) => token.attrGet("id")));
+    for (const [index, token] of tokens.entries()) {
+      if (token.type !== "paragraph_open" || token.level > 0) continue;
+      const id = slug(/^\*\*(.+?)\*\*/s.exec(tokens[index + 1].content)?.[1].replace(/\s+/g, " ") ?? "");
+      if (id === "" || ids.has(id)) continue;
+      ids.add(id);
+      token.attrSet("id", id);
+    }
+  });
+}
+
+/** The HTML to index. Each heading in it begins one search result. */
+function searchedHtml(text, env, markdown) {
+  const html = markdown.render(text, env);
+  if (env.frontmatter?.search === false) return "";
+  // In the API reference, a result names an export and not its "Parameters" or "Returns".
+  if (env.relativePath.startsWith("api/")) return html.replace(/<(\/?)h[4-6]/g, "<$1p");
+  return html.replace(/<p id="([^"]+)"><strong>(.*?)\.?<\/strong>/g, '<h6>$2 <a href="#$1"></a></h6><p>');
+}
+
+/** Drops words without meaning, and treats a plural like its singular. */
+const processTerm = (term) => {
+  const word = term.toLowerCase();
+  if (/^(an?|the|of|to|in|is|are|do|does|how|what|i|my|and|between)$/.test(word)) return null;
+  return word.replace(/(?<=\w\w[^s])s$/, "");
+};
+
+/** Ranks the glossary first, then the guides, then pages for contributors, then generated pages. */
+const boostDocument = (id) => {
+  if (/\/glossary\./.test(id)) return 2;
+  if (/\/api\/client\.|\/(src|internals|bench)\/|\/(ARCHITECTURE|CONTRIBUTING)\./.test(id)) return 0.5;
+  return /\/(api|scenarios|known-bugs|matrix|CHANGELOG)[/.]/.test(id) ? 0.2 : 1;
+};
+
+export const search = {
+  provider: "local",
+  options: {
+    detailedView: true,
+    miniSearch: { options: { processTerm }, searchOptions: { combineWith: "AND", fuzzy: 0.1, boostDocument } },
+    _render: searchedHtml,
+  },
+};
