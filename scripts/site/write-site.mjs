@@ -49,8 +49,11 @@ function apiPages() {
     execFileSync(process.execPath, ["node_modules/typedoc/bin/typedoc", ...options], { cwd: root, stdio: "inherit" });
     return read(folder, markdownIn(folder, "api")).map(([path, text]) => {
       if (path === "api/index.md") return [path, text.replace(/^# .*/, "# API reference")];
-      const introduced = (_, entry) => `# quorate${entry === "quorate" ? "" : `/${entry}`}\n\n${purposeOf(entry)}`;
-      return [path, text.replace(/^# ([a-z]+)$/m, introduced)];
+      // An exported namespace has a page too, in a subfolder of its entry.
+      const entry = /^api\/([a-z]+)(\/index)?\.md$/.exec(path)?.[1];
+      if (entry === undefined) return [path, text];
+      const title = entry === "quorate" ? entry : `quorate/${entry}`;
+      return [path, text.replace(/^# .*/, `# ${title}\n\n${purposeOf(entry)}`)];
     });
   } finally {
     rmSync(folder, { recursive: true, force: true });

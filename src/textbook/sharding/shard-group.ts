@@ -81,10 +81,7 @@ export const shardGroup = (group: number, options: ShardingOptions): GroupMachin
     return operations.map((one) => execute(one, writes, shardWith(s, one.key).lists.get(one.key)));
   };
 
-  /**
-   * Prepares an attempt and remembers the result, even if it is a refusal. After a refusal the client tries elsewhere,
-   * so a delayed duplicate must not succeed here.
-   */
+  /** Remembers even a refusal: the client then tries elsewhere, so a delayed duplicate must not succeed here. */
   const prepare = (s: State, { clientId, number }: Attempt, operations: readonly StoreOperation[]): Result => {
     const isNew = number > latestOf(s, clientId) || bug === "executes-retry-again";
     if (isNew) s.sessions.set(clientId, { number, result: lockAndExecute(s, clientId, operations) });
