@@ -71,7 +71,7 @@ const outside = files.filter(isOutsideProjects);
 // A test that imports the package gets its types from dist/, even if it loads nothing from there.
 const buildsFirst = outside.some((file) => needsBuild(file) || !existsSync(join(root, "dist")));
 const buildsLater = !buildsFirst && tests.some(needsBuild);
-// What is generated are excerpts of protocols, and a lesson or an exercise contains none.
+// Generating takes seconds. A lesson only selects the source files that the studio shows, which can wait for the build.
 const changesProtocol = files.some((file) => !/\.(lesson|picture|views)\.ts$|\/exercise\//.test(file));
 const generates = !buildsFirst && (!generated.every(existsSync) || (changesProtocol && tests.some(needsGenerated)));
 const [first, later] = [tests.filter(isPure), tests.filter((test) => !isPure(test))];

@@ -25,12 +25,14 @@ function writtenPages() {
 
 const coursePage = "docs/learn/course.md";
 
-/** In the repository, the table of lessons has commands. The site contains the lessons, so there it has links. */
+/** In the repository, the table of lessons has a column of commands. The site has the lessons, so it links the titles. */
 const withLessonLinks = (text) =>
-  text.replace(
-    /\| `npx quorate studio (lesson\/[\w-]+)` \|$/gm,
-    '| <a href="../../studio/#$1" target="_self">Open the lesson</a> |',
-  );
+  text
+    .replace(" the problem | open it |\n| --- |", " the problem |\n|")
+    .replace(
+      /^(\| \d+ \| )(.+?)( \| .+ \|) `npx quorate studio (lesson\/[\w-]+)` \|$/gm,
+      '$1<a href="../../studio/#$4" target="_self">$2</a>$3',
+    );
 
 /** "Do not edit" is meant for readers of the repository. */
 const withoutEditNote = ([path, text]) => [path, text.replace(/^\*Generated .*Do not edit\.\*\n\n/m, "")];
@@ -88,5 +90,5 @@ export async function writeSiteOf(source, pages, out) {
 export async function writeSite() {
   const pages = new Map([...writtenPages(), ...labPages(), ...apiPages()].map(withoutEditNote));
   await writeSiteOf(root, [frontPage(navigation(pages)), ...pages], join(root, "site"));
-  console.log("site/ has the manual and the studio. To read it, run: python3 -m http.server -d site");
+  console.log("site/ has the manual and the studio. To read it, run: python3 -m http.server -b 127.0.0.1 -d site");
 }

@@ -114,7 +114,7 @@ it("the front page leads to the manual, to a source file, to the studio and back
 
 it("the course's page opens a lesson", async () => {
   const page = await open(pageUrl("docs/learn/course.html"));
-  await page.getByRole("link", { name: "Open the lesson" }).first().click();
+  await page.getByRole("link", { name: "No reply and partial failure" }).first().click();
   await page.locator("main[data-step]").waitFor();
   expect(page.url()).toContain("/course/studio/#lesson/");
 });

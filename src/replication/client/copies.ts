@@ -59,9 +59,11 @@ export const selectRetries = (
 };
 
 /**
- * Selects the commands to resend to a target that replies, and ends any probe. The target gets all commands that it has
- * rejected or never received, even if a former leader has a copy. Of the commands whose answer is overdue it gets only
- * a few, because it may just be slow. Without `resendMs`, it gets the commands whose copies were all rejected.
+ * Selects the commands to resend to the target replica, once that replica has replied. They are:
+ * - all commands that the target has rejected or never received, even if they were also sent to a former leader;
+ * - a few of the commands whose answer is overdue. Not all, since the target may just be slow.
+ *
+ * Without `resendMs`, a command is resent only if every earlier attempt was rejected.
  */
 export const selectMissing = (
   s: Client,

@@ -122,7 +122,8 @@ export class RequestHandler {
   }
 
   /**
-   * Lets the replica catch up with the rights that it knew before its restart. Call this once the replica has a status.
+   * After a restart, the replica's state may grant rights that were revoked later. This starts the wait until it has
+   * caught up with a leader. Call it once the replica has a status.
    */
   start(): void {
     void this.gate.catchUp(() => {

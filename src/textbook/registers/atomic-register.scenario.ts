@@ -22,7 +22,7 @@ export const atomicRegisterStack = (
   calls: RegisterCallsOptions = {},
 ): Bound<Register<string>> => stack(atomicRegister<string>({ rules }), registerCalls<string>(calls));
 
-/** Intermediate goals for a staged search: a run in which a write is lost. */
+/** Intermediate goals that lead a staged search to a run in which a write is lost. */
 const goalsOf = (n: number): readonly Goal[] => {
   type State = { readonly stored: { readonly value: string | null } };
   const statesIn = (look: Parameters<Goal["reached"]>[0]): readonly State[] =>

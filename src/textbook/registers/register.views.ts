@@ -63,7 +63,10 @@ export const operationCell = ({ input, output }: RegisterOperation, { events }: 
   return { text: output === undefined ? "read" : `read ${output ?? "nothing"}`, tone: toneOfValue(output, events) };
 };
 
-/** Places the points in the order that the checker finds, each as early as it may. There are none after a violation. */
+/**
+ * A linearization point for each operation, in the order that the checker finds, and each as early as possible. Empty
+ * if the history is not linearizable.
+ */
 export const linearizationPoints = (operations: readonly RegisterOperation[]): Points => {
   const result = checkLinearizability(operations, specifications.register<Value>(null), { stepsMax: 100_000 });
   if (result.verdict !== "holds") return new Map();

@@ -5,7 +5,7 @@ import type { Add } from "../counter.ts";
 /** Calls at one replica. Each has a number that is unique in the run. */
 export interface SingleAttempts extends Port {
   readonly requests: {
-    /** Opens a session, and adds 1 in it. A follower forwards both requests if it can. */
+    /** Opens a session, and sends a command that adds 1 to the counter. A follower forwards both if it can. */
     readonly add: (call: number) => void;
     readonly query: (call: number) => void;
     readonly operate: (call: number, action: OperatorAction) => void;
