@@ -59,7 +59,7 @@ export const selectRetries = (
 };
 
 /**
- * Selects the commands to resend to the target replica, once that replica has replied. They are:
+ * Selects the commands to resend to the target replica, once that replica has replied, and clears `isProbing`. They are:
  * - all commands that the target has rejected or never received, even if they were also sent to a former leader;
  * - a few of the commands whose answer is overdue. Not all, since the target may just be slow.
  *
