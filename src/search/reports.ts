@@ -134,8 +134,6 @@ export interface CellReport {
   readonly settings?: Parameters | undefined;
   /** The processes that the scenario spares from crashes, pauses and lies. */
   readonly neverFaulty?: readonly string[] | undefined;
-  /** A handler loops forever. */
-  readonly loops?: true;
   /**
    * Set if random runs hold, but an adversary's schedule can violate a property: the id of the scenario that shows such
    * a schedule.

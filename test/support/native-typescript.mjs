@@ -23,6 +23,6 @@ export function load(url, context, nextLoad) {
   };
 }
 
-// `register` runs the hook in another thread. Node 24 waits for that thread synchronously, and sometimes forever.
+// `register` runs the hook in another thread, which is slower, but Node 20 has nothing else.
 if (module.registerHooks !== undefined) module.registerHooks({ load });
 else if (!import.meta.url.endsWith("?hooks")) module.register(`${import.meta.url}?hooks`);

@@ -77,7 +77,7 @@ export interface Inspection {
     path: string,
     name: string,
   ): { readonly first: number; readonly entries: readonly unknown[] } | undefined;
-  /** The same log as it would be after a crash now. Not every host provides this. */
+  /** The same log as it would be after a crash now: empty if no write is durable yet. The explorer lacks this method. */
   durableLog?(
     node: NodeId,
     path: string,
@@ -89,6 +89,13 @@ export interface Inspection {
   readonly event: EventId;
   readonly at: number;
 }
+
+/** For an `Inspection` that is asked about an unknown process. */
+export const noSuchProcess = (node: NodeId): never => {
+  throw new RangeError(
+    `there is no process ${node} to inspect: processes are numbered from 0, in the order of the setup`,
+  );
+};
 
 /** A change in a property's view of one process. */
 export interface ViewChange<V> {

@@ -152,10 +152,8 @@ class Crew<Job, Report> {
       if (findings.length > 0) this.#shown.set(job, findings.length);
     };
     try {
-      // The debugger cannot distinguish several workers.
-      const locating = this.#workers === 1 ? { locate: whereItLoops } : {};
       const silenceMsMax = silenceMsMaxOf?.(job) ?? silenceMsMaxDefault;
-      return reportOf<Report>(await this.#pool.run(task, { pulse, silenceMsMax, onNote, ...locating }));
+      return reportOf<Report>(await this.#pool.run(task, { pulse, silenceMsMax, onNote, locate: whereItLoops }));
     } catch (thrown) {
       if (!(thrown instanceof WorkerLostError)) throw thrown;
       // After a signal, the job still gets a report if it had already found something.

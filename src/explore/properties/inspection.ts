@@ -1,5 +1,6 @@
 import type { Inspection } from "../../check/index.ts";
-import { applyFrame, copyImage, type LogImage } from "../../model/index.ts";
+import { noSuchProcess } from "../../check/properties/property.ts";
+import { applyFrame, copyImage, type LogImage, type NodeId } from "../../model/index.ts";
 import type { NodeImage } from "../states/node-image.ts";
 
 export const inspectNode = (image: NodeImage): Inspection => {
@@ -34,10 +35,12 @@ const logAt = ({ durable, frames }: NodeImage, path: string, name: string): LogI
   return seen.get(path)?.logs.get(name);
 };
 
+const imageOf = (images: readonly NodeImage[], node: NodeId): NodeImage => images[node] ?? noSuchProcess(node);
+
 export const inspect = (images: readonly NodeImage[]): Inspection => ({
-  state: (node, path) => stateAt(images[node]!, path),
-  record: (node, path, name) => recordAt(images[node]!, path, name),
-  log: (node, path, name) => logAt(images[node]!, path, name),
+  state: (node, path) => stateAt(imageOf(images, node), path),
+  record: (node, path, name) => recordAt(imageOf(images, node), path, name),
+  log: (node, path, name) => logAt(imageOf(images, node), path, name),
   event: 0,
   at: 0,
 });

@@ -200,7 +200,6 @@ export const lostCell = (
     strength: { by: "counterexample" },
     property: thrownId,
     clause: `a step does not end: ${loopText(lost, stepSeconds)}`,
-    loops: true,
     replay: known
       ? replayString({
           scenario: replayId,

@@ -36,7 +36,7 @@ const traceLine = ({ location }: Frame, scripts: ReadonlyMap<string, Script>): s
  * The line of the author's code that runs in a worker which does not respond, as `file.ts:12`. The debugger pauses the
  * worker for this. Undefined if the line can't be determined.
  */
-export const whereItLoops = async (): Promise<string | undefined> => {
+export const whereItLoops = async (threadId: number): Promise<string | undefined> => {
   const session = new Session();
   const scripts = new Map<string, Script>();
   try {
@@ -47,7 +47,10 @@ export const whereItLoops = async (): Promise<string | undefined> => {
         const message = JSON.stringify({ id: 1, method });
         session.post("NodeWorker.sendMessageToWorker", { sessionId, message });
       };
-      session.on("NodeWorker.attachedToWorker", ({ params: { sessionId } }) => {
+      session.on("NodeWorker.attachedToWorker", ({ params: { sessionId, workerInfo } }) => {
+        // Leave all other threads alone. An idle one, such as that of Node's module hooks, would pause only at its next
+        // statement, when nobody is left to resume it.
+        if (Number(/worker (\d+)/i.exec(workerInfo.title)?.[1]) !== threadId) return;
         tell(sessionId, "Debugger.enable");
         tell(sessionId, "Debugger.pause");
       });

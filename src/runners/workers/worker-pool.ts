@@ -39,7 +39,7 @@ export interface TaskOptions {
   readonly silenceMsMax: number;
   readonly pulse?: Int32Array;
   /** Finds out what a silent worker is doing, before it is terminated. */
-  readonly locate?: () => Promise<string | undefined>;
+  readonly locate?: (threadId: number) => Promise<string | undefined>;
   /** Receives notes that the task sends before its answer. */
   readonly onNote?: (note: unknown) => void;
 }
@@ -151,9 +151,7 @@ export class WorkerPool {
 
   #hire(): Member | undefined {
     if (this.#members.size >= this.#size) return undefined;
-    const worker = new Worker(this.#script, { ...this.#options, stdout: true });
-    // Redirected to stderr: stdout belongs to the caller's output.
-    worker.stdout.on("data", (chunk: Buffer) => void process.stderr.write(chunk));
+    const worker = new Worker(this.#script, this.#options);
     const member: Member = { worker, task: null, beat: 0, heardAt: 0, computedMs: 0, hasBegun: false, isSilent: false };
     this.#members.add(member);
     worker.on("message", (reply: TaskReply) => this.#hear(member, reply));
@@ -224,7 +222,7 @@ export class WorkerPool {
 
   async #endSilent(member: Member, { options }: Task, reason: WorkerLoss): Promise<void> {
     member.isSilent = true;
-    const place = await options.locate?.();
+    const place = await options.locate?.(member.worker.threadId);
     await this.#lose(member, reason, `no heartbeat for ${options.silenceMsMax} ms`, { place });
   }
 

@@ -1,4 +1,5 @@
 import { parentPort } from "node:worker_threads";
+import { printAtOnce } from "./print-at-once.ts";
 import { pulseBeat, type TaskMessage, type TaskReply } from "./worker-pool.ts";
 
 /** Saved at startup, because loading a protocol replaces `process.nextTick` with a function that throws. */
@@ -16,6 +17,7 @@ export interface TaskSite {
 export const serveTasks = (answer: (input: unknown, site: TaskSite) => Promise<unknown>): void => {
   const port = parentPort;
   if (port === null) throw new Error("serveTasks only works in a worker");
+  printAtOnce();
   const say = (reply: TaskReply): void => port.postMessage(reply);
   process.on("warning", ({ message, code }: NodeJS.ErrnoException) => {
     if (code?.startsWith("QUORATE_") === true) say({ kind: "warning", message, code });

@@ -1,4 +1,5 @@
 import type { Inspection } from "../../check/index.ts";
+import { noSuchProcess } from "../../check/properties/property.ts";
 import type { DiskImage, Instance, LogImage, NodeId } from "../../model/index.ts";
 import type { Machine, SimulatedNode } from "./simulated-node.ts";
 
@@ -30,7 +31,7 @@ export class NodeInspector implements Inspection {
   }
 
   state(node: NodeId, path: string): unknown {
-    const { behaviour, up, machine } = this.#nodes[node]!;
+    const { behaviour, up, machine } = this.#nodeAt(node);
     if (behaviour !== null || !up) return undefined;
     const cache = this.#cacheOf(node);
     if (cache.machine !== machine || cache.path !== path || cache.instance === null || cache.instance.dropped) {
@@ -42,12 +43,12 @@ export class NodeInspector implements Inspection {
   }
 
   record(node: NodeId, path: string, name: string): unknown {
-    const { behaviour, disk } = this.#nodes[node]!;
+    const { behaviour, disk } = this.#nodeAt(node);
     return behaviour === null ? disk.seen.get(path)?.records.get(name) : undefined;
   }
 
   log(node: NodeId, path: string, name: string): LogImage | undefined {
-    const { behaviour, disk } = this.#nodes[node]!;
+    const { behaviour, disk } = this.#nodeAt(node);
     if (behaviour !== null) return undefined;
     const cache = this.#cacheOf(node);
     const image = disk.seen;
@@ -64,8 +65,15 @@ export class NodeInspector implements Inspection {
   }
 
   durableLog(node: NodeId, path: string, name: string): LogImage | undefined {
-    const { behaviour, disk } = this.#nodes[node]!;
-    return behaviour === null ? disk.durable.get(path)?.logs.get(name) : undefined;
+    const { behaviour, disk } = this.#nodeAt(node);
+    if (behaviour !== null) return undefined;
+    // If no write is durable yet, an invariant must see an empty log. It would take undefined for "nothing to check".
+    const durable = disk.durable.get(path)?.logs.get(name);
+    return durable ?? (this.log(node, path, name) === undefined ? undefined : { first: 0, entries: [] });
+  }
+
+  #nodeAt(node: NodeId): SimulatedNode {
+    return this.#nodes[node] ?? noSuchProcess(node);
   }
 
   #cacheOf(node: NodeId): LookupCache {

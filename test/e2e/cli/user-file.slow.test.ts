@@ -270,10 +270,10 @@ const list: Module<{
     expect(stdout).not.toMatch(/minimal|undecided|600\.0 s/);
   });
 
-  it("sends the protocol's console output to stderr", () => {
+  it("sends the protocol's console output to stderr, from every run", () => {
     const path = save(source("console.log('hello from inside')"));
     const { stdout, stderr } = quorate(["run", path, "--runs", "20", "--json"]);
-    expect(stderr).toContain("hello from inside");
+    expect(stderr.match(/hello from inside/g)!.length).toBeGreaterThanOrEqual(10);
     expect(JSON.parse(stdout)).toMatchObject({ scenario: "my/ping", runs: 20 });
   });
 
@@ -414,6 +414,7 @@ describe("a file in place of a scenario id", () => {
     expect(cells).toMatchObject([
       { verdict: "violated", strength: { by: "counterexample" }, replay: expect.stringMatching(/^q1:/) },
     ]);
+    expect(stdout).toMatch(/loops forever at protocol-\d+\.ts:\d+/);
     expect(status).toBe(1);
   });
 

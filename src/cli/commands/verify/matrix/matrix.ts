@@ -29,12 +29,11 @@ import { scenarioArgument, stepSecondsFor } from "../../../options/scenario-argu
 import { expandWildcards } from "../../../options/wildcards.ts";
 import { ResultCache } from "../../../search/cache.ts";
 import { describeReference } from "../../../search/describe-reference.ts";
-import { withLine } from "../../../search/name-loops.ts";
 import { searchAll, workersFor } from "../../../search/search-all.ts";
 import { shardJson } from "../../../search/shard-file.ts";
 import { present } from "../../../terminal/presentation.ts";
 import { asSentence } from "../../../terminal/say-failure.ts";
-import { complain, drawingOf } from "../../../terminal/terminal.ts";
+import { complain } from "../../../terminal/terminal.ts";
 import { type MatrixResult, matrixPresentation } from "./matrix-report.ts";
 import { evidence } from "./matrix-table.ts";
 
@@ -154,22 +153,6 @@ const fromCache = (
   return cells;
 };
 
-/** Names the line of the first handler of each scenario that loops. */
-const nameLoops = async (
-  cells: Map<Place, CellReport>,
-  code: string,
-  stepSecondsOf: (place: Place) => number,
-): Promise<void> => {
-  const named = new Set<Subject>();
-  for (const [place, cell] of cells) {
-    const { subject } = place;
-    if (cell.loops !== true || named.has(subject)) continue;
-    named.add(subject);
-    const options = { code, drawing: drawingOf(), stepSeconds: stepSecondsOf(place) };
-    cells.set(place, await withLine(cell, subject.reference, options));
-  }
-};
-
 const searchPlaces = async (
   places: readonly Place[],
   { seconds, stepSeconds, workers, cache: useCache }: MatrixFlags,
@@ -229,7 +212,6 @@ const searchPlaces = async (
     if (given.has(place) && report.verdict !== "unknown" && place.subject.reference.kind === "id")
       cache.set(keyOf(place), { report, seconds: given.get(place)! });
   cache.save();
-  if (!interrupted) await nameLoops(cells, code, stepSecondsOf);
   return { cells, failures, interrupted, loaded };
 };
 
