@@ -70,9 +70,10 @@ describe("the packed package", () => {
     expect(packed).toEqual(
       expect.arrayContaining(["LICENSE", "README.md", "CHANGELOG.md", "SECURITY.md", "package.json"]),
     );
-    expect(packed.filter((path) => /\.test|\.stamp|tsbuildinfo|tsconfig|^(test|scripts|bench)\//.test(path))).toEqual(
-      [],
-    );
+    // The manual links to the benchmarks' method.
+    expect(packed.filter((path) => /\.test|\.stamp|tsbuildinfo|tsconfig|^(test|scripts|bench)\//.test(path))).toEqual([
+      "bench/README.md",
+    ]);
     for (const path of entries.flatMap((name) => Object.values(manifest.exports[name]!)))
       expect(packed).toContain(path.slice("./".length));
   });
