@@ -5,7 +5,7 @@ import { type Log, type Module, stack } from "../../model/index.ts";
 import { prepare } from "../scenario/prepare.ts";
 import { runOnce } from "./run.ts";
 
-const diary: Module<{ provides: Talk; state: object; disk: { texts: Log<string> } }> = {
+const diary: Module<{ provides: Talk; uses: Record<never, never>; state: object; disk: { texts: Log<string> } }> = {
   name: "diary",
   source: "a test",
   disk: { texts: "log" },
