@@ -6,6 +6,7 @@ const isIn = (pattern) => (file) => pattern.test(file);
 const parts = {
   "protocol-tests": isIn(/^src\/(textbook|consensus|replication|store|verification)\//),
   "tool-tests": isPure,
+  "process-tests": isIn(/^test\/e2e\/cli\/processes\./),
   "cli-tests": isIn(/^(src\/(cli|runners)|test\/e2e\/cli)\//),
   "course-tests": isIn(/^test\/(course|exercises|conformance|determinism)\//),
   "repository-tests": isIn(/^test\/repository\//),

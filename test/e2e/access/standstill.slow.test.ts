@@ -181,7 +181,11 @@ it("a follower that gets back less space than its backlog needs takes a part of 
   const status = () => cluster.local.servers.get(id)!.status();
   const { commit } = status();
   disk.setSpace("full", 5_000_000);
-  await expect.poll(() => status().commit, patience).toBeGreaterThan(commit + 25);
+  await expect.poll(() => status().commit, patience).toBeGreaterThan(commit);
+  // How many entries fit depends on how much of the space refills the reserve, so wait until the follower stops.
+  const seen: number[] = [];
+  const hasStopped = () => seen.push(status().commit) > 4 && seen.at(-1) === seen.at(-5);
+  await expect.poll(hasStopped, { ...patience, interval: 250 }).toBe(true);
   await expect.poll(() => status().spaceLow, patience).toBe(true);
   await expectServed(cluster, id, "reader");
   await expectNoOwnAnswer(cluster, id);
