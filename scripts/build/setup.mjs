@@ -14,9 +14,12 @@ const stamp = join(dist, ".stamp");
 const types = join(root, ".cache", "types");
 const typesStamp = join(types, ".bundled");
 /** What write-changed-rules.ts writes into the sources. */
-export const generated = ["catalog/changed-rules.json", "course/lesson-sources.json"].map((name) =>
-  join(root, "src", "lab", name),
-);
+export const generated = [
+  "catalog/changed-rules.json",
+  "course/lesson-sources.json",
+  "course/lesson-index.json",
+  "course/glossary.json",
+].map((name) => join(root, "src", "lab", name));
 const changedRulesStamp = join(root, ".cache", "changed-rules.stamp");
 const nodeMinimum = [20, 19];
 
@@ -92,6 +95,9 @@ function* files(folder) {
   }
 }
 
+/** The studio shows the glossary's definitions. */
+const glossary = join(root, "docs", "glossary.md");
+
 /** The sources that a build is made of: tests, and what only they use, left out. */
 function sources() {
   return [...files(join(root, "src"))]
@@ -101,6 +107,7 @@ function sources() {
         !generated.includes(path) &&
         !/\.test(-d)?\.ts$|[\\/]test-support[\\/]/.test(relative(join(root, "src"), path)),
     )
+    .concat(glossary)
     .sort();
 }
 
@@ -198,7 +205,7 @@ function buildNow(paths, wanted) {
 /** Extracts the lines that known bugs change. That takes seconds, so it waits for a change of a protocol. */
 function writeChangedRules(paths) {
   const isProtocol = (path) =>
-    /^src.(textbook|consensus|replication|store|verification|lab)\b/.test(relative(root, path));
+    path === glossary || /^src.(textbook|consensus|replication|store|verification|lab)\b/.test(relative(root, path));
   const wanted = fingerprint(paths.filter(isProtocol));
   if (isMade(changedRulesStamp, wanted)) return true;
   const args = ["--import", "tsx", join(root, "scripts", "build", "write-changed-rules.ts")];

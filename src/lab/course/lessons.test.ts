@@ -17,7 +17,6 @@ import {
   performLesson,
   type RulesOfBug,
 } from "../../lesson/index.ts";
-import { paxosLesson } from "../../textbook/consensus/paxos/paxos.lesson.ts";
 import type { Shape } from "../../trace/svg/markup.ts";
 import { bugsOf } from "../catalog/bugs.ts";
 import { lessons } from "./lessons.ts";
@@ -108,6 +107,7 @@ describe.each(games)("the game in step $index of $id", ({ lesson, index, game })
   });
 });
 
+const paxosLesson = lessons.find(({ id }) => id === "paxos")!;
 const firstStep = paxosLesson.runs[0]!.steps[0]!;
 const start = firstStep.moves.slice(0, 2);
 const prepare = (ballot: number) => arrives("p0", "p2", { kind: "prepare", ballot });

@@ -25,30 +25,68 @@ import { noReplyLesson } from "../../textbook/rpc/no-reply.lesson.ts";
 import { rpcLesson } from "../../textbook/rpc/rpc.lesson.ts";
 import { pbftScenario } from "../../verification/pbft/register.scenario.ts";
 
-/** The lessons, in the order of the course. */
-export const lessons: readonly Lesson[] = [
-  noReplyLesson,
-  rpcLesson,
-  twoGeneralsLesson,
-  byzantineGeneralsLesson,
-  systemModelsLesson,
-  ntpLesson,
-  monotonicClocksLesson,
-  happensBeforeLesson,
-  lamportLesson,
-  vectorClocksLesson,
-  failureDetectorsLesson,
-  causalBroadcastLesson,
-  totalOrderLesson,
-  quorumsLesson,
-  splitBrainLesson,
-  flpLesson,
-  paxosLesson,
-  raftElectionLesson,
-  raftLogLesson,
-  pbftLessonOn(pbftScenario),
-  twoPhaseCommitLesson,
-  linearizabilityLesson,
-  eventualConsistencyLesson,
-  membershipLesson,
+/** Lessons that belong together. */
+export interface LessonChapter<Item = Lesson> {
+  /** Selects the chapter's picture in the studio. */
+  readonly id: string;
+  readonly title: string;
+  /** What the chapter is about, in one sentence. */
+  readonly summary: string;
+  readonly lessons: readonly Item[];
+}
+
+const unnumbered: readonly LessonChapter<Omit<Lesson, "number">>[] = [
+  {
+    id: "networks",
+    title: "Computers that talk",
+    summary: "Once a program spans two computers, a part of it can fail while the rest keeps running.",
+    lessons: [noReplyLesson, rpcLesson],
+  },
+  {
+    id: "models",
+    title: "What can go wrong",
+    summary: "Messengers get caught and generals lie, so every algorithm must say which faults it survives.",
+    lessons: [twoGeneralsLesson, byzantineGeneralsLesson, systemModelsLesson],
+  },
+  {
+    id: "time",
+    title: "Time and order",
+    summary: "No two clocks agree, but you can still tell which event may have caused which.",
+    lessons: [ntpLesson, monotonicClocksLesson, happensBeforeLesson, lamportLesson, vectorClocksLesson],
+  },
+  {
+    id: "broadcast",
+    title: "Working as a group",
+    summary: "A group must notice who has crashed, and deliver its messages in an order that makes sense.",
+    lessons: [failureDetectorsLesson, causalBroadcastLesson, totalOrderLesson],
+  },
+  {
+    id: "replication",
+    title: "Replication and consistency",
+    summary: "Copies of your data survive a crash, but they can give different answers.",
+    lessons: [quorumsLesson, linearizabilityLesson, eventualConsistencyLesson],
+  },
+  {
+    id: "consensus",
+    title: "Consensus",
+    summary: "Servers agree on one value, and then on a whole log, although some of them crash or lie.",
+    lessons: [splitBrainLesson, paxosLesson, flpLesson, raftElectionLesson, raftLogLesson, pbftLessonOn(pbftScenario)],
+  },
+  {
+    id: "scale",
+    title: "Transactions and scale",
+    summary: "A large system spreads its data over many machines, which must commit together while they come and go.",
+    lessons: [twoPhaseCommitLesson, membershipLesson],
+  },
 ];
+
+const inOrder = unnumbered.flatMap((chapter) => chapter.lessons);
+
+/** The chapters of the course. A lesson's number is its position in the whole course. */
+export const lessonChapters: readonly LessonChapter[] = unnumbered.map((chapter) => ({
+  ...chapter,
+  lessons: chapter.lessons.map((lesson) => ({ ...lesson, number: inOrder.indexOf(lesson) + 1 })),
+}));
+
+/** The lessons, in the order of the course. */
+export const lessons: readonly Lesson[] = lessonChapters.flatMap((chapter) => chapter.lessons);

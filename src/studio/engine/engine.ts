@@ -79,7 +79,6 @@ export class Engine {
     compare: () => nearestPassing((request) => this.#prepare(request), this.#present.run, this.#timeout(searchMsMax)),
     list: async () => (await lab()).catalogue(),
     search: async ({ query }) => (await lab()).searchLab(query),
-    lessons: async () => (await import("./course-lessons.ts")).listLessons(),
     exercises: async ({ id }) => (await import("./exercises.ts")).exercisesOf(id),
     game: async ({ id, index, chosen }) => (await import("./course-lessons.ts")).courseGame(id, index, chosen),
     lesson: async ({ id }) => (await import("./course-lessons.ts")).courseLesson(id),

@@ -4,7 +4,6 @@ import type { Edit, EventId, SystemModel } from "../../model/index.ts";
 import type { MessageFate, StateView } from "../../simulate/index.ts";
 import type { ExportFormat } from "../../trace/index.ts";
 import type { ListedChapter, ModelRow, ScenarioCard, SearchResults } from "./catalogue.ts";
-import type { ListedLesson } from "./course-lessons.ts";
 import type { EventDetails, Relation } from "./event-details.ts";
 import type { ListedExercise } from "./exercises.ts";
 import type { Search } from "./find-violation.ts";
@@ -61,7 +60,6 @@ export interface Questions {
   /** The scenarios of the lab, in the order of a course. */
   readonly list: Exchange<object, readonly ListedChapter[]>;
   readonly search: Exchange<{ readonly query: string }, SearchResults>;
-  readonly lessons: Exchange<object, readonly ListedLesson[]>;
   /** The exercises of a lesson. */
   readonly exercises: Exchange<{ readonly id: string }, readonly ListedExercise[]>;
   /** A step of a lesson that is a game, after these choices. */

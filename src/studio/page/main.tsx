@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import { type JSX, render } from "preact";
 import { useErrorBoundary } from "preact/hooks";
+import { FrontPage } from "../course/front-page.tsx";
 import { LessonPages } from "../lesson/lesson-pages.tsx";
 import { type Address, parseAddress } from "./address.ts";
 import { Button } from "./controls.tsx";
@@ -73,7 +74,8 @@ const Page = ({ address, store }: Visit): JSX.Element => {
       </main>
     );
   if (address.kind === "story") return <StoryPage store={store} />;
-  if (address.kind === "lesson" || address.kind === "lessons") return <LessonPages store={store} address={address} />;
+  if (address.kind === "lessons") return <FrontPage />;
+  if (address.kind === "lesson") return <LessonPages store={store} address={address} />;
   if (address.kind === "lab") return <LabPage store={store} />;
   return address.kind === "models" ? <ModelsPage store={store} /> : <RunPage store={store} address={address} />;
 };

@@ -61,7 +61,7 @@ const lyingCommander: LessonRun = {
 const bothCases = (snapshot: Snapshot): readonly StateView[] => {
   const now = votesView(snapshot);
   if (!snapshot.events.some(({ kind }) => kind === "answer")) return [now];
-  const { frames } = performLesson({ ...byzantineGeneralsLesson, runs: [lyingCommander] }, () => ({}));
+  const { frames } = performLesson({ ...byzantineGeneralsLesson, number: 0, runs: [lyingCommander] }, () => ({}));
   const earlier = frames[0]!.views[0] as TableView;
   const rows = now.rows.map(({ name, cells }) => ({
     name,
@@ -227,9 +227,8 @@ const treason: Game = {
 
 const file = "src/textbook/byzantine/oral-messages.ts";
 
-export const byzantineGeneralsLesson: Lesson = {
+export const byzantineGeneralsLesson: Omit<Lesson, "number"> = {
   id: "byzantine-generals",
-  number: 4,
   title: "The Byzantine generals problem",
   problem:
     "Every message arrives in time, but some generals are traitors who tell different lies to different people. How many generals does it take for the loyal ones to agree?",

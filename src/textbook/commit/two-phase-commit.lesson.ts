@@ -171,9 +171,8 @@ const receives = (kind: CommitFrame["kind"]): Handler["handles"] => isArrivalOf(
 
 const cooperative = { scenario: cooperativeTerminationScenario, parameters };
 
-export const twoPhaseCommitLesson: Lesson = {
+export const twoPhaseCommitLesson: Omit<Lesson, "number"> = {
   id: "two-phase-commit",
-  number: 21,
   title: "Two-phase commit",
   problem:
     "A transfer takes $100 from an account at one bank, and adds it to an account at another. Either both changes must happen or neither, even if a bank refuses or a machine crashes.",

@@ -71,9 +71,8 @@ const handler = (anchor: string, kind: string): Handler => ({
   handles: (event) => event.kind === kind,
 });
 
-export const eventualConsistencyLesson: Lesson = {
+export const eventualConsistencyLesson: Omit<Lesson, "number"> = {
   id: "eventual-consistency",
-  number: 23,
   title: "Eventual consistency",
   problem:
     "A replica that waits for the others cannot answer during a partition. If each one accepts updates alone, how do they become equal again without losing any?",

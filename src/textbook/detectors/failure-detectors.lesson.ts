@@ -121,9 +121,8 @@ const fix: readonly LessonStep[] = [
 
 const file = "src/textbook/detectors/exclude-on-timeout.ts";
 
-export const failureDetectorsLesson: Lesson = {
+export const failureDetectorsLesson: Omit<Lesson, "number"> = {
   id: "failure-detectors",
-  number: 11,
   title: "Failure detectors",
   problem:
     "A process that crashes just falls silent. How can another process tell that it has crashed, and is not only slow?",

@@ -167,9 +167,8 @@ const catching: Game = {
   solution: ["Catch him", "Let him pass", "Catch him", "Catch him"],
 };
 
-export const twoGeneralsLesson: Lesson = {
+export const twoGeneralsLesson: Omit<Lesson, "number"> = {
   id: "two-generals",
-  number: 3,
   title: "The two generals problem",
   problem:
     "Two generals must attack together or not at all, and any messenger between them may be caught. Is there a plan that attacks when all messengers arrive, and never leaves one attacking alone?",

@@ -106,9 +106,8 @@ const handler = (file: string, anchor: string, handles: Handler["handles"]): Han
   handles,
 });
 
-export const membershipLesson: Lesson = {
+export const membershipLesson: Omit<Lesson, "number"> = {
   id: "membership",
-  number: 24,
   title: "Members that come and go",
   problem:
     "Machines join, crash and return, and no one holds the true list of members. How can each keep its own list up to date from rumors that arrive late and in any order?",

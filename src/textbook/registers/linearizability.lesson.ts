@@ -197,9 +197,8 @@ const voting = "src/textbook/registers/majority-voting-register.ts";
 const atomic = "src/textbook/registers/atomic-register.ts";
 const model = { network: "fair-loss" } as const;
 
-export const linearizabilityLesson: Lesson = {
+export const linearizabilityLesson: Omit<Lesson, "number"> = {
   id: "linearizability",
-  number: 22,
   title: "Linearizability",
   problem:
     "Replicated data has several copies, and a write reaches them at different times. Can it still behave like a single copy, so that no reader goes back to an older value?",

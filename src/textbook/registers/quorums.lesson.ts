@@ -172,9 +172,8 @@ const writeAll: readonly LessonStep[] = [
 
 const file = "src/textbook/registers/majority-voting-register.ts";
 
-export const quorumsLesson: Lesson = {
+export const quorumsLesson: Omit<Lesson, "number"> = {
   id: "quorums",
-  number: 14,
   title: "Quorums",
   problem:
     "Data is copied to several replicas, and a client cannot wait for all of them, because some may be down. How can a read still be sure to see the latest completed write?",

@@ -120,9 +120,8 @@ const sequenced = ([london, paris, rome]: readonly [string, string, string]): Le
 const replicaFile = "src/textbook/replication/replicated-state-machine.ts";
 const file = "src/textbook/broadcast/ordered/sequencer-broadcast.ts";
 
-export const totalOrderLesson: Lesson = {
+export const totalOrderLesson: Omit<Lesson, "number"> = {
   id: "total-order",
-  number: 13,
   title: "Total order and state machine replication",
   problem:
     "Two branches of a bank each keep a copy of one account, and each accepts commands. How do the copies stay equal when two commands are issued at once?",

@@ -126,9 +126,8 @@ const unreliable = { network: "fair-loss", timing: "asynchronous" } as const;
 
 const clientFile = "src/textbook/rpc/at-most-once-client.ts";
 
-export const noReplyLesson: Lesson = {
+export const noReplyLesson: Omit<Lesson, "number"> = {
   id: "no-reply",
-  number: 1,
   title: "No reply and partial failure",
   problem: "A phone sends a request to a server, and no reply comes. Did the server carry it out or not?",
   rule: "A lost request, a lost reply, a slow network and a crashed server look the same to the client. A timeout means “unknown”, never “not done”.",

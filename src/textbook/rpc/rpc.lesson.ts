@@ -146,9 +146,8 @@ const withTable: readonly LessonRun[] = [
 const folder = "src/textbook/rpc";
 const delivery = "deliver(s, io, from, message) {";
 
-export const rpcLesson: Lesson = {
+export const rpcLesson: Omit<Lesson, "number"> = {
   id: "rpc",
-  number: 2,
   title: "RPC, retries and idempotence",
   problem:
     "A client that gets no reply must retry, or its request may never run. How can it retry without the server doing the work twice?",

@@ -48,7 +48,7 @@ describe("quorate lab", () => {
     expect(stdout).toMatch(/^Lessons\n.*Paxos\n +npx quorate studio lesson\/paxos\n[\s\S]*consensus\/paxos/);
     expect((await json<{ lessons: object[] }>("lab")).lessons).toContainEqual({
       id: "paxos",
-      number: 17,
+      number: expect.any(Number),
       title: "Paxos",
       problem: expect.any(String),
       keywords: expect.any(Array),

@@ -150,9 +150,8 @@ const causal: LessonRun = {
 
 const causalFile = "src/textbook/broadcast/ordered/waiting-causal-broadcast.ts";
 
-export const causalBroadcastLesson: Lesson = {
+export const causalBroadcastLesson: Omit<Lesson, "number"> = {
   id: "causal-broadcast",
-  number: 12,
   title: "FIFO and causal broadcast",
   problem:
     "In a group chat, each message goes to every member, and the network may reorder the copies. How can a phone avoid showing a reply before its question?",

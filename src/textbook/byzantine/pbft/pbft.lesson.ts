@@ -174,9 +174,8 @@ const handler = (file: string, name: string, wanted: Kind): Handler => ({
  * Builds the lesson on the scenario that verifies the service's PBFT. The caller passes that scenario in, because the
  * textbook can't import it.
  */
-export const pbftLessonOn = (scenario: Lesson["scenario"]): Lesson => ({
+export const pbftLessonOn = (scenario: Lesson["scenario"]): Omit<Lesson, "number"> => ({
   id: "pbft",
-  number: 20,
   title: "PBFT",
   problem:
     "Replicas must execute the same requests in the same order, but up to f of them may lie. Even the primary, which proposes the order, may tell each replica something else.",

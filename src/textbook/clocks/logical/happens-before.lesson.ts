@@ -109,9 +109,8 @@ const byCounters: LessonRun = {
 
 const file = "src/textbook/clocks/logical/stamped-links.ts";
 
-export const happensBeforeLesson: Lesson = {
+export const happensBeforeLesson: Omit<Lesson, "number"> = {
   id: "happens-before",
-  number: 8,
   title: "Happens-before",
   problem:
     "The clocks of different computers disagree, so timestamps cannot be trusted to say which event came first. Which events can we put in order without any clock?",

@@ -87,9 +87,8 @@ const watch: readonly LessonStep[] = [
 
 const file = "src/textbook/clocks/logical/lamport-clock.ts";
 
-export const lamportLesson: Lesson = {
+export const lamportLesson: Omit<Lesson, "number"> = {
   id: "lamport-clocks",
-  number: 9,
   title: "Lamport clocks",
   problem:
     "The clocks of different machines disagree, so a reply can seem older than its request. How can processes number their events so that a cause always comes before its effect?",

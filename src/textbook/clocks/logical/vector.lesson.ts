@@ -79,9 +79,8 @@ const watch: readonly LessonStep[] = [
 
 const file = "src/textbook/clocks/logical/vector-clock.ts";
 
-export const vectorClocksLesson: Lesson = {
+export const vectorClocksLesson: Omit<Lesson, "number"> = {
   id: "vector-clocks",
-  number: 10,
   title: "Vector clocks",
   problem:
     "Two people change the title of a shared document. Did one know of the other's edit, or are the edits concurrent and in conflict?",

@@ -155,9 +155,8 @@ const bounded: LessonRun = {
   ],
 };
 
-export const ntpLesson: Lesson = {
+export const ntpLesson: Omit<Lesson, "number"> = {
   id: "ntp",
-  number: 6,
   title: "Clock drift and NTP",
   problem:
     "No two quartz clocks tick at quite the same rate, so they drift apart. How can a computer set its clock from a server whose reply is already old when it arrives?",

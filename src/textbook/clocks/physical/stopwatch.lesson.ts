@@ -157,9 +157,8 @@ const twoComputers: LessonRun = {
 
 const file = "src/textbook/clocks/physical/stopwatch.ts";
 
-export const monotonicClocksLesson: Lesson = {
+export const monotonicClocksLesson: Omit<Lesson, "number"> = {
   id: "monotonic-clocks",
-  number: 7,
   title: "Monotonic clocks and leap seconds",
   problem:
     "To time a task, a program reads a clock before and after it, and subtracts. What if the clock is set in between?",

@@ -180,9 +180,8 @@ const handler = (file: string, anchor: string, wanted: string): Handler => ({
   handles: isArrivalOf({ kind: wanted }),
 });
 
-export const flpLesson: Lesson = {
+export const flpLesson: Omit<Lesson, "number"> = {
   id: "flp",
-  number: 16,
   title: "FLP impossibility",
   problem:
     "Processes must agree on one value, but one of them may crash, and there is no limit on how long a message takes. Can an algorithm guarantee that they always reach a decision?",

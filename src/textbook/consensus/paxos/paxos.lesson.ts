@@ -162,9 +162,8 @@ const handler = (file: string, anchor: string, kind: string): Handler => ({
   handles: isArrivalOf({ kind }),
 });
 
-export const paxosLesson: Lesson = {
+export const paxosLesson: Omit<Lesson, "number"> = {
   id: "paxos",
-  number: 17,
   title: "Paxos",
   problem:
     "Several machines must agree on one value, although messages get lost and anyone may propose at any time. Once a value is chosen, no later proposer may choose another.",

@@ -116,9 +116,8 @@ const handler = (anchor: string, handles: Handler["handles"]): Handler => ({
 });
 const receives = (kind: Figure2Message<string>["kind"]): Handler["handles"] => isArrivalOf({ kind });
 
-export const raftElectionLesson: Lesson = {
+export const raftElectionLesson: Omit<Lesson, "number"> = {
   id: "raft-election",
-  number: 18,
   title: "Raft's election",
   problem:
     "In Raft one server, the leader, orders all commands, and it may crash at any time. The others must notice that and elect a new one, without electing two in one election.",

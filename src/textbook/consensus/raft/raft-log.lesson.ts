@@ -186,9 +186,8 @@ const handler = (anchor: string, handles: Handler["handles"]): Handler => ({
   handles,
 });
 
-export const raftLogLesson: Lesson = {
+export const raftLogLesson: Omit<Lesson, "number"> = {
   id: "raft-log",
-  number: 19,
   title: "Raft's log",
   problem:
     "Servers stay alike only if they apply the same commands in the same order. A leader fixes that order in a log, but leaders change and leave half-copied entries behind.",

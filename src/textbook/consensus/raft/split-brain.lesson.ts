@@ -147,9 +147,8 @@ const fix: readonly LessonStep[] = [
 const bully = "src/textbook/election/bully.ts";
 const raft = "src/textbook/consensus/raft/figure-2.ts";
 
-export const splitBrainLesson: Lesson = {
+export const splitBrainLesson: Omit<Lesson, "number"> = {
   id: "leader-election",
-  number: 15,
   title: "Leader election and split brain",
   problem:
     "When the leader falls silent, another server must take over. What if the old leader is not dead, but only cut off?",

@@ -4,7 +4,8 @@ import { prepare } from "../../../simulate/index.ts";
 import { calmMs, systemModelsLesson } from "./system-models.lesson.ts";
 import { eventuallySynchronousScenario } from "./timing.scenario.ts";
 
-const figures = performLesson(systemModelsLesson, () => ({})).frames.map(({ figure }) => figure);
+const numbered = { ...systemModelsLesson, number: 1 };
+const figures = performLesson(numbered, () => ({})).frames.map(({ figure }) => figure);
 
 it("draws delays of 5 and 30 ms to scale, on either side of the bound of 10 ms", () => {
   const rows = figures.slice(0, 2).map(({ arrows, points }) => ({
@@ -34,7 +35,7 @@ it("a copy that arrives at the moment of a restart is not taken for a replay of 
     at(65, starts("p1"), arrives("p0", "p1")),
   ];
   const lesson = {
-    ...systemModelsLesson,
+    ...numbered,
     runs: [{ ...run, steps: [{ ...first!, moves, verdict: "violated" as const }] }],
   };
   expect(performLesson(lesson, () => ({})).frames[0]!.verdict?.outcome).toBe("violated");

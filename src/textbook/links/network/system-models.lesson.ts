@@ -249,9 +249,8 @@ const fixes: readonly LessonRun[] = [
 const folder = "src/textbook/links";
 const isArrival = ({ kind }: { readonly kind: string }): boolean => kind === "deliver";
 
-export const systemModelsLesson: Lesson = {
+export const systemModelsLesson: Omit<Lesson, "number"> = {
   id: "system-models",
-  number: 5,
   title: "System models and links",
   problem:
     "No algorithm survives every failure, so each must state what it assumes. What are the usual assumptions, and how do you get a reliable link from one that loses messages?",

@@ -2,6 +2,7 @@ import { closeSync, existsSync, openSync, readSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import { type Command, Option } from "commander";
 import { findInCourse } from "../../../../lab/course/find-in-course.ts";
+import { lessonIdOf } from "../../../../lab/course/lesson-links.ts";
 import { lessons } from "../../../../lab/course/lessons.ts";
 import type { OwnLesson } from "../../../../lab/course/show-lesson.ts";
 import { findScenario } from "../../../../lab/index.ts";
@@ -104,12 +105,11 @@ const suggestionsMax = 3;
 const didYouMean = (ids: readonly string[]): string =>
   ids.length === 0 ? "" : ` Did you mean ${ids.slice(0, suggestionsMax).join(" or ")}?`;
 
-/** `lesson/ID`, or `lesson/NUMBER`. A step and a mode may follow, which the page checks. */
+/** `lesson/ID`, or `lesson/NUMBER` with a number of release 0.3.0. A step and a mode may follow, which the page checks. */
 const lessonStart = (text: string, own: readonly OwnLesson[]): Start => {
   const [, name = "", ...rest] = text.split("/");
   if (name === "") return { hash: "lessons" };
-  const lesson =
-    [...lessons, ...own].find(({ id }) => name === id) ?? lessons.find(({ number }) => name === `${number}`);
+  const lesson = [...lessons, ...own].find(({ id }) => id === lessonIdOf(name));
   if (lesson !== undefined) return { hash: ["lesson", lesson.id, ...rest].join("/") };
   const meant = findInCourse(name).lessons.map(({ id }) => `lesson/${id}`);
   throw usage(`there is no lesson ${quoteBack(name)}.${didYouMean(meant)} \`quorate lab lessons\` lists them all.`);

@@ -1,0 +1,83 @@
+import type { JSX } from "preact";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { entryOf } from "../../lab/course/glossary.ts";
+import type { GlossaryEntry } from "../../lab/course/glossary-entry.ts";
+import { splitAtTerms } from "../../lab/course/term-matching.ts";
+
+export { termsIn } from "../../lab/course/term-matching.ts";
+
+const gapPx = 8;
+
+/** Puts the popover below its word, or above it if there is no room, and keeps it inside the window. */
+const place = (popover: HTMLElement, word: HTMLElement): void => {
+  const { left, top, bottom } = word.getBoundingClientRect();
+  const { offsetWidth, offsetHeight } = popover;
+  const { clientWidth, clientHeight } = document.documentElement;
+  const isBelow = bottom + offsetHeight + 2 * gapPx <= clientHeight || top < offsetHeight + 2 * gapPx;
+  popover.style.left = `${scrollX + Math.max(gapPx, Math.min(left, clientWidth - offsetWidth - gapPx))}px`;
+  popover.style.top = `${scrollY + (isBelow ? bottom + gapPx : top - offsetHeight - gapPx)}px`;
+};
+
+/** Shows the popover until the returned function is called. `close` is called when the student dismisses it. */
+const show = (popover: HTMLElement, word: HTMLElement, close: () => void): (() => void) => {
+  const shown = new AbortController();
+  const options = { capture: true, signal: shown.signal };
+  const closeIfOutside = ({ target }: Event): void => {
+    if (![popover, word].some((part) => target instanceof Node && part.contains(target))) close();
+  };
+  const closeOnEscape = (event: KeyboardEvent): void => {
+    if (event.key !== "Escape") return;
+    // Escape would also end a presentation.
+    event.stopPropagation();
+    word.focus();
+    close();
+  };
+  popover.showPopover();
+  place(popover, word);
+  addEventListener("pointerdown", closeIfOutside, options);
+  addEventListener("focusin", closeIfOutside, options);
+  addEventListener("keydown", closeOnEscape, options);
+  addEventListener("resize", () => place(popover, word), options);
+  return () => shown.abort();
+};
+
+const Term = ({ text, entry }: { readonly text: string; readonly entry: GlossaryEntry }): JSX.Element => {
+  const [isOpen, setIsOpen] = useState(false);
+  const [word, popover] = [useRef<HTMLButtonElement>(null), useRef<HTMLSpanElement>(null)];
+  useLayoutEffect(
+    () => (isOpen ? show(popover.current!, word.current!, () => setIsOpen(false)) : undefined),
+    [isOpen, popover, word],
+  );
+  return (
+    <>
+      <button ref={word} type="button" class="term" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+        {text}
+      </button>
+      <span aria-live="polite">
+        {isOpen && (
+          <span ref={popover} popover="manual" class="term-popover" role="note">
+            <b>{entry.title}</b> {entry.definition}{" "}
+            <a href={`#glossary/${entry.id}`} target={window === top ? undefined : "_blank"}>
+              Open the glossary
+            </a>
+          </span>
+        )}
+      </span>
+    </>
+  );
+};
+
+interface WithTermsProps {
+  readonly text: string;
+  readonly terms: readonly string[];
+}
+
+/** Plain text in which the first occurrence of each term opens its definition. Terms without one stay plain. */
+export const WithTerms = ({ text, terms }: WithTermsProps): JSX.Element => (
+  <>
+    {splitAtTerms(text, terms).map((part) => {
+      const entry = part.term === undefined ? undefined : entryOf(part.term);
+      return entry === undefined ? part.text : <Term key={`${part.term} ${text}`} text={part.text} entry={entry} />;
+    })}
+  </>
+);
