@@ -6,6 +6,13 @@ type Mark = Arrow | Point;
 /** A label may have one level of brackets itself, as in `[m1 [1, 0, 0]]`. */
 const reference = /\[((?:[^[\]]|\[[^[\]]*\])+)\]/;
 
+/** The words of a caption, without the brackets that name events. */
+export const plainCaption = (text: string): string =>
+  text
+    .split(reference)
+    .map((part, at) => (at % 2 === 0 ? part : part.replace(/^\^/, "")))
+    .join("");
+
 const namesOf = (mark: Mark): readonly string[] => {
   if (!("fate" in mark) || mark.fate === "delivered") return [mark.text];
   return mark.fate === "lost" ? [`lost ${mark.text}`] : [mark.text, `delayed ${mark.text}`];

@@ -2,6 +2,8 @@ import { describe, expect, it } from "vitest";
 import type { Scenario } from "../../simulate/index.ts";
 import { scenarios } from "../index.ts";
 import { findInCourse } from "./find-in-course.ts";
+import { glossary } from "./glossary.ts";
+import { textOf } from "./lesson-text.ts";
 import { lessons } from "./lessons.ts";
 
 const all = scenarios as unknown as readonly Scenario[];
@@ -128,7 +130,79 @@ describe("the search for lessons", () => {
     expect(keywords!.filter((keyword) => !lessonsFor(keyword).includes(id))).toEqual([]);
   });
 
+  it.each([
+    "What are the key problems with distributed systems?",
+    "Why make a system distributed?",
+    "How do we make decisions in distributed settings?",
+  ])("leads from the question %j to a lesson", (query) => {
+    expect(lessonsFor(query)).not.toEqual([]);
+  });
+
   it("lists no lesson for a topic that has none", () => {
     expect(lessonsFor("Merkle trees")).toEqual([]);
   });
+});
+
+describe("the search for definitions", () => {
+  it.each([
+    ["What is a quorum?", ["quorum"]],
+    ["what is a distributed system", ["distributed-system"]],
+    ["availabilty", ["availability"]],
+    ["scalability", ["scalability"]],
+    ["performance", ["performance"]],
+    ["CAP theorem", ["cap-theorem"]],
+    ["at most once", ["at-most-once"]],
+    ["at-least-once", ["at-least-once"]],
+    ["arbitrary links", ["arbitrary-link"]],
+    ["time out", ["timeout"]],
+    ["learner", ["learner-in-paxos", "member"]],
+    ["Paxos's learner", ["paxos", "learner-in-paxos"]],
+    ["difference between safety and liveness", ["safety", "liveness"]],
+    ["how does a phone store a like", []],
+    ["what is the", []],
+    ["qu", []],
+  ])("answers %j with %j", (query, ids) => {
+    expect(findInCourse(query).definitions.map(({ id }) => id)).toEqual(ids);
+  });
+
+  it("finds each entry by each of its names", () => {
+    const missed = glossary.flatMap((entry) =>
+      entry.names.filter((name) => !findInCourse(name).definitions.includes(entry)),
+    );
+    // That word lists all lessons instead.
+    expect(missed).toEqual(["Lesson"]);
+  });
+});
+
+describe("the search in a lecturer's lesson", () => {
+  const own = {
+    id: "printer",
+    number: 1,
+    title: "Sharing a printer",
+    problem: "Who gets the toner?",
+    rule: "The elder request wins.",
+    keywords: ["spooler"],
+    steps: [
+      { id: "1", title: "Both ask", caption: "Both want paper." },
+      { id: "2", title: "One waits", caption: "The zebra postpones its reply." },
+    ],
+  };
+
+  it.each(["printer", "spooler", "toner", "elder"])("finds it by the word %j", (query) => {
+    expect(findInCourse(query, [own]).ownLessons).toEqual([own]);
+    expect(findInCourse(query).ownLessons).toEqual([]);
+  });
+
+  it("finds the step whose caption has all the words", () => {
+    expect(findInCourse("zebras postpone", [own]).steps).toMatchObject([{ id: "2", lesson: { id: "printer" } }]);
+    expect(findInCourse("zebra want", [own]).steps).toEqual([]);
+  });
+});
+
+it.each(lessons)("a caption of $id finds its step", (lesson) => {
+  const { id, caption } = textOf(lesson).steps[1]!;
+  const words = caption.slice(0, 150).replace(/ \S*$/, "");
+  expect(findInCourse(words).steps).toMatchObject(
+    expect.arrayContaining([expect.objectContaining({ id, lesson: { id: lesson.id, title: lesson.title } })]),
+  );
 });

@@ -1,14 +1,29 @@
 import type { Lesson } from "../../lesson/index.ts";
 import type { AnyScenario, Scenario } from "../../simulate/index.ts";
 import { raftExercises, scenarios } from "../index.ts";
+import { findDefinitions } from "./find-definitions.ts";
+import { glossary } from "./glossary.ts";
+import type { GlossaryEntry } from "./glossary-entry.ts";
 import { type Concept, course } from "./index.ts";
+import { type LessonText, type StepText, textOf } from "./lesson-text.ts";
 import { lessons } from "./lessons.ts";
 import { RankedSearch, type SearchEntry, type WeightedText } from "./ranked-search.ts";
+import { termsOf, type Vocabulary, vocabularyOf } from "./search-terms.ts";
 import { plainWords, typosIn } from "./search-words.ts";
+
+/** A step whose title or caption has all the words of a query. */
+export interface FoundStep extends StepText {
+  readonly lesson: Pick<Lesson, "id" | "title">;
+}
 
 /** What a search of the course found. In each list, the best match comes first. */
 export interface Found {
+  /** The glossary's entries for the terms that the query names. */
+  readonly definitions: readonly GlossaryEntry[];
+  readonly ownLessons: readonly LessonText[];
   readonly lessons: readonly Lesson[];
+  /** At most one step of each lesson. */
+  readonly steps: readonly FoundStep[];
   readonly scenarios: readonly AnyScenario[];
   /** Concepts that no scenario shows. */
   readonly concepts: readonly Concept[];
@@ -17,6 +32,7 @@ export interface Found {
 }
 
 type Hit =
+  | { readonly kind: "own"; readonly lesson: LessonText }
   | { readonly kind: "lesson"; readonly lesson: Lesson }
   | { readonly kind: "scenario"; readonly scenario: AnyScenario }
   | { readonly kind: "concept"; readonly concept: Concept };
@@ -81,18 +97,30 @@ const scenarioEntry = (scenario: AnyScenario): SearchEntry<Hit> => {
   return { item: { kind: "scenario", scenario }, texts };
 };
 
+const lessonTexts = ({ id, title, keywords, problem, rule }: LessonText): readonly WeightedText[] => [
+  ...titleTexts(title),
+  [id, weights.id],
+  ...keywords.map((keyword): WeightedText => [keyword, weights.keyword]),
+  [problem, weights.description],
+  [rule, weights.description],
+];
+
 const lessonEntry = (lesson: Lesson): SearchEntry<Hit> => ({
   item: { kind: "lesson", lesson },
-  texts: [
-    ...titleTexts(lesson.title),
-    [lesson.id, weights.id],
-    ...(lesson.keywords ?? []).map((keyword): WeightedText => [keyword, weights.keyword]),
-    [lesson.problem, weights.description],
-    ...scaled(scenarioEntry(lesson.scenario).texts, scenarioShare),
-  ],
+  texts: [...lessonTexts(textOf(lesson)), ...scaled(scenarioEntry(lesson.scenario).texts, scenarioShare)],
 });
 
-const entries = (): readonly SearchEntry<Hit>[] => [
+const stepEntries = ({ id, title, steps }: LessonText): readonly SearchEntry<FoundStep>[] =>
+  steps.map((step) => ({
+    item: { ...step, lesson: { id, title } },
+    texts: [
+      [step.title, weights.subtitle],
+      [step.caption, weights.description],
+    ],
+  }));
+
+const topicEntries = (own: readonly LessonText[]): readonly SearchEntry<Hit>[] => [
+  ...own.map((lesson): SearchEntry<Hit> => ({ item: { kind: "own", lesson }, texts: lessonTexts(lesson) })),
   ...lessons.map(lessonEntry),
   ...inCourseOrder(scenarios).map(scenarioEntry),
   ...concepts
@@ -100,8 +128,34 @@ const entries = (): readonly SearchEntry<Hit>[] => [
     .map((concept): SearchEntry<Hit> => ({ item: { kind: "concept", concept }, texts: conceptTexts(concept) })),
 ];
 
-/** The search index, built on first use. */
-let search: RankedSearch<Hit> | undefined;
+/** Steps are ranked among themselves, since a caption could never compete with a title. */
+interface Index {
+  /** The lecturer's lessons that it includes, as JSON. */
+  readonly own: string;
+  readonly vocabulary: Vocabulary;
+  readonly topics: RankedSearch<Hit>;
+  readonly steps: RankedSearch<FoundStep>;
+}
+
+const indexWith = (own: readonly LessonText[]): Index => {
+  const [topics, steps] = [topicEntries(own), [...own, ...lessons.map(textOf)].flatMap(stepEntries)];
+  const written = [...topics, ...steps].flatMap(({ texts }) => texts.map(([text]) => text));
+  const vocabulary = vocabularyOf([...written, ...glossary.flatMap(({ names }) => names)]);
+  return {
+    own: JSON.stringify(own),
+    vocabulary,
+    topics: new RankedSearch(topics, vocabulary),
+    steps: new RankedSearch(steps, vocabulary),
+  };
+};
+
+/** Built on first use. */
+let index: Index | undefined;
+
+const stepsMax = 4;
+
+const bestOfEachLesson = (steps: readonly FoundStep[]): readonly FoundStep[] =>
+  steps.filter((step) => step === steps.find(({ lesson }) => lesson.id === step.lesson.id)).slice(0, stepsMax);
 
 /** The scenarios of a folder: `clocks`, `raft/course`. */
 const inFolder = (query: string): readonly AnyScenario[] => {
@@ -127,22 +181,37 @@ const namedLessons = (query: string): readonly Lesson[] => {
   return lessons.filter(isNamed);
 };
 
-const nothing: Found = { lessons: [], scenarios: [], concepts: [], unknownWords: [] };
+const nothing: Found = {
+  definitions: [],
+  ownLessons: [],
+  lessons: [],
+  steps: [],
+  scenarios: [],
+  concepts: [],
+  unknownWords: [],
+};
 
-/** Searches the course, for the studio and for `quorate lab`. A query is a few words, a folder or an id. */
-export const findInCourse = (query: string): Found => {
+/**
+ * Searches the course and a lecturer's own lessons, for the studio and for `quorate lab`. A query is a few words, a
+ * folder or an id.
+ */
+export const findInCourse = (query: string, own: readonly LessonText[] = []): Found => {
   const asked = namedLessons(query);
   if (asked.length > 0) return { ...nothing, lessons: asked };
   const folder = inFolder(query);
   const named = !query.includes("/") ? [] : folder.length > 0 ? folder : withId(query);
   if (named.length > 0) return { ...nothing, scenarios: named };
-  search ??= new RankedSearch(entries());
-  const { items, unknownWords } = search.find(query);
+  if (index?.own !== JSON.stringify(own)) index = indexWith(own);
+  const terms = termsOf(query, index.vocabulary);
+  const items = index.topics.find(terms);
   const ranked = items.flatMap((hit) => (hit.kind === "scenario" ? [hit.scenario] : []));
   return {
+    definitions: findDefinitions(terms, index.vocabulary),
+    ownLessons: items.flatMap((hit) => (hit.kind === "own" ? [hit.lesson] : [])),
     lessons: items.flatMap((hit) => (hit.kind === "lesson" ? [hit.lesson] : [])),
+    steps: bestOfEachLesson(index.steps.find(terms, "all words")),
     scenarios: [...new Set([...ranked, ...folder])],
     concepts: items.flatMap((hit) => (hit.kind === "concept" ? [hit.concept] : [])),
-    unknownWords,
+    unknownWords: terms.filter(({ isFiller, meanings }) => !isFiller && meanings.size === 0).map(({ typed }) => typed),
   };
 };

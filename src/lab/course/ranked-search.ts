@@ -1,4 +1,4 @@
-import { type Term, termsOf, type Vocabulary, vocabularyOf, withCompounds } from "./search-terms.ts";
+import { type Term, type Vocabulary, withCompounds } from "./search-terms.ts";
 import { isFiller, wordsOf } from "./search-words.ts";
 
 /** A text about an item, and how well it identifies the item: 1 for its name, less for a description. */
@@ -8,14 +8,6 @@ export type WeightedText = readonly [text: string, weight: number];
 export interface SearchEntry<Item> {
   readonly item: Item;
   readonly texts: readonly WeightedText[];
-}
-
-/** The result of a search. */
-export interface Ranking<Item> {
-  /** The best match comes first. Equal matches keep the order of the entries. */
-  readonly items: readonly Item[];
-  /** Words of the query that no entry has. */
-  readonly unknownWords: readonly string[];
 }
 
 interface Field {
@@ -44,6 +36,8 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) 
 const likenessIn = ({ words }: Field, { meanings }: Term): number =>
   words.reduce((best, word) => Math.max(best, meanings.get(word) ?? 0), 0);
 
+const has = (fields: readonly Field[], term: Term): boolean => fields.some((field) => likenessIn(field, term) > 0);
+
 /** The weighted share of the query that is matched. */
 const shareOf = (terms: readonly WeightedTerm[], match: (term: Term) => number): number =>
   sum(terms.map((term) => term.weight * match(term))) / sum(terms.map(({ weight }) => weight));
@@ -71,32 +65,32 @@ const scoreOf = (fields: readonly Field[], terms: readonly WeightedTerm[]): numb
 /** A search that ranks its results, and forgives extra words, typos and other forms of a word. */
 export class RankedSearch<Item> {
   readonly #entries: readonly { readonly item: Item; readonly fields: readonly Field[] }[];
-  readonly #vocabulary: Vocabulary;
 
-  constructor(entries: readonly SearchEntry<Item>[]) {
-    const known = new Set(entries.flatMap(({ texts }) => texts.flatMap(([text]) => wordsOf(text))));
+  /** @param vocabulary Has at least the words of the entries. Queries must be read with the same vocabulary. */
+  constructor(entries: readonly SearchEntry<Item>[], { stems }: Vocabulary) {
     this.#entries = entries.map(({ item, texts }) => ({
       item,
-      fields: texts.map(([text, weight]) => ({ words: withCompounds(wordsOf(text), known), weight })),
+      fields: texts.map(([text, weight]) => ({ words: withCompounds(wordsOf(text), stems), weight })),
     }));
-    this.#vocabulary = vocabularyOf(this.#entries.flatMap(({ fields }) => fields.map(({ words }) => words)));
   }
 
-  find(query: string): Ranking<Item> {
-    const all = termsOf(query, this.#vocabulary);
+  /** The best match comes first. Equal matches keep the order of the entries. */
+  find(all: readonly Term[], needs: "some words" | "all words" = "some words"): readonly Item[] {
     const topical = all.filter((term) => !term.isFiller);
-    const unknownWords = topical.filter(({ meanings }) => meanings.size === 0).map(({ typed }) => typed);
-    const terms = all.filter(({ meanings }) => meanings.size > 0).map((term) => this.#weighted(term));
+    const isKnown = (term: Term): boolean => this.#entries.some(({ fields }) => has(fields, term));
+    const terms = all.filter(isKnown).map((term) => this.#weighted(term));
     const isAbout = (fields: readonly Field[]): boolean =>
-      (topical.length > 0 ? topical : all).some((term) => fields.some((field) => likenessIn(field, term) > 0));
+      needs === "all words"
+        ? topical.length > 0 && topical.every((term) => has(fields, term))
+        : (topical.length > 0 ? topical : all).some((term) => has(fields, term));
     const scored = this.#entries
       .filter(({ fields }) => isAbout(fields))
       .map(({ item, fields }) => ({ item, score: scoreOf(fields, terms) }))
       .toSorted((a, b) => b.score - a.score);
     // The more words of a query are unknown, the more likely the query is off topic, so a match needs a higher score.
-    const knownShare = 1 - unknownWords.length / Math.max(1, topical.length);
+    const knownShare = 1 - topical.filter((term) => !isKnown(term)).length / Math.max(1, topical.length);
     const needed = Math.max(scoreMin / knownShare, shareOfBestMin * (scored[0]?.score ?? 0));
-    return { items: scored.filter(({ score }) => score >= needed).map(({ item }) => item), unknownWords };
+    return scored.filter(({ score }) => score >= needed).map(({ item }) => item);
   }
 
   /**

@@ -39,12 +39,17 @@ export const withCompounds = (words: readonly string[], known: KnownWords): read
 };
 
 /** Collects the words of texts. */
-export const vocabularyOf = (texts: readonly (readonly string[])[]): Vocabulary => {
+export const vocabularyOf = (written: readonly string[]): Vocabulary => {
+  const separate = written.map(wordsOf);
+  const known = new Set(separate.flat());
+  const texts = separate.map((words) => withCompounds(words, known));
   const phrases = new Map<string, readonly string[]>();
   for (const words of texts)
     for (let from = 0; from < words.length; from++)
       for (let to = from + 2; to <= Math.min(words.length, from + phraseWordsMax); to++)
         phrases.set(words.slice(from, to).join(""), words.slice(from, to));
+  // Captions use single letters as names, and "B reads" must not make "bread" a known word.
+  for (const [spelling, words] of phrases) if (words.some((word) => word.length === 1)) phrases.delete(spelling);
   return { stems: new Map([...new Set(texts.flat())].map((word) => [word, stemOf(word)])), phrases };
 };
 

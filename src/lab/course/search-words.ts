@@ -14,9 +14,9 @@ export const plainWords = (text: string): string =>
 const fillers: ReadonlySet<string> = new Set(
   `a about algorithm an and are as at be between by can chapter computing concept course define definition demo diagram
   difference distributed do doe example exam explain explained explanation for from how i in intro introduction is it
-  lecture lesson me mean meaning mechanism method need note of on or paper please problem proof protocol result scenario
-  show simple simulation slide system that the their theorem this to tutorial understand use used using versus
-  visualization vs we what when which who why with work`.split(/\s+/),
+  lecture lesson make me mean meaning mechanism method need note of on or paper please problem proof protocol result
+  scenario show simple simulation slide system that the their theorem this to tutorial understand use used
+  using versus visualization vs we what when which who why with work`.split(/\s+/),
 );
 
 export const isFiller = (word: string): boolean => fillers.has(word);

@@ -3,6 +3,8 @@ import { type Frame, type Lesson, type PerformedLesson, performGame, performLess
 import { type AnyScenario, UsageError } from "../../simulate/index.ts";
 import { bugOf, type ChangedRule } from "../catalog/bugs.ts";
 import { findScenario } from "../index.ts";
+import type { LessonOutline } from "./lesson-outline.ts";
+import type { LessonText } from "./lesson-text.ts";
 
 /** A lesson with the code that it runs. It is plain data. */
 export interface ShownLesson extends PerformedLesson {
@@ -46,5 +48,7 @@ export const showGame = (lesson: Lesson, index: number, chosen: readonly string[
  * is computed in advance.
  */
 export interface OwnLesson extends ShownLesson {
+  readonly outline: LessonOutline;
+  readonly text: LessonText;
   readonly positions: readonly { readonly index: number; readonly frame: Frame }[];
 }

@@ -1,8 +1,9 @@
 import { bugsOf, type ChangedRule } from "../../lab/catalog/bugs.ts";
 import { describeStep, modelsAround } from "../../lab/catalog/claimed-models.ts";
 import { scenariosByChapter } from "../../lab/course/chapters.ts";
-import { findInCourse } from "../../lab/course/find-in-course.ts";
+import { type Found, findInCourse } from "../../lab/course/find-in-course.ts";
 import type { Concept } from "../../lab/course/index.ts";
+import type { LessonText } from "../../lab/course/lesson-text.ts";
 import { timedExamples } from "../../lab/examples/all-examples.ts";
 import { findScenario } from "../../lab/index.ts";
 import type { Lesson } from "../../lesson/index.ts";
@@ -34,7 +35,8 @@ export interface ListedChapter {
 }
 
 /** What a search of the lab found. In each list, the best match comes first. */
-export interface SearchResults {
+export interface SearchResults extends Pick<Found, "definitions" | "steps"> {
+  /** A lecturer's lessons come first. */
   readonly lessons: readonly Pick<Lesson, "id" | "number" | "title" | "problem">[];
   readonly scenarios: readonly ListedScenario[];
   /** Concepts that have a command, but no scenario. */
@@ -80,9 +82,14 @@ export const catalogue = (): readonly ListedChapter[] =>
   scenariosByChapter().map(({ title, scenarios }) => ({ title, scenarios: scenarios.map(listed) }));
 
 /** Searches the lab, as `quorate lab WORDS` does. */
-export const searchLab = (query: string): SearchResults => {
-  const found = findInCourse(query);
-  const lessons = found.lessons.map(({ id, number, title, problem }) => ({ id, number, title, problem }));
+export const searchLab = (query: string, own: readonly LessonText[]): SearchResults => {
+  const { ownLessons, ...found } = findInCourse(query, own);
+  const lessons = [...ownLessons, ...found.lessons].map(({ id, number, title, problem }) => ({
+    id,
+    number,
+    title,
+    problem,
+  }));
   return { ...found, lessons, scenarios: found.scenarios.map(known).map(listed) };
 };
 

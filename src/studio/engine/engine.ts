@@ -78,7 +78,7 @@ export class Engine {
     minimize: async ({ request }) => minimized(await this.#prepare(request), request, this.#timeout(searchMsMax)),
     compare: () => nearestPassing((request) => this.#prepare(request), this.#present.run, this.#timeout(searchMsMax)),
     list: async () => (await lab()).catalogue(),
-    search: async ({ query }) => (await lab()).searchLab(query),
+    search: async ({ query, own = [] }) => (await lab()).searchLab(query, own),
     exercises: async ({ id }) => (await import("./exercises.ts")).exercisesOf(id),
     game: async ({ id, index, chosen }) => (await import("./course-lessons.ts")).courseGame(id, index, chosen),
     lesson: async ({ id }) => (await import("./course-lessons.ts")).courseLesson(id),

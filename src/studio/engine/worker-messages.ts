@@ -1,3 +1,4 @@
+import type { LessonText } from "../../lab/course/lesson-text.ts";
 import type { ShownLesson } from "../../lab/course/show-lesson.ts";
 import type { Frame } from "../../lesson/index.ts";
 import type { Edit, EventId, SystemModel } from "../../model/index.ts";
@@ -59,7 +60,8 @@ export interface Questions {
   readonly compare: Exchange<object, NearestPassing | null>;
   /** The scenarios of the lab, in the order of a course. */
   readonly list: Exchange<object, readonly ListedChapter[]>;
-  readonly search: Exchange<{ readonly query: string }, SearchResults>;
+  /** `own` has a lecturer's lessons, which only the page can fetch. */
+  readonly search: Exchange<{ readonly query: string; readonly own?: readonly LessonText[] }, SearchResults>;
   /** The exercises of a lesson. */
   readonly exercises: Exchange<{ readonly id: string }, readonly ListedExercise[]>;
   /** A step of a lesson that is a game, after these choices. */

@@ -136,6 +136,7 @@ export const noReplyLesson: Omit<Lesson, "number"> = {
     "distributed versus parallel",
     "timeout",
     "introduction",
+    "key problems of distributed systems",
     "what is a distributed system",
   ],
   scenario: noReplyScenario,

@@ -43,9 +43,11 @@ describe("quorate lab", () => {
     expect((await quorateHere(["lab", "two", "generals"])).stdout).toContain("generals/two");
   });
 
-  it("puts lessons first, in text and in JSON", async () => {
+  it("puts the definition and the lessons first, and lists lessons in JSON", async () => {
     const { stdout } = await quorateHere(["lab", "Paxos", "protocol"]);
-    expect(stdout).toMatch(/^Lessons\n.*Paxos\n +npx quorate studio lesson\/paxos\n[\s\S]*consensus\/paxos/);
+    expect(stdout).toMatch(
+      /^Paxos\n +A consensus protocol[\s\S]*?\n\nLessons\n.*Paxos\n +npx quorate studio lesson\/paxos\n[\s\S]*consensus\/paxos/,
+    );
     expect((await json<{ lessons: object[] }>("lab")).lessons).toContainEqual({
       id: "paxos",
       number: expect.any(Number),

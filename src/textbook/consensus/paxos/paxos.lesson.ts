@@ -168,7 +168,16 @@ export const paxosLesson: Omit<Lesson, "number"> = {
   problem:
     "Several machines must agree on one value, although messages get lost and anyone may propose at any time. Once a value is chosen, no later proposer may choose another.",
   rule: "A value is chosen once a majority accepts it in one ballot. Acceptors keep promises and votes on disk, and refuse ballots below their promise. A proposer gets promises from a majority, and proposes the reported value of the highest ballot, or else its own. Rival proposers can delay a choice, but never change it.",
-  keywords: ["consensus", "single-decree Paxos", "synod", "proposer", "acceptor", "ballot", "prepare promise accept"],
+  keywords: [
+    "consensus",
+    "making decisions",
+    "single-decree Paxos",
+    "synod",
+    "proposer",
+    "acceptor",
+    "ballot",
+    "prepare promise accept",
+  ],
   scenario: paxosScenario,
   property: { id: "C4", name: "No two processes decide differently" },
   picture: paxosPicture,

@@ -15,7 +15,7 @@ import { scenarioArgument } from "../../../options/scenario-argument.ts";
 import { describeReference } from "../../../search/describe-reference.ts";
 import { print, printJson, terminalOf } from "../../../terminal/terminal.ts";
 import { rangeOf } from "./parameter-range.ts";
-import { courseText, foundText } from "./scenario-list.ts";
+import { courseText, definitionsText, foundText } from "./scenario-list.ts";
 import { scenarioText } from "./scenario-text.ts";
 
 /** Options of `quorate lab`. */
@@ -57,17 +57,19 @@ const lessonJson = ({ id, number, title, problem, keywords, scenario }: Lesson):
 
 const conceptJson = ({ name, text, command }: Concept): object => ({ name, text, command: command ?? null });
 
-/** `concepts` and `unknownWords` are empty unless the command searched for words. */
+/** All lists but `lessons` and `scenarios` are empty unless the command searched for words. */
 const printAsJson = (
   some: readonly Lesson[],
   described: readonly ScenarioDescription[],
-  { concepts = [], unknownWords = [] }: Partial<Found> = {},
+  { definitions = [], steps = [], concepts = [], unknownWords = [] }: Partial<Found> = {},
 ): void =>
   printJson({
     lessons: some.map(lessonJson),
     scenarios: described.map(scenarioJson),
     concepts: concepts.map(conceptJson),
     unknownWords,
+    definitions: definitions.map(({ title, definition }) => ({ term: title, definition })),
+    steps: steps.map(({ lesson, id, title, caption }) => ({ lesson: lesson.id, step: id, title, caption })),
   });
 
 const noSettings: Settings = {};
@@ -78,28 +80,38 @@ const showAll = (json: boolean): void => {
   else print(courseText(paint, width));
 };
 
-const showOne = async (reference: ScenarioReference, { json, stepSeconds }: LabFlags): Promise<void> => {
+const showOne = async (
+  reference: ScenarioReference,
+  { json, stepSeconds }: LabFlags,
+  definitions: Found["definitions"] = [],
+): Promise<void> => {
   const { paint, width } = terminalOf();
   const description = await describeReference(reference, noSettings, stepSeconds);
   const own = lessons.filter(({ scenario }) => scenario.id === description.id);
-  if (json === true) printAsJson(own, [description]);
-  else print(scenarioText(description, paint, width));
+  if (json === true) return printAsJson(own, [description], { definitions });
+  if (definitions.length > 0) print(`${definitionsText(definitions, paint, width)}\n\n`);
+  print(scenarioText(description, paint, width));
 };
 
 /** Shows the scenario that the words name, or lists the candidates. */
 const showMeant = async (words: string, flags: LabFlags): Promise<void> => {
   const { paint, width } = terminalOf();
   const results = findInCourse(words);
-  const { scenarios: found, concepts, unknownWords } = results;
+  const { scenarios: found, definitions, steps, concepts, unknownWords } = results;
+  const taught = results.lessons.length + steps.length;
   const [first] = found as unknown as readonly Scenario[];
-  if (first === undefined && results.lessons.length === 0 && concepts.every(({ command }) => command === undefined)) {
+  if (
+    first === undefined &&
+    taught + definitions.length === 0 &&
+    concepts.every(({ command }) => command === undefined)
+  ) {
     const [missing] = concepts;
     const cause =
       missing === undefined ? `there is no scenario about ${quoteBack(words)}` : `${missing.name}: not in the lab yet`;
     throw usage(`${cause}. \`quorate lab\` lists all ${scenarios.length} scenarios.`);
   }
-  if (first !== undefined && found.length === 1 && results.lessons.length + concepts.length + unknownWords.length === 0)
-    return showOne({ kind: "id", id: first.id }, flags);
+  if (first !== undefined && found.length === 1 && taught + concepts.length + unknownWords.length === 0)
+    return showOne({ kind: "id", id: first.id }, flags, definitions);
   if (flags.json === true) printAsJson(results.lessons, describeAll(found), results);
   else print(foundText(results, paint, width));
 };
@@ -117,7 +129,7 @@ export const lab = async (text: string | undefined, flags: LabFlags): Promise<nu
 export const declareLab = (command: Command, finish: Finish): void => {
   command
     .description(
-      "Lists the lessons and the scenarios in the order of a course. With an id, describes that scenario. With a few words, searches both, and lists the best matches first.",
+      "Lists the lessons and the scenarios in the order of a course. With an id, describes that scenario. With a few words, searches both and the glossary, and lists the best matches first.",
     )
     .argument("[ID|WORDS|FILE.ts...]", 'id of a scenario, words such as "two generals", or a file that exports one')
     .addOption(stepOption())

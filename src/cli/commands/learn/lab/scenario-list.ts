@@ -1,5 +1,6 @@
 import { scenariosByChapter } from "../../../../lab/course/chapters.ts";
-import type { Found } from "../../../../lab/course/find-in-course.ts";
+import type { Found, FoundStep } from "../../../../lab/course/find-in-course.ts";
+import type { GlossaryEntry } from "../../../../lab/course/glossary-entry.ts";
 import type { Concept } from "../../../../lab/course/index.ts";
 import { lessons as allLessons } from "../../../../lab/course/lessons.ts";
 import { quoteBack } from "../../../../model/text/nearest.ts";
@@ -30,16 +31,28 @@ const conceptText = ({ name, text, command }: Concept, paint: Paint, width: numb
   return `${wrapText(`${name}: ${text}`, width, "  ")}\n${shown}`;
 };
 
+const stepText = ({ id, title, lesson }: FoundStep, paint: Paint, width: number): string => {
+  const command = paint(commandText(`studio lesson/${lesson.id}/${id}`, width, "    "), "cyan");
+  return `${wrapText(`${lesson.title}: ${title}`, width, "  ")}\n${command}`;
+};
+
+export const definitionsText = (definitions: readonly GlossaryEntry[], paint: Paint, width: number): string =>
+  definitions
+    .map(({ title, definition }) => `${paint(title, "bold")}\n${wrapText(definition, width, "  ")}`)
+    .join("\n\n");
+
 /** The results of a search, with the best ones first. */
 export const foundText = (
-  { lessons, scenarios, concepts, unknownWords }: Found,
+  { definitions, lessons, steps, scenarios, concepts, unknownWords }: Found,
   paint: Paint,
   width: number,
 ): string => {
   const section = (title: string, text: string): string => (text === "" ? "" : `${paint(title, "bold")}\n${text}`);
   const parts = [
     unknownWords.length === 0 ? "" : wrapText(`The search ignored ${unknownWords.map(quoteBack).join(", ")}.`, width),
+    definitionsText(definitions, paint, width),
     section("Lessons", lessonsText(lessons, paint, width)),
+    section("Steps of lessons", steps.map((step) => stepText(step, paint, width)).join("\n")),
     section("Scenarios", entriesText(plain(scenarios), paint, width)),
     section("Other commands", concepts.map((concept) => conceptText(concept, paint, width)).join("\n")),
     scenarios.length === 0 ? "" : paint("Describe one: npx quorate lab ID", "dim"),

@@ -1,6 +1,8 @@
 // Runs a lecturer's lesson files. The page gets only their results, as data.
 import { readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { outlineOf } from "../../../../lab/course/lesson-outline.ts";
+import { textOf } from "../../../../lab/course/lesson-text.ts";
 import { lessons } from "../../../../lab/course/lessons.ts";
 import { type OwnLesson, showGame, showLesson } from "../../../../lab/course/show-lesson.ts";
 import type { Lesson } from "../../../../lesson/index.ts";
@@ -49,7 +51,7 @@ const shownOf = (lesson: Lesson, path: string): OwnLesson => {
   try {
     const shown = showLesson(lesson, sourceBeside(path));
     const positions = shown.frames.flatMap(({ play }, index) => (play === undefined ? [] : positionsOf(lesson, index)));
-    return { ...shown, positions };
+    return { ...shown, positions, outline: outlineOf(lesson), text: textOf(lesson) };
   } catch (thrown) {
     if (thrown instanceof UsageError) throw usage(`${path}: ${thrown.message}.`);
     const { message = String(thrown), stack = "" } = Object(thrown) as Partial<Error>;

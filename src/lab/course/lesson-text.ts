@@ -1,0 +1,22 @@
+import type { Lesson } from "../../lesson/index.ts";
+import { plainCaption } from "../../lesson/link-caption.ts";
+
+export interface StepText {
+  /** Its name in links. */
+  readonly id: string;
+  readonly title: string;
+  readonly caption: string;
+}
+
+/** What the search reads of a lesson. It is plain data, so that a page can pass on that of a lecturer's lesson. */
+export interface LessonText extends Pick<Lesson, "id" | "number" | "title" | "problem" | "rule"> {
+  readonly keywords: readonly string[];
+  readonly steps: readonly StepText[];
+}
+
+export const textOf = ({ id, number, title, problem, rule, keywords = [], runs }: Lesson): LessonText => {
+  const steps = runs
+    .flatMap((run) => run.steps)
+    .map((step, at) => ({ id: `${at + 1}`, title: step.title, caption: plainCaption(step.caption) }));
+  return { id, number, title, problem, rule, keywords, steps };
+};
