@@ -84,7 +84,7 @@ const framesOf = async (page: Page, events: number): Promise<readonly Measuremen
 const firstFrame = async (page: Page): Promise<readonly Measurement[]> => {
   using studio = await serve();
   const start = performance.now();
-  await page.goto(studio.url);
+  await page.goto(new URL("#story", studio.url).href);
   await page.locator("canvas.diagram").waitFor();
   const runMs = performance.now() - start;
   const firstMs = Number(await page.evaluate('performance.getEntriesByType("paint").at(-1).startTime'));

@@ -1,6 +1,6 @@
 // Generates docs/learn/course.md from the lessons and concepts in src/lab/course.
 import { type Concept, course } from "../../src/lab/course/index.ts";
-import { lessons } from "../../src/lab/course/lessons.ts";
+import { lessonChapters } from "../../src/lab/course/lessons.ts";
 import { propertyTitle } from "../../src/search/text/property-title.ts";
 
 const cell = (text: string): string => text.replaceAll("|", "\\|");
@@ -21,9 +21,19 @@ const row = (concept: Concept): string => {
   return `| ${cell(concept.name)} | ${cell(concept.text + also)} | ${shown} | ${verdictOf(concept)} |`;
 };
 
-const lessonRows = lessons.map(
-  ({ id, number, title, problem }) =>
-    `| ${number} | ${cell(title)} | ${cell(problem)} | \`npx quorate studio lesson/${id}\` |`,
+const lessonTables = lessonChapters.map(({ title: heading, summary, lessons }, at) =>
+  [
+    `### ${at + 1}. ${heading}`,
+    "",
+    summary,
+    "",
+    "| no. | lesson | the problem | open it |",
+    "| --- | --- | --- | --- |",
+    ...lessons.map(
+      ({ id, number, title, problem }) =>
+        `| ${number} | ${cell(title)} | ${cell(problem)} | \`npx quorate studio lesson/${id}\` |`,
+    ),
+  ].join("\n"),
 );
 
 /** The legend of diagram symbols. */
@@ -58,9 +68,7 @@ export const coursePage = (): string => {
 Start here. A lesson runs a real protocol in the browser: you watch it, break it, see why, and fix it. Lecturers can
 [host the lessons](hosting.md) as a static site.
 
-| no. | lesson | the problem | open it |
-| --- | --- | --- | --- |
-${lessonRows.join("\n")}
+${lessonTables.join("\n\n")}
 
 ## Reading
 
@@ -82,7 +90,7 @@ If a search finds no violation (✔), \`quorate run\` also prints the scenario's
 that the studio shows first. The story has its own settings, so it may violate a property although the search did not. If the
 output is not a terminal, add \`--story\` to get it.
 
-\`npx quorate lab WORDS\` searches the lessons and scenarios, as the studio's page “Lab” does. The search tolerates extra
+\`npx quorate lab WORDS\` searches the glossary, the lessons and the scenarios, as the studio does. It tolerates extra
 words and typos. After “Also”, the tables list related terms that you can search for.
 
 The lab does not have distributed hash tables, MapReduce, distributed file systems, Zab, Fast Paxos, EPaxos or Tendermint.

@@ -50,7 +50,8 @@ const models = async (page) => {
 };
 
 const views = {
-  story: ["", story],
+  course: ["", (page) => page.locator(".cover").waitFor()],
+  story: ["#story", story],
   lesson: ["#lesson/paxos/4", (page) => page.locator(".state svg").waitFor()],
   example: ["#broadcast/causal-waiting", (page) => page.locator("canvas").waitFor()],
   causality: ["#registers/abd", causality],

@@ -25,10 +25,10 @@ function writtenPages() {
 
 const coursePage = "docs/learn/course.md";
 
-/** In the repository, the table of lessons has a column of commands. The site has the lessons, so it links the titles. */
+/** In the repository, the tables of lessons have a column of commands. The site has the lessons, so it links the titles. */
 const withLessonLinks = (text) =>
   text
-    .replace(" the problem | open it |\n| --- |", " the problem |\n|")
+    .replaceAll(" the problem | open it |\n| --- |", " the problem |\n|")
     .replace(
       /^(\| \d+ \| )(.+?)( \| .+ \|) `npx quorate studio (lesson\/[\w-]+)` \|$/gm,
       '$1<a href="../../studio/#$4" target="_self">$2</a>$3',

@@ -110,9 +110,9 @@ describe.each([
 
   it("lists a lecturer's lesson first, shows its words as text, and plays its game", async () => {
     const page = await open(`${urls[site]}#lessons`, { viewport, colorScheme });
-    await page.locator(".ways a").first().waitFor();
+    await page.locator("[data-chapter=own] a").first().waitFor();
     expect(await seriousFindings(page)).toEqual([]);
-    await page.locator(".ways a").first().click();
+    await page.locator("[data-chapter=own] a").first().click();
     await click(page, "Break it: crash the sender", "No", "Next");
     expect(await page.locator(".caption p").textContent()).toContain("Make <b>p1</b>");
     await click(page, "Deliver it");

@@ -24,7 +24,7 @@ const missing: string[] = [];
 const frames = [
   ["course/index.html#generals/two", "canvas"],
   ["course/#lesson/paxos/1/embed", 'main.embed[data-step="1"]'],
-  ["course/", "canvas"],
+  ["course/", ".cover"],
 ] as const;
 const notes = `<link rel="icon" href="data:,">${frames.map(([src]) => `<iframe src="${src}" width="500"></iframe>`).join("")}`;
 
@@ -54,7 +54,8 @@ const pageUrl = (path: string): string => `http://127.0.0.1:${(server.address() 
 const urlOf = (hash: string): string => pageUrl(`index.html#${hash}`);
 
 it.each([
-  ["", "canvas"],
+  ["", ".cover"],
+  ["story", "canvas"],
   ["lab", 'a[href="#consensus/paxos"]'],
   ["models", "main table"],
   ["lesson/paxos/3/present", 'main.present[data-step="3"]'],
@@ -82,11 +83,11 @@ it("the built site says that it needs a server if it is opened as a file", async
   expect(await page.locator("body").textContent()).toContain("needs a web server");
 });
 
-it("the built studio loads at most 250 kB gzipped, and no other scenario", async () => {
+it("the built tour loads at most 250 kB gzipped, and no other scenario", async () => {
   const page = await open("about:blank", { reducedMotion: "reduce" });
   const loaded = new Set<string>();
   page.on("request", (request) => loaded.add(request.url()));
-  await page.goto(pageUrl("studio/"));
+  await page.goto(pageUrl("studio/#story"));
   await page.locator("canvas").waitFor();
   const texts = await Promise.all([...loaded].map(async (file) => (await fetch(file)).text()));
   const included = scenarios.filter(({ title }) => texts.some((text) => text.includes(title)));
@@ -106,10 +107,19 @@ it("the front page leads to the manual, to a source file, to the studio and back
   await page.locator('main a[href$="/alerts.yml.html"]').first().click();
   await title("alerts.yml");
   await follow("Studio");
-  await page.locator("canvas").waitFor();
+  await page.locator(".cover").waitFor();
   await follow("Manual");
   await title("Fault-tolerant services");
   expect([page.url(), ...missing]).toEqual([pageUrl("")]);
+});
+
+it("the front page leads to the course, which follows the site's dark switch", async () => {
+  const page = await open(pageUrl(""), { colorScheme: "light" });
+  await page.getByRole("switch").first().click();
+  await page.locator("html.dark").waitFor();
+  await page.getByRole("link", { name: "Take the course" }).click();
+  await page.locator(".cover").waitFor();
+  expect(await page.evaluate("getComputedStyle(document.documentElement).colorScheme")).toBe("dark");
 });
 
 it("the course's page opens a lesson", async () => {

@@ -23,7 +23,7 @@ describe("the story", () => {
   it.each(["no-preference", "reduce"] as const)(
     "the story shows a stale read and its fix (motion: %s)",
     async (reducedMotion) => {
-      const page = await open(url, { reducedMotion });
+      const page = await open(`${url}#story`, { reducedMotion });
       expect(await page.locator(".play").textContent()).toBe(reducedMotion === "reduce" ? "Play" : "Pause");
       await page.getByLabel("Speed").selectOption("10×");
       await click(page, "Cut off the leader");
@@ -36,7 +36,7 @@ describe("the story", () => {
   );
 
   it("the story shows the link to its run near the top of a short window, and Back returns to the same chapter", async () => {
-    const page = await open(url, { reducedMotion: "reduce", viewport: { width: 1366, height: 768 } });
+    const page = await open(`${url}#story`, { reducedMotion: "reduce", viewport: { width: 1366, height: 768 } });
     await click(page, "Cut off the leader");
     await page.getByText("still believes").waitFor();
     const link = page.getByRole("link", { name: "Inspect this run" }).first();
@@ -242,7 +242,7 @@ describe("accessibility", () => {
   });
 
   it("printing uses a light background even in dark mode, and hides the playback controls", async () => {
-    const page = await open(url, { colorScheme: "dark", reducedMotion: "reduce" });
+    const page = await open(`${url}#story`, { colorScheme: "dark", reducedMotion: "reduce" });
     await page.locator("canvas").waitFor();
     await page.emulateMedia({ media: "print" });
     const corner = (): Promise<number> =>
@@ -251,7 +251,7 @@ describe("accessibility", () => {
     expect(await page.locator(".playback").isVisible()).toBe(false);
   });
 
-  it.each(["", "#lab", "#models", "#consensus/paxos"])(
+  it.each(["#story", "#lab", "#models", "#consensus/paxos"])(
     "the page %j fits a phone screen, and has no serious axe violation",
     async (hash) => {
       const page = await open(url + hash, { reducedMotion: "reduce" });

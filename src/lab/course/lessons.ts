@@ -75,7 +75,7 @@ const unnumbered: readonly LessonChapter<Omit<Lesson, "number">>[] = [
   {
     id: "scale",
     title: "Transactions and scale",
-    summary: "A large system spreads its data over many machines, which must commit together while they come and go.",
+    summary: "A large system spreads its data over many machines, and keeps track of them as they come and go.",
     lessons: [twoPhaseCommitLesson, membershipLesson],
   },
 ];

@@ -1,30 +1,123 @@
-import { useSignal } from "@preact/signals";
+import { type Signal, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { useEffect } from "preact/hooks";
-import type { OwnLesson } from "../../lab/course/show-lesson.ts";
-import { courseLessons, fetchOwnLessons } from "./course-index.ts";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { Messages, type StoreProps } from "../page/controls.tsx";
+import { SearchField, useSearch } from "../page/lab-search.tsx";
+import { countOf, SearchResultList } from "../page/search-results.tsx";
+import { useWindowEvent } from "../page/use-window-event.ts";
+import { prefersStill } from "../page/view.ts";
+import { allChapters } from "./all-chapters.ts";
+import { ChapterSection, countFinished, durationOf, lessonLink } from "./chapter-section.tsx";
+import { courseLessons } from "./course-index.ts";
+import { ownLessons } from "./own-lessons.ts";
+import { CoverPicture } from "./pictures.tsx";
+import { progress } from "./progress.ts";
+import { ResetProgress } from "./reset-progress.tsx";
 
-/** The list of all lessons. A lecturer's lessons come first. */
-export const FrontPage = (): JSX.Element => {
-  const own = useSignal<readonly OwnLesson[] | null>(null);
-  useEffect(() => {
-    void fetchOwnLessons().then((lessons) => {
-      own.value = lessons;
-    });
-  }, [own]);
+/** Leads to the lesson that was open last, or to the next one that is not finished. */
+const mainAction = (): { readonly text: string; readonly href: string } => {
+  if (progress.isEmpty) return { text: "Start lesson 1", href: lessonLink(courseLessons[0]!) };
+  const all = allChapters().flatMap(({ lessons }) => lessons);
+  const latest = all.findIndex(({ id }) => id === progress.latest);
+  const next = [...all.slice(Math.max(0, latest)), ...all].find(({ id }) => !progress.of(id).isFinished);
+  return next === undefined
+    ? { text: "All finished: review the rules", href: "#rules" }
+    : { text: `Continue: ${next.title}`, href: lessonLink(next) };
+};
+
+const Standing = (): JSX.Element => {
+  const finished = countFinished(courseLessons);
+  return progress.isEmpty ? (
+    <p class="standing">
+      {courseLessons.length} lessons · about {durationOf(courseLessons)} · nothing to install
+    </p>
+  ) : (
+    <p class="standing">
+      <span class="meter" style={{ "--share": finished / courseLessons.length }} />
+      {finished} of {courseLessons.length} lessons finished
+    </p>
+  );
+};
+
+const Cover = (): JSX.Element => {
+  const { text, href } = mainAction();
   return (
-    <main>
-      <h1>Lessons</h1>
-      <div class="ways">
-        {(own.value === null ? [] : [...own.value, ...courseLessons]).map(({ id, number, title, problem }) => (
-          <a key={id} class="card" href={`#lesson/${id}`}>
-            <b>
-              {number}. {title}
-            </b>
-            {problem}
-          </a>
-        ))}
+    <div class="cover">
+      <div>
+        <p class="eyebrow">An interactive course</p>
+        <h1>
+          Learn how distributed systems work <em>by breaking them</em>
+        </h1>
+        <p class="lede">
+          Real protocols run in this page, from a single lost message to Paxos and Raft. Watch them work, make them
+          fail, and find the rule that saves them.
+        </p>
+        <a class="main-action" href={href}>
+          {text}
+        </a>
+        <Standing />
       </div>
+      <CoverPicture />
+    </div>
+  );
+};
+
+const furtherPages = [
+  ["#rules", "All the rules", "What to remember from each lesson, on one page to print."],
+  ["#glossary", "The glossary", "The field's terms, each in a sentence or two."],
+  ["#story", "The tour", "Cut off the leader of a running Raft cluster."],
+  ["#lab", "The lab", "Many more protocols to step through and to break."],
+] as const;
+
+const Further = (): JSX.Element => (
+  <section class="further" aria-label="Beyond the lessons">
+    <h2>Beyond the lessons</h2>
+    <ul>
+      {furtherPages.map(([href, title, text]) => (
+        <li key={href}>
+          <a href={href}>
+            <b>{title}</b> {text}
+          </a>
+        </li>
+      ))}
+    </ul>
+    <ResetProgress />
+  </section>
+);
+
+/** The query is saved in the browser's history: Back returns to the results, but a link leads to the chapters. */
+const useQuery = (): Signal<string> => {
+  const query = useSignal(String(history.state?.courseQuery ?? ""));
+  useWindowEvent("click", () => history.replaceState({ courseQuery: query.value }, ""));
+  return query;
+};
+
+/** The first page. It needs no worker until the student searches. */
+export const FrontPage = ({ store }: StoreProps): JSX.Element => {
+  const query = useQuery();
+  const results = useSearch(store, query).value;
+  const search = useRef<HTMLDivElement>(null);
+  const isSearching = query.value.trim() !== "";
+  // The results would otherwise appear below the window, or behind a phone's keyboard.
+  useLayoutEffect(() => {
+    if (isSearching) search.current!.scrollIntoView({ behavior: prefersStill() ? "instant" : "smooth" });
+  }, [isSearching]);
+  const notices = [progress.notice.value, ownLessons().value.error].filter((text) => text !== "");
+  return (
+    <main class="course front">
+      {notices.map((text) => (
+        <p key={text} class="banner notice" role="status">
+          {text}
+        </p>
+      ))}
+      <Cover />
+      <div ref={search} class={isSearching ? "course-search searching" : "course-search"}>
+        <SearchField query={query} results={results} count={countOf(results)} label="Search: quorum, Paxos, CAP …" />
+        <Messages store={store} />
+        {results !== null && <SearchResultList {...results} />}
+      </div>
+      {!isSearching && allChapters().map((chapter) => <ChapterSection key={chapter.id} {...chapter} />)}
+      <Further />
     </main>
   );
 };

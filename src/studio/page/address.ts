@@ -23,7 +23,10 @@ const parseLesson = (text: string): Address => {
 
 /** A page of the studio, as the part of the address after `#`. */
 export type Address =
-  | { readonly kind: "story" | "lab" | "models" }
+  | { readonly kind: "story" | "lab" | "models" | "rules" }
+  /** `term` may be empty. */
+  | { readonly kind: "glossary"; readonly term: string }
+  /** The front page. */
   | { readonly kind: "lessons" }
   /** `mistake` says what is wrong with the rest of the address. */
   | ({ readonly kind: "lesson"; readonly mistake?: string } & LessonAddress)
@@ -36,12 +39,23 @@ export type Address =
   /** A run, by its replay string, which may be compressed. */
   | { readonly kind: "run"; readonly link: string };
 
+/** Unlike `decodeURIComponent`, `URLSearchParams` accepts damaged escapes. */
+const termIn = (text: string): string => new URLSearchParams(`term=${text.split("/")[1] ?? ""}`).get("term")!;
+
 /** Reads the part of the address after `#`. It is untrusted input, so it only selects what to show. */
 export const parseAddress = (hash: string): Address => {
-  const text = hash.replace(/^#/, "").replace(/%3A/i, ":") || "story";
+  const text = hash.replace(/^#/, "").replace(/%3A/i, ":") || "lessons";
+  if (/^glossary(?:\/|$)/.test(text)) return { kind: "glossary", term: termIn(text.slice(0, 100)) };
   if (/^lessons?(?:\/|$)/.test(text)) return parseLesson(text.slice(0, 100));
   if (/^[qz]\d+:/.test(text)) return { kind: "run", link: text };
-  if (text === "story" || text === "lab" || text === "models" || text === "trace" || text === "file")
+  if (
+    text === "story" ||
+    text === "lab" ||
+    text === "models" ||
+    text === "rules" ||
+    text === "trace" ||
+    text === "file"
+  )
     return { kind: text };
   return { kind: "scenario", id: text.slice(0, 100) };
 };

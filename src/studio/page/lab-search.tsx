@@ -1,5 +1,6 @@
 import { type ReadonlySignal, type Signal, useSignal, useSignalEffect } from "@preact/signals";
 import type { JSX } from "preact";
+import { ownLessons } from "../course/own-lessons.ts";
 import type { SearchResults } from "../engine/catalogue.ts";
 import { counted } from "./controls.tsx";
 import type { RunStore } from "./run-store.ts";
@@ -11,14 +12,16 @@ export const useSearch = (store: RunStore, query: ReadonlySignal<string>): Reado
     let isCurrent = true;
     if (query.value.trim() === "") results.value = null;
     else
-      store.simulator.ask("search", { query: query.value }).then(
-        (found) => {
-          if (isCurrent) results.value = found;
-        },
-        ({ message }: Error) => {
-          if (isCurrent) store.error.value = message;
-        },
-      );
+      store.simulator
+        .ask("search", { query: query.value, own: ownLessons().value.lessons.map(({ text }) => text) })
+        .then(
+          (found) => {
+            if (isCurrent) results.value = found;
+          },
+          ({ message }: Error) => {
+            if (isCurrent) store.error.value = message;
+          },
+        );
     return () => {
       isCurrent = false;
     };
@@ -37,21 +40,29 @@ interface SearchFieldProps {
   readonly results: SearchResults | null;
   /** How many of the results the page shows. */
   readonly count: number;
+  readonly label?: string;
 }
 
 /** The search field, and a line about its results that screen readers announce. */
-export const SearchField = ({ query, results, count }: SearchFieldProps): JSX.Element => (
+export const SearchField = ({
+  query,
+  results,
+  count,
+  label = "Find a protocol or a concept",
+}: SearchFieldProps): JSX.Element => (
   <search style={{ display: "flex", flexWrap: "wrap", alignItems: "center", gap: "0 12px" }}>
     <input
       type="search"
       class="filter"
-      aria-label="Find a protocol or a concept"
-      placeholder="Find a protocol or a concept"
+      aria-label={label}
+      placeholder={label}
       value={query.value}
       onInput={(event) => {
         query.value = event.currentTarget.value;
       }}
     />
-    <small aria-live="polite">{results === null ? "" : summaryOf(count, results.unknownWords)}</small>
+    <small aria-live="polite">
+      {results === null ? query.value.trim() && "Searching …" : summaryOf(count, results.unknownWords)}
+    </small>
   </search>
 );

@@ -7,13 +7,11 @@ import { type Address, parseAddress } from "./address.ts";
 import { Button } from "./controls.tsx";
 import { Help } from "./help.tsx";
 import { onKey } from "./keys.ts";
-import { LabPage } from "./lab-page.tsx";
-import { ModelsPage } from "./models-page.tsx";
+import { lazyPage } from "./lazy-page.tsx";
 import { branchInHistory } from "./run-history.ts";
-import { RunPage } from "./run-page.tsx";
 import { RunStore } from "./run-store.ts";
 import { Simulator } from "./simulator.ts";
-import { StoryPage } from "./story-page.tsx";
+import { followSiteTheme } from "./site-theme.ts";
 
 /** Version of the code. The build writes it into the page. */
 const code = document.querySelector<HTMLMetaElement>('meta[name="code-version"]')?.content ?? "unknown";
@@ -31,9 +29,16 @@ interface Visit {
 const visitOf = (address: Address): Visit => ({ address, store: new RunStore(new Simulator(startWorker)) });
 const visit = signal(visitOf(parseAddress(location.hash)));
 
+const titles: { readonly [Kind in Address["kind"]]?: string } = {
+  lessons: "Learn distributed systems · quorate",
+  rules: "The rules of distributed systems · quorate",
+  glossary: "Glossary · quorate",
+};
+const titleOf = ({ kind }: Address): string => titles[kind] ?? "quorate studio";
+
 const go = (address: Address): void => {
   visit.value.store.simulator.close();
-  document.title = "quorate studio";
+  document.title = titleOf(address);
   visit.value = visitOf(address);
   scrollTo(0, 0);
 };
@@ -63,6 +68,13 @@ addEventListener("drop", (event) => {
   openTrace(event.dataTransfer?.files[0]);
 });
 
+const RulesPage = lazyPage(async () => (await import("../course/rules-page.tsx")).RulesPage);
+const GlossaryPage = lazyPage(async () => (await import("../course/glossary-page.tsx")).GlossaryPage);
+const StoryPage = lazyPage(async () => (await import("./story-page.tsx")).StoryPage);
+const LabPage = lazyPage(async () => (await import("./lab-page.tsx")).LabPage);
+const ModelsPage = lazyPage(async () => (await import("./models-page.tsx")).ModelsPage);
+const RunPage = lazyPage(async () => (await import("./run-page.tsx")).RunPage);
+
 const Page = ({ address, store }: Visit): JSX.Element => {
   const [error] = useErrorBoundary();
   if (error)
@@ -74,20 +86,28 @@ const Page = ({ address, store }: Visit): JSX.Element => {
       </main>
     );
   if (address.kind === "story") return <StoryPage store={store} />;
-  if (address.kind === "lessons") return <FrontPage />;
+  if (address.kind === "lessons") return <FrontPage store={store} />;
+  if (address.kind === "rules") return <RulesPage />;
+  if (address.kind === "glossary") return <GlossaryPage term={address.term} />;
   if (address.kind === "lesson") return <LessonPages store={store} address={address} />;
   if (address.kind === "lab") return <LabPage store={store} />;
   return address.kind === "models" ? <ModelsPage store={store} /> : <RunPage store={store} address={address} />;
 };
 
-const App = (): JSX.Element => (
-  <>
-    <nav>
+const coursePages = { lessons: "Course", rules: "Rules", glossary: "Glossary" };
+
+/** The pages of the course leave out the lab's tools. */
+const TopBar = ({ kind }: Address): JSX.Element => {
+  const current = kind === "lesson" ? "lessons" : kind;
+  const isCourse = current in coursePages;
+  const pages = { ...coursePages, story: "Tour", lab: "Lab", ...(!isCourse && { models: "Models" }) };
+  return (
+    <nav class={isCourse ? undefined : "with-tools"}>
       <span class="name">
         <b>quorate</b> studio
       </span>
-      {Object.entries({ story: "Tour", lessons: "Lessons", lab: "Lab", models: "Models" }).map(([kind, name]) => (
-        <a key={kind} href={`#${kind}`} aria-current={visit.value.address.kind === kind ? "page" : undefined}>
+      {Object.entries(pages).map(([page, name]) => (
+        <a key={page} href={`#${page}`} aria-current={current === page ? "page" : undefined}>
           {name}
         </a>
       ))}
@@ -96,13 +116,25 @@ const App = (): JSX.Element => (
           Manual
         </a>
       )}
-      <Button class="open" onClick={chooseTrace}>
-        Open trace
-      </Button>
-      <Help />
+      {!isCourse && (
+        <>
+          <Button class="open" onClick={chooseTrace}>
+            Open trace
+          </Button>
+          <Help />
+        </>
+      )}
     </nav>
+  );
+};
+
+const App = (): JSX.Element => (
+  <>
+    <TopBar {...visit.value.address} />
     <Page key={visit.value} {...visit.value} />
   </>
 );
 
+if (frontPage !== undefined) followSiteTheme();
+document.title = titleOf(visit.value.address);
 render(<App />, document.body);

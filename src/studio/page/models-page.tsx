@@ -4,8 +4,8 @@ import { useEffect, useRef } from "preact/hooks";
 import type { ModelRow } from "../engine/catalogue.ts";
 import type { ModelCell, ModelColumn } from "../engine/model-cell.ts";
 import { counted, Messages, marks, type StoreProps } from "./controls.tsx";
-import { ScenarioLink } from "./lab-page.tsx";
 import { SearchField, useSearch } from "./lab-search.tsx";
+import { ScenarioLink } from "./search-results.tsx";
 
 const dials = ["network", "nodes", "timing"] as const;
 

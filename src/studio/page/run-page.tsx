@@ -1,6 +1,7 @@
 import { type ReadonlySignal, useComputed, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect } from "preact/hooks";
+import { LessonLinks } from "../course/lesson-links.tsx";
 import type { Address } from "./address.ts";
 import { Branches } from "./branches.tsx";
 import { BreakList, BugPanel } from "./break-list.tsx";
@@ -64,7 +65,10 @@ const Header = ({ store }: StoreProps): JSX.Element => {
     <header>
       <h1>{title}</h1>
       {summary !== null && <Share store={store} link={link.value} />}
-      <p class="about">{summary?.origin === "trace" ? aboutTraces : card?.about}</p>
+      <p class="about">
+        {summary?.origin === "trace" ? aboutTraces : card?.about}
+        {card !== null && <LessonLinks scenario={card.id} />}
+      </p>
     </header>
   );
 };

@@ -78,7 +78,7 @@ const Actions = ({ story, store }: StoreProps & { readonly story: StaleReadStory
   );
 };
 
-/** The first page: a cluster that runs, and the button that breaks it. */
+/** The tour: a cluster that runs, and the button that breaks it. */
 export const StoryPage = ({ store }: StoreProps): JSX.Element => {
   const { view } = store;
   const story = useMemo(() => new StaleReadStory(store), [store]);
@@ -103,8 +103,8 @@ export const StoryPage = ({ store }: StoreProps): JSX.Element => {
             <a class="shortcut" href={inspect}>
               Inspect this run →
             </a>
-            <a class="shortcut" href="#lab">
-              Break something else →
+            <a class="shortcut" href="#lessons">
+              Take the course →
             </a>
           </div>
           <div role="status">
@@ -131,6 +131,12 @@ export const StoryPage = ({ store }: StoreProps): JSX.Element => {
         )}
       </section>
       <div class="onward">
+        <a class="card scenario" href="#lessons">
+          <b>Take the course →</b> <small>From one lost message to Raft, step by step.</small>
+        </a>
+        <a class="card scenario" href="#lesson/leader-election">
+          <b>Why two leaders? →</b> <small>The lesson on leader election and split brain.</small>
+        </a>
         <a class="card scenario" href={inspect}>
           <b>Inspect this run →</b> <small>Every message, and the state of each server.</small>
         </a>

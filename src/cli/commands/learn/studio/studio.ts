@@ -199,7 +199,7 @@ export const declareStudio = (command: Command, finish: Finish): void => {
     )
     .argument(
       "[ID|FILE|STRING]",
-      "a lesson as lesson/ID, a scenario, a scenario file, a hand-in, a trace file, or a replay string; without it, a guided tour",
+      "a lesson as lesson/ID, a scenario, a scenario file, a hand-in, a trace file, or a replay string; without it, the course",
     )
     .argument("[FILE]", "the scenario file that the replay string is of")
     .addOption(
