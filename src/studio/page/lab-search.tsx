@@ -61,8 +61,8 @@ export const SearchField = ({
         query.value = event.currentTarget.value;
       }}
     />
-    <small aria-live="polite">
-      {results === null ? query.value.trim() && "Searching …" : summaryOf(count, results.unknownWords)}
+    <small aria-live="polite" class={results === null && query.value.trim() !== "" ? "awaited" : undefined}>
+      {results === null ? "" : summaryOf(count, results.unknownWords)}
     </small>
   </search>
 );

@@ -78,6 +78,29 @@ const Actions = ({ story, store }: StoreProps & { readonly story: StaleReadStory
   );
 };
 
+const Onward = ({ inspect }: { readonly inspect: string }): JSX.Element => (
+  <div class="onward">
+    <a class="card scenario" href="#lessons">
+      <b>Take the course →</b> <small>From one lost message to Raft, step by step.</small>
+    </a>
+    <a class="card scenario" href="#lesson/leader-election">
+      <b>Why two leaders? →</b> <small>The lesson on leader election and split brain.</small>
+    </a>
+    <a class="card scenario" href={inspect}>
+      <b>Inspect this run →</b> <small>Every message, and the state of each server.</small>
+    </a>
+    <a class="card scenario" href="#lab">
+      <b>Break something else →</b> <small>Paxos, two-phase commit, clocks, Byzantine generals …</small>
+    </a>
+    <p class="card scenario">
+      <b>Open your own protocol</b>{" "}
+      <small>
+        <code>npx quorate studio FILE.ts</code>
+      </small>
+    </p>
+  </div>
+);
+
 /** The tour: a cluster that runs, and the button that breaks it. */
 export const StoryPage = ({ store }: StoreProps): JSX.Element => {
   const { view } = store;
@@ -130,26 +153,7 @@ export const StoryPage = ({ store }: StoreProps): JSX.Element => {
           </>
         )}
       </section>
-      <div class="onward">
-        <a class="card scenario" href="#lessons">
-          <b>Take the course →</b> <small>From one lost message to Raft, step by step.</small>
-        </a>
-        <a class="card scenario" href="#lesson/leader-election">
-          <b>Why two leaders? →</b> <small>The lesson on leader election and split brain.</small>
-        </a>
-        <a class="card scenario" href={inspect}>
-          <b>Inspect this run →</b> <small>Every message, and the state of each server.</small>
-        </a>
-        <a class="card scenario" href="#lab">
-          <b>Break something else →</b> <small>Paxos, two-phase commit, clocks, Byzantine generals …</small>
-        </a>
-        <p class="card scenario">
-          <b>Open your own protocol</b>{" "}
-          <small>
-            <code>npx quorate studio FILE.ts</code>
-          </small>
-        </p>
-      </div>
+      <Onward inspect={inspect} />
     </main>
   );
 };
