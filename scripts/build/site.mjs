@@ -14,10 +14,11 @@ export function writeStudio(folder) {
   return JSON.parse(execFileSync(process.execPath, args, { encoding: "utf8" })).files;
 }
 
-/** Counts the compressed bytes that a browser receives before the studio's first frame. */
+/** Counts the compressed bytes that a browser receives before the first frame of the studio's tour. */
 export function firstFrameBytes() {
   const folder = mkdtempSync(join(tmpdir(), "quorate-studio-"));
-  const isFirst = (name) => /\.(html|css)$/.test(name) || pageEntries.some((entry) => name.endsWith(`/${entry}.js`));
+  const isFirst = (name) =>
+    /\.(html|css)$/.test(name) || [...pageEntries, "chunks/story-page"].some((entry) => name.endsWith(`/${entry}.js`));
   try {
     const loaded = new Set(
       writeStudio(folder)
