@@ -72,7 +72,7 @@ const outside = files.filter(isOutsideProjects);
 const buildsFirst = outside.some((file) => needsBuild(file) || !existsSync(join(root, "dist")));
 const buildsLater = !buildsFirst && tests.some(needsBuild);
 // Generating takes seconds. A lesson only selects the source files that the studio shows, which can wait for the build.
-const changesProtocol = files.some((file) => !/\.(lesson|picture|views)\.ts$|\/exercise\//.test(file));
+const changesProtocol = files.some((file) => !/\.(lesson|playground|picture|views)\.ts$|\/exercise\//.test(file));
 const generates = !buildsFirst && (!generated.every(existsSync) || (changesProtocol && tests.some(needsGenerated)));
 const [first, later] = [tests.filter(isPure), tests.filter((test) => !isPure(test))];
 const stages = [

@@ -105,7 +105,7 @@ function writePage(version) {
   const from = join(root, "src", "studio");
   const page = readFileSync(join(from, "index.html"), "utf8");
   writeFileSync(join(dist, "studio", "index.html"), page.replace('content="unknown"', `content="${version}"`));
-  const styles = ["studio.css", "course/course.css", "lesson/lesson.css"].map((name) =>
+  const styles = ["studio.css", "course/course.css", "lesson/lesson.css", "playground/playground.css"].map((name) =>
     readFileSync(join(from, name), "utf8"),
   );
   writeFileSync(join(dist, "studio", "studio.css"), styles.join("\n"));

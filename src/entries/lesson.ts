@@ -4,19 +4,10 @@
 
 // A lesson and its parts.
 
-export type {
-  EventLabel,
-  Game,
-  Handler,
-  Lesson,
-  LessonProperty,
-  LessonRun,
-  LessonStep,
-  MessageLabel,
-  Picture,
-  Question,
-  Verdict,
-} from "../lesson/lesson.ts";
+export type { Game, Handler, Lesson, LessonRun, LessonStep, Question } from "../lesson/lesson.ts";
+export type { EventLabel, MessageLabel, Picture } from "../lesson/picture.ts";
+export type { Playground } from "../lesson/playground/playground.ts";
+export type { LessonProperty, Verdict } from "../lesson/verdict.ts";
 
 // Moves: what happens next in a lesson's run.
 

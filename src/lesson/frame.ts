@@ -1,8 +1,11 @@
 /* What a page needs to show a lesson. All of it is plain data. */
 import type { Cell, StateView, Tone } from "../simulate/index.ts";
-import type { Lesson, LessonPart, Question, Verdict } from "./lesson.ts";
+import type { Lesson, LessonPart, Question } from "./lesson.ts";
+import type { Verdict } from "./verdict.ts";
 
 interface Marked {
+  /** Identifies the mark in all figures of a run. */
+  readonly id: string;
   readonly text: string;
   readonly tone: Tone;
   /** Whether the mark is part of this step, or is named by the caption. All other marks are shown only as context. */
@@ -73,8 +76,25 @@ export interface Phrase {
   readonly tone?: Tone;
 }
 
+/** The views from a row of the figure on. */
+export interface ViewsAt {
+  readonly row: number;
+  /** Whether only time has passed since the previous views. */
+  readonly isSample: boolean;
+  readonly views: readonly StateView[];
+}
+
+/** A verdict, and what it means in the lesson's story. */
+export interface ToldVerdict extends Verdict {
+  readonly story: string | undefined;
+}
+
 /** One step of a lesson after it ran. */
 export interface Frame {
+  /** Its name in links. */
+  readonly id: string;
+  /** The position of its run among the lesson's runs. */
+  readonly run: number;
   readonly part: LessonPart;
   readonly title: string;
   readonly caption: readonly Phrase[];
@@ -90,11 +110,14 @@ export interface Frame {
   readonly views: readonly StateView[];
   /** The views after the previous step of the same run, to mark what changed. */
   readonly viewsBefore: readonly StateView[];
-  readonly verdict: Verdict | undefined;
+  /** The views while the step plays. The first is at the row where the previous step ended. */
+  readonly motion: readonly ViewsAt[];
+  readonly verdict: ToldVerdict | undefined;
   /** The block of code that the step is about. */
   readonly handler: { readonly file: string; readonly anchor: string } | undefined;
 }
 
 export interface PerformedLesson extends Pick<Lesson, "id" | "number" | "title" | "problem" | "rule"> {
+  readonly terms: readonly string[];
   readonly frames: readonly Frame[];
 }

@@ -4,3 +4,8 @@ export type * from "./frame.ts";
 export * from "./lesson.ts";
 export * from "./moves.ts";
 export * from "./perform-lesson.ts";
+export type * from "./picture.ts";
+export type * from "./playground/playground.ts";
+export type { RulesOfBug } from "./prepare-run.ts";
+export * from "./step-ids.ts";
+export type * from "./verdict.ts";

@@ -3,9 +3,10 @@
  */
 import type { NodeId } from "../model/index.ts";
 import { UsageError } from "../simulate/index.ts";
-import type { LessonProperty, LessonStep, Verdict } from "./lesson.ts";
+import type { LessonStep } from "./lesson.ts";
 import type { Progress } from "./make-moves.ts";
 import { runScript, type ScriptedRun } from "./run-script.ts";
+import type { LessonProperty, Verdict } from "./verdict.ts";
 
 /** Whether the run could go on by itself. Under a crash-recovery model, a process that is down may restart. */
 const canContinue = ({ run }: Progress): boolean =>
@@ -41,7 +42,7 @@ const aroundCrashes = ({ prepared, run: { script, snapshot } }: Progress): reado
  */
 const livenessVerdict = ({ id, name }: LessonProperty, progress: Progress): Verdict | undefined => {
   const { prepared, run } = progress;
-  const pending: Verdict = { outcome: "pending", sentence: `The checker is still waiting for “${name}”.` };
+  const pending: Verdict = { outcome: "pending", sentence: `This run is still waiting for “${name}”.` };
   if (isPendingIn(run, id))
     return canContinue(progress)
       ? pending
@@ -78,12 +79,11 @@ export const verdictOf = (property: LessonProperty, progress: Progress): Verdict
   const { id, name } = property;
   const { overdue, exercised } = progress.run.result;
   const kind = kindOf(property, progress);
-  if (isViolatedIn(progress, id))
-    return { outcome: "violated", sentence: `The checker found a violation of “${name}”.` };
+  if (isViolatedIn(progress, id)) return { outcome: "violated", sentence: `This run violates “${name}”.` };
   if (overdue.some((one) => one.property === id)) return undefined;
   if (kind === "liveness") return livenessVerdict(property, progress);
   if ((exercised.get(id) ?? 0) === 0) return undefined;
-  return { outcome: "holds", sentence: `In this run the checker found no violation of “${name}”.` };
+  return { outcome: "holds", sentence: `So far, this run satisfies “${name}”.` };
 };
 
 /**
@@ -99,7 +99,6 @@ export const refuseViolations = ({ run }: Progress): void => {
 export const judgeStep = (
   property: LessonProperty,
   { verdict: expected }: LessonStep,
-  before: Progress,
   progress: Progress,
 ): Verdict | undefined => {
   // A misspelt property is refused even in a lesson that shows no verdict.
@@ -113,8 +112,6 @@ export const judgeStep = (
         : "may hold only because of a crash, or is too hard to decide";
     throw new UsageError(`${property.id} ${cause}: remove the step's verdict`);
   }
-  if (expected === "violated" && isViolatedIn(before, property.id))
-    return { outcome: expected, sentence: `An earlier step of this run has violated “${property.name}”.` };
   if (verdict?.outcome === expected) return verdict;
   const actual =
     verdict === undefined

@@ -1,10 +1,10 @@
 import { type EventId, equal, type TraceEvent } from "../model/index.ts";
-import { type Cell, type Fault, type Snapshot, UsageError } from "../simulate/index.ts";
-import { isTraitor } from "./event-tests.ts";
+import { type Fault, type Snapshot, UsageError } from "../simulate/index.ts";
+import { viewOf } from "../trace/index.ts";
 import type { Arrow, Band, Cut, Figure, Point } from "./frame.ts";
-import { type Labeller, labellerOf } from "./label-events.ts";
-import type { EventLabel, Picture } from "./lesson.ts";
+import { type Labeller, labellerOf, roleOf } from "./label-events.ts";
 import { type MadeMove, type Progress, sendsOf } from "./make-moves.ts";
+import type { EventLabel, Picture } from "./picture.ts";
 
 type Sent = Omit<Arrow, "endRow" | "fate">;
 
@@ -20,15 +20,16 @@ class FigureBuilder {
   readonly #sent = new Map<EventId, Sent>();
   readonly #inTransit = new Set<EventId>();
   readonly #labeller: Labeller;
-  readonly #atFault: Snapshot["atFault"];
+  readonly #run: Snapshot;
   readonly #msPerRow: number | undefined;
   #uses = 0;
+  #sends = 0;
   rows = 0;
 
-  constructor(labeller: Labeller, atFault: Snapshot["atFault"], msPerRow: number | undefined) {
+  constructor(labeller: Labeller, run: Snapshot, msPerRow: number | undefined) {
     this.#msPerRow = msPerRow;
     this.#labeller = labeller;
-    this.#atFault = atFault;
+    this.#run = run;
   }
 
   /** Returns the row of the inputs. */
@@ -51,9 +52,11 @@ class FigureBuilder {
     return row;
   }
 
-  addLosses(sends: readonly EventId[], isCurrent: boolean, row = 0): void {
+  /** Returns the row of the last loss. */
+  addLosses(sends: readonly EventId[], isCurrent: boolean, row = 0): number {
     for (const id of sends.filter((one) => this.#inTransit.has(one)))
       this.#end(id, Math.max(row, this.#sent.get(id)!.sentRow + 1), "lost", isCurrent);
+    return this.rows - 1;
   }
 
   /**
@@ -74,7 +77,7 @@ class FigureBuilder {
   /** Extends the arrows of the messages that are still in transit down to the latest row. */
   endPending(): void {
     const last = this.rows - 1;
-    const pending = [...this.#inTransit].map((id) => ({ id, ...this.#sent.get(id)! }));
+    const pending = [...this.#inTransit].map((id) => ({ ...this.#sent.get(id)!, id }));
     for (const { id, from, to, sentRow, isCurrent } of pending) {
       // A slow message must not seem to arrive before a message that another process sent later.
       const later = pending.filter((one) => one.to === to && one.from !== from && one.sentRow > sentRow + 1);
@@ -105,10 +108,12 @@ class FigureBuilder {
   }
 
   #addPoint(event: TraceEvent, events: readonly TraceEvent[], row: number, isCurrent: boolean): void {
-    const label = this.#labeller.event(event);
+    const { events: all, atFault } = this.#run;
+    const at = all.indexOf(event);
+    const label = this.#labeller.event(event, all.slice(0, at), all.slice(at + 1));
     if (label === null) return;
-    const isAtFault = events.some(({ id, node }) => node === event.node && this.#atFault.has(id));
-    this.#addLabel(label, event.node ?? 0, row, isCurrent, isAtFault);
+    const isAtFault = events.some(({ id, node }) => node === event.node && atFault.has(id));
+    this.#addLabel(label, label.lane, row, isCurrent, isAtFault);
   }
 
   #addLabel(label: EventLabel, lane: number, row: number, isCurrent: boolean, isAtFault: boolean): void {
@@ -116,6 +121,7 @@ class FigureBuilder {
     for (const one of [main, ...beside])
       this.points.push({
         ...one,
+        id: `event ${this.points.length}`,
         lane: one.lane ?? lane,
         row,
         isCurrent,
@@ -124,13 +130,13 @@ class FigureBuilder {
     this.#use(row);
   }
 
-  /** Returns whether the message is drawn. A message that starts and ends on the same lane is not. */
+  /** Returns whether the message is drawn. */
   #send(event: TraceEvent, sentRow: number, isCurrent: boolean): boolean {
-    const label = this.#labeller.message(event);
+    const { events } = this.#run;
+    const label = this.#labeller.message(event, events.slice(0, events.indexOf(event)));
     if (label === null) return false;
-    const { text, tone, from = event.node!, to = event.peer! } = label;
-    if (from === to) return false;
-    this.#sent.set(event.id, { text, tone, from, to, sentRow, isCurrent });
+    // The id of the event would not do: it changes when a later step loses an earlier message.
+    this.#sent.set(event.id, { ...label, id: `message ${this.#sends++}`, sentRow, isCurrent });
     this.#use(sentRow);
     return true;
   }
@@ -138,8 +144,8 @@ class FigureBuilder {
   #end(send: EventId, endRow: number, fate: Arrow["fate"], isCurrent: boolean): void {
     const sent = this.#sent.get(send);
     if (sent === undefined) return;
-    this.#inTransit.delete(send);
-    this.arrows.push({ ...sent, endRow, fate, isCurrent });
+    const id = this.#inTransit.delete(send) ? sent.id : `${sent.id}, copy ${this.arrows.length}`;
+    this.arrows.push({ ...sent, id, endRow, fate, isCurrent });
     this.#use(endRow);
   }
 }
@@ -147,19 +153,11 @@ class FigureBuilder {
 const isPartition = ({ kind, name = "" }: TraceEvent): boolean => kind === "fault" && name.startsWith("partition");
 
 /** The state after the inputs of a row. */
-interface Moment {
+export interface Moment {
   readonly row: number;
   readonly snapshot: Snapshot;
   readonly events: readonly TraceEvent[];
 }
-
-const roleOf = (picture: Picture, lane: number, snapshot: Snapshot): (Cell & { readonly isDown?: true }) | null => {
-  if (lane < snapshot.names.length && !snapshot.isUp(lane)) {
-    const crash = snapshot.events.findLast(({ kind, node }) => kind === "crash" && node === lane);
-    return { text: crash === undefined ? "not started" : crash.name === "leaves" ? "has left" : "down", isDown: true };
-  }
-  return picture.role?.(lane, snapshot) ?? (isTraitor(lane, snapshot.events) ? { text: "traitor", tone: "bad" } : null);
-};
 
 const bandsOf = (picture: Picture, lane: number, moments: readonly Moment[]): readonly Band[] => {
   const changes = moments
@@ -197,34 +195,39 @@ export const eventsByMove = ({ run: { snapshot }, made }: Progress): readonly (r
   );
 };
 
+/** A figure, with the moment at which its current step starts and the moments of that step. */
+export interface LaidOut {
+  readonly figure: Figure;
+  readonly moments: readonly Moment[];
+}
+
 /** Gives each move that is drawn a row. The moves from `firstMove` on are the current step. */
-export const layOutFigure = (picture: Picture, start: Snapshot, progress: Progress, firstMove: number): Figure => {
+export const layOutFigure = (picture: Picture, start: Snapshot, progress: Progress, firstMove: number): LaidOut => {
   const { snapshot: last, result } = progress.run;
-  const builder = new FigureBuilder(labellerOf(picture, result.trace!), last.atFault, picture.msPerRow);
+  const builder = new FigureBuilder(labellerOf(picture, viewOf(result.trace!)), last, picture.msPerRow);
   const [sends, byMove] = [sendsOf(last), eventsByMove(progress)];
   const boots = last.events.filter(({ at }) => at < 1);
   const moments: Moment[] = [{ row: -1, snapshot: start, events: [] }];
   const add = ({ move, lost, snapshot }: MadeMove, events: readonly TraceEvent[], isCurrent: boolean): void => {
     const ids = lost.map((at) => sends[at]!.id);
-    if (move.kind === "loss") builder.addLosses(ids, isCurrent);
+    if (move.kind === "loss") moments.push({ row: builder.addLosses(ids, isCurrent), snapshot, events: [] });
     if (move.kind === "summary") moments.push({ row: builder.addSummary(move.text, events, ids), snapshot, events });
     if (move.kind !== "inputs") return;
     const instant = move.inputs.length === 0 ? picture.instant?.(snapshot) : null;
     moments.push({ row: builder.addInputs(events, snapshot.nowMs, isCurrent, instant), snapshot, events });
   };
-  let firstRow = firstMove === 0 ? 0 : undefined;
   builder.addInputs(boots, 0, firstMove === 0);
-  for (const [index, made] of progress.made.entries()) {
-    if (index === firstMove) firstRow ??= builder.rows - (picture.msPerRow === undefined ? 0 : 1);
-    add(made, byMove[index]!, index >= firstMove);
-  }
+  for (const [index, made] of progress.made.slice(0, firstMove).entries()) add(made, byMove[index]!, false);
+  const firstRow = firstMove === 0 ? 0 : builder.rows - (picture.msPerRow === undefined ? 0 : 1);
+  const [earlier, opening] = [moments.length, { ...moments.at(-1)!, row: firstMove === 0 ? -1 : builder.rows - 1 }];
+  for (const [index, made] of progress.made.slice(firstMove).entries()) add(made, byMove[firstMove + index]!, true);
   builder.endPending();
   const { rows, arrows, points, summaries, times } = builder;
   const lanes = picture.lanes ?? last.names;
-  return {
+  const figure: Figure = {
     lanes,
     rows,
-    firstRow: Math.max(0, Math.min(firstRow ?? rows, rows - 1)),
+    firstRow: Math.max(0, Math.min(firstMove > 0 && firstMove === progress.made.length ? rows : firstRow, rows - 1)),
     arrows,
     points,
     summaries,
@@ -232,4 +235,5 @@ export const layOutFigure = (picture: Picture, start: Snapshot, progress: Progre
     cuts: cutsOf(moments),
     times: picture.time === undefined ? [] : times.map(({ row, ms }) => ({ row, text: picture.time!(ms) })),
   };
+  return { figure, moments: [opening, ...moments.slice(earlier)] };
 };

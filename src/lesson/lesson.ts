@@ -4,10 +4,13 @@
  */
 import type { Parameters } from "../check/index.ts";
 import type { Edit, SystemModel, TraceEvent } from "../model/index.ts";
-import type { AnyScenario, Cell, Snapshot, StateView, Tone } from "../simulate/index.ts";
+import type { AnyScenario, Snapshot, StateView } from "../simulate/index.ts";
 import type { Move } from "./moves.ts";
+import type { Picture } from "./picture.ts";
+import type { Playground } from "./playground/playground.ts";
+import type { LessonProperty, Verdict } from "./verdict.ts";
 
-/** The parts of a lesson, in their order. Only some lessons have a game to play. */
+/** The parts of a lesson, in their order. The last one has the games and the playground. */
 export const lessonParts = ["watch", "break", "why", "fix", "play"] as const;
 
 export type LessonPart = (typeof lessonParts)[number];
@@ -17,18 +20,6 @@ export interface Question {
   readonly text: string;
   /** Exactly one is right. `reply` says why, or why not. */
   readonly options: readonly { readonly text: string; readonly reply: string; readonly isRight?: true }[];
-}
-
-/** A property of the scenario: its id, and a short sentence that states it. */
-export interface LessonProperty {
-  readonly id: string;
-  readonly name: string;
-}
-
-/** What a checker says about one property in one run. */
-export interface Verdict {
-  readonly outcome: "holds" | "violated" | "pending";
-  readonly sentence: string;
 }
 
 /** The student chooses the moves, and a checker judges the result. */
@@ -56,6 +47,11 @@ export interface Game {
 
 /** One step of a lesson: a picture with its caption. */
 export interface LessonStep {
+  /**
+   * Its name in links, such as `figure-8`. The steps without an id are numbered from 1. Give an id to a step that you
+   * insert, and links to the later steps stay right.
+   */
+  readonly id?: string;
   readonly part: LessonPart;
   readonly title: string;
   /**
@@ -74,6 +70,8 @@ export interface LessonStep {
    * an obligation, and `violated` only if nothing more can happen.
    */
   readonly verdict?: Verdict["outcome"];
+  /** The verdict in the words of the story. Default: the property's words for it. */
+  readonly story?: string;
   /** The property of the verdict. Default: that of the run. */
   readonly property?: LessonProperty;
 }
@@ -102,55 +100,6 @@ export interface LessonRun {
   readonly steps: readonly LessonStep[];
 }
 
-/** How a message is drawn. Lanes default to the ids of sender and receiver. */
-export interface MessageLabel {
-  readonly text: string;
-  readonly tone: Tone;
-  readonly from?: number;
-  readonly to?: number;
-}
-
-/** How an event at one process is drawn. */
-export interface EventLabel {
-  readonly text: string;
-  readonly tone: Tone;
-  /** A short text inside the dot, such as a timestamp. */
-  readonly stamp?: string;
-  /** A second line, such as a calculation. Captions name the event without it. */
-  readonly detail?: string;
-  readonly lane?: number;
-  /** Further dots in the same row, such as the readings of clocks that have their own lanes. */
-  readonly beside?: readonly Omit<EventLabel, "beside">[];
-}
-
-/** How a lesson draws its runs. Omitted fields default to the labels and views of the scenario. */
-export interface Picture {
-  /** Default: the names of the processes. */
-  readonly lanes?: readonly string[];
-  /** How to read the labels, and what is not drawn. */
-  readonly legend?: string;
-  /** Labels a message, or returns null to leave it out. `before` holds the earlier events of the run. */
-  message?(send: TraceEvent, before: readonly TraceEvent[]): MessageLabel | null;
-  /**
-   * Labels an event, or returns null to leave it out. An event that starts or stops a process is drawn anyway. `after`
-   * holds the later events, up to the end of the step that is drawn.
-   */
-  event?(event: TraceEvent, before: readonly TraceEvent[], after: readonly TraceEvent[]): EventLabel | null;
-  /**
-   * The role of a lane at some moment, such as leader. It is shown under the lane's name, and its tone colours the
-   * lane.
-   */
-  role?(lane: number, snapshot: Snapshot): Cell | null;
-  /** Writes the virtual time beside each row. */
-  time?(ms: number): string;
-  /** Draws time to scale: the height of one row stands for this many milliseconds. Default: one row for each move. */
-  readonly msPerRow?: number;
-  /** Labels a move without inputs, `at(ms)`, such as a deadline or the tick of a clock. */
-  instant?(snapshot: Snapshot): EventLabel | null;
-  /** Default: the views of the scenario. */
-  readonly views?: (snapshot: Snapshot) => readonly StateView[];
-}
-
 /** A block of the protocol's source, and the events that run it. */
 export interface Handler {
   /**
@@ -177,6 +126,8 @@ export interface Lesson {
   readonly rule: string;
   /** Further words by which students look for it. */
   readonly keywords?: readonly string[];
+  /** The glossary's terms that it introduces. The page explains each where a text uses it. */
+  readonly terms?: readonly string[];
   readonly scenario: AnyScenario;
   readonly parameters?: Parameters;
   readonly model?: Partial<SystemModel>;
@@ -185,4 +136,9 @@ export interface Lesson {
   readonly picture?: Picture;
   readonly handlers?: { readonly [name: string]: Handler };
   readonly runs: readonly LessonRun[];
+  /**
+   * The last step, in which the student is in control. Default: one with the requests, timers and bugs that the runs
+   * use. With `false` there is none.
+   */
+  readonly playground?: Playground | false;
 }

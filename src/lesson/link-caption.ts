@@ -32,6 +32,12 @@ const marksNamed = (name: string, isEarlier: boolean, { arrows, points }: Figure
   throw new UsageError(`the caption names [${name}], but ${where} no such event. The labels are: ${labels}`);
 };
 
+/** A caption may name an event as the lab does: `[indication enter()]` for the label `enter()`. */
+const withoutKind = (name: string, { arrows, points }: Figure): string =>
+  [...arrows, ...points].some(({ text }) => text === name)
+    ? name
+    : name.replace(/^(?:request|indication) (?=.*\))/, "");
+
 /**
  * Splits a caption at the events that it names, and brings these into view. Throws `UsageError` if the figure lacks one
  * of them.
@@ -43,8 +49,9 @@ export const linkCaption = (
   const named = new Set<Mark>();
   const caption = text.split(reference).flatMap((part, at): Phrase | readonly Phrase[] => {
     if (at % 2 === 0) return { text: part };
-    const name = part.replace(/^\^/, "");
-    const marks = marksNamed(name, name !== part, figure);
+    const written = part.replace(/^\^/, "");
+    const name = withoutKind(written, figure);
+    const marks = marksNamed(name, written !== part, figure);
     for (const mark of marks) named.add(mark);
     const tone = marks.some((mark) => "isAtFault" in mark && mark.isAtFault) ? "bad" : marks[0]!.tone;
     // In a name such as `lost prepare(3)`, the first word is ordinary text. Only the label gets the event's tone.

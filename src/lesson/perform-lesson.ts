@@ -1,37 +1,36 @@
 import type { Edit, TraceEvent } from "../model/index.ts";
-import { type AnyScenario, prepare, type Snapshot, type StateView, UsageError } from "../simulate/index.ts";
-import type { Frame, PerformedLesson } from "./frame.ts";
+import { UsageError } from "../simulate/index.ts";
+import type { Frame, PerformedLesson, ToldVerdict } from "./frame.ts";
 import { judgeStep, refuseViolations } from "./judge-step.ts";
 import { eventsByMove, layOutFigure } from "./lay-out-figure.ts";
-import type { Lesson, LessonProperty, LessonRun, LessonStep, Picture } from "./lesson.ts";
+import type { Lesson, LessonRun, LessonStep } from "./lesson.ts";
 import { linkCaption } from "./link-caption.ts";
 import { makeMoves, type Progress, startOf } from "./make-moves.ts";
 import type { Move } from "./moves.ts";
+import type { Picture } from "./picture.ts";
 import { playGame } from "./play-game.ts";
+import { type PreparedRun, prepareRun, type RulesOfBug } from "./prepare-run.ts";
+import { stepIdsOf } from "./step-ids.ts";
+import { motionOf } from "./step-motion.ts";
 import { validateLesson } from "./validate-lesson.ts";
-
-/** The rules that a known bug of a scenario changes, by the bug's name. */
-export type RulesOfBug = (scenario: AnyScenario, name: string) => object;
+import type { LessonProperty, Verdict } from "./verdict.ts";
 
 /** A run of a lesson with the lesson's defaults filled in. */
-interface Stage {
+interface Stage extends PreparedRun {
   readonly lesson: Lesson;
   readonly run: LessonRun;
-  readonly picture: Picture;
   readonly property: LessonProperty;
   readonly start: Progress;
-  views(snapshot: Snapshot): readonly StateView[];
 }
 
 const stageOf = (lesson: Lesson, run: LessonRun, rulesOf: RulesOfBug): Stage => {
-  const { scenario = lesson.scenario, picture = lesson.picture ?? {}, property = lesson.property, bug } = run;
-  const isOwn = scenario.id === lesson.scenario.id;
-  const parameters = { ...(isOwn && lesson.parameters), ...run.parameters };
-  const model = { ...(isOwn && lesson.model), ...run.model };
-  const prepared = prepare(scenario, parameters, model, bug === undefined ? {} : { rules: rulesOf(scenario, bug) });
-  const views = picture.views ?? scenario.views ?? (() => []);
-  return { lesson, run, picture, property, start: startOf(prepared, run.decisions ?? []), views };
+  const ready = prepareRun(lesson, run, run.bug === undefined ? [] : [run.bug], rulesOf);
+  const { property = lesson.property, decisions = [] } = run;
+  return { ...ready, lesson, run, property, start: startOf(ready.prepared, decisions) };
 };
+
+const told = (verdict: Verdict | undefined, step: LessonStep, property: LessonProperty): ToldVerdict | undefined =>
+  verdict && { ...verdict, story: step.story ?? property[verdict.outcome] };
 
 const handlerOf = ({ handlers = {} }: Lesson, name: string, events: readonly TraceEvent[]): Frame["handler"] => {
   const handler = Object.hasOwn(handlers, name) ? handlers[name] : undefined;
@@ -62,16 +61,20 @@ const legendOf = ({ legend }: Picture, { arrows }: Frame["figure"]): string =>
 const frameOf = (stage: Stage, step: LessonStep, before: Progress, after: Progress): Frame => {
   const { lesson, run, picture, start } = stage;
   const isBroken = run.bug !== undefined || run.condition !== undefined;
-  const verdict = judgeStep(step.property ?? stage.property, step, before, after);
+  const { property = stage.property } = step;
+  const verdict = told(judgeStep(property, step, after), step, property);
   if (step.verdict !== "violated" && (!isBroken || step.verdict === "holds")) refuseViolations(after);
   const firstMove = before.made.length;
   // A step without moves looks back at the run so far.
   const events = eventsByMove(after).slice(step.moves.length === 0 ? 0 : firstMove);
   const boots = firstMove === 0 || step.moves.length === 0 ? start.run.snapshot.events : [];
-  const { caption, figure } = linkCaption(step.caption, layOutFigure(picture, start.run.snapshot, after, firstMove));
+  const laidOut = layOutFigure(picture, start.run.snapshot, after, firstMove);
+  const { caption, figure } = linkCaption(step.caption, laidOut.figure);
   // If a run starts with a summary, the views don't highlight what that summary changed.
   const opening = firstMove === 0 && after.made.length > 1 ? after.made[0] : undefined;
   return {
+    id: stepIdsOf(lesson)[lesson.runs.flatMap(({ steps }) => steps).indexOf(step)]!,
+    run: lesson.runs.indexOf(run),
     part: step.part,
     title: step.title,
     caption,
@@ -84,6 +87,7 @@ const frameOf = (stage: Stage, step: LessonStep, before: Progress, after: Progre
     question: step.question,
     views: stage.views(after.run.snapshot),
     viewsBefore: stage.views(opening?.move.kind === "summary" ? opening.snapshot : before.run.snapshot),
+    motion: motionOf(laidOut, stage.views),
     verdict,
     handler: step.handler === undefined ? undefined : handlerOf(lesson, step.handler, [...boots, ...events.flat()]),
   };
@@ -111,9 +115,11 @@ const gameFrameOf = (stage: Stage, step: LessonStep, before: Progress, chosen: r
   const frame = frameOf(stage, step, before, opening);
   const { previous, last, play, verdict } = playGame(step.game!, step.property ?? property, opening, chosen);
   if (play.kind === "over" && play.isWon) refuseUnusedDecisions(stage.run, last);
-  const viewsOf = ({ run: { snapshot } }: Progress, answers: readonly string[]): readonly StateView[] =>
+  const viewsOf = ({ run: { snapshot } }: Progress, answers: readonly string[]): Frame["views"] =>
     step.game!.views?.(snapshot, answers) ?? stage.views(snapshot);
-  const latest = layOutFigure(picture, start.run.snapshot, last, previous.made.length);
+  const laidOut = layOutFigure(picture, start.run.snapshot, last, previous.made.length);
+  const latest = laidOut.figure;
+  const motion = motionOf(laidOut, (snapshot) => step.game!.views?.(snapshot, chosen) ?? stage.views(snapshot));
   // Any earlier choice may have decided the game, so keep as many earlier choices in view as fit.
   const figure = {
     ...latest,
@@ -121,10 +127,10 @@ const gameFrameOf = (stage: Stage, step: LessonStep, before: Progress, chosen: r
   };
   return {
     ...frame,
-    ...(last.made.length > opening.made.length && { figure, legend: legendOf(picture, figure) }),
+    ...(last.made.length > opening.made.length && { figure, motion, legend: legendOf(picture, figure) }),
     views: viewsOf(last, chosen),
     viewsBefore: viewsOf(previous, chosen.slice(0, -1)),
-    verdict,
+    verdict: told(verdict, step, step.property ?? property),
     play,
   };
 };
@@ -148,9 +154,9 @@ const framesOf = (stage: Stage, chosen: readonly string[] = []): readonly Frame[
  */
 export const performLesson = (lesson: Lesson, rulesOf: RulesOfBug): PerformedLesson => {
   validateLesson(lesson);
-  const { id, number, title, problem, rule } = lesson;
+  const { id, number, title, problem, rule, terms = [] } = lesson;
   const frames = lesson.runs.flatMap((run) => framesOf(stageOf(lesson, run, rulesOf)));
-  return { id, number, title, problem, rule, frames };
+  return { id, number, title, problem, rule, terms, frames };
 };
 
 /** The frame of the game in step `index`, after the student's choices. That step must have a game. */

@@ -1,8 +1,9 @@
 import { UsageError } from "../simulate/index.ts";
 import type { Play } from "./frame.ts";
 import { verdictOf } from "./judge-step.ts";
-import type { Game, LessonProperty, Verdict } from "./lesson.ts";
+import type { Game } from "./lesson.ts";
 import { makeMoves, type Progress } from "./make-moves.ts";
+import type { LessonProperty, Verdict } from "./verdict.ts";
 
 const turnsMax = 100;
 

@@ -2,13 +2,11 @@
  * Users' files are loaded without a type check, so this module must report a missing or misspelt field with a clear
  * message.
  */
-import type { KnownOptions } from "../model/arguments/unknown-options.ts";
-import { nearest } from "../model/text/nearest.ts";
-import { UsageError } from "../simulate/index.ts";
-import { type Game, type Lesson, type LessonRun, type LessonStep, lessonParts, type Picture } from "./lesson.ts";
-
-/** The type of each field. A question mark makes it optional. */
-type Shape<Of> = { readonly [Name in keyof KnownOptions<Of>]: string };
+import { checkOneOf, checkShape, refuseUnless, type Shape } from "./check-shape.ts";
+import { type Game, type Lesson, type LessonRun, type LessonStep, lessonParts } from "./lesson.ts";
+import type { Picture } from "./picture.ts";
+import { playgroundId, stepIdsOf } from "./step-ids.ts";
+import type { LessonProperty } from "./verdict.ts";
 
 const lessonShape: Shape<Lesson> = {
   id: "string",
@@ -17,6 +15,7 @@ const lessonShape: Shape<Lesson> = {
   problem: "string",
   rule: "string",
   keywords: "array?",
+  terms: "array?",
   scenario: "object",
   parameters: "object?",
   model: "object?",
@@ -24,6 +23,7 @@ const lessonShape: Shape<Lesson> = {
   picture: "object?",
   handlers: "object?",
   runs: "array",
+  playground: "object?",
 };
 const runShape: Shape<LessonRun> = {
   action: "string?",
@@ -38,6 +38,7 @@ const runShape: Shape<LessonRun> = {
   steps: "array",
 };
 const stepShape: Shape<LessonStep> = {
+  id: "string?",
   part: "string",
   title: "string",
   caption: "string",
@@ -46,10 +47,12 @@ const stepShape: Shape<LessonStep> = {
   question: "object?",
   game: "object?",
   verdict: "string?",
+  story: "string?",
   property: "object?",
 };
 const pictureShape: Shape<Picture> = {
   lanes: "array?",
+  processes: "array?",
   legend: "string?",
   message: "function?",
   event: "function?",
@@ -68,31 +71,16 @@ const gameShape: Shape<Game> = {
   judge: "function?",
   views: "function?",
 };
-const propertyShape = { id: "string", name: "string" };
+const propertyShape: Shape<LessonProperty> = {
+  id: "string",
+  name: "string",
+  violated: "string?",
+  holds: "string?",
+  pending: "string?",
+};
 const moveKinds: readonly unknown[] = ["inputs", "loss", "decisions", "drain", "summary"];
 const outcomes = ["holds", "violated", "pending"];
 const stepsMax = 200;
-
-const typeOf = (value: unknown): string => (Array.isArray(value) ? "array" : value === null ? "null" : typeof value);
-
-const refuseUnless = (isRight: boolean, place: string, sentence: string): void => {
-  if (!isRight) throw new UsageError(`${place}: ${sentence}`);
-};
-
-const checkShape = (value: unknown, shape: { readonly [name: string]: string }, place: string): void => {
-  refuseUnless(typeOf(value) === "object", place, `it must be an object, not ${typeOf(value)}`);
-  const [fields, names] = [value as { readonly [name: string]: unknown }, Object.keys(shape)];
-  for (const name of Object.keys(fields).filter((one) => !names.includes(one)))
-    refuseUnless(false, place, `the field "${name}" is unknown. Use ${nearest(name, names) ?? names.join(", ")}`);
-  for (const [name, type] of Object.entries(shape)) {
-    const [wanted, actual] = [type.replace("?", ""), typeOf(fields[name])];
-    const isRight = actual === wanted || (actual === "undefined" && type.endsWith("?"));
-    refuseUnless(isRight, place, `the field "${name}" must be of the type ${wanted}, not ${actual}`);
-  }
-};
-
-const checkOneOf = (value: string | undefined, allowed: readonly string[], name: string, place: string): void =>
-  refuseUnless(value === undefined || allowed.includes(value), place, `${name} must be one of ${allowed.join(", ")}`);
 
 const checkStep = (step: LessonStep, isLast: boolean, place: string): void => {
   checkShape(step, stepShape, place);
@@ -128,7 +116,8 @@ const refuseFailedLookUp = (setting: Lesson | LessonRun, place: string): void =>
     "its scenario was not found: `quorate lab` lists the ids",
   );
 
-const checkSetting = ({ scenario, property, picture }: Lesson | LessonRun, place: string): void => {
+/** Checks the fields that a lesson, its runs and its playground share. */
+export const checkSetting = ({ scenario, property, picture }: Omit<LessonRun, "steps">, place: string): void => {
   const isScenario = scenario === undefined || typeof scenario.setup === "function";
   refuseUnless(isScenario, place, "the scenario must come from `scenario({ … })` or `findScenario(id)`");
   if (property !== undefined) checkShape(property, propertyShape, `${place}, property`);
@@ -140,7 +129,7 @@ const checkSetting = ({ scenario, property, picture }: Lesson | LessonRun, place
 export const validateLesson = (lesson: Lesson): void => {
   const place = `lesson ${typeof lesson.id === "string" ? lesson.id : "without an id"}`;
   refuseFailedLookUp(lesson, place);
-  checkShape(lesson, lessonShape, place);
+  checkShape({ ...lesson, playground: lesson.playground || undefined }, lessonShape, place);
   const isId = /^[a-z][a-z\d-]{0,39}$/.test(lesson.id);
   refuseUnless(
     isId,
@@ -161,4 +150,11 @@ export const validateLesson = (lesson: Lesson): void => {
       checkStep(step, index === run.steps.length - 1, `${place}, step ${++number}`);
   }
   refuseUnless(number <= stepsMax, place, `it has more than ${stepsMax} steps: split it`);
+  const ids = [playgroundId, "present", "embed", ...stepIdsOf(lesson)];
+  const wrong = ids.find((id, at) => ids.indexOf(id) < at || !/^[a-z\d-]{1,40}$/.test(id));
+  refuseUnless(
+    wrong === undefined,
+    place,
+    `the step id "${wrong}" is taken, or is not made of at most 40 lower-case letters, digits or hyphens`,
+  );
 };

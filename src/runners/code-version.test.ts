@@ -76,7 +76,7 @@ describe("the code version", () => {
   });
 
   it("no code that counts imports a lesson or a picture", () => {
-    const isShown = (module: string): boolean => /\.(lesson|picture)\.ts$/.test(module);
+    const isShown = (module: string): boolean => /\.(lesson|playground|picture)\.ts$/.test(module);
     const counted = ["textbook", "verification", "lab"]
       .flatMap(modulesIn)
       .filter((one) => isPart(one) && !isShown(one));
@@ -86,7 +86,7 @@ describe("the code version", () => {
   it("code that counts takes only views from a file of views, since nothing else there may affect a run", () => {
     const names = ["textbook", "verification", "lab"]
       .flatMap(modulesIn)
-      .filter((one) => isPart(one) && !/\.(lesson|picture|views)\.ts$/.test(one))
+      .filter((one) => isPart(one) && !/\.(lesson|playground|picture|views)\.ts$/.test(one))
       .flatMap((module) => [...readFileSync(module, "utf8").matchAll(/\{([^{}]*)\} from "[^"]+\.views\.ts"/g)])
       .flatMap(([, list]) => list!.split(",").map((name) => name.trim()));
     expect(names).toContain("twoPhaseCommitViews");

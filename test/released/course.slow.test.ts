@@ -1,6 +1,7 @@
 import { readFileSync, rmSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
 import { lessons } from "../../src/lab/course/lessons.ts";
+import { stepIdsOf } from "../../src/lesson/step-ids.ts";
 import { type LessonAddress, parseAddress } from "../../src/studio/page/address.ts";
 import { quorate, scratchFolder } from "../e2e/cli/command.ts";
 import { gradesOf } from "../exercises/grading.ts";
@@ -11,8 +12,7 @@ const links = readFileSync(releasedFile("0.3.0", "lesson-links.txt"), "utf8").tr
 it.each(links)("the link %s of 0.3.0 leads to a step", (link) => {
   const { id, step } = parseAddress(link) as LessonAddress;
   expect(link).toBe(`#lesson/${id}/${step}`);
-  const steps = lessons.find((lesson) => lesson.id === id)?.runs.flatMap((run) => run.steps);
-  expect(steps?.length).toBeGreaterThanOrEqual(step);
+  expect(stepIdsOf(lessons.find((lesson) => lesson.id === id)!)).toContain(step);
 });
 
 it("a lecturer's lesson for 0.3.0 still runs, with its game", () => {

@@ -12,7 +12,7 @@ export interface LessonOutline extends Pick<Lesson, "id" | "number" | "title" | 
 
 /** A student reads a caption more slowly than prose, and then studies the step's picture. */
 const wordsPerMinute = 150;
-const minutesPer = { step: 0.4, question: 0.75, game: 2, goal: 3 } as const;
+const minutesPer = { step: 0.4, question: 0.75, game: 2, goal: 2 } as const;
 
 const readingMinutes = (...texts: readonly string[]): number => texts.join(" ").split(/\s+/).length / wordsPerMinute;
 
@@ -24,7 +24,7 @@ const stepMinutes = ({ title, caption, question, game }: LessonStep): number =>
 
 export const outlineOf = (lesson: Lesson): LessonOutline => {
   const { id, number, title, problem, rule, runs } = lesson;
-  const goals: readonly string[] = [];
+  const goals = lesson.playground ? lesson.playground.goals.map((goal) => goal.id) : [];
   const rest = readingMinutes(problem, rule) + goals.length * minutesPer.goal;
   const minutes = Math.ceil(runs.flatMap(({ steps }) => steps).reduce((sum, step) => sum + stepMinutes(step), rest));
   const scenarios = [...new Set([lesson, ...runs].flatMap(({ scenario }) => scenario?.id ?? []))];

@@ -1,5 +1,6 @@
 import type { Lesson } from "../../lesson/index.ts";
 import { plainCaption } from "../../lesson/link-caption.ts";
+import { stepIdsOf } from "../../lesson/step-ids.ts";
 
 export interface StepText {
   /** Its name in links. */
@@ -14,9 +15,10 @@ export interface LessonText extends Pick<Lesson, "id" | "number" | "title" | "pr
   readonly steps: readonly StepText[];
 }
 
-export const textOf = ({ id, number, title, problem, rule, keywords = [], runs }: Lesson): LessonText => {
+export const textOf = ({ id, number, title, problem, rule, keywords = [], terms = [], runs }: Lesson): LessonText => {
+  const ids = stepIdsOf({ runs });
   const steps = runs
     .flatMap((run) => run.steps)
-    .map((step, at) => ({ id: `${at + 1}`, title: step.title, caption: plainCaption(step.caption) }));
-  return { id, number, title, problem, rule, keywords, steps };
+    .map((step, at) => ({ id: ids[at]!, title: step.title, caption: plainCaption(step.caption) }));
+  return { id, number, title, problem, rule, keywords: [...keywords, ...terms], steps };
 };

@@ -1,10 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { blockAt } from "../../lesson/code-block.ts";
-import { drawFigure } from "../../lesson/draw/draw-figure.ts";
-import { printPalette } from "../../lesson/draw/palette.ts";
+import { layOutScenes } from "../../lesson/draw/lay-out-scene.ts";
 import { overlapOf } from "../../lesson/draw/place-labels.ts";
-import type { Box } from "../../lesson/draw/shapes.ts";
 import {
   arrives,
   arrivesAgain,
@@ -17,9 +15,11 @@ import {
   performLesson,
   type RulesOfBug,
 } from "../../lesson/index.ts";
-import type { Shape } from "../../trace/svg/markup.ts";
 import { bugsOf } from "../catalog/bugs.ts";
+import { entryOf } from "./glossary.ts";
+import { textOf } from "./lesson-text.ts";
 import { lessons } from "./lessons.ts";
+import { termsIn } from "./term-matching.ts";
 
 const rulesOf: RulesOfBug = (scenario, bug) => bugsOf(scenario).find(({ name }) => name === bug)!.rules;
 const performed = new Map<Lesson, PerformedLesson>();
@@ -28,10 +28,16 @@ const perform = (lesson: Lesson) => {
   return performed.get(lesson)!;
 };
 
-const labelBoxes = (shapes: readonly Shape[]) =>
-  shapes
-    .filter(({ attributes }) => attributes["class"] === "label")
-    .map(({ children }) => (children[0] as Shape).attributes as unknown as Box);
+/** Each frame of a lesson with its scene, and with the scene of the previous step of its run. */
+const scenesOf = (lesson: Lesson, room: { width: number; height: number }) =>
+  [...lesson.runs.keys()].flatMap((run) => {
+    const frames = perform(lesson).frames.filter((frame) => frame.run === run);
+    const scenes = layOutScenes(
+      frames.map(({ figure }) => figure),
+      room,
+    );
+    return frames.map((frame, at) => ({ ...frame, scene: scenes[at]!, before: scenes[at - 1] }));
+  });
 
 describe.each(lessons)("the lesson $id", (lesson) => {
   it("goes through the four parts in order, asks a question, and has a verdict on the break and on the fix", () => {
@@ -57,14 +63,32 @@ describe.each(lessons)("the lesson $id", (lesson) => {
     { width: 364, height: 304 },
     { width: 840, height: 500 },
   ])("has no label that hides another or leaves a picture of $width pixels", (room) => {
-    for (const { title, figure, play } of perform(lesson).frames) {
-      const boxes = labelBoxes(drawFigure(figure, room, printPalette).shapes);
+    for (const { title, scene, play } of scenesOf(lesson, room)) {
+      const boxes = [...scene.labels.values()].map(({ box }) => box);
       if (play === undefined) expect(boxes, title).not.toEqual([]);
       for (const [at, box] of boxes.entries()) {
         expect(box.x >= 0 && box.x + box.width <= room.width, title).toBe(true);
         for (const other of boxes.slice(at + 1)) expect(overlapOf(box, other) / box.width, title).toBeLessThan(2);
       }
     }
+  });
+
+  it("leaves each arrow that has arrived where it is", () => {
+    for (const { title, scene, before } of scenesOf(lesson, { width: 840, height: 500 }))
+      for (const { id } of before?.figure.arrows.filter(({ fate }) => fate === "delivered") ?? []) {
+        const [now, then] = [scene.segments.get(id)!, before!.segments.get(id)!];
+        expect([now.x1, now.y1], title).toEqual([then.x1, then.y1]);
+        // An arrow ends at the rim of a dot, and a later step may put one there.
+        expect(Math.hypot(now.x2 - then.x2, now.y2 - then.y2), title).toBeLessThan(7);
+      }
+  });
+
+  it("uses each of its terms, and the glossary defines them", () => {
+    const { problem, rule, steps } = textOf(lesson);
+    const texts = [problem, rule, ...steps.map(({ caption }) => caption)];
+    const { terms = [] } = lesson;
+    expect(terms.filter((term) => entryOf(term) === undefined)).toEqual([]);
+    expect(terms.filter((term) => texts.every((text) => !termsIn(text, terms).includes(term)))).toEqual([]);
   });
 
   it("finds each of its handlers in the real code", () => {

@@ -1,5 +1,8 @@
 import { blockAt } from "../../lesson/code-block.ts";
 import { type Frame, type Lesson, type PerformedLesson, performGame, performLesson } from "../../lesson/index.ts";
+import type { Venue } from "../../lesson/playground/arena.ts";
+import type { ShownPlayground } from "../../lesson/playground/clip.ts";
+import { shownPlayground, venueOf } from "../../lesson/playground/venue.ts";
 import { type AnyScenario, UsageError } from "../../simulate/index.ts";
 import { bugOf, type ChangedRule } from "../catalog/bugs.ts";
 import { findScenario } from "../index.ts";
@@ -14,9 +17,13 @@ export interface ShownLesson extends PerformedLesson {
   readonly changes: { readonly [bug: string]: readonly ChangedRule[] };
   /** The ids of the lesson's scenarios that are also in the lab. */
   readonly labScenarios: readonly string[];
+  readonly playground: ShownPlayground | undefined;
 }
 
 const rulesOf = (scenario: AnyScenario, name: string): object => bugOf(scenario, name).rules;
+
+/** Undefined if the lesson has no playground. */
+export const playgroundOf = (lesson: Lesson): Venue | undefined => venueOf(lesson, rulesOf);
 
 /** Runs a lesson. Throws `UsageError` if it is broken. */
 export const showLesson = (lesson: Lesson, sourceOf: (file: string) => string): ShownLesson => {
@@ -27,8 +34,10 @@ export const showLesson = (lesson: Lesson, sourceOf: (file: string) => string): 
   if (lacking !== undefined)
     throw new UsageError(`lesson ${lesson.id}: exactly one line of ${lacking.file} must contain "${lacking.anchor}"`);
   const runs = lesson.runs.map(({ bug, scenario = lesson.scenario }) => ({ bug, scenario }));
+  const venue = playgroundOf(lesson);
   return {
     ...performed,
+    playground: venue && shownPlayground(venue),
     sources,
     changes: Object.fromEntries(
       runs.flatMap(({ bug, scenario }) =>

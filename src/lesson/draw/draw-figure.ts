@@ -1,41 +1,35 @@
+/* Draws a scene at some moment of its step. The picture depends only on that moment, so it can be played and scrubbed. */
 import { type Shape, shape } from "../../trace/svg/markup.ts";
-import type { Arrow, Figure, Point } from "../frame.ts";
-import { drawLanes, wallsOf } from "./draw-lanes.ts";
-import { type Grid, gridOf, type Room } from "./grid.ts";
+import type { Arrow, Band, Cut, Figure, Point } from "../frame.ts";
+import { drawHeads, drawLanes } from "./draw-lanes.ts";
+import type { Grid } from "./grid.ts";
+import { type Label, lengthOf, radiusOf, type Scene, summaryBox } from "./lay-out-scene.ts";
 import type { Palette } from "./palette.ts";
-import { along, LabelPlacer, type Segment } from "./place-labels.ts";
-import { type Box, type Drawing, rectangle, sizeToFit, text, widthOf, wrapped } from "./shapes.ts";
+import { along, type Segment } from "./place-labels.ts";
+import { type Drawing, rectangle, sizeToFit, text } from "./shapes.ts";
+
+/** How far a step has played. */
+export interface Playhead {
+  /** The row at which the step starts, and the row that it has reached. */
+  readonly startRow: number;
+  readonly row: number;
+  /** The scene of the previous step, from which messages in transit and the view move on. */
+  readonly before?: Scene | undefined;
+}
 
 const contextOpacity = 0.3;
+/** The rows of play in which the view scrolls, and in which a dot appears. */
+const [scrollRows, appearRows] = [0.6, 0.15];
 
-const radiusOf = ({ stamp }: Point, { fontSize }: Grid): number => (stamp === undefined ? 6 : fontSize + 1);
+const clamped = (share: number): number => Math.max(0, Math.min(1, share));
+const between = (from: number, to: number, share: number): number => from + (to - from) * share;
+const eased = (share: number): number => share * share * (3 - 2 * share);
 
-const lengthOf = ({ x1, y1, x2, y2 }: Segment): number => Math.sqrt((x2 - x1) * (x2 - x1) + (y2 - y1) * (y2 - y1));
+/** The id lets a page keep the element while others come and go. */
+const group = (id: string, attributes: Shape["attributes"], ...shapes: readonly Shape[]): Shape =>
+  shape("g", { "data-id": id, ...attributes }, ...shapes);
 
-/**
- * If exactly one partition lay between sender and receiver when a message was sent, returns the lane to the left of
- * that partition.
- */
-const wallBefore = ({ from, to, sentRow }: Arrow, { cuts }: Figure): number | undefined => {
-  const walls = cuts
-    .filter(({ fromRow, toRow = Number.POSITIVE_INFINITY }) => fromRow <= sentRow && sentRow < toRow)
-    .flatMap(({ afterLane }) => (afterLane >= Math.min(from, to) && afterLane < Math.max(from, to) ? afterLane : []));
-  return walls.length === 1 ? walls[0] : undefined;
-};
-
-/** A message that does not arrive ends before the receiver's lane. */
-const segmentOf = (arrow: Arrow, figure: Figure, grid: Grid): Segment => {
-  const [x1, y1, x2, y2] = [grid.xOf(arrow.from), grid.yOf(arrow.sentRow), grid.xOf(arrow.to), grid.yOf(arrow.endRow)];
-  const wall = arrow.fate === "delivered" ? undefined : wallBefore(arrow, figure);
-  if (wall !== undefined) return { x1, y1, x2: grid.xOf(wall + 0.5) - Math.sign(x2 - x1) * 10, y2 };
-  if (arrow.fate !== "delivered") return { x1, y1, x2: x2 - Math.sign(x2 - x1) * 0.2 * grid.lanePitch, y2 };
-  const target = figure.points.find(({ row, lane }) => row === arrow.endRow && lane === arrow.to);
-  const gap = target === undefined ? 1 : radiusOf(target, grid) + 1;
-  const [x, y] = along({ x1, y1, x2, y2 }, 1 - gap / lengthOf({ x1, y1, x2, y2 }));
-  return { x1, y1, x2: x, y2: y };
-};
-
-const drawArrow = ({ fate, tone, isCurrent }: Arrow, segment: Segment, showsSend: boolean, palette: Palette): Shape => {
+const drawArrow = ({ id, fate, tone, isCurrent }: Arrow, segment: Segment, palette: Palette): Shape => {
   const { x1, y1, x2, y2 } = segment;
   const stroke = palette[tone];
   const [cos, sin] = [(x2 - x1) / lengthOf(segment), (y2 - y1) / lengthOf(segment)];
@@ -44,11 +38,11 @@ const drawArrow = ({ fate, tone, isCurrent }: Arrow, segment: Segment, showsSend
     fate === "lost"
       ? shape("path", { d: `M${x2 - 7} ${y2 - 7}l14 14m0 -14l-14 14`, stroke: palette.bad, "stroke-width": 3.5 })
       : shape("path", { d: "M0 0l-13 -5.5v11z", fill: stroke, transform: `matrix(${[cos, sin, -sin, cos, x2, y2]})` });
-  return shape(
-    "g",
-    { opacity: isCurrent ? 1 : contextOpacity },
+  return group(
+    id,
+    { class: "arrow", opacity: isCurrent ? 1 : contextOpacity },
     shape("line", { ...segment, stroke, "stroke-width": 2, ...dashes }),
-    ...(showsSend ? [shape("circle", { cx: x1, cy: y1, r: 3.5, fill: stroke })] : []),
+    shape("circle", { cx: x1, cy: y1, r: 3.5, fill: stroke }),
     end,
   );
 };
@@ -65,14 +59,13 @@ const drawDot = (point: Point, grid: Grid, palette: Palette): readonly Shape[] =
   ];
 };
 
-interface Label {
-  readonly text: string;
-  readonly colour: string;
-  readonly look: "solid" | "outlined" | "context";
-  readonly box: Box;
-}
-
-const drawLabel = ({ text: content, colour, look, box }: Label, size: number, palette: Palette): Shape => {
+export const drawLabel = (
+  { text: content, box }: Label,
+  look: "solid" | "outlined" | "context",
+  colour: string,
+  size: number,
+  palette: Palette,
+): Shape => {
   const fill = { solid: palette.surface, outlined: colour, context: palette.plain }[look];
   const stroke = look === "context" ? palette.shade : colour;
   return shape(
@@ -89,151 +82,116 @@ const drawLabel = ({ text: content, colour, look, box }: Label, size: number, pa
   );
 };
 
-const boxAround = (x: number, y: number, width: number, height: number): Box => ({
-  x: x - width / 2,
-  y: y - height / 2,
-  width,
-  height,
-});
+/** The share of its way in this step that a message has covered. */
+const progressOf = ({ sentRow, endRow }: Arrow, { figure }: Scene, { startRow, row }: Playhead): number => {
+  const fromRow = Math.max(sentRow, startRow);
+  const toRow = Math.min(figure.rows - 1, Math.max(endRow, fromRow + scrollRows));
+  return row >= toRow ? 1 : clamped((row - fromRow) / (toRow - fromRow));
+};
 
-const sizeOf = (content: string, { fontSize }: Grid): readonly [number, number] => [
-  Math.max(...content.split("\n").map((line) => widthOf(line, fontSize))) + 10,
-  content.split("\n").length * (fontSize + 2) + 5,
-];
+/** A message on its way: the arrow grows, and its label rides with it up to the label's own place. */
+const drawMessage = (arrow: Arrow, scene: Scene, playhead: Playhead, palette: Palette): readonly [Shape?, Shape?] => {
+  const [segment, label] = [scene.segments.get(arrow.id)!, scene.labels.get(arrow.id)];
+  const [old, oldLabel] = [playhead.before?.segments.get(arrow.id), playhead.before?.labels.get(arrow.id)];
+  const isOld = old === undefined ? arrow.endRow <= playhead.startRow : old.x2 === segment.x2 && old.y2 === segment.y2;
+  const progress = isOld ? 1 : progressOf(arrow, scene, playhead);
+  const [fromX, fromY] = old === undefined ? [segment.x1, segment.y1] : [old.x2, old.y2];
+  const [x2, y2] = along({ ...segment, x1: fromX, y1: fromY }, progress);
+  if (lengthOf({ ...segment, x2, y2 }) < 1) return [];
+  const fate = progress === 1 || arrow.fate === "in transit" ? arrow.fate : old ? "in transit" : "delivered";
+  const line = drawArrow({ ...arrow, fate }, { ...segment, x2, y2 }, palette);
+  if (label === undefined) return [line];
+  const { box } = label;
+  const start = oldLabel?.box ?? { x: fromX - box.width / 2, y: fromY - box.height / 2 };
+  const share = clamped(progress / 0.9);
+  const moved = { ...label, box: { ...box, x: between(start.x, box.x, share), y: between(start.y, box.y, share) } };
+  const drawn = drawLabel(
+    moved,
+    arrow.isCurrent ? "outlined" : "context",
+    palette[arrow.tone],
+    scene.grid.fontSize,
+    palette,
+  );
+  return [line, group(`label of ${arrow.id}`, { opacity: old ? 1 : clamped(progress * 5) }, drawn)];
+};
 
-/** No label is wider than half of the figure. It breaks at a comma or a colon if it can. */
-const folded = (content: string, { width, fontSize }: Grid): string => {
-  const columns = width / 2 / widthOf("x", fontSize);
-  const linesOf = (line: string): readonly string[] => {
-    const halves = /^(.{6,}[,:]) (.{4,})$/.exec(line)?.slice(1) ?? [line];
-    return line.length > columns && halves.every(({ length }) => length <= columns) ? halves : wrapped(line, columns);
+const drawEvent = (point: Point, { labels, grid }: Scene, row: number, palette: Palette): readonly [Shape?, Shape?] => {
+  const opacity = clamped(1 + (row - point.row) / appearRows);
+  if (opacity === 0) return [];
+  const [label, colour] = [labels.get(point.id), palette[point.isAtFault ? "bad" : point.tone]];
+  const dot = group(point.id, { opacity }, ...drawDot(point, grid, palette));
+  if (label === undefined) return [dot];
+  const drawn = drawLabel(
+    label,
+    point.isCurrent || point.isAtFault ? "solid" : "context",
+    colour,
+    grid.fontSize,
+    palette,
+  );
+  return [dot, group(`label of ${point.id}`, { opacity }, drawn)];
+};
+
+/** The roles, partitions, times and summaries up to a row. */
+const backgroundAt = (figure: Figure, row: number): Figure => {
+  const begun = <Range extends Band | Cut>(ranges: readonly Range[]): readonly Range[] =>
+    ranges
+      .filter(({ fromRow }) => fromRow <= row)
+      .map((one) => (one.toRow !== undefined && one.toRow > row ? { ...one, toRow: undefined } : one));
+  const reached = (one: { readonly row: number }): boolean => one.row <= row + appearRows;
+  const { bands, cuts, times, summaries } = figure;
+  return {
+    ...figure,
+    bands: begun(bands),
+    cuts: begun(cuts),
+    times: times.filter(reached),
+    summaries: summaries.filter(reached),
   };
-  return content.split("\n").flatMap(linesOf).join("\n");
-};
-
-const pointLabel = (point: Point, grid: Grid, placer: LabelPlacer, palette: Palette): Label => {
-  const content = folded(point.detail === undefined ? point.text : `${point.text}\n${point.detail}`, grid);
-  const [width, height] = sizeOf(content, grid);
-  const [x, y, r] = [grid.xOf(point.lane), grid.yOf(point.row), radiusOf(point, grid) + 6];
-  const sides = x <= grid.width / 2 ? [-1, 1] : [1, -1];
-  const beside = [0, -height, height].flatMap((by) =>
-    sides.map((side) => boxAround(x + side * (r + width / 2), y + by, width, height)),
-  );
-  const stacked = [1, -1].map((side) => boxAround(x, y + side * (r + height / 2 - 2), width, height));
-  const look = point.isCurrent || point.isAtFault ? "solid" : "context";
-  const colour = palette[point.isAtFault ? "bad" : point.tone];
-  return { text: content, colour, look, box: placer.place([...beside.slice(0, 2), ...stacked, ...beside.slice(2)]) };
-};
-
-const shares = [0.55, 0.65, 0.45, 0.75, 0.35, 0.85, 0.25, 0.15];
-
-/** Arrows that meet in one event can be told apart only near their senders. */
-const sharesOfConverging = [0.3, 0.2, 0.4, 0.12, 0.5, 0.6];
-
-/** Different messages from one event can be told apart only near their receivers. */
-const sharesOfDiverging = [0.75, 0.82, 0.65, 0.55, 0.45, 0.35];
-
-const arrowLabel = (
-  arrow: Arrow,
-  all: readonly Arrow[],
-  segment: Segment,
-  grid: Grid,
-  placer: LabelPlacer,
-  palette: Palette,
-): Label => {
-  const content = folded(arrow.text, grid);
-  const [width, height] = sizeOf(content, grid);
-  const converges = all.some((other) => other !== arrow && other.to === arrow.to && other.endRow === arrow.endRow);
-  const diverges = all.some(
-    (other) => other.text !== arrow.text && other.from === arrow.from && other.sentRow === arrow.sentRow,
-  );
-  const boxes = [0, -0.6, 0.6, -1.1, 1.1].flatMap((by) =>
-    (diverges ? sharesOfDiverging : converges ? sharesOfConverging : shares).map((share) => {
-      const [x, y] = along(segment, share);
-      return boxAround(x, y + by * height, width, height);
-    }),
-  );
-  // A label would hide all of a short arrow, so try the other side of the sender's lane.
-  const behind = boxAround(
-    segment.x1 - Math.sign(segment.x2 - segment.x1) * (width / 2 + 12),
-    segment.y2,
-    width,
-    height,
-  );
-  const wanted = arrow.fate === "lost" && lengthOf(segment) < width + 20 ? [behind, ...boxes] : boxes;
-  const look = arrow.isCurrent ? "outlined" : "context";
-  return { text: content, colour: palette[arrow.tone], look, box: placer.place(wanted, segment) };
 };
 
 /**
- * Whether an arrow gets a label. Equal messages from one event share a label, which goes on the longest arrow that is
- * not lost. Three or more equal messages to one event share a label in the same way.
+ * Draws a scene as far as it has played. Without a playhead it is the still picture of the step's end. `extras` scroll
+ * with the rows.
  */
-const hasLabel = (arrow: Arrow, arrows: readonly Arrow[]): boolean => {
-  const alike = arrows.filter(({ text, isCurrent }) => text === arrow.text && isCurrent === arrow.isCurrent);
-  // If every process sends to every other, a label for each sender would hide the arrows.
-  const wave = alike.filter(
-    ({ sentRow, endRow, fate }) => sentRow === arrow.sentRow && endRow === arrow.endRow && fate !== "lost",
-  );
-  const isAllToAll = new Set(wave.map(({ from }) => from)).size > 1 && new Set(wave.map(({ to }) => to)).size > 1;
-  if (isAllToAll && wave.length > 3) return arrow === wave.at(-1);
-  const fanIn = alike.filter(({ to, endRow }) => to === arrow.to && endRow === arrow.endRow);
-  const fanOut = alike.filter(({ from, sentRow }) => from === arrow.from && sentRow === arrow.sentRow);
-  const lanesOf = ({ from, to, fate }: Arrow): number => (fate === "lost" ? 0 : Math.abs(to - from));
-  // If equally long arrows point in different directions, each of them gets a label.
-  const yieldsTo = (other: Arrow): boolean =>
-    lanesOf(other) > lanesOf(arrow) ||
-    (lanesOf(other) === 0 &&
-      lanesOf(arrow) === 0 &&
-      other.to > other.from === arrow.to > arrow.from &&
-      other.to > arrow.to);
-  return ![...fanOut, ...(fanIn.length > 2 ? fanIn : [])].some(yieldsTo);
-};
-
-const summaryBox = (row: number, grid: Grid): Box =>
-  boxAround(grid.width / 2, grid.yOf(row), grid.width - 4, grid.fontSize + 10);
-
-/** Draws the current rows of a figure, and as many earlier ones as fit. */
-export const drawFigure = (figure: Figure, room: Room, palette: Palette): Drawing => {
-  const grid = gridOf(figure, room);
-  const { width, height, headHeight, fontSize, firstRow } = grid;
-  const points = figure.points.filter(({ row }) => row >= firstRow);
-  const summaries = figure.summaries.filter(({ row }) => row >= firstRow);
-  const arrows = figure.arrows
-    .filter(
-      ({ endRow, sentRow, isCurrent, fate }) => (isCurrent || fate === "in transit" ? endRow : sentRow) >= firstRow,
-    )
-    .toSorted((one, other) => Number(one.isCurrent) - Number(other.isCurrent));
-  const segments = arrows.map((arrow) => segmentOf(arrow, figure, grid));
-  const area = { x: grid.left + 1, y: headHeight, width: width - grid.left - 2, height: height - headHeight };
-  const placer = new LabelPlacer(area, segments, [
-    ...points.map((one) =>
-      boxAround(grid.xOf(one.lane), grid.yOf(one.row), 2 * radiusOf(one, grid), 2 * radiusOf(one, grid)),
-    ),
-    ...segments.map(({ x2, y2 }) => boxAround(x2, y2, 18, 14)),
-    ...summaries.map(({ row }) => summaryBox(row, grid)),
-    ...wallsOf(figure, grid).map(({ label }) => label),
+export const drawFigure = (
+  scene: Scene,
+  palette: Palette,
+  given?: Playhead,
+  extras: readonly Shape[] = [],
+): Drawing => {
+  const { grid } = scene;
+  const playhead = given ?? { startRow: Number.POSITIVE_INFINITY, row: Number.POSITIVE_INFINITY };
+  const { row, startRow, before } = playhead;
+  const { width, height, headHeight, fontSize } = grid;
+  const figure = backgroundAt(scene.figure, row);
+  const scrolled = row >= figure.rows - 1 ? 1 : eased(clamped((row - startRow) / scrollRows));
+  const topRow = before === undefined ? scene.topRow : between(before.topRow, scene.topRow, scrolled);
+  const messages = figure.arrows
+    .filter(({ endRow }) => endRow >= topRow - 0.5)
+    .toSorted((one, other) => Number(one.isCurrent) - Number(other.isCurrent))
+    .map((arrow) => drawMessage(arrow, scene, playhead, palette));
+  const events = figure.points
+    .filter((one) => one.row >= topRow - 0.5)
+    .map((one) => drawEvent(one, scene, row, palette));
+  const summaries = figure.summaries.flatMap((one) => [
+    rectangle(summaryBox(one.row, grid), { fill: palette.shade }),
+    text(one.text, width / 2, grid.yOf(one.row), {
+      size: sizeToFit(one.text, fontSize, width - 12),
+      fill: palette.text,
+    }),
   ]);
-  // In a crowded figure, messages that ended in earlier steps get no labels, which leaves room for the labels of this
-  // step.
-  const isCrowded = arrows.length > (grid.isNarrow ? 6 : 14);
-  const labels = [
-    ...points.map((point) => pointLabel(point, grid, placer, palette)),
-    ...arrows
-      .map((arrow, at) => ({ arrow, segment: segments[at]! }))
-      .filter(({ arrow }) => hasLabel(arrow, arrows) && (arrow.isCurrent || arrow.fate === "in transit" || !isCrowded))
-      .toReversed()
-      .map(({ arrow, segment }) => arrowLabel(arrow, arrows, segment, grid, placer, palette)),
+  const layers = [
+    drawLanes(figure, grid, topRow, palette),
+    messages.flatMap(([line]) => line ?? []),
+    summaries,
+    events.flatMap(([dot]) => dot ?? []),
+    [...events, ...messages].flatMap(([, label]) => label ?? []),
+    extras,
   ];
+  const body = { y: headHeight, width, height: height - headHeight };
+  const viewBox = `0 ${grid.yOf(topRow - 0.5)} ${width} ${body.height}`;
   const shapes = [
-    ...drawLanes(figure, grid, palette),
-    ...arrows.map((arrow, at) => drawArrow(arrow, segments[at]!, arrow.sentRow >= firstRow, palette)),
-    ...summaries.flatMap(({ row, text: content }) => [
-      rectangle(summaryBox(row, grid), { fill: palette.shade }),
-      text(content, width / 2, grid.yOf(row), { size: sizeToFit(content, fontSize, width - 12), fill: palette.text }),
-    ]),
-    ...points.flatMap((point) => drawDot(point, grid, palette)),
-    ...labels.map((label) => drawLabel(label, fontSize, palette)),
+    shape("g", {}, ...drawHeads(figure, grid, palette)),
+    shape("svg", { ...body, viewBox }, ...layers.map((layer) => shape("g", {}, ...layer))),
   ];
   return { width, height, shapes };
 };

@@ -1,8 +1,8 @@
 import { equal } from "../../model/index.ts";
 import type { Cell, LogsView } from "../../simulate/index.ts";
 import { type Shape, shape } from "../../trace/svg/markup.ts";
-import { caption, drawCell, type Pen } from "./draw-cells.ts";
-import { type Box, type Drawing, rectangle, text, widthOf } from "./shapes.ts";
+import { caption, drawCell, namesWidth, type Pen } from "./draw-cells.ts";
+import { type Box, type Drawing, rectangle, sizeToFit, text, widthOf } from "./shapes.ts";
 
 const slotsMin = 3;
 
@@ -26,49 +26,61 @@ const replacedNote = (entry: Cell, old: Cell | undefined, { x, y, width, height 
         }),
       ];
 
-/** Committed entries are filled, and a bar stands at the commit index. */
+/** Committed entries are filled, and a bar stands at the commit index. Of long logs, only the ends are drawn. */
 export const drawLogs = ({ rows }: LogsView, before: LogsView | undefined, pen: Pen): Drawing => {
   const { size, palette, width } = pen;
-  const slots = Math.max(slotsMin, ...rows.map(({ entries }) => entries.length));
-  const left = widthOf("★ follower, term 1", size);
-  const [pitch, height] = [(width - left - 2) / slots, size * 3];
+  const longest = Math.max(slotsMin, ...rows.map(({ entries }) => entries.length));
+  // The logs of a larger cluster have no room for the roles, nor for a note under each entry.
+  const isCompact = rows.length > 4;
+  const left = isCompact ? namesWidth(rows, pen) + size : widthOf("★ follower, term 1", size);
+  const slots = Math.min(longest, Math.max(slotsMin, Math.floor((width - left) / (size * 3))));
+  const skipped = longest - slots;
+  const [pitch, height, gap] = [(width - left - 2) / slots, size * (isCompact ? 2.5 : 3), isCompact ? 5 : 20];
   const boxOf = (row: number, at: number): Box => ({
-    x: left + at * pitch + 3,
-    y: size * 1.8 + row * (height + 20),
+    x: left + Math.max(0, at - skipped) * pitch + 3,
+    y: size * 1.8 + row * (height + gap),
     width: pitch - 6,
     height,
   });
+  const shown = Array.from({ length: slots }, (_, at) => skipped + at);
   const shapes = rows.flatMap(({ name, role, entries, commitIndex }, row) => {
     const { x, y } = boxOf(row, commitIndex);
     const style = { size, anchor: "start", isBold: true } as const;
     return [
-      text(name, 0, y + height * 0.25, { ...style, size: size + 2, fill: palette.text }),
-      text(role.text, 0, y + height * 0.75, { ...style, size: size - 1, fill: palette[role.tone ?? "plain"] }),
-      ...Array.from({ length: slots - entries.length }, (_, at) =>
-        rectangle(boxOf(row, entries.length + at), { fill: "none", stroke: palette.shade }),
-      ),
-      ...entries.flatMap((entry, at) => [
-        ...drawCell(entry, boxOf(row, at), at < commitIndex, pen),
-        ...replacedNote(entry, before?.rows[row]?.entries[at], boxOf(row, at), pen),
-      ]),
+      ...(isCompact
+        ? [text(name, 0, y + height / 2, { ...style, fill: palette[role.tone ?? "text"] })]
+        : [
+            text(name, 0, y + height * 0.25, { ...style, size: size + 2, fill: palette.text }),
+            text(role.text, 0, y + height * 0.75, { ...style, size: size - 1, fill: palette[role.tone ?? "plain"] }),
+          ]),
+      ...shown.flatMap((at) => {
+        const [entry, box] = [entries[at], boxOf(row, at)];
+        if (entry === undefined) return rectangle(box, { fill: "none", stroke: palette.shade });
+        const note = isCompact ? [] : replacedNote(entry, before?.rows[row]?.entries[at], box, pen);
+        return [...drawCell(entry, box, at < commitIndex, isCompact ? { ...pen, size: size * 0.88 } : pen), ...note];
+      }),
       shape("line", { x1: x - 3, x2: x - 3, y1: y - 4, y2: y + height + 4, stroke: palette.text, "stroke-width": 3 }),
     ];
   });
-  const indexes = Array.from({ length: slots }, (_, at) =>
-    caption(`${at + 1}`, left + (at + 0.5) * pitch, size * 0.7, pen),
-  );
+  const indexes = shown.map((at) => caption(`${at + 1}`, left + (at - skipped + 0.5) * pitch, size * 0.7, pen));
   const faint = { size: size - 1, fill: palette.plain } as const;
-  const bottom = boxOf(rows.length, 0).y;
-  const conflicts = conflictsOf(rows).flatMap((at) => {
-    const { x, y, width: inner } = boxOf(0, at);
-    return [
-      rectangle(
-        { x: x - 3, y: y - 8, width: inner + 6, height: bottom - y + size * 1.6 },
-        { fill: palette.amber, "fill-opacity": 0.16 },
-      ),
-      text("differ", x + inner / 2, bottom + size * 0.2, { size, fill: palette.amber, isBold: true }),
-    ];
-  });
+  const bottom = boxOf(rows.length, 0).y + (isCompact ? 10 : 0);
+  const conflicts = conflictsOf(rows)
+    .filter((at) => at >= skipped)
+    .flatMap((at) => {
+      const { x, y, width: inner } = boxOf(0, at);
+      return [
+        rectangle(
+          { x: x - 3, y: y - 8, width: inner + 6, height: bottom - y + size * 1.6 },
+          { fill: palette.amber, "fill-opacity": 0.16 },
+        ),
+        text("differ", x + inner / 2, bottom + size * 0.2, {
+          size: sizeToFit("differ", size, inner + 6),
+          fill: palette.amber,
+          isBold: true,
+        }),
+      ];
+    });
   const keyY = bottom + (conflicts.length > 0 ? size * 2.2 : 4);
   const key = [
     text("index", left - 6, size * 0.7, { ...faint, anchor: "end" }),

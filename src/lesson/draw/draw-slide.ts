@@ -2,6 +2,7 @@ import { markupOf, type Shape, shape } from "../../trace/svg/markup.ts";
 import type { Frame, PerformedLesson } from "../frame.ts";
 import { drawFigure } from "./draw-figure.ts";
 import { drawViews } from "./draw-views.ts";
+import { layOutScenes } from "./lay-out-scene.ts";
 import { printPalette as palette } from "./palette.ts";
 import { type Drawing, moved, stacked, svgOf, type TextStyle, text, widthOf, wrapped } from "./shapes.ts";
 
@@ -39,7 +40,7 @@ const drawCaption = ({ caption }: Frame): Drawing => {
 export const slideOf = (lesson: PerformedLesson, frame: Frame): string => {
   const { verdict } = frame;
   const title = `${lesson.title}: ${frame.title}${frame.condition === undefined ? "" : ` (${frame.condition})`}`;
-  const figure = drawFigure(frame.figure, { width: figureWidth, height: 460 }, palette);
+  const figure = drawFigure(layOutScenes([frame.figure], { width: figureWidth, height: 460 })[0]!, palette);
   const views = drawViews(frame.views, frame.viewsBefore, width - figureWidth - 3 * margin, palette);
   const pictures = [moved(figure, 0, 0), moved(views, figureWidth + margin, 8)];
   const fill = { holds: palette.good, violated: palette.bad, pending: palette.amber }[verdict?.outcome ?? "holds"];
@@ -48,7 +49,9 @@ export const slideOf = (lesson: PerformedLesson, frame: Frame): string => {
       paragraph(title, { size: 24, fill: palette.text, isBold: true }),
       drawCaption(frame),
       { width, height: Math.max(figure.height, views.height + 8), shapes: pictures },
-      ...(verdict === undefined ? [] : [paragraph(verdict.sentence, { size: 15, fill, isBold: true })]),
+      ...(verdict === undefined
+        ? []
+        : [paragraph(verdict.story ?? verdict.sentence, { size: 15, fill, isBold: true })]),
       paragraph(frame.legend, { size: 13, fill: palette.plain }),
     ],
     12,

@@ -31,6 +31,9 @@ const crossingCost = (share: number): number => (share === 0 ? 0 : 5 + 60 * shar
 
 /** Puts labels, one after the other, where they hide least. */
 export class LabelPlacer {
+  /** Boxes that a label hides only if that costs less than a poor place. */
+  avoided: readonly Box[] = [];
+  readonly #labels: Box[] = [];
   readonly #area: Box;
   readonly #segments: readonly Segment[];
   readonly #taken: Box[];
@@ -42,12 +45,21 @@ export class LabelPlacer {
     this.#taken = [...taken];
   }
 
+  /** Takes a box as it is, unless it is out of view or hides a label. Returns whether it did. */
+  keep(box: Box): boolean {
+    const isInView = overlapOf(box, this.#area) > box.width * box.height - 1;
+    if (!isInView || this.#labels.some((other) => overlapOf(box, other) > box.width)) return false;
+    this.#take(box);
+    return true;
+  }
+
   /** Chooses among boxes, of which the earlier ones are preferred. A label may hide its `own` arrow. */
   place(wanted: readonly Box[], own?: Segment): Box {
     const { x, y, width, height } = this.#area;
     const costOf = (box: Box, rank: number): number =>
       rank +
       this.#taken.reduce((sum, other) => sum + 3 * overlapOf(box, other), 0) +
+      this.avoided.reduce((sum, other) => sum + (overlapOf(box, other) > 0 ? 25 : 0), 0) +
       this.#segments.reduce((sum, other) => sum + (other === own ? 0 : crossingCost(hiddenShare(other, box))), 0);
     const [best] = wanted
       .map((box) => ({
@@ -57,7 +69,12 @@ export class LabelPlacer {
       }))
       .map((box, rank) => ({ box, cost: costOf(box, rank) }))
       .sort((one, other) => one.cost - other.cost);
-    this.#taken.push(best!.box);
+    this.#take(best!.box);
     return best!.box;
+  }
+
+  #take(box: Box): void {
+    this.#taken.push(box);
+    this.#labels.push(box);
   }
 }

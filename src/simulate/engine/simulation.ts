@@ -1,5 +1,5 @@
 import type { Prospect } from "../../check/index.ts";
-import { type Decision, observing } from "../../model/index.ts";
+import { type Decision, type Message, observing, type Trace } from "../../model/index.ts";
 import type { Fault } from "../faults/fault.ts";
 import { FaultInjector } from "../faults/fault-injector.ts";
 import { faultPlanOf } from "../faults/fault-plan.ts";
@@ -15,7 +15,7 @@ import { InputRouter } from "./input-router.ts";
 import { deadlineUs, livenessPollUs, prospectOf, resolvePending } from "./liveness.ts";
 import { AgendaFullError } from "./ordered-agenda.ts";
 import { OutputRouter } from "./output-router.ts";
-import type { Owed } from "./recorder.ts";
+import type { Owed, Violation } from "./recorder.ts";
 import { type RunInput, type RunResult, traceHeaderOf } from "./run-input.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
 import { drawSwarmVariant } from "./swarm.ts";
@@ -34,6 +34,7 @@ export class Simulation {
   readonly #world: World;
   readonly #nodes: SimulatedNode[] = [];
   readonly #plan: Fault[];
+  readonly #network: SimulatedNetwork;
   readonly #faults: FaultInjector;
   readonly #calls: CallScheduler;
   readonly #outputs: OutputRouter;
@@ -51,6 +52,7 @@ export class Simulation {
     this.#plan = planBeside(tactics, faultPlanOf(input), input.setup);
     this.#nodes.push(...createNodes(world, (node, output) => this.#outputs.route(node, output)));
     const network = new SimulatedNetwork(world, createTraitors(world, this.#plan));
+    this.#network = network;
     this.#faults = new FaultInjector(world, network, (node) => this.#inputs.restart(node));
     this.#calls = new CallScheduler(world.workload, world.agenda, (client) => world.nemesis?.holdOf(client) ?? 0);
     this.#outputs = new OutputRouter(world, network, this.#faults, this.#calls);
@@ -99,6 +101,17 @@ export class Simulation {
    */
   outstanding(correct: Prospect["correct"] = prospectOf(this.#world).correct): readonly Owed[] {
     return this.#world.recorder.pending({ ...prospectOf(this.#world), correct, healed: true });
+  }
+
+  /** What has happened so far, for an agenda that decides as the run goes. Its arrays keep growing. */
+  get soFar(): Trace & { readonly violations: readonly Violation[] } {
+    const { recorder, input } = this.#world;
+    return { header: traceHeaderOf(input, this.#nodes), events: recorder.trace ?? [], violations: recorder.violations };
+  }
+
+  /** Records the loss of a message that its agenda will not deliver. */
+  lose(message: Message): void {
+    this.#network.drop(message, "lost");
   }
 
   #guardedLoop(): RunResult["ended"] {

@@ -57,8 +57,8 @@ export class SimulatedNetwork {
 
   /** Drops an arriving message if its receiver is down or it is lost with its sender. Returns whether it did. */
   dropsOnArrival(message: Message): boolean {
-    if (!this.#world.nodes[message.to]!.up) this.#drop(message, "node is down");
-    else if (this.#isLostWithSender(message)) this.#drop(message, "lost with its sender");
+    if (!this.#world.nodes[message.to]!.up) this.drop(message, "node is down");
+    else if (this.#isLostWithSender(message)) this.drop(message, "lost with its sender");
     else return false;
     return true;
   }
@@ -73,7 +73,8 @@ export class SimulatedNetwork {
     return this.#choices.chance("lost with its sender", from * nodes.length + to, order, 0.25);
   }
 
-  #drop(message: Message, why: string): void {
+  /** Records that a message will not arrive. */
+  drop(message: Message, why: string): void {
     const { recorder, agenda, reporter } = this.#world;
     recorder.strike(why === "lost" ? "loss" : why);
     const id = recorder.event("drop", message.to, agenda.now, message.from, why, undefined);
@@ -115,7 +116,7 @@ export class SimulatedNetwork {
     if (from !== to && this.#partitions.cuts(from, to)) {
       recorder.strike("partition cut");
       if (input.model.network === "reliable") this.#held.push(message);
-      else this.#drop(message, "cut off");
+      else this.drop(message, "cut off");
       return;
     }
     if (input.schedule === "ordered") return this.#routeOrdered(message);
@@ -123,10 +124,10 @@ export class SimulatedNetwork {
     const arrives = links.carry(message, agenda.now);
     // The nemesis sees lost messages too. Otherwise removing a message from a run would move the faults aimed after it.
     nemesis?.sent(message, arrives !== neverArrives && links.copyArrives === neverArrives);
-    if (links.lost !== null) return this.#drop(message, links.lost);
+    if (links.lost !== null) return this.drop(message, links.lost);
     if (arrives === neverArrives) return;
     const withheldUs = nemesis === null || links.isForced ? 0 : nemesis.delayOf(message);
-    if (withheldUs < 0) return this.#drop(message, "cut off");
+    if (withheldUs < 0) return this.drop(message, "cut off");
     // A node that is slowed by a factor of k receives its messages k - 1 milliseconds later.
     const late = withheldUs + (nodes[to]!.slowdown - 1) * microseconds;
     agenda.push(arrives + late, message);
@@ -144,7 +145,7 @@ export class SimulatedNetwork {
     const fates = ["arrives", ...(lossy && loss > 0 ? ["lost"] : []), ...(lossy && duplication > 0 ? ["twice"] : [])];
     const fate = fates.length === 1 ? "arrives" : fates[this.#choices.below("loss", 0, this.#sent++, fates.length)];
     if (fate !== "arrives") this.#lossesLeft--;
-    if (fate === "lost") return this.#drop(message, "lost");
+    if (fate === "lost") return this.drop(message, "lost");
     agenda.push(agenda.now, message);
     if (fate !== "twice") return;
     recorder.strike("duplicate");

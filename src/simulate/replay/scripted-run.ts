@@ -50,7 +50,7 @@ const scriptsOf = ({ steps, callers }: RecordedSteps, names: readonly string[]):
 };
 
 /** Replaces the scenario's workload and fault plan with the calls and faults in the steps. */
-const scripted = (prepared: Prepared, recorded: RecordedSteps): Prepared => {
+export const scripted = (prepared: Prepared, recorded: RecordedSteps): Prepared => {
   const { steps } = recorded;
   const names = prepared.setup.processes.map(({ name }) => name);
   const workload: Setup["workload"] = () => scriptsOf(recorded, names);

@@ -8,18 +8,24 @@ const lifeEvents: ReadonlySet<TraceEvent["kind"]> = new Set(["boot", "recover", 
 /** Listens to the steps of a run. It copies nothing, so a snapshot is valid only until the next step. */
 export class SnapshotTaker {
   readonly #processes = new Map<NodeId, ProcessContents>();
+  /** Whether each process is up, after the first `#scanned` events. */
+  readonly #lives = new Map<NodeId | undefined, boolean>();
+  #scanned = 0;
 
   readonly afterStep: AfterStep = (_event, node, process) => void this.#processes.set(node, process);
 
-  /** @param events The trace up to now. */
+  /** @param events The trace up to now. It only grows from one call to the next. */
   snapshot(
     names: readonly string[],
     events: readonly TraceEvent[],
     atFault: Iterable<EventId>,
     nowMs: number,
   ): Snapshot {
-    const lives = new Map(events.flatMap(({ kind, node }) => (lifeEvents.has(kind) ? [[node, kind]] : [])));
-    const isUp = (node: NodeId): boolean => (lives.get(node) ?? "crash") !== "crash";
+    for (const { kind, node } of events.slice(this.#scanned))
+      if (lifeEvents.has(kind)) this.#lives.set(node, kind !== "crash");
+    this.#scanned = events.length;
+    const lives = new Map(this.#lives);
+    const isUp = (node: NodeId): boolean => lives.get(node) === true;
     const diskOf = (node: NodeId, module: string) => this.#processes.get(node)?.disk.get(module);
     return {
       names,

@@ -73,11 +73,22 @@ interface WithTermsProps {
 }
 
 /** Plain text in which the first occurrence of each term opens its definition. Terms without one stay plain. */
-export const WithTerms = ({ text, terms }: WithTermsProps): JSX.Element => (
-  <>
-    {splitAtTerms(text, terms).map((part) => {
-      const entry = part.term === undefined ? undefined : entryOf(part.term);
-      return entry === undefined ? part.text : <Term key={`${part.term} ${text}`} text={part.text} entry={entry} />;
-    })}
-  </>
-);
+export const WithTerms = ({ text, terms }: WithTermsProps): JSX.Element => {
+  const parts = splitAtTerms(text, terms).map((part) => ({ ...part, entry: part.term && entryOf(part.term) }));
+  // A line may break after a button, so the punctuation that follows a term is tied to it.
+  const tieOf = (at: number): string => (parts[at]?.entry ? /^\S*/.exec(parts[at + 1]?.text ?? "")![0] : "");
+  return (
+    <>
+      {parts.map(({ text: words, entry }, at) =>
+        entry ? (
+          <span key={`${words} ${text}`} class="tied">
+            <Term text={words} entry={entry} />
+            {tieOf(at)}
+          </span>
+        ) : (
+          words.slice(tieOf(at - 1).length)
+        ),
+      )}
+    </>
+  );
+};

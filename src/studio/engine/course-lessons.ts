@@ -3,8 +3,11 @@
 import { lessonIdOf } from "../../lab/course/lesson-links.ts";
 import sources from "../../lab/course/lesson-sources.json" with { type: "json" };
 import { lessons } from "../../lab/course/lessons.ts";
-import { type ShownLesson, showGame, showLesson } from "../../lab/course/show-lesson.ts";
+import { playgroundOf, type ShownLesson, showGame, showLesson } from "../../lab/course/show-lesson.ts";
 import type { Frame, Lesson } from "../../lesson/index.ts";
+import type { Clip, Demonstration, Session } from "../../lesson/playground/clip.ts";
+import { demonstrate } from "../../lesson/playground/demonstrate.ts";
+import { playClip } from "../../lesson/playground/play-clip.ts";
 
 export type ListedLesson = Pick<Lesson, "id" | "number" | "title" | "problem">;
 
@@ -19,3 +22,9 @@ export const courseLesson = (id: string): ShownLesson =>
 
 export const courseGame = (id: string, index: number, chosen: readonly string[]): Frame =>
   showGame(lessonOf(id), index, chosen);
+
+export const courseClip = (question: { id: string; session: Session; fromUs: number; isStill: boolean }): Clip =>
+  playClip(playgroundOf(lessonOf(question.id))!, question.session, question.fromUs, question.isStill);
+
+export const courseDemonstration = (id: string, goal: string): Demonstration =>
+  demonstrate(playgroundOf(lessonOf(id))!, goal);

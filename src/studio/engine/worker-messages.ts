@@ -1,6 +1,7 @@
 import type { LessonText } from "../../lab/course/lesson-text.ts";
 import type { ShownLesson } from "../../lab/course/show-lesson.ts";
 import type { Frame } from "../../lesson/index.ts";
+import type { Clip, Demonstration, Session } from "../../lesson/playground/clip.ts";
 import type { Edit, EventId, SystemModel } from "../../model/index.ts";
 import type { MessageFate, StateView } from "../../simulate/index.ts";
 import type { ExportFormat } from "../../trace/index.ts";
@@ -66,6 +67,13 @@ export interface Questions {
   readonly exercises: Exchange<{ readonly id: string }, readonly ListedExercise[]>;
   /** A step of a lesson that is a game, after these choices. */
   readonly game: Exchange<{ readonly id: string; readonly index: number; readonly chosen: readonly string[] }, Frame>;
+  /** A stretch of a run in a lesson's playground. */
+  readonly clip: Exchange<
+    { readonly id: string; readonly session: Session; readonly fromUs: number; readonly isStill: boolean },
+    Clip
+  >;
+  /** The solution of a goal in a lesson's playground. */
+  readonly demonstration: Exchange<{ readonly id: string; readonly goal: string }, Demonstration>;
   /** Runs all steps of a lesson. */
   readonly lesson: Exchange<{ readonly id: string }, ShownLesson>;
   /** Rows of the table of protocols and system models. */

@@ -13,20 +13,22 @@ interface CodeProps {
   readonly handler: NonNullable<Frame["handler"]>;
 }
 
-/** The protocol's source with the handler that the step is about, and what a bug changes in it. */
+/** The protocol's source with the handler that the step is about, and what a bug changes in it. Folded at first. */
 export const CodePanel = ({ lesson, frame: { scenario, bug }, handler }: CodeProps): JSX.Element => {
   const scroller = useRef<HTMLPreElement>(null);
-  useLayoutEffect(() => {
+  const scroll = (): void => {
     const top = scroller.current?.querySelector("mark")?.offsetTop ?? 0;
     scroller.current?.scrollTo(0, top - contextHeight);
-  }, [handler]);
+  };
+  useLayoutEffect(scroll, [handler]);
   const lines = lesson.sources[handler.file]!.split("\n");
   const { first, last } = blockAt(lines, handler.anchor)!;
   const marked = lines.slice(first, last + 1).join("\n");
   const changes = lesson.changes[`${scenario} ${bug}`] ?? [];
   const isReplaced = changes.some(({ correct }) => marked.includes(correct.text));
   return (
-    <section class="card code" aria-label="Code">
+    <details class="card code" onToggle={scroll}>
+      <summary>Show the code that runs in this step</summary>
       {changes.map(({ correct, wrong }) => (
         <div key={wrong}>
           <h2>
@@ -47,6 +49,6 @@ export const CodePanel = ({ lesson, frame: { scenario, bug }, handler }: CodePro
         <mark>{marked}</mark>
         {lines.slice(last + 1).join("\n")}
       </pre>
-    </section>
+    </details>
   );
 };

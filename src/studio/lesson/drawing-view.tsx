@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import { type ComponentChild, h, type JSX } from "preact";
+import { type ComponentChild, h, type JSX, type RefObject } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { drawViews } from "../../lesson/draw/draw-views.ts";
 import type { Palette } from "../../lesson/draw/palette.ts";
@@ -26,18 +26,14 @@ export const pagePalette: Palette = {
 };
 
 const nodeOf = (node: Shape | string): ComponentChild =>
-  typeof node === "string" ? node : h(node.tag, node.attributes, ...node.children.map(nodeOf));
+  typeof node === "string"
+    ? node
+    : h(node.tag, { ...node.attributes, key: node.attributes["data-id"] }, ...node.children.map(nodeOf));
 
-interface DrawingProps {
-  /** The picture in words. */
-  readonly label: string;
-  /** By how much it is enlarged. */
-  readonly scale: number;
-  draw(width: number): Drawing;
-}
+export const SvgOf = ({ drawing }: { readonly drawing: Drawing }): ComponentChild => nodeOf(svgOf(drawing));
 
-/** Draws for the width that it gets, so that texts keep their size on a phone. */
-export const DrawingView = ({ label, scale, draw }: DrawingProps): JSX.Element => {
+/** The width of an element, and 0 until it is known. Drawings are made for it, so that texts keep their size on a phone. */
+export const useWidth = (): readonly [RefObject<HTMLDivElement | null>, number] => {
   const element = useRef<HTMLDivElement>(null);
   const width = useSignal(0);
   useLayoutEffect(() => {
@@ -49,21 +45,23 @@ export const DrawingView = ({ label, scale, draw }: DrawingProps): JSX.Element =
     measure();
     return () => observer.disconnect();
   }, [width]);
-  return (
-    <div ref={element} class="drawing" role="img" aria-label={label}>
-      {width.value > 0 && nodeOf(svgOf(draw(width.value / scale)))}
-    </div>
-  );
+  return [element, width.value];
 };
+
+/** The views may shrink to this share of their size to leave room for a question. */
+const shrinkMax = 0.8;
 
 export const ViewsDrawing = ({
   views,
   viewsBefore,
   scale,
-}: Pick<Frame, "views" | "viewsBefore"> & { readonly scale: number }): JSX.Element => (
-  <DrawingView
-    label={viewsWords(views)}
-    scale={scale}
-    draw={(width) => drawViews(views, viewsBefore, width, pagePalette)}
-  />
-);
+}: Pick<Frame, "views" | "viewsBefore"> & { readonly scale: number }): JSX.Element => {
+  const [element, width] = useWidth();
+  const drawing = width > 0 ? drawViews(views, viewsBefore, width / scale, pagePalette) : undefined;
+  const style = { "--least": `${(drawing?.height ?? 0) * shrinkMax}px` };
+  return (
+    <div ref={element} class="drawing" role="img" aria-label={viewsWords(views)} style={style}>
+      {drawing !== undefined && <SvgOf drawing={drawing} />}
+    </div>
+  );
+};

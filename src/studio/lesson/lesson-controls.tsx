@@ -1,8 +1,10 @@
 import type { ComponentChildren, JSX } from "preact";
 import { slideOf } from "../../lesson/draw/draw-slide.ts";
 import { type LessonPart, lessonParts } from "../../lesson/lesson.ts";
+import { escaped } from "../../trace/svg/markup.ts";
+import { progress } from "../course/progress.ts";
 import { lessonHash } from "../page/address.ts";
-import { Button, Menu } from "../page/controls.tsx";
+import { Button, counted, Menu } from "../page/controls.tsx";
 import { save } from "../page/save-file.ts";
 import type { LessonWalk } from "./lesson-walk.ts";
 
@@ -15,46 +17,74 @@ const partNames: { readonly [Part in LessonPart]: string } = {
   break: "Break it",
   why: "See why",
   fix: "Fix it",
-  play: "Play",
+  play: "Your turn",
 };
 
-export const Parts = ({ walk }: WalkProps): JSX.Element => (
-  <ol class="parts" aria-label="Parts">
-    {lessonParts.map((part, number) => {
-      const first = walk.lesson.frames.findIndex((frame) => frame.part === part);
-      if (first < 0) return null;
-      return (
-        <li key={part} aria-current={walk.frame.value.part === part ? "step" : undefined}>
-          <Button onClick={() => walk.go(first)}>
-            {number + 1} {partNames[part]}
-          </Button>
-        </li>
-      );
-    })}
-  </ol>
-);
+const partsOf = ({ lesson, ids }: LessonWalk): readonly LessonPart[] =>
+  ids.map((_, at) => lesson.frames[at]?.part ?? "play");
+
+/** The parts of the lesson, each with a dot for each of its steps. */
+export const Parts = ({ walk }: WalkProps): JSX.Element => {
+  const [parts, now] = [partsOf(walk), walk.at.value];
+  return (
+    <ol class="parts" aria-label="Parts">
+      {lessonParts
+        .filter((part) => parts.includes(part))
+        .map((part) => (
+          <li key={part} aria-current={parts[now] === part ? "step" : undefined}>
+            <Button onClick={() => walk.go(parts.indexOf(part))}>
+              {partNames[part]}
+              <span class="dots">
+                {parts.map((one, at) => one === part && <i key={walk.ids[at]} class={at <= now ? "is-seen" : ""} />)}
+              </span>
+            </Button>
+          </li>
+        ))}
+    </ol>
+  );
+};
+
+const WayOn = ({ walk }: WalkProps): JSX.Element => {
+  const { lesson, nextLesson, ids, mode } = walk;
+  const at = walk.at.value + 1;
+  const next = lesson.frames[at];
+  if (walk.isWaiting)
+    return (
+      <Button class="go" onClick={() => document.querySelector<HTMLElement>(".question button")?.focus()}>
+        Answer to go on
+      </Button>
+    );
+  if (at < ids.length)
+    return (
+      <Button class={`go primary${next?.action && next.part === "break" ? " breaks" : ""}`} onClick={() => walk.go(at)}>
+        {next === undefined ? "Your turn: the playground" : (next.action ?? "Next")}
+      </Button>
+    );
+  if (mode.value === "embed")
+    return (
+      <Button class="go" onClick={() => walk.retake()}>
+        Start again
+      </Button>
+    );
+  const href = nextLesson === undefined ? "#lessons" : lessonHash({ id: nextLesson.id, mode: mode.value });
+  return (
+    <a class="go primary" href={href} onClick={() => mode.value === "page" && progress.finish(lesson.id)}>
+      {nextLesson === undefined ? "Back to the course" : `Next lesson: ${nextLesson.title}`}
+    </a>
+  );
+};
 
 export const Pager = ({ walk }: WalkProps): JSX.Element => {
-  const { frames } = walk.lesson;
   const at = walk.at.value;
-  const next = frames[at + 1];
-  const breaks = next?.action !== undefined && next.part === "break";
-  const label = next === undefined ? "Start again" : (next.action ?? "Next");
-  const goOn = (): void => {
-    if (walk.isWaiting) document.querySelector<HTMLElement>(".question button")?.focus();
-    else walk.go(next === undefined ? 0 : at + 1);
-  };
   return (
     <div class="pager">
       <Button whyNot={at === 0 ? "This is the first step." : ""} onClick={() => walk.go(at - 1)}>
         Back
       </Button>
       <small>
-        {at + 1} / {frames.length}
+        {at + 1} / {walk.ids.length}
       </small>
-      <Button class={walk.isWaiting ? "go" : `go primary${breaks ? " breaks" : ""}`} onClick={goOn}>
-        {walk.isWaiting ? "Answer to go on" : label}
-      </Button>
+      <WayOn walk={walk} />
     </div>
   );
 };
@@ -67,7 +97,8 @@ const Field = ({ label, text }: { readonly label: string; readonly text: string 
 
 /** Tools for a lecturer: the presentation mode, a link to the step, an iframe for course notes, and the step as SVG. */
 export const LectureTools = ({ walk }: WalkProps): JSX.Element => {
-  const { lesson, frame, at, mode } = walk;
+  const { lesson, at, mode } = walk;
+  const frame = walk.player.value?.frame;
   const urlOf = (hash: string): string => new URL(hash, location.href).href;
   if (mode.value === "present") return <Button onClick={() => walk.go(at.value, "page")}>End presenting</Button>;
   if (mode.value === "embed")
@@ -76,38 +107,48 @@ export const LectureTools = ({ walk }: WalkProps): JSX.Element => {
         Open in full
       </a>
     );
-  const embedded = `<iframe src="${urlOf(walk.hashFor("embed"))}" title="${lesson.title}" width="100%" height="500"></iframe>`;
-  const slide = (): Blob => new Blob([slideOf(lesson, frame.value)], { type: "image/svg+xml" });
+  const embedded = `<iframe src="${urlOf(walk.hashFor("embed"))}" title="${escaped(lesson.title)}" width="100%" height="500"></iframe>`;
+  const slide = (): Blob => new Blob([slideOf(lesson, frame!)], { type: "image/svg+xml" });
   return (
     <div class="lecture">
       <Button onClick={() => walk.go(at.value, "present")}>Present</Button>
       <Menu label="Share">
-        <Field label="Link to this step" text={urlOf(walk.hashFor("page"))} />
+        <Field
+          label={frame === undefined ? "Link to this run" : "Link to this step"}
+          text={urlOf(walk.hashFor("page"))}
+        />
         <Field label="Frame for notes" text={embedded} />
         <small>
           Frames need a hosted copy of the studio. Write one with <code>quorate studio --out DIR</code>.
         </small>
-        <Button onClick={() => save(slide(), `${lesson.id}-${at.value + 1}.svg`)}>Save this step as SVG</Button>
+        {frame !== undefined && (
+          <Button onClick={() => save(slide(), `${lesson.id}-${frame.id}.svg`)}>Save this step as SVG</Button>
+        )}
       </Menu>
     </div>
   );
 };
 
-export const WaysOn = ({
-  walk: { lesson, nextLesson, frame },
-  children,
-}: WalkProps & { readonly children: ComponentChildren }): JSX.Element => (
-  <div class="ways">
-    {children}
-    {lesson.labScenarios.includes(frame.value.scenario) && (
-      <a class="card" href={`#${frame.value.scenario}`}>
-        <b>Open it in the lab →</b> Lose messages, crash processes, and search for bugs.
-      </a>
-    )}
-    {nextLesson !== undefined && (
-      <a class="card" href={lessonHash({ id: nextLesson.id, step: 1, mode: "page" })}>
-        <b>Next lesson →</b> {nextLesson.title}
-      </a>
-    )}
-  </div>
-);
+/** What else a student can do at the end of a lesson. */
+export const Recap = ({ walk, children }: WalkProps & { readonly children: ComponentChildren }): JSX.Element => {
+  const { frames, labScenarios, id } = walk.lesson;
+  const { answers } = progress.of(id);
+  const questions = frames.filter(({ question }) => question !== undefined);
+  const right = questions.filter(({ id: step, question }) => question!.options[answers[step] ?? -1]?.isRight);
+  return (
+    <div class="ways">
+      {questions.length > 0 && (
+        <button type="button" class="card" onClick={() => walk.retake()}>
+          <b>Take it again →</b> You answered {right.length} of {counted(questions.length, "question")} right. This
+          clears your answers.
+        </button>
+      )}
+      {children}
+      {labScenarios.length > 0 && (
+        <a class="card" href={`#${labScenarios[0]}`}>
+          <b>Open it in the lab →</b> Search thousands of runs for bugs, and inspect every event.
+        </a>
+      )}
+    </div>
+  );
+};

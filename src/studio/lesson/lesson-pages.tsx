@@ -6,12 +6,12 @@ import { courseLessons, fetchOwnLessons } from "../course/course-index.ts";
 import type { Address } from "../page/address.ts";
 import { Messages, type StoreProps } from "../page/controls.tsx";
 import type { RunStore } from "../page/run-store.ts";
-import type { PlayGame } from "./lesson-walk.ts";
+import type { LessonEngine } from "./lesson-walk.ts";
 
 type OfLesson = Extract<Address, { kind: "lesson" }>;
 
 const playOwn =
-  ({ positions }: OwnLesson): PlayGame =>
+  ({ positions }: OwnLesson): LessonEngine["game"] =>
   async (index, chosen) =>
     positions.find((one) => one.index === index && JSON.stringify(one.frame.play!.chosen) === JSON.stringify(chosen))!
       .frame;
@@ -33,13 +33,14 @@ const load = async ({ simulator }: RunStore, address: OfLesson): Promise<Compone
   document.title = `${lesson.title} · quorate`;
   const list = ownLesson === undefined ? courseLessons : own;
   const next = list[list.findIndex(({ id }) => id === lesson.id) + 1];
-  const playCourse: PlayGame = (index, chosen) => simulator.ask("game", { id: lesson.id, index, chosen });
-  return (
-    <LessonView
-      exercises={exercises}
-      walk={new LessonWalk(lesson, next, address, ownLesson === undefined ? playCourse : playOwn(ownLesson))}
-    />
-  );
+  const { id } = lesson;
+  const engine: LessonEngine = {
+    game:
+      ownLesson === undefined ? (index, chosen) => simulator.ask("game", { id, index, chosen }) : playOwn(ownLesson),
+    clip: (session, fromUs, isStill) => simulator.ask("clip", { id, session, fromUs, isStill }),
+    demonstrate: (goal) => simulator.ask("demonstration", { id, goal }),
+  };
+  return <LessonView exercises={exercises} walk={new LessonWalk(lesson, next, address, engine)} />;
 };
 
 /** One lesson. */

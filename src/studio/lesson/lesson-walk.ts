@@ -1,43 +1,60 @@
-import { computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
+import { batch, type Signal, signal } from "@preact/signals";
 import type { ShownLesson } from "../../lab/course/show-lesson.ts";
-import type { Frame } from "../../lesson/index.ts";
+import type { Figure, Frame } from "../../lesson/index.ts";
+import { playgroundId } from "../../lesson/step-ids.ts";
+import { progress } from "../course/progress.ts";
 import type { ListedLesson } from "../engine/course-lessons.ts";
 import { type LessonAddress, type LessonMode, lessonHash } from "../page/address.ts";
+import { type PlaygroundEngine, PlaygroundStore } from "../playground/playground-store.ts";
+import { StepPlayer } from "./step-player.ts";
 
-export type PlayGame = (index: number, chosen: readonly string[]) => Promise<Frame>;
+/** What a lesson needs computed while the student plays. */
+export interface LessonEngine extends PlaygroundEngine {
+  game(index: number, chosen: readonly string[]): Promise<Frame>;
+}
 
-/** Where a student is in a lesson. The address of the page follows it. */
+/** Where a student is in a lesson. */
 export class LessonWalk {
   readonly lesson: ShownLesson;
   readonly nextLesson: ListedLesson | undefined;
+  /** The ids of the steps. The playground is the last step. */
+  readonly ids: readonly string[];
+  /** The step that states the rule. It is the last one before the games and the playground. */
+  readonly ruleStep: number;
+  readonly playground: PlaygroundStore | undefined;
   /** Counts from 0. */
-  readonly at: Signal<number>;
+  readonly at: Signal<number> = signal(-1);
   readonly mode: Signal<LessonMode>;
-  readonly frame: ReadonlySignal<Frame> = computed(() => this.#played.value ?? this.lesson.frames[this.at.value]!);
+  /** Undefined in the playground. */
+  readonly player: Signal<StepPlayer | undefined> = signal();
   /** Why the last choice in a game failed. */
   readonly error: Signal<string> = signal("");
-  /** The chosen option of each step's question. */
-  readonly answers: Signal<ReadonlyMap<number, number>> = signal(new Map());
-  readonly #played: Signal<Frame | undefined> = signal();
-  readonly #playGame: PlayGame;
+  readonly #engine: LessonEngine;
+  /** The moves of the link, until the playground has been opened with them. */
+  #link: string | undefined;
+  /** The figure of a game before the last choice. */
+  #gameFigure: Figure | undefined;
 
   /** Throws if the address names a step that the lesson lacks. */
-  constructor(
-    lesson: ShownLesson,
-    nextLesson: ListedLesson | undefined,
-    { step, mode }: LessonAddress,
-    playGame: PlayGame,
-  ) {
-    const { id, frames } = lesson;
-    if (step > frames.length)
-      throw new Error(
-        `The lesson "${id}" has ${frames.length} steps, and no step ${step}. Open #lesson/${id} instead.`,
-      );
+  constructor(lesson: ShownLesson, nextLesson: ListedLesson | undefined, address: LessonAddress, engine: LessonEngine) {
+    const { id, frames, playground } = lesson;
+    this.ids = [...frames.map((frame) => frame.id), ...(playground === undefined ? [] : [playgroundId])];
+    const at = address.step === undefined ? 0 : this.ids.indexOf(address.step);
+    if (at < 0) throw new Error(`The lesson "${id}" has no step "${address.step}". Open #lesson/${id} instead.`);
     this.lesson = lesson;
     this.nextLesson = nextLesson;
-    this.#playGame = playGame;
-    this.at = signal(step - 1);
-    this.mode = signal(mode);
+    this.ruleStep = frames.findLastIndex(({ part }) => part !== "play");
+    this.playground = playground && new PlaygroundStore(id, playground, engine);
+    this.#engine = engine;
+    this.#link = address.moves ?? "";
+    this.mode = signal(address.mode);
+    this.go(at);
+  }
+
+  /** The option that the student chose for this step's question. */
+  get chosen(): number | undefined {
+    const option = progress.of(this.lesson.id).answers[this.ids[this.at.value]!];
+    return this.player.value?.frame.question?.options[option ?? -1] === undefined ? undefined : option;
   }
 
   /**
@@ -45,23 +62,47 @@ export class LessonWalk {
    * audience.
    */
   get isWaiting(): boolean {
-    const isOpen = this.frame.value.question !== undefined && !this.answers.value.has(this.at.value);
-    return isOpen && this.mode.value !== "present";
+    return (
+      this.player.value?.frame.question !== undefined && this.chosen === undefined && this.mode.value !== "present"
+    );
   }
 
+  /** In the playground, the link has the student's moves, up to the last one or the last pause. */
   hashFor(mode: LessonMode): string {
-    return lessonHash({ id: this.lesson.id, step: this.at.value + 1, mode });
+    const step = this.ids[this.at.value]!;
+    const playground = step === playgroundId ? this.playground : undefined;
+    const isSettled = playground?.playback.pace.value !== undefined && !playground.playback.isBusy.value;
+    return lessonHash({ id: this.lesson.id, step, mode, moves: (isSettled || undefined) && playground?.linkText });
   }
 
-  answer(option: number): void {
-    this.answers.value = new Map(this.answers.value).set(this.at.value, option);
+  /** The figures that share a grid with a frame's, and the position of its own. */
+  figuresOfRun(frame: Frame): { readonly figures: readonly Figure[]; readonly at: number } {
+    if (frame.play?.chosen.length)
+      return { figures: [this.#gameFigure ?? [], frame.figure].flat(), at: this.#gameFigure ? 1 : 0 };
+    const frames = this.lesson.frames.filter(({ run }) => run === frame.run);
+    return { figures: frames.map(({ figure }) => figure), at: frames.findIndex(({ id }) => id === frame.id) };
+  }
+
+  /** With undefined, the question is asked again. */
+  answer(option: number | undefined): void {
+    const [{ id }, step] = [this.lesson, this.ids[this.at.value]!];
+    if (option === undefined) progress.forgetAnswers(id, step);
+    else progress.answer(id, step, option);
+  }
+
+  retake(): void {
+    progress.forgetAnswers(this.lesson.id);
+    this.go(0);
   }
 
   async play(chosen: readonly string[]): Promise<void> {
-    const at = this.at.value;
+    const [at, before] = [this.at.value, this.player.value!.frame];
     try {
-      const frame = await this.#playGame(at, chosen);
-      if (at === this.at.value) this.#played.value = frame;
+      const frame = await this.#engine.game(at, chosen);
+      const goesOn = chosen.length === before.play!.chosen.length + 1;
+      this.#gameFigure = goesOn ? before.figure : undefined;
+      if (at === this.at.value)
+        this.player.value = new StepPlayer(frame, goesOn && frame.figure.rows > before.figure.rows);
       this.error.value = "";
     } catch (error) {
       this.error.value = (error as Error).message;
@@ -72,12 +113,18 @@ export class LessonWalk {
     if (!this.isWaiting) this.go(this.at.value + 1);
   }
 
-  go(at: number, mode: LessonMode = this.mode.value): void {
-    const next = Math.max(0, Math.min(at, this.lesson.frames.length - 1));
-    if (next !== this.at.value) this.#played.value = undefined;
-    this.at.value = next;
-    this.mode.value = mode;
+  /** A step plays, unless the student comes back to it from the next one. */
+  go(wanted: number, mode: LessonMode = this.mode.value): void {
+    const [{ id, frames }, at] = [this.lesson, Math.max(0, Math.min(wanted, this.ids.length - 1))];
+    const [frame, before] = [frames[at], this.at.value];
+    batch(() => {
+      if (at !== before) this.player.value = frame && new StepPlayer(frame, at !== before - 1);
+      [this.at.value, this.mode.value] = [at, mode];
+    });
+    if (frame === undefined && this.#link !== undefined) void this.playground!.open(this.#link);
+    if (frame === undefined) this.#link = undefined;
+    if (mode === "page") progress.visit(id, this.ids[at]!);
+    if (mode === "page" && at >= this.ruleStep && before === at - 1) progress.finish(id);
     scrollTo(0, 0);
-    history.replaceState(null, "", this.hashFor(mode));
   }
 }

@@ -20,10 +20,13 @@ export const PlayBox = ({ walk, play }: WalkProps & { readonly play: Play }): JS
     if (play.kind === "over") status.current?.focus({ preventScroll: true });
   }, [play]);
   return (
-    <div class="card asks game" data-turn={chosen.length}>
+    <div
+      class={`card asks game${play.kind === "over" && play.isWon && !isShown ? " is-won" : ""}`}
+      data-turn={chosen.length}
+    >
       <p ref={status} role="status" tabIndex={-1}>
         {isShown && <b>One way to win: {chosen.join(" → ")}. </b>}
-        {play.kind === "over" && !isShown && <b>{play.isWon ? "You win. " : "Not this time. "}</b>}
+        {play.kind === "over" && !isShown && <b class="headline">{play.isWon ? "You win. " : "Not this time. "}</b>}
         {play.text}
       </p>
       {play.kind === "turn" && (

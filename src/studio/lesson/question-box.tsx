@@ -5,7 +5,8 @@ import { Button, marks } from "../page/controls.tsx";
 interface QuestionProps {
   readonly question: Question;
   readonly chosen: number | undefined;
-  onChoose(option: number): void;
+  /** Gets undefined if the student wants to answer again. */
+  onChoose(option: number | undefined): void;
 }
 
 export const QuestionBox = ({ question: { text, options }, chosen, onChoose }: QuestionProps): JSX.Element => {
@@ -37,7 +38,10 @@ export const QuestionBox = ({ question: { text, options }, chosen, onChoose }: Q
             <b class="holds">
               {marks.holds} “{right.text}” is right.
             </b>{" "}
-            {right.reply}
+            {right.reply}{" "}
+            <Button class="again" onClick={() => onChoose(undefined)}>
+              Ask again
+            </Button>
           </p>
         )}
       </div>

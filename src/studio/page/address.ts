@@ -3,22 +3,26 @@ export type LessonMode = "page" | "present" | "embed";
 
 export interface LessonAddress {
   readonly id: string;
-  /** Counts from 1. */
-  readonly step: number;
+  /** The id of a step. Default: the first. */
+  readonly step?: string | undefined;
   readonly mode: LessonMode;
+  /** What the student has done in the playground. */
+  readonly moves?: string | undefined;
 }
 
-export const lessonHash = ({ id, step, mode }: LessonAddress): string =>
-  `#lesson/${id}/${step}${mode === "page" ? "" : `/${mode}`}`;
+export const lessonHash = ({ id, step, mode, moves }: LessonAddress): string =>
+  `#${["lesson", id, step ?? [], mode === "page" ? [] : mode].flat().join("/")}${moves ? `?${moves}` : ""}`;
 
-const parseLesson = (text: string): Address => {
+const parseLesson = (address: string): Address => {
+  const [place = "", moves] = address.split("?");
+  const text = place.slice(0, 100);
   const [, id = "", ...rest] = text.replace(/\/$/, "").split("/");
-  const step = /^[1-9]\d*$/.test(rest[0] ?? "") ? Number(rest.shift()) : 1;
+  const step = rest[0] === "present" || rest[0] === "embed" ? undefined : rest.shift();
   const mode = rest[0] === "present" || rest[0] === "embed" ? (rest.shift() as LessonMode) : "page";
   const mistake = `This link ends in "${rest.join("/")}". Write #lesson/${id}/STEP, and after it /present, /embed or nothing.`;
   return id === "" && !text.includes("//")
     ? { kind: "lessons" }
-    : { kind: "lesson", id, step, mode, ...(rest.length > 0 && { mistake }) };
+    : { kind: "lesson", id, step, mode, moves, ...(rest.length > 0 && { mistake }) };
 };
 
 /** A page of the studio, as the part of the address after `#`. */
@@ -46,7 +50,7 @@ const termIn = (text: string): string => new URLSearchParams(`term=${text.split(
 export const parseAddress = (hash: string): Address => {
   const text = hash.replace(/^#/, "").replace(/%3A/i, ":") || "lessons";
   if (/^glossary(?:\/|$)/.test(text)) return { kind: "glossary", term: termIn(text.slice(0, 100)) };
-  if (/^lessons?(?:\/|$)/.test(text)) return parseLesson(text.slice(0, 100));
+  if (/^lessons?(?:\/|$)/.test(text)) return parseLesson(text);
   if (/^[qz]\d+:/.test(text)) return { kind: "run", link: text };
   if (
     text === "story" ||

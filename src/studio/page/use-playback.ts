@@ -1,12 +1,17 @@
-import { useSignalEffect } from "@preact/signals";
-import type { View } from "./view.ts";
+import { effect, type ReadonlySignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+
+/** Something with a playhead. */
+export interface Playable {
+  readonly isPlaying: ReadonlySignal<boolean>;
+  advance(realMs: number): void;
+}
 
 /** The longest step of an animation: a page in the background gets no frames, and must not jump afterwards. */
 const frameMsMax = 100;
 
-/** Moves the playhead while the view plays. */
-export const usePlayback = (view: View): void =>
-  useSignalEffect(() => {
+const followFrames = (view: Playable): (() => void) =>
+  effect(() => {
     if (!view.isPlaying.value) return;
     let before = performance.now();
     let frame = requestAnimationFrame(function next(now: number): void {
@@ -17,3 +22,6 @@ export const usePlayback = (view: View): void =>
     });
     return () => cancelAnimationFrame(frame);
   });
+
+/** Moves the playhead while the view plays. */
+export const usePlayback = (view: Playable): void => useEffect(() => followFrames(view), [view]);

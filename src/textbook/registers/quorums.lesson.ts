@@ -9,9 +9,10 @@ import {
   type Picture,
   summary,
 } from "../../lesson/index.ts";
-import type { Cell, Snapshot, StateView } from "../../simulate/index.ts";
+import type { Snapshot } from "../../simulate/index.ts";
+import { quorumsPlayground } from "./quorums.playground.ts";
 import { isAck, isQuery, isReport, isStore, receives, registerEvent, registerMessage } from "./register.picture.ts";
-import { quorumViews } from "./register.views.ts";
+import { quorumViews, sizesView } from "./register.views.ts";
 import { quorumsScenario } from "./regular-register.scenario.ts";
 
 const replicas = ["replica 1", "replica 2", "replica 3"];
@@ -22,19 +23,8 @@ const [alice, bob] = ["writer", "p2"];
 const [first, second, third] = [alice, "p1", bob];
 const clientLane = (node: number): number => (node === 0 ? 0 : n + 1);
 
-/**
- * Shows the quorum sizes. The comparison of r + w with n would give away the lesson's questions, so it appears only
- * after the first read has returned.
- */
-const sizesView = (r: number, w: number, { events }: Snapshot): StateView => {
-  const sum: Cell =
-    r + w > n
-      ? { text: `${r} + ${w} > ${n}: they must overlap`, tone: "good" }
-      : { text: `${r} + ${w} ≤ ${n}: they need not overlap`, tone: "bad" };
-  const hasRead = events.some(({ name }) => name === "readReturn");
-  const lines = [{ text: `r = ${r}, w = ${w}, n = ${n}` }, ...(hasRead ? [sum] : [])];
-  return { kind: "lines", title: "Read quorum r, write quorum w", lines };
-};
+/** The comparison of r + w with n would give away the lesson's questions, so it waits for the first read. */
+const hasRead = ({ events }: Snapshot): boolean => events.some(({ name }) => name === "readReturn");
 
 const pictureOf = (r: number, w: number): Picture => ({
   lanes: ["Alice", ...replicas, "Bob"],
@@ -49,7 +39,7 @@ const pictureOf = (r: number, w: number): Picture => ({
     const label = registerEvent(event, before);
     return label && { ...label, lane: clientLane(event.node!) };
   },
-  views: (snapshot) => [...quorumViews({ ...snapshot, names: replicas }), sizesView(r, w, snapshot)],
+  views: (snapshot) => [...quorumViews({ ...snapshot, names: replicas }), sizesView(r, w, n, hasRead(snapshot))],
 });
 
 const withQuorums = (r: number, w: number): Pick<LessonRun, "parameters" | "picture"> => ({
@@ -76,7 +66,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "Three replicas store the same value",
     caption:
-      "The day of an exam is stored on n = 3 servers, the replicas. Alice [writes Mon], gives it a version number, and sends it to all: [store Mon (v1)]. A replica might be down, so she does not wait for the third [ok]: [write done].",
+      "The day of an exam is stored on n = 3 servers, the replicas. Alice [writes Mon], gives it a version number, and sends it to all: [store Mon (v1)]. Each replica answers [ok]. One might be down, so Alice waits for only two answers before she reports [write done].",
     moves: writeMonday,
     handler: "store",
   },
@@ -155,7 +145,7 @@ const writeAll: readonly LessonStep[] = [
     part: "fix",
     title: "A smaller read quorum needs a larger write quorum",
     caption:
-      "Keep r = 1, but raise w to 3. This time [store Tue (v2)] is slow to reach replica 3, and two [ok] answers are not enough. That is the price: one slow or crashed replica holds up every write.",
+      "Keep r = 1, but raise w to 3. This time [store Tue (v2)] is slow to reach replica 3, and two [ok] answers are not enough. The price is availability: one slow or crashed replica holds up every write.",
     moves: [mondayAsBefore, ...tuesdayReachesTwo],
     handler: "store",
   },
@@ -163,7 +153,7 @@ const writeAll: readonly LessonStep[] = [
     part: "fix",
     title: "With r + w > n, the overlap is back",
     caption:
-      "The third [ok] arrives: [write done]. Now any single replica will do, and Bob [gets Tue] from replica 3. Many systems choose majorities for r and w, so that both reads and writes survive the crash of a minority.",
+      "The third [ok] arrives: [write done]. Now any single replica will do, and Bob [gets Tue] from replica 3. Many systems choose a majority for both r and w, so that reads and writes survive the crash of a minority.",
     moves: [arrives(alice, third), acks, ...asksOne, reports],
     handler: "choose",
     verdict: "holds",
@@ -181,7 +171,14 @@ export const quorumsLesson: Omit<Lesson, "number"> = {
   keywords: ["read and write quorums", "quorum intersection", "r + w > n", "majority", "stale read", "replication"],
   scenario: quorumsScenario,
   model: { network: "fair-loss" },
-  property: { id: "ONRR2", name: "A read never misses a completed write" },
+  terms: ["replica", "version number", "write quorum", "read quorum", "stale read", "majority", "availability"],
+  property: {
+    id: "ONRR2",
+    name: "A read never misses a completed write",
+    violated: "Alice's write was done, but Bob read an older value.",
+    holds: "Bob read the latest value.",
+  },
+  playground: quorumsPlayground,
   handlers: {
     store: { file, anchor: "asked(s, io, writer, call, versioned) {", handles: receives(isStore) },
     query: { file, anchor: "asked: (s, io, reader, call)", handles: receives(isQuery) },

@@ -147,7 +147,8 @@ const answerersOf = ({ events, node }: RegisterOperation): readonly NodeId[] => 
   });
 };
 
-const quorumsView = (snapshot: Snapshot): readonly QuorumsView[] => {
+/** The replicas that have answered the latest write, and the latest read. */
+export const quorumsView = (snapshot: Snapshot): readonly QuorumsView[] => {
   const operations = operationsOf(snapshot);
   const sets = (["write", "read"] as const).flatMap((kind) => {
     const latest = operations.findLast(({ input }) => input.kind === kind);
@@ -169,6 +170,16 @@ const quorumsView = (snapshot: Snapshot): readonly QuorumsView[] => {
       ...note,
     },
   ];
+};
+
+/** The sizes of the quorums, and whether they must overlap. */
+export const sizesView = (r: number, w: number, n: number, compares: boolean): StateView => {
+  const sum: Cell =
+    r + w > n
+      ? { text: `${r} + ${w} > ${n}: they must overlap`, tone: "good" }
+      : { text: `${r} + ${w} ≤ ${n}: they need not overlap`, tone: "bad" };
+  const lines = [{ text: `r = ${r}, w = ${w}, n = ${n}` }, ...(compares ? [sum] : [])];
+  return { kind: "lines", title: "Read quorum r, write quorum w", lines };
 };
 
 /** For a register whose operations have one phase: the copies, and the quorums of the latest write and read. */

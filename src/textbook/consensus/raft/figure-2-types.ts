@@ -105,5 +105,7 @@ export interface Figure2Options {
   /** Milliseconds. Each election timeout is random between this and twice this value. It doubles while terms commit nothing. */
   readonly electionTimeoutMs?: number;
   readonly heartbeatMs?: number;
+  /** With false, the timeout never doubles, as in the paper. Default: true. */
+  readonly backsOff?: boolean;
   readonly rules?: Partial<Figure2Rules>;
 }

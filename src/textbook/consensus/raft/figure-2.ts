@@ -104,6 +104,7 @@ const countOwnEntries = <C>(s: State, io: Io<C>, index: number): void => {
 export const figure2 = <Command>({
   electionTimeoutMs = 150,
   heartbeatMs = 50,
+  backsOff = true,
   rules = {},
 }: Figure2Options = {}): Figure2<Command> => {
   type FigureIo = Io<Command>;
@@ -125,7 +126,7 @@ export const figure2 = <Command>({
 
   const startElection = (s: State, io: FigureIo): void => {
     Object.assign(s, { role: "candidate", currentTerm: s.currentTerm + 1, votedFor: io.self, votes: [io.self] });
-    if (s.currentTerm > termAt(io, s.commitIndex) + 2) s.failedElections++;
+    if (backsOff && s.currentTerm > termAt(io, s.commitIndex) + 2) s.failedElections++;
     awaitLeader(s, io);
     const last = entryAt(io, lastLogIndex(io));
     const arguments_ = { term: s.currentTerm, lastLogIndex: last.index, lastLogTerm: last.term };

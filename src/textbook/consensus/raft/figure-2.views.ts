@@ -12,11 +12,20 @@ import {
 import type { Figure2Spec, LogEntry } from "./figure-2-types.ts";
 import type { Operation } from "./register-on-figure-2.ts";
 
-type Server = Pick<Figure2Spec<never>["state"], "role" | "currentTerm" | "votedFor" | "commitIndex" | "votes">;
+type Server = Omit<Figure2Spec<never>["state"], "lastApplied" | "failedElections">;
 
-const unstarted: Server = { role: "follower", currentTerm: 0, votedFor: null, commitIndex: 0, votes: [] };
+const unstarted: Server = {
+  role: "follower",
+  currentTerm: 0,
+  votedFor: null,
+  commitIndex: 0,
+  votes: [],
+  nextIndex: [],
+  matchIndex: [],
+};
 
-const serverOf = (node: NodeId, { state }: Snapshot): Server => state<Server | undefined>(node, "log") ?? unstarted;
+export const serverOf = (node: NodeId, { state }: Snapshot): Server =>
+  state<Server | undefined>(node, "log") ?? unstarted;
 
 /** An entry by its index and term: `2:t1`. */
 export const entryText = (index: number, term: number): string => `${index}:t${term}`;
@@ -74,7 +83,7 @@ const timersView = ({ names, timers, nowMs, isUp }: Snapshot): BarsView => {
   return { kind: "bars", title: "Election timers", rows };
 };
 
-const termsView = (snapshot: Snapshot): TableView => {
+export const termsView = (snapshot: Snapshot): TableView => {
   const { names } = snapshot;
   const row = (name: string, textOf: (server: Server) => string) => ({
     name,
@@ -90,8 +99,8 @@ const termsView = (snapshot: Snapshot): TableView => {
   return { kind: "table", title: "Terms and votes", columns: names, rows };
 };
 
-/** The votes that each candidate of the latest term has received, if there are rivals. */
-const rivalsView = (snapshot: Snapshot): readonly QuorumsView[] => {
+/** The votes that each candidate of the latest term has received, if there are enough candidates. */
+export const votesView = (snapshot: Snapshot, candidatesMin: number): readonly QuorumsView[] => {
   const servers = snapshot.names.map((_, node) => serverOf(node, snapshot));
   const term = Math.max(...servers.map(({ currentTerm }) => currentTerm));
   const sets = servers.flatMap(({ currentTerm, role, votes }, node) =>
@@ -99,7 +108,7 @@ const rivalsView = (snapshot: Snapshot): readonly QuorumsView[] => {
       ? { name: `for ${snapshot.names[node]}`, tone: hueOf(term), members: votes }
       : [],
   );
-  return sets.length < 2
+  return sets.length < candidatesMin
     ? []
     : [{ kind: "quorums", title: `Votes received in term ${term}`, members: snapshot.names, sets }];
 };
@@ -108,7 +117,7 @@ const rivalsView = (snapshot: Snapshot): readonly QuorumsView[] => {
 export const electionViews = (snapshot: Snapshot): readonly StateView[] => [
   timersView(snapshot),
   termsView(snapshot),
-  ...rivalsView(snapshot),
+  ...votesView(snapshot, 2),
 ];
 
 /** The logs, and the state of the election. */

@@ -15,6 +15,7 @@ import { type Edit, hashText } from "../../../model/index.ts";
 import { figure2Scenario } from "./figure-2.scenario.ts";
 import type { Figure2Message } from "./figure-2-types.ts";
 import { raftElectionPicture, raftVotesPicture } from "./raft-election.picture.ts";
+import { raftElectionPlayground } from "./raft-election.playground.ts";
 
 const shortestMs = 60;
 
@@ -42,7 +43,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "Every follower runs a random timer",
     caption:
-      "Each server [starts] as a follower, which waits to hear from a leader. It sets an election timer to a random time between 60 and 120 ms. The bars show the time that is left, and there is no leader yet to restart them.",
+      "Each server [starts] as a follower, which waits for messages from a leader. How long it waits is its election timeout, a random time between 60 and 120 ms. The bars show how much of it is left.",
     moves: [],
     handler: "timer",
   },
@@ -50,7 +51,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "The first to time out starts a new term",
     caption:
-      "s2 [times out] first, and becomes a candidate. Elections are numbered, and the number is called the term. s2 raises its term to 1, votes for itself, and asks the others: [vote for me in 1?]",
+      "s2 [times out] first, and becomes a candidate. Each election has a number, its term. s2 starts term 1, votes for itself, and sends the others a RequestVote message: [vote for me in 1?]",
     moves: [timeOut("s2")],
     handler: "start",
   },
@@ -58,7 +59,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A majority of votes makes a leader",
     caption:
-      "s1 and s3 have not voted in term 1, so they answer [yes]. Two of three votes are enough: s2 [wins term 1]. From now on it sends a regular [heartbeat], and each one restarts the followers' timers.",
+      "s1 and s3 have not voted in term 1, so they answer [yes]. Two votes of three are a majority, so s2 [wins term 1]. The new leader regularly sends a [heartbeat]. Watch the bars: each heartbeat restarts a follower's timer.",
     moves: [requests, votes, ...heartbeats],
     handler: "count",
   },
@@ -66,7 +67,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "Without heartbeats, the timers run out",
     caption:
-      "The leader [crashes], and by bad luck the timers of s1 and s3 run out at the same moment. Each [times out], votes for itself in term 2, and asks: [vote for me in 2?] The bars already show their next timers.",
+      "The leader [crashes], so the heartbeats stop. By bad luck, s1 and s3 have drawn the same timeout. Each [times out], votes for itself in term 2, starts a new timer, and asks: [vote for me in 2?]",
     moves: [crashes("s2"), timeOut("s1", "s3"), loses("s1", "s2"), loses("s3", "s2")],
     handler: "start",
     question: {
@@ -82,7 +83,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A split vote leaves a term without a leader",
     caption:
-      "Both have spent their vote of term 2, so both answer [no]. Neither has a majority. But each drew a new random timeout when it became a candidate, and this time the two differ.",
+      "Both candidates have already voted in term 2, so both answer [no]. This is a split vote: neither has a majority, and term 2 gets no leader. They wait for their new timers, which this time differ.",
     moves: [requests, votes],
     handler: "vote",
     question: {
@@ -98,7 +99,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "Random timeouts break the tie",
     caption:
-      "s1 [times out] alone, and asks: [vote for me in 3?] A server that sees a higher term adopts it, becomes a follower, and may vote again. So s3 answers [yes], and s1 [wins term 3].",
+      "s1 [times out] alone, and asks: [vote for me in 3?] A server that sees a higher term adopts it, becomes a follower, and may vote again. So s3 answers [yes], and s1 [wins term 3]. Raft needs timing only for liveness: to elect a leader at all.",
     moves: [timeOut("s1"), loses("s1", "s2"), requests, votes, loses("s1", "s2"), ...heartbeats],
     handler: "receive",
     verdict: "holds",
@@ -120,12 +121,32 @@ export const raftElectionLesson: Omit<Lesson, "number"> = {
   id: "raft-election",
   title: "Raft's election",
   problem:
-    "In Raft one server, the leader, orders all commands, and it may crash at any time. The others must notice that and elect a new one, without electing two in one election.",
+    "Raft reaches consensus by letting one server, the leader, order all commands. If the leader crashes, how do the others elect exactly one new leader?",
   rule: "A server whose timer runs out starts a new term and asks for votes. Each server votes once per term, even across restarts, and a leader needs a majority, so a term has at most one leader. Random timeouts make split votes rare. (A voter also refuses a candidate whose log is behind: see Raft's log.)",
   keywords: ["Raft leader election", "term", "RequestVote", "split vote", "randomized election timeout", "heartbeat"],
   scenario: figure2Scenario,
   parameters: { user: "leader", commands: 0 },
-  property: { id: "ElectionSafety", name: "At most one leader per term" },
+  terms: [
+    "consensus",
+    "leader",
+    "follower",
+    "candidate",
+    "term",
+    "election timeout",
+    "RequestVote",
+    "majority",
+    "heartbeat",
+    "split vote",
+    "safety",
+    "liveness",
+  ],
+  property: {
+    id: "ElectionSafety",
+    name: "At most one leader per term",
+    violated: "Two servers have won the same term.",
+    holds: "No term has had two leaders.",
+  },
+  playground: raftElectionPlayground,
   picture: raftElectionPicture,
   handlers: {
     timer: handler("const awaitLeader = ", ({ kind }) => kind === "boot"),
@@ -170,7 +191,7 @@ export const raftElectionLesson: Omit<Lesson, "number"> = {
           part: "fix",
           title: "One vote per term allows only one leader",
           caption:
-            "s2 says [yes] to s1, and so [no] to s3. Only s1 [wins term 1]. Any two majorities share a server, and that server votes only once. It keeps its vote on disk, so that it remembers it after a crash.",
+            "s2 says [yes] to s1, and so [no] to s3. Only s1 [wins term 1]. Any two majorities share a server, and that server votes only once. This is safety, and it needs no timer. The server stores its vote on disk, so that a crash can't erase it.",
           moves: [...firstRequest, ...secondRequest],
           handler: "vote",
           verdict: "holds",

@@ -1,18 +1,24 @@
 import {
   arrives,
+  crashes,
   cutsOff,
+  drains,
   fires,
   type Handler,
   heals,
   type Lesson,
+  type LessonProperty,
   type LessonStep,
+  loses,
   type Move,
+  starts,
   summary,
   together,
 } from "../../../lesson/index.ts";
 import { figure2Scenario } from "./figure-2.scenario.ts";
 import type { Figure2Message } from "./figure-2-types.ts";
 import { raftLogPicture } from "./raft-log.picture.ts";
+import { raftLogPlayground } from "./raft-log.playground.ts";
 
 type Message = Figure2Message<string>;
 
@@ -47,14 +53,7 @@ const wins = (candidate: string, voter: string): readonly Move[] => [
 const newCommand = (leader: string): Move => fires(leader, "propose");
 
 const first = append(1, [0, 0], [1], 0);
-const proposal = [
-  summary(
-    "s1 wins the election of term 1",
-    ...wins("s1", "s2"),
-    ...broadcast("s1", ["s2", "s3"], append(1, [0, 0], [], 0)),
-  ),
-  newCommand("s1"),
-];
+const proposal = [summary("s1 wins the election of term 1", fires("s1", "log.election"), drains()), newCommand("s1")];
 const majority = exchange("s1", "s2", first);
 const announcement = [
   ...exchange("s1", "s3", first),
@@ -94,7 +93,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "The leader appends a command",
     caption:
-      "Each election starts a new term, with at most one leader. s1 leads term 1, and puts a [new command], x=1, into its log as 1:t1: index 1, term 1. Then it sends [append 1:t1, commit 0]: nothing is committed yet.",
+      "s1 leads term 1, and a client sends it a [new command], x=1. The leader appends it to its log. We call this entry 1:t1, for index 1 and term 1. Then s1 copies it to the followers with an AppendEntries message: [append 1:t1, commit 0].",
     moves: proposal,
     handler: "propose",
     question: {
@@ -110,7 +109,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "The leader commits its entry once a majority has it",
     caption:
-      "s2 stores the entry and answers [ok 1], “I have your log up to index 1”. Now two of three servers have it, so s1 [commits 1:t1] without waiting for s3. A leader counts like this only for entries of its own term; earlier entries are committed with them.",
+      "s2 stores the entry and answers [ok 1], which means “I have your log up to index 1”. Now two of three servers have the entry, so s1 [commits 1:t1] without waiting for s3. A committed entry is final: s1 executes it and answers the client.",
     moves: majority,
     handler: "commit",
   },
@@ -118,7 +117,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "The followers learn of the commit",
     caption:
-      "Every append says how far the leader has committed. So does a heartbeat, an empty append that the leader sends regularly. After [heartbeat, commit 1], each follower [commits 1:t1] too.",
+      "The slow message reaches s3 too. Every message of the leader carries its commit index, which says how far it has committed. So after the next [heartbeat, commit 1], each follower [commits 1:t1] as well.",
     moves: announcement,
     handler: "append",
   },
@@ -142,7 +141,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A new leader has every committed entry",
     caption:
-      "The heartbeats of s2 are late, so s3 starts an election: [vote for me? last 2:t2]. A server votes only for a log that is at least as new as its own, by the term and then the index of the last entry. s2 answers [yes], so s3 leads term 3. s1, with 2:t1, would have been refused.",
+      "A heartbeat is late, so s3 starts an election and names its last entry: [vote for me? last 2:t2]. A voter refuses a log that is behind its own: one that ends in an earlier term, or in the same term but is shorter. s2 answers [yes]. It would have refused s1.",
     moves: thirdElection,
     handler: "vote",
   },
@@ -165,7 +164,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A follower rejects what does not fit",
     caption:
-      "s1 sees the higher term and becomes a follower. “After 2:t2” is a condition, and s1 has 2:t1, so it answers [reject]. The leader goes back by one entry, and tries [append 2:t2 3:t3 after 1:t1, commit 2].",
+      "s1 sees the higher term, and becomes a follower. The message needs 2:t2, but s1 has 2:t1, so it answers [reject]. The leader goes back one index and tries again: [append 2:t2 3:t3 after 1:t1, commit 2].",
     moves: thirdAppend,
     handler: "append",
   },
@@ -173,12 +172,116 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "The leader's entries replace the follower's",
     caption:
-      "With the answer of s2, the leader [commits 3:t3]. s1 does have 1:t1, so [append 2:t2 3:t3 after 1:t1, commit 2] fits. s1 deletes x=2, which was never committed, takes the leader's entries, and [commits 2:t2] like the others.",
+      "s2 has answered, so the leader [commits 3:t3]. The second try needs only 1:t1, which s1 has. So s1 deletes x=2, which was never committed, and takes the leader's entries. Then it [commits 2:t2], like the others.",
     moves: repair,
     handler: "append",
     verdict: "holds",
   },
 ];
+
+/** Delivers all messages between the two servers that are up, and drops those to the third. */
+const alone = (one: string, other: string, down: string): readonly Move[] => [
+  drains({ from: [one, other], to: [one, other] }),
+  loses(one, down),
+];
+
+/** Figure 8 of the paper, with three servers: s1 and s3 have different entries at index 1, and s2 has none. */
+const twoEntries = [
+  summary(
+    "term 1: only s1 stores x=1",
+    fires("s1", "log.election"),
+    drains(),
+    newCommand("s1"),
+    loses("s1", "s2"),
+    loses("s1", "s3"),
+  ),
+  summary(
+    "term 2: only s3 stores x=5, and crashes",
+    fires("s3", "log.election"),
+    drains(),
+    newCommand("s3"),
+    loses("s3", "s1"),
+    loses("s3", "s2"),
+    crashes("s3"),
+  ),
+];
+const oldEntryCopied = [
+  summary(
+    "term 3: s1 leads, and s2 lacks 1:t1",
+    ...wins("s1", "s2"),
+    ...exchange("s1", "s2", append(3, [1, 1], [], 0)),
+    loses("s1", "s3"),
+  ),
+  ...exchange("s1", "s2", append(3, [0, 0], [1], 0)),
+];
+const thirdReturns = [
+  summary(
+    "s1 crashes, and s3 restarts",
+    crashes("s1"),
+    starts("s3"),
+    fires("s3", "log.election"),
+    ...alone("s3", "s2", "s1"),
+  ),
+  fires("s3", "log.election"),
+  loses("s3", "s1"),
+  arrives("s3", "s2"),
+  arrives("s2", "s3"),
+];
+
+const completeness: LessonProperty = {
+  id: "LeaderCompleteness",
+  name: "Every new leader has all committed entries",
+  violated: "s1 executed x=1, and now s3 has overwritten it.",
+};
+
+const figure8: readonly LessonStep[] = [
+  {
+    id: "figure-8",
+    part: "fix",
+    title: "A majority has an old entry",
+    caption:
+      "Two leaders have left different entries at index 1. Now s1 leads term 3, and copies its old entry to s2: [append 1:t1, commit 0]. A majority has the entry, so this s1 [commits 1:t1].",
+    moves: [...twoEntries, ...oldEntryCopied],
+    handler: "commit",
+    question: {
+      text: "s1 crashes, and s3 returns with 1:t2. Will s2, which has 1:t1, vote for it?",
+      options: [
+        { text: "Yes", reply: "The log of s3 ends in a later term, so it counts as more up to date.", isRight: true },
+        { text: "No", reply: "s2 does not know that 1:t1 is committed. It only compares the last entries." },
+      ],
+    },
+  },
+  {
+    id: "overwritten",
+    part: "fix",
+    title: "A committed entry is overwritten",
+    caption:
+      "s3 asks: [vote for me? last 1:t2]. s2 answers [yes], and the new leader replaces the entry of s2 with its own. So for an entry of an earlier term, a majority is not enough. This is figure 8 of the Raft paper.",
+    moves: [...thirdReturns, summary("s3 repairs the log of s2", ...alone("s3", "s2", "s1"))],
+    handler: "vote",
+    verdict: "violated",
+  },
+];
+
+const ownTerm: LessonStep = {
+  id: "own-term",
+  part: "fix",
+  title: "A leader counts only entries of its own term",
+  caption:
+    "The real s1 waits until a majority has a [new command] of term 3. Then it [commits 2:t3], and the old entry with it. Now the log of s2 ends in term 3, so s3 gets a [no]. That is Raft's safety: no later leader lacks a committed entry.",
+  moves: [
+    summary("as before: s1 and s2 have 1:t1, s3 has 1:t2", ...twoEntries, ...oldEntryCopied),
+    newCommand("s1"),
+    loses("s1", "s3"),
+    arrives("s1", "s2"),
+    arrives("s2", "s1"),
+    summary("s2 learns of the commit", fires("s1", "log.heartbeat"), ...alone("s1", "s2", "s3")),
+    ...thirdReturns,
+  ],
+  handler: "commit",
+  verdict: "holds",
+  story: "x=1 is committed, and s3 can't be elected without it.",
+};
 
 const handler = (anchor: string, handles: Handler["handles"]): Handler => ({
   file: "src/textbook/consensus/raft/figure-2.ts",
@@ -190,12 +293,30 @@ export const raftLogLesson: Omit<Lesson, "number"> = {
   id: "raft-log",
   title: "Raft's log",
   problem:
-    "Servers stay alike only if they apply the same commands in the same order. A leader fixes that order in a log, but leaders change and leave half-copied entries behind.",
-  rule: "A leader commits an entry of its own term once a majority has it, and with it all earlier ones. A follower accepts entries only if the entry before them matches in index and term; otherwise the leader goes back, and replaces the follower's conflicting entries.",
+    "Raft's servers need consensus on every position of a replicated log, so that all execute the same commands in the same order. But leaders crash, and leave half-copied entries behind.",
+  rule: "A leader commits an entry of its own term once a majority has it, and with it all earlier ones. A follower accepts entries only if the entry before them matches in index and term; otherwise the leader goes back, and replaces the conflicting entries. Voters refuse a log that is behind their own, so every new leader has all committed entries.",
   keywords: ["Raft log replication", "AppendEntries", "commit index", "log matching", "replicated log", "consensus"],
   scenario: figure2Scenario,
   parameters: { user: "writing-leader", commands: 2 },
-  property: { id: "StateMachineSafety", name: "All servers commit the same entry at each index" },
+  terms: [
+    "consensus",
+    "replicated log",
+    "term",
+    "committed",
+    "AppendEntries",
+    "commit index",
+    "heartbeat",
+    "partition",
+    "log matching",
+    "safety",
+  ],
+  property: {
+    id: "StateMachineSafety",
+    name: "All servers commit the same entry at each index",
+    violated: "At index 2, s1 executed x=2 and the others executed x=3.",
+    holds: "All servers have executed the same commands in the same order.",
+  },
+  playground: raftLogPlayground,
   picture: raftLogPicture,
   handlers: {
     propose: handler("propose(s, io, command) {", ({ kind, name }) => kind === "timer" && name === "propose"),
@@ -248,12 +369,20 @@ export const raftLogLesson: Omit<Lesson, "number"> = {
           part: "fix",
           title: "One matching entry proves the whole log before it",
           caption:
-            "s1 answers [reject] again, is repaired, and [commits 2:t2] like the others. An index and a term identify one entry, and this consistency check puts it only after the leader's previous one. So two logs with a common entry are equal up to it: Log Matching.",
+            "With the check, s1 answers [reject], is repaired, and [commits 2:t2]. A follower accepts an entry only after the entry that comes before it in the leader's log. So two logs that share an entry are equal up to that entry. This is called log matching.",
           moves: [...conflict, ...thirdAppend, ...repair],
           handler: "append",
           verdict: "holds",
         },
       ],
     },
+    {
+      action: "One more trap: an old entry",
+      bug: "counts-earlier-terms",
+      condition: "any entry on a majority is committed",
+      property: completeness,
+      steps: figure8,
+    },
+    { action: "Fix it: count only your own term", steps: [ownTerm] },
   ],
 };

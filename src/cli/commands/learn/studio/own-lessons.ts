@@ -51,7 +51,7 @@ const shownOf = (lesson: Lesson, path: string): OwnLesson => {
   try {
     const shown = showLesson(lesson, sourceBeside(path));
     const positions = shown.frames.flatMap(({ play }, index) => (play === undefined ? [] : positionsOf(lesson, index)));
-    return { ...shown, positions, outline: outlineOf(lesson), text: textOf(lesson) };
+    return { ...shown, playground: undefined, positions, outline: outlineOf(lesson), text: textOf(lesson) };
   } catch (thrown) {
     if (thrown instanceof UsageError) throw usage(`${path}: ${thrown.message}.`);
     const { message = String(thrown), stack = "" } = Object(thrown) as Partial<Error>;

@@ -1,0 +1,34 @@
+import { UsageError } from "../../simulate/index.ts";
+import { arenaOf, type Venue } from "./arena.ts";
+import type { Demonstration } from "./clip.ts";
+import { driveRun } from "./drive-run.ts";
+import { playClip } from "./play-clip.ts";
+import { DeedPlayer } from "./players.ts";
+import { goalSeed } from "./session-link.ts";
+
+/** How long a run may go on by itself after the last deed of a solution. */
+const clipsMax = 40;
+
+/**
+ * Turns the solution of a goal into a student's actions. Throws `UsageError` unless they reach the goal, or if they
+ * reach an impossible one.
+ */
+export const demonstrate = (venue: Venue, id: string): Demonstration => {
+  const { solution, isImpossible = false } = venue.playground.goals.find((goal) => goal.id === id) ?? {};
+  if (solution === undefined) throw new UsageError(`the goal "${id}" has no solution`);
+  const start = { goal: id, values: solution.settings ?? {}, seed: goalSeed };
+  const player = new DeedPlayer(solution.deeds, false);
+  const { run, chronicle } = driveRun(arenaOf(venue, start), player, {
+    after: ({ nextUs }) => (player.isDone ? undefined : nextUs),
+  });
+  if (!player.isDone) throw player.stuck(chronicle);
+  const session = { ...start, actions: player.actions };
+  let clip = playClip(venue, session, run.agenda.now, true);
+  const goesOn = (): boolean => !isImpossible && !clip.judgement.isReached && !clip.isAtRest && clip.limit === "";
+  for (let clips = 0; clips < clipsMax && goesOn(); clips++) clip = playClip(venue, session, clip.untilUs, false);
+  if (clip.judgement.isReached === isImpossible) {
+    const story = clip.lines.slice(-8).map(({ text }) => text);
+    throw new UsageError(`the solution ${isImpossible ? "reaches" : "misses"} its goal. It ends: ${story.join(" ")}`);
+  }
+  return { session, captions: player.captions, untilUs: clip.untilUs };
+};

@@ -1,0 +1,29 @@
+import { UsageError } from "../../simulate/index.ts";
+import type { Judgement } from "./clip.ts";
+import type { LiveRun } from "./live-run.ts";
+import { isHeld } from "./traffic.ts";
+
+/**
+ * What the scenario's checkers say about a run so far. A liveness property is never called violated, because the
+ * student can always go on.
+ */
+export const judgeRun = (run: LiveRun): Judgement => {
+  const { goal, properties: shown, prepared } = run.arena;
+  const known = prepared.setup.properties.map(({ id }) => id);
+  const unknown = [...shown.map(({ id }) => id), goal?.breaks, goal?.blocks].find((id) => id && !known.includes(id));
+  if (unknown !== undefined) throw new UsageError(`the scenario has no property ${unknown}, only ${known.join(", ")}`);
+  const pending = run.simulation.outstanding().map(({ property }) => property);
+  const isViolated = (id: string): boolean => run.violations.some(({ property }) => property === id);
+  const properties = shown.map(({ id, name, ...stories }): Judgement["properties"][number] => {
+    const outcome = isViolated(id) ? "violated" : pending.includes(id) ? "pending" : "not violated";
+    const isLiveness = prepared.setup.properties.some((one) => one.id === id && one.kind === "liveness");
+    return { name, outcome, isLiveness, story: outcome === "violated" ? stories.violated : undefined };
+  });
+  const isReached =
+    goal !== undefined &&
+    (goal.breaks === undefined ? !shown.some(({ id }) => isViolated(id)) : isViolated(goal.breaks)) &&
+    (goal.blocks === undefined || (pending.includes(goal.blocks) && !run.traffic.open.some(isHeld))) &&
+    (goal.isAtRest !== true || (run.traffic.open.length === 0 && !Number.isFinite(run.agenda.dueUs))) &&
+    (goal.reached?.(run.snapshot, run.arena.board.values) ?? true);
+  return { properties, isReached };
+};

@@ -1,0 +1,169 @@
+/* What the student can do at some moment, and why not. The system model decides, and then the playground's bans. */
+import { crashesRecover } from "../../simulate/faults/fault-plan.ts";
+import { microseconds, type Snapshot } from "../../simulate/index.ts";
+import { laneOf, processOf } from "../label-events.ts";
+import type { Offer } from "./clip.ts";
+import type { LiveRun } from "./live-run.ts";
+import type { ShownTimer, Verb } from "./playground.ts";
+import { isHeld, type LiveFlight, messageOf } from "./traffic.ts";
+
+/** An offer with its effect, and with the line that tells it, unless its own events do: "You drop …". */
+export interface Choice extends Offer {
+  readonly told: string;
+  take(): void;
+}
+
+type Draft = Omit<Choice, "target" | "option" | "whyNot"> & { readonly option?: number; readonly whyNot?: string };
+
+const unless = (isAllowed: boolean, reason: string): string => (isAllowed ? "" : reason);
+
+const finished = ({ arena }: LiveRun, target: number, lanes: readonly string[], drafts: readonly Draft[]) =>
+  drafts.map(({ option = 0, whyNot = "", ...draft }): Choice => {
+    const ban = arena.bans.find(
+      ({ verbs, at = lanes }) => verbs.includes(draft.verb) && lanes.some((lane) => at.includes(lane)),
+    );
+    return { ...draft, target, option, whyNot: whyNot || (ban?.reason ?? "") };
+  });
+
+const isTraitorIn = ({ arena }: LiveRun, node: number): boolean =>
+  arena.prepared.setup.plan!.some((fault) => fault.kind === "byzantine" && fault.node === node);
+
+const boundText = ({ arena }: LiveRun): string =>
+  `This system is synchronous: every message arrives within ${arena.boundUs / microseconds} ms.`;
+
+const timingDrafts = (run: LiveRun, flight: LiveFlight, name: string): readonly Draft[] => {
+  const { arena, agenda, traffic } = run;
+  const { dueUs } = flight.pending!;
+  const latestUs = Math.round(flight.send.at * microseconds) + arena.boundUs;
+  const laterUs = Math.min(latestUs, dueUs + arena.delayUs(flight.from, flight.to, flight.send));
+  const draft = (verb: Verb, text: string, take: () => void, whyNot = ""): Draft => ({
+    verb,
+    text,
+    take,
+    whyNot,
+    told: `You ${verb === "hold" ? "hold back" : verb} ${name}.`,
+  });
+  const soonUs = Math.min(dueUs, agenda.now + Math.floor(arena.board.tickUs / 2));
+  const deliver = draft("deliver", "Deliver now", () => traffic.arrive(flight, soonUs));
+  if (isHeld(flight)) return [deliver, draft("release", "Let it go", () => traffic.release(flight))];
+  const hold = (): void => traffic.arrive(flight, Number.POSITIVE_INFINITY);
+  return [
+    deliver,
+    draft("delay", "Delay", () => traffic.arrive(flight, laterUs), unless(laterUs > dueUs, boundText(run))),
+    draft("hold", "Hold back", hold, unless(!Number.isFinite(latestUs), boundText(run))),
+  ];
+};
+
+const lieDrafts = (run: LiveRun, flight: LiveFlight, name: string, snapshot: Snapshot): readonly Draft[] =>
+  (run.arena.run.lies?.(flight.send, snapshot) ?? []).map(({ text, message }, option) => ({
+    verb: "lie",
+    option,
+    text,
+    told: `You change ${name}: ${text}.`,
+    take: () => {
+      const label = run.labeller.message({ ...flight.send, data: message }, run.events);
+      const { dueUs } = flight.pending!;
+      run.agenda.remove((pending) => pending === flight.pending);
+      flight.pending = run.agenda.add(dueUs, { ...messageOf(flight), body: message });
+      Object.assign(flight, { text: label?.text ?? text, tone: "bad" });
+    },
+  }));
+
+/** Empty for a message that a reliable network holds at a partition. */
+export const messageChoices = (run: LiveRun, flight: LiveFlight, snapshot: Snapshot): readonly Choice[] => {
+  if (flight.pending === undefined) return [];
+  const { model, setup } = run.arena.prepared;
+  const lanes = [flight.from, flight.to].map((lane) => run.arena.board.lanes[lane]!);
+  const name = `“${flight.text}” from ${lanes[0]} to ${lanes[1]}`;
+  const sender = flight.send.node!;
+  const mayLie = isTraitorIn(run, sender) || model.network === "arbitrary";
+  const isLossy = mayLie || model.network !== "reliable";
+  const isOrphan = !snapshot.isUp(sender) && !crashesRecover(model, setup.faults);
+  return finished(run, flight.id, lanes, [
+    ...timingDrafts(run, flight, name),
+    {
+      verb: "drop",
+      text: "Drop",
+      told: `You drop ${name}.`,
+      whyNot: unless(
+        isLossy || isOrphan,
+        "These links are reliable: they lose a message only if its sender has crashed for good.",
+      ),
+      take: () => run.lose(flight),
+    },
+    {
+      verb: "duplicate",
+      text: "Duplicate",
+      told: `You duplicate ${name}.`,
+      whyNot: unless(isLossy, "These links are reliable: no message arrives twice."),
+      take: () => run.traffic.duplicate(flight),
+    },
+    ...(mayLie ? lieDrafts(run, flight, name, snapshot) : []),
+  ]);
+};
+
+/** The timers that a lane shows. */
+export const timersAt = ({ arena: { run, picture, board } }: LiveRun, lane: number): readonly ShownTimer[] =>
+  (run.timers ?? []).filter(
+    ({ at }) => at?.includes(board.lanes[lane]!) ?? laneOf(picture, processOf(picture, lane)) === lane,
+  );
+
+const timerDrafts = (run: LiveRun, lane: number): readonly Draft[] =>
+  timersAt(run, lane).flatMap(({ name: timer, text, isManual = false }, option): readonly Draft[] => {
+    const pending = run.timerOf(processOf(run.arena.picture, lane), timer);
+    if (pending === undefined) return [];
+    const isFree = !Number.isFinite(run.arena.boundUs) || (isManual && run.traffic.open.length === 0);
+    const reason = isManual ? "Messages are still on their way." : "Its timers run at the right speed.";
+    const take = (): void => {
+      pending.dueUs = run.agenda.now;
+    };
+    const whyNot = unless(isFree, `This system is synchronous. ${reason}`);
+    return [{ verb: "time out", option, text, told: "", whyNot, take }];
+  });
+
+const requestDrafts = (run: LiveRun, name: string, whyDown: string, snapshot: Snapshot): readonly Draft[] =>
+  (run.arena.run.requests ?? []).flatMap(({ text, at, move, whyNot }, option): readonly Draft[] => {
+    if (at !== name) return [];
+    const take = (): void => run.make(typeof move === "function" ? move(snapshot) : move);
+    return [{ verb: "request", option, text, told: "", whyNot: whyDown || (whyNot?.(snapshot) ?? ""), take }];
+  });
+
+const lifeDraft = (run: LiveRun, node: number, name: string, snapshot: Snapshot): Draft => {
+  if (snapshot.isUp(node))
+    return { verb: "crash", text: "Crash", told: `You crash ${name}.`, take: () => run.crash(node) };
+  const { model, setup } = run.arena.prepared;
+  const crash = snapshot.events.findLast((event) => event.kind === "crash" && event.node === node);
+  const whyNot =
+    unless(crash?.name !== "leaves", `${name} has left for good.`) ||
+    unless(
+      crash === undefined || crashesRecover(model, setup.faults),
+      "In this system model, a crashed process stays down.",
+    );
+  const text = crash === undefined ? "Start" : "Restart";
+  return { verb: "restart", text, told: `You ${text.toLowerCase()} ${name}.`, whyNot, take: () => run.start(node) };
+};
+
+const partitionDraft = (run: LiveRun, node: number, name: string, { names }: Snapshot): Draft => {
+  const { cutOff, arena } = run;
+  const others = cutOff.filter((one) => one !== node);
+  if (cutOff.includes(node))
+    return { verb: "reconnect", text: "Reconnect", told: `You reconnect ${name}.`, take: () => run.partition(others) };
+  const delaysForever = arena.prepared.model.network === "reliable" && Number.isFinite(arena.boundUs);
+  const whyNot =
+    unless(!delaysForever, boundText(run)) ||
+    unless(others.length + 1 < names.length, "A partition needs a process on each side.");
+  const text = others.length === 0 ? "Cut off" : "Move behind the partition";
+  return { verb: "cut off", text, told: `You cut off ${name}.`, whyNot, take: () => run.partition([...others, node]) };
+};
+
+export const laneChoices = (run: LiveRun, lane: number, snapshot: Snapshot): readonly Choice[] => {
+  const name = run.arena.board.lanes[lane]!;
+  const node = processOf(run.arena.picture, lane);
+  // A lane may also stand for something that is no process, such as a clock.
+  const isProcess = node < snapshot.names.length;
+  const requests = requestDrafts(run, name, unless(!isProcess || snapshot.isUp(node), `${name} is down.`), snapshot);
+  const faults = isProcess
+    ? [...timerDrafts(run, lane), lifeDraft(run, node, name, snapshot), partitionDraft(run, node, name, snapshot)]
+    : [];
+  return finished(run, lane, [name], [...requests, ...faults]);
+};

@@ -1,0 +1,73 @@
+/*
+ * A session in a link: `GOAL~SEED~TIME~ACTIONS~SETTING…~CHECKSUM`. An action is the letter of its verb, and its target,
+ * option and distance in time from the previous action. Numbers are in base 36.
+ */
+import type { Action, Session } from "./clip.ts";
+import type { Verb } from "./playground.ts";
+
+/** Links contain these letters, so they must not change. */
+const letters: { readonly [Name in Verb]: string } = {
+  deliver: "A",
+  delay: "B",
+  hold: "C",
+  release: "D",
+  drop: "E",
+  duplicate: "F",
+  lie: "G",
+  request: "H",
+  "time out": "I",
+  crash: "J",
+  restart: "K",
+  "cut off": "L",
+  reconnect: "M",
+};
+
+/** The seed of the goals. Their openings and solutions rely on its timeouts. */
+export const goalSeed = 1;
+
+/** The most actions in a session. */
+export const actionsMax = 500;
+
+/** A session, and the time at which to show it. */
+export interface SessionAt {
+  readonly session: Session;
+  readonly atUs: number;
+}
+
+/** Catches a link that was cut short, which would otherwise be another valid session. */
+const checksumOf = (text: string): string =>
+  [...text].reduce((sum, char) => (sum * 31 + char.codePointAt(0)!) % 46_649, 7).toString(36);
+
+export const sessionText = ({ session: { goal = "", seed, values, actions }, atUs }: SessionAt): string => {
+  const settings = Object.entries(values).map((entry) => encodeURIComponent(JSON.stringify(entry).slice(1, -1)));
+  const moves = actions.map(({ verb, target, option, atUs: actionUs }, at) => {
+    const numbers = [target, option, actionUs - (actions[at - 1]?.atUs ?? 0)];
+    return `${letters[verb]}${numbers.map((number) => number.toString(36)).join(".")}`;
+  });
+  const text = [goal, seed, Math.floor(atUs), moves.join(""), ...settings].join("~");
+  return `${text}~${checksumOf(text)}`;
+};
+
+const actionsOf = (text: string): readonly Action[] => {
+  let atUs = 0;
+  return [...text.matchAll(/([A-M])([a-z\d]{1,9})\.([a-z\d]{1,9})\.([a-z\d]{1,10})/g)].map(([, letter, ...digits]) => {
+    const [target = 0, option = 0, afterUs = 0] = digits.map((one) => Number.parseInt(one!, 36));
+    const verb = (Object.keys(letters) as Verb[]).find((one) => letters[one] === letter)!;
+    atUs += afterUs;
+    return { verb, target, option, atUs };
+  });
+};
+
+/** Undefined if the text is damaged. Whether the playground allows the session shows only when it runs. */
+export const parseSession = (text: string): SessionAt | undefined => {
+  const [goal, seed, time, moves = "", ...settings] = text.split("~").slice(0, -1);
+  try {
+    const values = Object.fromEntries(settings.map((one) => JSON.parse(`[${decodeURIComponent(one)}]`)));
+    const session = { goal: goal || undefined, seed: Number(seed), values, actions: actionsOf(moves) };
+    const parsed = { session, atUs: Number(time) };
+    const isSound = [session.seed, parsed.atUs].every(Number.isSafeInteger) && session.actions.length <= actionsMax;
+    return isSound && sessionText(parsed) === text ? parsed : undefined;
+  } catch {
+    return undefined;
+  }
+};

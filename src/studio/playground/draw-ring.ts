@@ -1,0 +1,292 @@
+/* The processes in a ring, with the messages that travel between them. */
+import { drawLabel } from "../../lesson/draw/draw-figure.ts";
+import type { Room } from "../../lesson/draw/grid.ts";
+import { overlapOf } from "../../lesson/draw/place-labels.ts";
+import { type Box, type Drawing, sizeToFit, text, widthOf } from "../../lesson/draw/shapes.ts";
+import type { Beat, Clip, LaneState } from "../../lesson/playground/clip.ts";
+import { type Shape, shape } from "../../trace/svg/markup.ts";
+import { pagePalette as palette } from "../lesson/drawing-view.tsx";
+import type { Spot, Traveller } from "./stage-motion.ts";
+
+/** One frame of a stage. */
+export interface StageFrame {
+  readonly clip: Clip;
+  readonly beat: Beat;
+  readonly nowUs: number;
+  readonly travellers: readonly Traveller[];
+  /** The id of the message whose menu is open. */
+  readonly selected: number | undefined;
+}
+
+export type StageDrawing = Drawing & { readonly spots: readonly Spot[] };
+
+interface Place {
+  readonly x: number;
+  readonly y: number;
+}
+
+interface Ring extends Room {
+  readonly places: readonly Place[];
+  readonly radius: number;
+  readonly size: number;
+}
+
+/** For how many seconds of the run an event's label stays at its process. */
+const bubbleSeconds = 2;
+export const touchSize = 40;
+
+/** The ring is open at the top: the first lane is at the upper left, and the last at the upper right. */
+const ringOf = (lanes: number, room: Room): Ring => {
+  const { width, height } = room;
+  const size = width < 520 ? 11.5 : 14;
+  const radius = size * (lanes > 6 ? 1.9 : 2.3);
+  const angles = Array.from({ length: lanes }, (_, lane) => -Math.PI / 2 - ((lane + 0.5) * 2 * Math.PI) / lanes);
+  const spread = (values: readonly number[], middle: number, half: number): readonly number[] => {
+    const [least, most] = [Math.min(...values), Math.max(...values)];
+    return values.map((value) =>
+      most - least < 1e-6 ? middle : middle + half * ((2 * (value - least)) / (most - least) - 1),
+    );
+  };
+  const halfHeight = height / 2 - radius - 3.1 * size - 4;
+  const xs = spread(
+    angles.map(Math.cos),
+    width / 2,
+    Math.min(width / 2 - size * (width < 520 ? 4 : 9), halfHeight * 2.3),
+  );
+  const ys = spread(angles.map(Math.sin), height / 2, halfHeight);
+  return { ...room, radius, size, places: xs.map((x, lane) => ({ x, y: ys[lane]! })) };
+};
+
+/** A point on the way from one rim to the other. Each direction has its own side of the link. */
+const pointOn = ({ places, radius }: Ring, from: number, to: number, share: number, aside = 7): Place => {
+  const [one, other] = [places[from]!, places[to]!];
+  const length = Math.hypot(other.x - one.x, other.y - one.y);
+  const [cos, sin] = [(other.x - one.x) / length, (other.y - one.y) / length];
+  const way = radius + share * (length - 2 * radius);
+  return { x: one.x + way * cos - aside * sin, y: one.y + way * sin + aside * cos };
+};
+
+const line = (from: Place, to: Place, paint: Shape["attributes"]): Shape =>
+  shape("line", { x1: from.x, y1: from.y, x2: to.x, y2: to.y, ...paint });
+
+const drawLinks = (ring: Ring, { beat: { lanes }, clip: { board } }: StageFrame): readonly Shape[] =>
+  lanes.flatMap((one, from) =>
+    lanes.flatMap((other, to): readonly Shape[] => {
+      if (to <= from || [from, to].every((lane) => board.clients.includes(board.lanes[lane]!))) return [];
+      const [start, end] = [pointOn(ring, from, to, 0, 0), pointOn(ring, from, to, 1, 0)];
+      if (one.isCutOff === other.isCutOff) return [line(start, end, { stroke: palette.shade, "stroke-width": 2 })];
+      const paint = { stroke: palette.bad, "stroke-linecap": "round" };
+      return [
+        line(start, end, { ...paint, "stroke-width": 1.5, "stroke-dasharray": "1 7", opacity: 0.6 }),
+        line(pointOn(ring, from, to, 0.5, 11), pointOn(ring, from, to, 0.5, -11), { ...paint, "stroke-width": 4 }),
+      ];
+    }),
+  );
+
+/** The arc of a timer drains clockwise. */
+const drawTimer = ({ x, y }: Place, r: number, timer: LaneState["timer"], nowUs: number): readonly Shape[] => {
+  if (timer === undefined) return [];
+  const left = Math.max(0, Math.min(1, (timer.dueUs - nowUs) / (timer.dueUs - timer.setUs || 1)));
+  const circle = { cx: x, cy: y, r, fill: "none", "stroke-width": 5 };
+  const dashes = { pathLength: 1, "stroke-dasharray": `${left} 1`, transform: `rotate(${-90 - 360 * left} ${x} ${y})` };
+  return [
+    shape("circle", { ...circle, stroke: palette.shade }),
+    shape("circle", { ...circle, ...dashes, class: "timer", stroke: palette.amber }),
+  ];
+};
+
+const isAbove = ({ y }: Place, { height }: Ring): boolean => y < height / 2 - 1;
+
+const captionBoxOf = (place: Place, ring: Ring): Box => {
+  const { size, radius } = ring;
+  const [width, height] = [size * 10, size * 2.4];
+  return {
+    x: place.x - width / 2,
+    y: isAbove(place, ring) ? place.y - radius - 11 - height : place.y + radius + 11,
+    width,
+    height,
+  };
+};
+
+const drawProcess = (ring: Ring, lane: number, { clip: { board }, beat, nowUs }: StageFrame): Shape => {
+  const { role, face, timer, isCutOff } = beat.lanes[lane]!;
+  const [place, name] = [ring.places[lane]!, board.lanes[lane]!];
+  const { x, y } = place;
+  const { radius: r, size } = ring;
+  const isDown = role?.isDown === true;
+  const colour = palette[isDown ? "plain" : (role?.tone ?? face?.tone ?? "plain")];
+  const isSolid = !isDown && role?.tone !== undefined;
+  const outline = { x: x - r, y: y - r, width: 2 * r, height: 2 * r, rx: board.clients.includes(name) ? r / 3 : r };
+  const border = { stroke: colour, "stroke-width": 2.5, ...(isDown && { "stroke-dasharray": "4 4" }) };
+  const inside = isDown
+    ? ["✕"]
+    : [face?.text ?? (name.length <= 6 ? name : name.replace(/\B\w+| /g, "")), ...(face?.detail ? [face.detail] : [])];
+  const caption = captionBoxOf(place, ring);
+  const below = [role?.text ?? [], isCutOff ? "cut off" : []].flat().join(", ");
+  const top = caption.y + (below === "" && isAbove(place, ring) ? size * 1.2 : 0);
+  const half = widthOf(below, size - 1) / 2;
+  const roleColour = palette[isCutOff ? "bad" : (role?.tone ?? "plain")];
+  return shape(
+    "g",
+    { class: "process" },
+    ...drawTimer(place, r + 6, timer, nowUs),
+    shape("rect", { ...outline, fill: palette.surface }),
+    shape("rect", { ...outline, ...border, fill: colour, "fill-opacity": isSolid ? 1 : 0.12 }),
+    ...inside.map((content, at) =>
+      text(content, x, y + (at - (inside.length - 1) / 2) * size * 1.25, {
+        size: sizeToFit(content, at === 0 ? size + 2 : size - 2, 1.75 * r),
+        fill: isSolid ? palette.surface : colour,
+        isBold: true,
+      }),
+    ),
+    text(name, x, top + size * 0.6, { size: size + 1, fill: palette.text, isBold: true }),
+    text(below, Math.max(half, Math.min(x, ring.width - half)), top + size * 1.85, {
+      size: size - 1,
+      fill: roleColour,
+      isBold: true,
+    }),
+  );
+};
+
+const boxOf = (content: string, { x, y }: Place, { size, width: most }: Ring): Box => {
+  const [width, height] = [widthOf(content, size - 1) + 10, size + 6];
+  return { x: Math.max(0, Math.min(x - width / 2, most - width)), y: y - height / 2, width, height };
+};
+
+/** The latest event of each process. It stands outside the ring, or on the role if there is no room. */
+const bubblesOf = (ring: Ring, { clip: { lines, board }, nowUs }: StageFrame) =>
+  ring.places.flatMap((place, lane) => {
+    const last = lines.findLast(({ bubble, atUs }) => bubble?.lane === lane && atUs <= nowUs);
+    const isOld =
+      last === undefined || last.atUs <= board.startUs || nowUs > last.atUs + bubbleSeconds * board.usPerSecond;
+    if (isOld) return [];
+    const { text: content } = last.bubble!;
+    const outward = (place.x < ring.width / 2 - 1 ? -1 : 1) * (ring.radius + 17 + widthOf(content, ring.size - 1) / 2);
+    const beside = boxOf(content, { ...place, x: place.x + outward }, ring);
+    const isClear = Math.abs(beside.x + beside.width / 2 - place.x - outward) < 12;
+    const onRole = { ...place, y: captionBoxOf(place, ring).y + ring.size * 1.85 };
+    return { ...last.bubble!, box: isClear ? beside : boxOf(content, onRole, ring) };
+  });
+
+/** Messages that follow each other closely on a link are moved apart. */
+const spacedOut = (travellers: readonly Traveller[], ring: Ring): readonly Traveller[] => {
+  const rears = new Map<string, number>();
+  return travellers
+    .toSorted((one, other) => one.share - other.share || other.id - one.id)
+    .map((one) => {
+      const [start, end] = [pointOn(ring, one.from, one.to, 0), pointOn(ring, one.from, one.to, 1)];
+      const rear = rears.get(`${one.from} ${one.to}`) ?? Number.NEGATIVE_INFINITY;
+      const share = Math.min(
+        1,
+        Math.max(one.share, rear + (ring.size * 1.7) / Math.hypot(end.x - start.x, end.y - start.y)),
+      );
+      rears.set(`${one.from} ${one.to}`, share);
+      return { ...one, share };
+    })
+    .toSorted((one, other) => one.id - other.id);
+};
+
+/** A message: a disc with a point in its direction, or with two bars if it is held back. */
+export const drawToken = (
+  { id, tone, isLost }: Traveller,
+  at: Place,
+  to: Place,
+  { beat }: StageFrame,
+  r: number,
+): Shape => {
+  const { x, y } = at;
+  if (isLost)
+    return shape("path", { d: `M${x - 7} ${y - 7}l14 14m0 -14l-14 14`, stroke: palette.bad, "stroke-width": 3.5 });
+  const message = beat.messages.find((one) => one.id === id);
+  const degrees = (Math.atan2(to.y - y, to.x - x) * 180) / Math.PI;
+  const isHeld = (message?.state ?? "") !== "";
+  const mark = isHeld ? "M-2.5 -4v8M2.5 -4v8" : "M-2 -4l4 4l-4 4";
+  return shape(
+    "g",
+    { class: "token", transform: `translate(${x} ${y}) rotate(${isHeld ? 0 : degrees})` },
+    shape("circle", { r, fill: palette[message?.tone ?? tone], stroke: palette.surface, "stroke-width": 2 }),
+    shape("path", { d: mark, fill: "none", stroke: palette.surface, "stroke-width": 2 }),
+  );
+};
+
+export const spotOf = ({ id }: Traveller, { x, y }: Place): Spot => ({
+  kind: "message",
+  target: id,
+  x,
+  y,
+  width: touchSize,
+  height: touchSize,
+});
+
+/** Labels go beside their messages, as long as they hide nothing. */
+const drawMessageLabels = (
+  ring: Ring,
+  frame: StageFrame,
+  travellers: readonly Traveller[],
+  taken: Box[],
+): readonly Shape[] =>
+  travellers
+    .toSorted((one, other) => Number(other.id === frame.selected) - Number(one.id === frame.selected))
+    .flatMap(({ id, from, to, share, isLost, ...flight }) => {
+      const { text: content, tone = "plain" } = frame.beat.messages.find((one) => one.id === id) ?? flight;
+      const { x, y } = pointOn(ring, from, to, share);
+      const [up, aside] = [ring.size + 9, widthOf(content, ring.size - 1) / 2 + 19];
+      const offsets = [
+        [0, -up],
+        [0, up],
+        [aside, 0],
+        [-aside, 0],
+      ] as const;
+      const boxes = offsets.map(([right, down]) => boxOf(content, { x: x + right, y: y + down }, ring));
+      const box = boxes.find((one) => taken.every((other) => overlapOf(one, other) < 12));
+      if (box === undefined && id !== frame.selected) return [];
+      taken.push(box ?? boxes[0]!);
+      return drawLabel(
+        { text: content, box: taken.at(-1)! },
+        isLost ? "context" : "outlined",
+        palette[tone],
+        ring.size - 1,
+        palette,
+      );
+    });
+
+export const drawRing = (frame: StageFrame, room: Room): StageDrawing => {
+  const ring = ringOf(frame.beat.lanes.length, room);
+  const { places, radius, size } = ring;
+  const travellers = spacedOut(frame.travellers, ring);
+  const placeOf = ({ from, to, share }: Traveller): Place => pointOn(ring, from, to, share);
+  const bubbles = bubblesOf(ring, frame);
+  const square = ({ x, y }: Place, half: number): Box => ({
+    x: x - half,
+    y: y - half,
+    width: 2 * half,
+    height: 2 * half,
+  });
+  const taken = [
+    ...places.flatMap((place) => [square(place, radius), captionBoxOf(place, ring)]),
+    ...bubbles.map(({ box }) => box),
+    ...travellers.map((one) => square(placeOf(one), size * 0.6)),
+  ];
+  const alive = travellers.filter(({ isLost }) => !isLost);
+  const layers = [
+    drawLinks(ring, frame),
+    alive.map((one) =>
+      line(placeOf(one), pointOn(ring, one.from, one.to, 1), {
+        stroke: palette[one.tone],
+        "stroke-dasharray": "3 4",
+        opacity: 0.55,
+      }),
+    ),
+    places.map((_, lane) => drawProcess(ring, lane, frame)),
+    bubbles.map((one) => drawLabel(one, "solid", palette[one.tone ?? "plain"], size - 1, palette)),
+    travellers.map((one) => drawToken(one, placeOf(one), pointOn(ring, one.from, one.to, 2), frame, size * 0.75)),
+    drawMessageLabels(ring, frame, travellers, taken),
+  ];
+  const spots = [
+    ...places.map(
+      (place, target): Spot => ({ kind: "lane", target, ...place, width: 2 * radius + 14, height: 2 * radius + 14 }),
+    ),
+    ...alive.map((one) => spotOf(one, placeOf(one))),
+  ];
+  return { ...room, shapes: layers.map((layer) => shape("g", {}, ...layer)), spots };
+};

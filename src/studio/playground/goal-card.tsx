@@ -1,0 +1,123 @@
+import { useSignal } from "@preact/signals";
+import type { JSX } from "preact";
+import type { ShownGoal } from "../../lesson/playground/clip.ts";
+import { progress } from "../course/progress.ts";
+import { Button } from "../page/controls.tsx";
+import type { Standing } from "./playground-store.ts";
+import type { PlayProps } from "./stage.tsx";
+
+const headlines: { readonly [Name in Exclude<Standing, "open">]: string } = {
+  won: "You did it!",
+  shown: "That is one way.",
+  "seen through": "Right: it can't be done.",
+};
+
+const GoalTabs = ({ store }: PlayProps): JSX.Element => {
+  const { goals: won } = progress.of(store.lessonId);
+  return (
+    <ol class="goal-tabs" aria-label="Goals">
+      {[...store.playground.goals, undefined].map((goal, at) => (
+        <li key={goal?.id}>
+          <Button isPressed={goal === store.goal.value} onClick={() => store.chooseGoal(goal?.id)}>
+            {goal !== undefined && (
+              <span class={won.includes(goal.id) ? "mark is-won" : "mark"}>{won.includes(goal.id) ? "✔" : at + 1}</span>
+            )}
+            {goal === undefined ? "Free play" : <span class="title">{goal.title}</span>}
+          </Button>
+        </li>
+      ))}
+    </ol>
+  );
+};
+
+const Outcome = ({
+  store,
+  goal,
+  standing,
+}: PlayProps & { readonly goal: ShownGoal; readonly standing: keyof typeof headlines }): JSX.Element => {
+  const { goals } = store.playground;
+  const next = goals[goals.indexOf(goal) + 1];
+  return (
+    <>
+      <p>
+        <b class="headline">{headlines[standing]}</b> {goal.moral}
+      </p>
+      <div class="helps">
+        {standing === "shown" && (
+          <Button class="primary" onClick={() => store.chooseGoal(goal.id)}>
+            Now you try
+          </Button>
+        )}
+        <Button class={standing === "shown" ? "" : "primary"} onClick={() => store.chooseGoal(next?.id)}>
+          {next === undefined ? "Play freely" : "Next goal"}
+        </Button>
+      </div>
+    </>
+  );
+};
+
+/** Every goal has the button for the impossible ones, so that it gives nothing away. */
+const Task = ({ store, goal }: PlayProps & { readonly goal: ShownGoal }): JSX.Element => {
+  const help = useSignal("");
+  const hasTried = store.playback.session.value.actions.length > 0;
+  const doubt = (): void => {
+    if (!hasTried) help.value = "Try it first: make at least one move.";
+    else if (goal.isImpossible) store.seeThrough();
+    else help.value = `It can be done. ${goal.hint}`;
+  };
+  const hint = (): void => {
+    help.value = goal.hint;
+  };
+  return (
+    <>
+      <p>
+        {goal.text} {help.value !== "" && <span class="hint">{help}</span>}
+      </p>
+      <div class="helps">
+        <Button onClick={hint}>Hint</Button>
+        {goal.hasSolution && <Button onClick={() => store.demonstrate()}>Show me</Button>}
+        {store.playground.goals.some(({ isImpossible }) => isImpossible) && (
+          <Button onClick={doubt}>It can't be done</Button>
+        )}
+      </div>
+    </>
+  );
+};
+
+const Demonstration = ({ store }: PlayProps): JSX.Element => {
+  const [{ captions, untilUs }, goal] = [store.demonstration.value!, store.goal.value!];
+  const nowUs = store.playback.nowUs.value;
+  const caption = captions.findLast(({ atUs }) => atUs <= nowUs)?.text ?? goal.text;
+  return (
+    <>
+      <p>
+        <b class="headline">{nowUs >= untilUs && goal.isImpossible ? "It can't be done." : "Watch:"}</b>{" "}
+        {nowUs >= untilUs && goal.isImpossible ? goal.moral : caption}
+      </p>
+      <div class="helps">
+        <Button onClick={() => store.chooseGoal(goal.id)}>Let me try</Button>
+      </div>
+    </>
+  );
+};
+
+const Body = ({ store }: PlayProps): JSX.Element => {
+  const [goal, standing] = [store.goal.value, store.standing.value];
+  if (goal === undefined) return <p>{store.playground.caption}</p>;
+  if (standing !== "open") return <Outcome store={store} goal={goal} standing={standing} />;
+  return store.demonstration.value === undefined ? (
+    <Task key={goal.id} store={store} goal={goal} />
+  ) : (
+    <Demonstration store={store} />
+  );
+};
+
+/** The goals, the present one with its help, and the news that it is reached. */
+export const GoalCard = ({ store }: PlayProps): JSX.Element => (
+  <section class="goals" aria-label="Goal">
+    {store.playground.goals.length > 0 && <GoalTabs store={store} />}
+    <div class="card goal" data-standing={store.standing.value} aria-live="polite">
+      <Body store={store} />
+    </div>
+  </section>
+);

@@ -1,0 +1,76 @@
+/* The space-time diagram of a playground. A message in transit is a dashed arrow on which it travels. */
+import { drawFigure } from "../../lesson/draw/draw-figure.ts";
+import { gridOf, type Room } from "../../lesson/draw/grid.ts";
+import { layOutScene, type Scene } from "../../lesson/draw/lay-out-scene.ts";
+import { along } from "../../lesson/draw/place-labels.ts";
+import type { Figure } from "../../lesson/index.ts";
+import type { Clip } from "../../lesson/playground/clip.ts";
+import { pagePalette } from "../lesson/drawing-view.tsx";
+import { drawToken, type StageDrawing, type StageFrame, spotOf } from "./draw-ring.ts";
+import type { Spot, StageMotion } from "./stage-motion.ts";
+
+const rowsInView = 10;
+/** Marks fade once they are this many rows old. */
+const freshRows = 4;
+
+/** The figure as it is at a row: later marks are missing, and messages that end later are still in transit. */
+const figureAt = (figure: Figure, row: number): Figure => ({
+  ...figure,
+  arrows: figure.arrows
+    .filter(({ sentRow }) => sentRow <= row)
+    .map((arrow) => ({
+      ...arrow,
+      isCurrent: arrow.endRow > row - freshRows,
+      fate:
+        arrow.endRow > row && !(arrow.fate === "lost" && arrow.endRow < arrow.sentRow + 1) ? "in transit" : arrow.fate,
+    })),
+  points: figure.points
+    .filter((one) => one.row <= row)
+    .map((one) => ({ ...one, isCurrent: one.row > row - freshRows })),
+});
+
+export class LiveDiagram {
+  #laidOut: { readonly clip: Clip; readonly key: string; readonly scene: Scene } | undefined;
+
+  draw(frame: StageFrame, room: Room, motion: StageMotion): StageDrawing {
+    const { clip, nowUs, travellers } = frame;
+    const row = clip.moments.findLast(({ atUs }) => atUs <= nowUs)?.row ?? -1;
+    const scene = this.#sceneOf(clip, row, room);
+    const { grid, segments } = scene;
+    const topRow = motion.topRow(scene.topRow);
+    const placed = travellers.flatMap((one) => {
+      const segment = segments.get(`${one.id}`);
+      if (segment === undefined || one.isLost) return [];
+      // A message that has been on its way for long stays in view.
+      const least = (grid.yOf(topRow) - segment.y1) / (segment.y2 - segment.y1);
+      const [x, y] = along(segment, Math.min(1, Math.max(one.share, least)));
+      return { one, at: { x, y }, to: { x: 2 * segment.x2 - segment.x1, y: 2 * segment.y2 - segment.y1 } };
+    });
+    const tokens = placed.map(({ one, at, to }) => drawToken(one, at, to, frame, grid.fontSize * 0.75));
+    const still = { startRow: Number.POSITIVE_INFINITY, row };
+    const shift = grid.headHeight - grid.yOf(topRow - 0.5);
+    const head = { y: grid.headHeight / 2, width: grid.lanePitch - 8, height: grid.headHeight };
+    const spots = [
+      ...clip.board.lanes.map((_, target): Spot => ({ kind: "lane", target, x: grid.xOf(target), ...head })),
+      ...placed.map(({ one, at }) => spotOf(one, { x: at.x, y: Math.min(grid.height - 10, at.y + shift) })),
+    ];
+    return { ...drawFigure({ ...scene, topRow }, pagePalette, still, tokens), spots };
+  }
+
+  /** Placing labels takes milliseconds, so it is done only when a mark has changed. */
+  #sceneOf(clip: Clip, row: number, room: Room): Scene {
+    const key = `${row} ${room.width} ${room.height}`;
+    if (this.#laidOut?.clip === clip && this.#laidOut.key === key) return this.#laidOut.scene;
+    const figure = figureAt(clip.figure, row);
+    const grid = gridOf([figure], room, rowsInView);
+    const lowest = Math.max(row + 2, ...figure.arrows.map(({ endRow }) => endRow));
+    const wanted = Math.min(row - 1, lowest + 1 - grid.rowsInView);
+    const earlier = this.#laidOut?.scene;
+    // The view scrolls back only after a jump.
+    const keeps = earlier !== undefined && earlier.topRow > wanted && earlier.topRow <= row - 1;
+    const topRow = keeps ? earlier.topRow : Math.max(0, wanted);
+    const scene = layOutScene({ ...figure, rows: topRow + grid.rowsInView }, grid, topRow, earlier);
+    this.#laidOut = { clip, key, scene };
+    return scene;
+  }
+}

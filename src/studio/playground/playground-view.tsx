@@ -1,0 +1,55 @@
+import { useComputed } from "@preact/signals";
+import type { JSX } from "preact";
+import { useMemo } from "preact/hooks";
+import { prefersStill } from "../lesson/reduced-motion.ts";
+import { usePlayback } from "../page/use-playback.ts";
+import { GoalCard } from "./goal-card.tsx";
+import { LiveViews, Settings, Transit, Verdicts } from "./side-panels.tsx";
+import { type PlayProps, Stage } from "./stage.tsx";
+import { Narration, Requests, Transport } from "./transport.tsx";
+
+const Key = ({ store }: PlayProps): JSX.Element => {
+  const { model = [], legend = "" } = store.playback.clip.value?.board ?? {};
+  return (
+    <small class="reading">
+      {legend} <b>The system model.</b> {model.join(" ")}
+    </small>
+  );
+};
+
+/** The parts of a lesson's page that its playground fills. */
+export const PlaygroundView = ({
+  store,
+  height,
+  scale,
+}: PlayProps & { readonly height: number; readonly scale: number }): JSX.Element => {
+  const { playback } = store;
+  const isPlaying = useComputed(() => {
+    const pace = playback.pace.value;
+    return pace !== "paused" && !playback.isHeld.value && !(pace === "playing" && playback.isAtEnd.value);
+  });
+  usePlayback(
+    useMemo(
+      () => ({ isPlaying, advance: (ms: number) => playback.advance(ms, prefersStill()) }),
+      [isPlaying, playback],
+    ),
+  );
+  return (
+    <>
+      <GoalCard store={store} />
+      <div class="card space-time playground" data-pace={playback.pace.value} aria-busy={playback.isBusy.value}>
+        <Requests store={store} />
+        <Stage store={store} height={height} scale={scale} />
+        <Narration store={store} />
+        <Transport store={store} />
+      </div>
+      <div class="side">
+        <Settings store={store} />
+        <LiveViews store={store} scale={scale} />
+        <Verdicts store={store} />
+        <Transit store={store} />
+      </div>
+      <Key store={store} />
+    </>
+  );
+};

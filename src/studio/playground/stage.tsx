@@ -1,0 +1,152 @@
+import { useSignal } from "@preact/signals";
+import type { CSSProperties, JSX } from "preact";
+import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import type { Beat, Clip, Offer } from "../../lesson/playground/clip.ts";
+import { SvgOf, useWidth } from "../lesson/drawing-view.tsx";
+import { prefersStill } from "../lesson/reduced-motion.ts";
+import { Button } from "../page/controls.tsx";
+import { useWindowEvent } from "../page/use-window-event.ts";
+import { drawRing } from "./draw-ring.ts";
+import { LiveDiagram } from "./live-diagram.ts";
+import type { PlaygroundStore, Subject } from "./playground-store.ts";
+import { type Spot, StageMotion } from "./stage-motion.ts";
+
+export interface PlayProps {
+  readonly store: PlaygroundStore;
+}
+
+/** The name of a process or a message, and what can be done with it. */
+export const describeSubject = (
+  { kind, target }: Subject,
+  { board, flights }: Clip,
+  beat: Beat,
+): { readonly name: string; readonly state: string; readonly offers: readonly Offer[] } => {
+  if (kind === "lane") {
+    const { role, isCutOff = false, offers = [] } = beat.lanes[target] ?? {};
+    return {
+      name: board.lanes[target] ?? "",
+      state: [role?.text ?? [], isCutOff ? "cut off" : []].flat().join(", "),
+      offers,
+    };
+  }
+  const { from = 0, to = 0, text: label = "" } = flights.find(({ id }) => id === target) ?? {};
+  const { text = label, state = "has ended", offers = [] } = beat.messages.find(({ id }) => id === target) ?? {};
+  return { name: `“${text}” from ${board.lanes[from]} to ${board.lanes[to]}`, state, offers };
+};
+
+const isSame = (one: Subject, other: Subject | undefined): boolean =>
+  one.kind === other?.kind && one.target === other.target;
+
+/** The choices for one process or message. What the system model forbids is listed with its reason. */
+const ActionMenu = ({
+  store,
+  subject,
+  place,
+}: PlayProps & { readonly subject: Subject; readonly place: CSSProperties }): JSX.Element => {
+  const menu = useRef<HTMLDivElement>(null);
+  const { name, state, offers } = describeSubject(subject, store.playback.clip.value!, store.playback.beat.value!);
+  const refused = offers.filter(({ whyNot }) => whyNot !== "");
+  useLayoutEffect(() => {
+    const opener = document.activeElement as HTMLElement | null;
+    menu.current!.querySelector("button")!.focus({ preventScroll: true });
+    // The message that opened the menu may be gone, so the focus falls back to the transport.
+    return () =>
+      (opener?.closest(".spot.lane") ? opener : document.querySelector<HTMLElement>(".transport .plays"))?.focus({
+        preventScroll: true,
+      });
+  }, []);
+  useWindowEvent("keydown", ({ key }) => key === "Escape" && store.select(undefined));
+  useWindowEvent("pointerdown", ({ target }) => {
+    if ((target as Element).closest(".action-menu, .spot, .transit") === null) store.select(undefined);
+  });
+  return (
+    <div ref={menu} class="card action-menu" role="dialog" aria-label={name} style={place}>
+      <b>
+        {name} <small>{state}</small>
+      </b>
+      <div>
+        {offers.flatMap((offer) =>
+          offer.whyNot === "" ? (
+            <Button key={offer.text} class={offer.verb.replace(" ", "-")} onClick={() => store.act(offer)}>
+              {offer.text}
+            </Button>
+          ) : (
+            []
+          ),
+        )}
+      </div>
+      {[...new Set(refused.map(({ whyNot }) => whyNot))].map((reason) => (
+        <small key={reason}>
+          <s>{refused.flatMap(({ text, whyNot }) => (whyNot === reason ? text : [])).join(", ")}</s> {reason}
+        </small>
+      ))}
+      <Button class="close" label="Close" onClick={() => store.select(undefined)}>
+        ×
+      </Button>
+    </div>
+  );
+};
+
+const percent = (share: number): string => `${100 * share}%`;
+
+/** The picture of the run, with a button over each process and each message. */
+export const Stage = ({
+  store,
+  height,
+  scale,
+}: PlayProps & { readonly height: number; readonly scale: number }): JSX.Element => {
+  const { playback, selected } = store;
+  const [element, width] = useWidth();
+  const [motion, diagram] = useMemo(() => [new StageMotion(), new LiveDiagram()] as const, []);
+  const frames = useSignal(0);
+  useEffect(() => {
+    const frame = motion.isMoving ? requestAnimationFrame(() => frames.value++) : 0;
+    return () => cancelAnimationFrame(frame);
+  });
+  const [clip, beat, nowUs, subject] = [playback.clip.value, playback.beat.value, playback.nowUs.value, selected.value];
+  if (clip === undefined || beat === undefined || width === 0)
+    return <div ref={element} class="stage" style={{ height }} />;
+  motion.frame(performance.now(), playback.jumps, prefersStill());
+  const travellers = motion.travellers(clip, nowUs);
+  const frame = { clip, beat, nowUs, travellers, selected: subject?.kind === "message" ? subject.target : undefined };
+  const room = { width: width / scale, height };
+  const drawing = store.view.value === "ring" ? drawRing(frame, room) : diagram.draw(frame, room, motion);
+  const placeOf = ({ x, y }: Spot) => ({ left: percent(x / drawing.width), top: percent(y / drawing.height) });
+  const anchor = drawing.spots.find((spot) => isSame(spot, subject));
+  const { x = room.width / 2, y = 0 } = anchor ?? {};
+  return (
+    <div ref={element} class="stage drawing" data-frame={frames.value}>
+      <SvgOf drawing={drawing} />
+      {drawing.spots.map((spot) => (
+        <button
+          key={`${spot.kind} ${spot.target}`}
+          type="button"
+          class={`spot ${spot.kind}`}
+          // The keyboard reaches the messages in their list, where they stand still.
+          tabIndex={spot.kind === "lane" ? 0 : -1}
+          aria-label={describeSubject(spot, clip, beat).name}
+          aria-expanded={isSame(spot, subject)}
+          style={{ ...placeOf(spot), width: spot.width * scale, height: spot.height * scale }}
+          // A message would have moved on before the click ends.
+          onPointerDown={() => {
+            playback.isHeld.value = true;
+          }}
+          onPointerLeave={() => store.select(selected.value)}
+          onClick={() => store.select({ kind: spot.kind, target: spot.target })}
+        />
+      ))}
+      {subject !== undefined && (
+        <ActionMenu
+          key={`${subject.kind} ${subject.target}`}
+          store={store}
+          subject={subject}
+          place={{
+            "--x": percent(x / drawing.width),
+            [y < drawing.height / 2 ? "--top" : "--bottom"]:
+              `calc(${percent(Math.min(y, drawing.height - y) / drawing.height)} + ${(anchor?.height ?? 0) / 2}px)`,
+          }}
+        />
+      )}
+    </div>
+  );
+};

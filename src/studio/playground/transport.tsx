@@ -1,0 +1,137 @@
+import { useComputed } from "@preact/signals";
+import type { JSX } from "preact";
+import type { Offer } from "../../lesson/playground/clip.ts";
+import { Icon } from "../lesson/icon.tsx";
+import { Button, Choice } from "../page/controls.tsx";
+import type { PlayProps } from "./stage.tsx";
+
+const speeds = ["0.25", "0.5", "1", "2", "4", "8"].map((speed) => [speed, `${speed} ×`] as const);
+
+/** A button for each request. Of several with one text, those that can be made now are shown. */
+export const Requests = ({ store }: PlayProps): JSX.Element => {
+  const { beat, clip } = store.playback;
+  const requests = beat.value?.lanes.flatMap(({ offers }) => offers.filter(({ verb }) => verb === "request")) ?? [];
+  const buttonsOf = (text: string): readonly (readonly [string, Offer])[] => {
+    const alike = requests.filter((offer) => offer.text === text);
+    const possible = alike.filter(({ whyNot }) => whyNot === "");
+    if (possible.length < 2)
+      return [[text, possible[0] ?? alike.find(({ whyNot }) => !whyNot.endsWith(" is down.")) ?? alike[0]!]];
+    return possible.map((offer) => [`${text} (${clip.value!.board.lanes[offer.target]})`, offer]);
+  };
+  const press = (offer: Offer): unknown => {
+    store.notice.value = offer.whyNot;
+    return offer.whyNot === "" && store.act(offer);
+  };
+  return (
+    <div class="requests">
+      {[...new Set(requests.map(({ text }) => text))].flatMap(buttonsOf).map(([text, offer]) => (
+        <button
+          key={text}
+          type="button"
+          class="request"
+          aria-disabled={offer.whyNot !== ""}
+          onClick={() => press(offer)}
+        >
+          {text}
+        </button>
+      ))}
+      <div class="views">
+        {(["ring", "diagram"] as const).map((view) => (
+          <Button
+            key={view}
+            isPressed={store.view.value === view}
+            onClick={() => {
+              store.view.value = view;
+            }}
+          >
+            {view === "ring" ? "Cluster" : "Diagram"}
+          </Button>
+        ))}
+      </div>
+    </div>
+  );
+};
+
+/** What just happened, or what to do next. */
+export const Narration = ({ store }: PlayProps): JSX.Element => {
+  const { clip, beat, nowUs, pace, isAtEnd, error, session } = store.playback;
+  const problem = error.value || (isAtEnd.value ? clip.value!.limit : "") || store.notice.value;
+  const told = useComputed(() => {
+    const { lines = [], board } = clip.value ?? {};
+    const isTold = ({ atUs, kind }: (typeof lines)[number]): boolean =>
+      atUs <= nowUs.value && atUs > board!.startUs && (pace.value !== "playing" || kind !== "message");
+    return lines
+      .filter(isTold)
+      .slice(-2)
+      .map(({ text }) => text)
+      .join(" ");
+  });
+  const isWaiting = pace.value === "paused" && store.standing.value === "open";
+  const hasMessages = (beat.value?.messages.length ?? 0) > 0;
+  const advice = hasMessages
+    ? "Touch a message to decide its fate, or press Play."
+    : "Touch a process to see what you can do to it.";
+  const needsAdvice =
+    session.value.actions.length === 0 || (isWaiting && hasMessages && session.value.actions.length < 3);
+  return (
+    <p
+      class={problem === "" ? "narration" : "narration problem"}
+      role="status"
+      aria-live={pace.value === "playing" ? "off" : "polite"}
+    >
+      {problem || told} {problem === "" && needsAdvice && <b>{advice}</b>}
+    </p>
+  );
+};
+
+const Scrubber = ({ store }: PlayProps): JSX.Element => {
+  const { clip, nowUs, endUs } = store.playback;
+  const startUs = clip.value?.board.startUs ?? 0;
+  const lengthUs = Math.max(1, endUs.value - startUs);
+  return (
+    <input
+      type="range"
+      aria-label="Time"
+      min={0}
+      max={100}
+      step="any"
+      value={(100 * (nowUs.value - startUs)) / lengthUs}
+      onInput={({ currentTarget }) => void store.seek(startUs + (currentTarget.valueAsNumber * lengthUs) / 100)}
+    />
+  );
+};
+
+export const Transport = ({ store }: PlayProps): JSX.Element => {
+  const { pace, speed, session, isAtEnd } = store.playback;
+  const isPlaying = pace.value === "playing";
+  const canUndo = store.history.value.length + session.value.actions.length > 0;
+  const step = (): void => {
+    if (isAtEnd.value) store.notice.value = "Nothing is on its way, and no timer is running. It is your move.";
+    else store.step();
+  };
+  return (
+    <div class="transport">
+      <Button class="plays" onClick={() => store.togglePlay()}>
+        <Icon name={isPlaying ? "pause" : "play"} /> {isPlaying ? "Pause" : "Play"}
+      </Button>
+      <Button onClick={step}>
+        <Icon name="step" /> Step
+      </Button>
+      <Button whyNot={canUndo ? "" : "You have not made a move yet."} onClick={() => store.undo()}>
+        <Icon name="undo" /> Undo
+      </Button>
+      <Button onClick={() => store.restart()}>
+        <Icon name="again" /> Reset
+      </Button>
+      <Scrubber store={store} />
+      <Choice
+        label="Speed"
+        value={`${speed.value}`}
+        options={speeds}
+        onChange={(value) => {
+          speed.value = Number(value);
+        }}
+      />
+    </div>
+  );
+};

@@ -1,0 +1,121 @@
+/* Five servers of figure 2 as a living cluster. The lessons on Raft's election and on its log share it. */
+import type { Parameters } from "../../../check/index.ts";
+import type { Deed, EventLabel, MessageLabel, PlaygroundRun, Setting } from "../../../lesson/index.ts";
+import { type Module, type NodeId, network, stack, type TraceEvent } from "../../../model/index.ts";
+import { type AnyScenario, type Cell, hueOf, type Snapshot } from "../../../simulate/index.ts";
+import { nameOf } from "./explored-goals.setup.ts";
+import { figure2Scenario } from "./figure-2.scenario.ts";
+import { figure2 } from "./figure-2.ts";
+import { entryText, serverOf } from "./figure-2.views.ts";
+import type { CommittedCommands, Figure2Message, Figure2Rules } from "./figure-2-types.ts";
+import { raftViews } from "./invariants/state-views.properties.ts";
+
+export const servers: readonly string[] = [0, 1, 2, 3, 4].map(nameOf);
+
+const heartbeatMs = 25;
+
+/** Passes the commands of clients to the log, which the checkers and the views expect under that name. */
+const frontDesk: Module<{
+  provides: CommittedCommands<string>;
+  uses: { log: CommittedCommands<string> };
+  state: Record<never, never>;
+}> = {
+  name: "front desk",
+  source: "Ongaro and Ousterhout 2014, section 8",
+  init: () => ({}),
+  upon: {
+    request: { propose: (_s, io, command) => io.log.propose(command) },
+    log: { elected: () => undefined, committed: () => undefined },
+  },
+};
+
+const clusterScenario = (electionTimeoutMs: number): AnyScenario => ({
+  ...figure2Scenario,
+  setup: (_parameters, _model, rules: Partial<Figure2Rules>) => {
+    const raft = figure2<string>({ electionTimeoutMs, heartbeatMs, backsOff: false, rules });
+    const server = stack(frontDesk, { log: stack(raft, { links: network<Figure2Message<string>>("raft") }) });
+    return {
+      processes: servers.map((name) => ({ name, stack: server })),
+      workload: () => [],
+      properties: raftViews("log"),
+    };
+  },
+});
+
+export const timingSettings: readonly Setting[] = [
+  {
+    kind: "slider",
+    name: "timeoutMs",
+    text: "Shortest election timeout",
+    min: 20,
+    max: 120,
+    step: 5,
+    initial: 60,
+    unit: "ms",
+  },
+  { kind: "slider", name: "spread", text: "Random extra, up to", min: 0, max: 100, step: 10, initial: 100, unit: "%" },
+  { kind: "slider", name: "delayMs", text: "Message delay", min: 5, max: 60, step: 5, initial: 10, unit: "ms" },
+];
+
+const entriesText = ({ prevLogIndex, entries }: Figure2Message<string> & { kind: "AppendEntries" }): string => {
+  const texts = entries.map(({ term }, at) => entryText(prevLogIndex + 1 + at, term));
+  return texts.length > 2 ? `${texts[0]} … ${texts.at(-1)}` : texts.join(" ");
+};
+
+export const clusterMessage = ({ data }: TraceEvent): MessageLabel => {
+  const m = data as Figure2Message<string>;
+  const tone = hueOf(m.term);
+  switch (m.kind) {
+    case "RequestVote":
+      return { text: `vote for me in ${m.term}?`, tone };
+    case "RequestVoteReply":
+      return m.voteGranted ? { text: "yes", tone: "good" } : { text: "no", tone: "plain" };
+    case "AppendEntries":
+      return { text: m.entries.length === 0 ? "heartbeat" : `append ${entriesText(m)}`, tone };
+    case "AppendEntriesReply":
+      return m.success
+        ? { text: m.matchIndex === 0 ? "ok" : `ok ${m.matchIndex}`, tone }
+        : { text: "reject", tone: "plain" };
+  }
+};
+
+export const clusterEvent = ({ kind, name, data }: TraceEvent): EventLabel | null => {
+  if (kind === "timer" && name === "election") return { text: "times out", tone: "amber" };
+  if (kind === "call") return { text: `gets ${(data as [string])[0]}`, tone: "plain" };
+  if (kind !== "indication") return null;
+  const [first, term] = data as readonly [number, number];
+  if (name === "elected") return { text: `wins term ${first}`, tone: hueOf(first) };
+  return name === "committed" ? { text: `commits ${entryText(first, term)}`, tone: "good" } : null;
+};
+
+export const clusterRole = (node: NodeId, snapshot: Snapshot): Cell => {
+  const { role, currentTerm } = serverOf(node, snapshot);
+  return role === "leader" ? { text: "★ leader", tone: hueOf(currentTerm) } : { text: role };
+};
+
+const faceOf = (node: NodeId, snapshot: Snapshot): Cell => {
+  const { role, currentTerm, votes } = serverOf(node, snapshot);
+  const face = { text: `term ${currentTerm}`, tone: currentTerm === 0 ? "plain" : hueOf(currentTerm) } as const;
+  return role === "candidate" ? { ...face, detail: "●".repeat(votes.length).padEnd(servers.length, "○") } : face;
+};
+
+/** What both playgrounds have in common. */
+export const clusterRun = (values: Parameters): PlaygroundRun => ({
+  scenario: clusterScenario(Number(values["timeoutMs"])),
+  timers: [{ name: "log.election", text: "Time out now" }],
+  timeoutSpread: Number(values["spread"]) / 100,
+  delayMs: (from, to) => Number(values["delayMs"]) * (0.85 + 0.05 * ((from * 3 + to * 5) % 7)),
+  msPerSecond: 10,
+  face: faceOf,
+});
+
+/** The servers that are up and believe that they lead. */
+export const leadersOf = (snapshot: Snapshot): readonly NodeId[] =>
+  [...servers.keys()].filter((node) => snapshot.isUp(node) && serverOf(node, snapshot).role === "leader");
+
+export const timesOut = (at: string): Deed => ({ kind: "time out", at });
+
+export const waitsForWinner: Deed = { kind: "wait", until: "wins" };
+
+/** s1 leads in term 1, and all servers know it. */
+export const firstElection: readonly Deed[] = [timesOut("s1"), waitsForWinner, { kind: "wait", until: 24 }];
