@@ -2,6 +2,7 @@ import type { Parameters } from "../../check/index.ts";
 import { type Choices, edited, harmless, type SystemModel, seeded, type TraceEvent } from "../../model/index.ts";
 import { microseconds, type SavedStep, UsageError } from "../../simulate/index.ts";
 import { scripted } from "../../simulate/replay/scripted-run.ts";
+import { drawFrom } from "../../simulate/scenario/workload.ts";
 import type { Lesson } from "../lesson.ts";
 import type { Input } from "../moves.ts";
 import { type PreparedRun, prepareRun, type RulesOfBug } from "../prepare-run.ts";
@@ -25,6 +26,8 @@ export interface Arena extends PreparedRun {
   readonly properties: readonly LessonProperty[];
   readonly bans: readonly Ban[];
   readonly opening: readonly Deed[];
+  /** The indications for which the scenario's clients wait after a request, before they make another. */
+  readonly answers: ReadonlyMap<string, readonly string[]>;
   readonly choices: Choices;
   /** The longest delay that the system model allows. */
   readonly boundUs: number;
@@ -113,6 +116,7 @@ export const arenaOf = ({ lesson, playground, rulesOf }: Venue, session: Omit<Se
   const ready = prepareRun(lesson, run, bugs, rulesOf);
   const opening = [...(run.opening ?? []), ...(goal?.opening ?? [])];
   const { setup, model, dials } = scripted(ready.prepared, { steps: betrayalsIn(opening), decisions: [] });
+  const calls = ready.prepared.setup.workload(drawFrom(harmless)).flatMap((script) => script.calls);
   const usPerSecond = (run.msPerSecond ?? dials.delayMsMax / 2) * microseconds;
   const boundUs = model.timing === "synchronous" ? dials.delayMsMax * microseconds : Number.POSITIVE_INFINITY;
   // Each link has a delay of its own, so that messages rarely arrive at once, and keep their order unless the student acts.
@@ -135,6 +139,7 @@ export const arenaOf = ({ lesson, playground, rulesOf }: Venue, session: Omit<Se
     properties: run.properties ?? [lesson.property],
     bans: [...(goal?.bans ?? []), ...(run.bans ?? [])],
     opening,
+    answers: new Map(calls.flatMap(({ request, until }) => (until === undefined ? [] : [[request, until]]))),
     choices: edited(choicesOf(run, session.seed), run.decisions ?? []),
     boundUs,
     delayUs: (from, to, send) =>

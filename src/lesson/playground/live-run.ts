@@ -5,7 +5,7 @@
 import type { NodeId, TraceEvent } from "../../model/index.ts";
 import type { Item } from "../../simulate/engine/agenda.ts";
 import { runInputOf } from "../../simulate/engine/run.ts";
-import { Simulation } from "../../simulate/engine/simulation.ts";
+import { type Controls, controlsOf, Simulation } from "../../simulate/engine/simulation.ts";
 import { type Fault, microseconds, type Snapshot, UsageError } from "../../simulate/index.ts";
 import { SnapshotTaker } from "../../simulate/replay/snapshot-taker.ts";
 import { viewOf } from "../../trace/index.ts";
@@ -30,7 +30,8 @@ export class LiveRun {
   readonly simulation: Simulation;
   readonly labeller: Labeller;
   readonly events: readonly TraceEvent[];
-  readonly violations: Simulation["soFar"]["violations"];
+  readonly violations: Controls["violations"];
+  readonly #controls: Controls;
   readonly #taker = new SnapshotTaker();
   readonly #names: readonly string[];
   #partition: Partition | undefined;
@@ -47,9 +48,10 @@ export class LiveRun {
     const options = { trace: true, cover: "outside", stopAtViolation: false, eventsMax, afterStep } as const;
     const source = { kind: "seed", seed: 0, edits: [] } as const;
     this.simulation = new Simulation(runInputOf(instant, source, choices, { ...options, agenda: this.agenda }));
-    const { soFar } = this.simulation;
-    [this.events, this.violations] = [soFar.events, soFar.violations];
-    this.labeller = labellerOf(arena.picture, viewOf(soFar));
+    this.#controls = controlsOf(this.simulation);
+    const { trace, violations } = this.#controls;
+    [this.events, this.violations] = [trace.events, violations];
+    this.labeller = labellerOf(arena.picture, viewOf(trace));
   }
 
   /** The present state. It is valid only until the next event. */
@@ -82,7 +84,7 @@ export class LiveRun {
 
   lose(flight: LiveFlight): void {
     this.agenda.remove((pending) => pending === flight.pending);
-    this.simulation.lose(messageOf(flight));
+    this.#controls.lose(messageOf(flight));
   }
 
   /** Separates these processes from the others. A network that may lose messages loses those that are crossing. */

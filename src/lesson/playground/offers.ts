@@ -1,7 +1,9 @@
 /* What the student can do at some moment, and why not. The system model decides, and then the playground's bans. */
+import type { TraceEvent } from "../../model/index.ts";
 import { crashesRecover } from "../../simulate/faults/fault-plan.ts";
 import { microseconds, type Snapshot } from "../../simulate/index.ts";
 import { laneOf, processOf } from "../label-events.ts";
+import type { Move } from "../moves.ts";
 import type { Offer } from "./clip.ts";
 import type { LiveRun } from "./live-run.ts";
 import type { ShownTimer, Verb } from "./playground.ts";
@@ -121,11 +123,31 @@ const timerDrafts = (run: LiveRun, lane: number): readonly Draft[] =>
     return [{ verb: "time out", option, text, told: "", whyNot, take }];
   });
 
+/** Whether the last call at a process still waits for its answer. Protocols and checkers assume one call at a time. */
+const isBusy = ({ arena }: LiveRun, node: number, { events }: Snapshot): boolean => {
+  const isStart = ({ kind, name }: TraceEvent): boolean =>
+    kind === "crash" || (kind === "call" && arena.answers.has(name!));
+  const at = arena.answers.size === 0 ? -1 : events.findLastIndex((event) => event.node === node && isStart(event));
+  const answers = events[at]?.kind === "call" ? arena.answers.get(events[at]!.name!)! : undefined;
+  const isAnswer = (event: TraceEvent): boolean =>
+    event.kind === "answer" && event.node === node && answers!.includes(event.name!);
+  return answers !== undefined && !events.slice(at).some(isAnswer);
+};
+
 const requestDrafts = (run: LiveRun, name: string, whyDown: string, snapshot: Snapshot): readonly Draft[] =>
-  (run.arena.run.requests ?? []).flatMap(({ text, at, move, whyNot }, option): readonly Draft[] => {
+  (run.arena.run.requests ?? []).flatMap(({ text, at, move, whyNot: whyOwn }, option): readonly Draft[] => {
     if (at !== name) return [];
-    const take = (): void => run.make(typeof move === "function" ? move(snapshot) : move);
-    return [{ verb: "request", option, text, told: "", whyNot: whyDown || (whyNot?.(snapshot) ?? ""), take }];
+    const made = (): Move => (typeof move === "function" ? move(snapshot) : move);
+    const waits = (one: Move): boolean =>
+      one.kind === "inputs" &&
+      one.inputs.some(
+        (input) =>
+          input.kind === "call" &&
+          run.arena.answers.has(input.request) &&
+          isBusy(run, snapshot.names.indexOf(input.process), snapshot),
+      );
+    const whyNot = whyDown || whyOwn?.(snapshot) || unless(!waits(made()), `${name} is still waiting for an answer.`);
+    return [{ verb: "request", option, text, told: "", whyNot, take: () => run.make(made()) }];
   });
 
 const lifeDraft = (run: LiveRun, node: number, name: string, snapshot: Snapshot): Draft => {

@@ -29,6 +29,17 @@ import { createWorld, type World } from "./world.ts";
  * Recorder observes every event and checks the properties. All randomness comes from `choices`.
  */
 
+/** What an agenda needs to decide as the run goes. The arrays keep growing. */
+export interface Controls {
+  readonly trace: Trace;
+  readonly violations: readonly Violation[];
+  /** Records the loss of a message that the agenda will not deliver. */
+  lose(message: Message): void;
+}
+
+/** It is no method, because the package exports `Simulation`, and the controls are internal. */
+export let controlsOf: (simulation: Simulation) => Controls;
+
 /** One run of a scenario in virtual time. The same input and the same choices always give the same run. */
 export class Simulation {
   readonly #world: World;
@@ -103,15 +114,15 @@ export class Simulation {
     return this.#world.recorder.pending({ ...prospectOf(this.#world), correct, healed: true });
   }
 
-  /** What has happened so far, for an agenda that decides as the run goes. Its arrays keep growing. */
-  get soFar(): Trace & { readonly violations: readonly Violation[] } {
-    const { recorder, input } = this.#world;
-    return { header: traceHeaderOf(input, this.#nodes), events: recorder.trace ?? [], violations: recorder.violations };
-  }
-
-  /** Records the loss of a message that its agenda will not deliver. */
-  lose(message: Message): void {
-    this.#network.drop(message, "lost");
+  static {
+    controlsOf = (simulation) => {
+      const { recorder, input } = simulation.#world;
+      return {
+        trace: { header: traceHeaderOf(input, simulation.#nodes), events: recorder.trace ?? [] },
+        violations: recorder.violations,
+        lose: (message) => simulation.#network.drop(message, "lost"),
+      };
+    };
   }
 
   #guardedLoop(): RunResult["ended"] {

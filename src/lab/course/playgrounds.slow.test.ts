@@ -1,0 +1,26 @@
+import { describe, expect, it } from "vitest";
+import { checkPlayground } from "../../lesson/playground/check-playground.ts";
+import { lessons } from "./lessons.ts";
+import { playgroundOf } from "./show-lesson.ts";
+import { playAtRandom } from "./test-support/random-play.ts";
+
+const seeds = Array.from({ length: process.env["QUORATE_CAMPAIGN"] === "1" ? 20 : 1 }, (_, at) => at + 1);
+
+describe.each(lessons)("the playground of $id", (lesson) => {
+  const venue = playgroundOf(lesson)!;
+
+  it("starts each goal unreached, and each solution reaches its goal unless that is impossible", () => {
+    expect(() => checkPlayground(venue)).not.toThrow();
+  });
+
+  it("survives random play, whatever the settings are", () => {
+    for (const seed of seeds) expect(playAtRandom(venue, undefined, seed, 25).clip.limit).not.toMatch(/failed/);
+  });
+
+  it.each(venue.playground.goals)("lets random play reach $id only if that is possible", ({ id, isImpossible }) => {
+    for (const seed of seeds) {
+      const { wasReached, session } = playAtRandom(venue, id, seed, seed === 1 ? 12 : 40);
+      expect(wasReached && isImpossible === true, JSON.stringify(session)).toBe(false);
+    }
+  });
+});
