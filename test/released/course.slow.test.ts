@@ -1,5 +1,6 @@
 import { readFileSync, rmSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
+import { placeOf } from "../../src/lab/course/lesson-links.ts";
 import { lessons } from "../../src/lab/course/lessons.ts";
 import { stepIdsOf } from "../../src/lesson/step-ids.ts";
 import { type LessonAddress, parseAddress } from "../../src/studio/page/address.ts";
@@ -7,12 +8,21 @@ import { quorate, scratchFolder } from "../e2e/cli/command.ts";
 import { gradesOf } from "../exercises/grading.ts";
 import { releasedFile } from "./release.ts";
 
-const links = readFileSync(releasedFile("0.3.0", "lesson-links.txt"), "utf8").trim().split("\n");
+const steps = readFileSync(releasedFile("0.3.0", "lesson-steps.txt"), "utf8").trim().split("\n");
 
-it.each(links)("the link %s of 0.3.0 leads to a step", (link) => {
-  const { id, step } = parseAddress(link) as LessonAddress;
-  expect(link).toBe(`#lesson/${id}/${step}`);
-  expect(stepIdsOf(lessons.find((lesson) => lesson.id === id)!)).toContain(step);
+/** A link with the part, scenario and bug of the step that it opens today. */
+const stepAt = (link: string): string => {
+  const address = parseAddress(link) as LessonAddress;
+  const { id, step } = placeOf(address.id, address.step);
+  const lesson = lessons.find((one) => one.id === id)!;
+  const facts = lesson.runs.flatMap(({ scenario = lesson.scenario, bug = "-", ...run }) =>
+    run.steps.map(({ part }) => `${part} ${scenario.id} ${bug}`),
+  );
+  return `${link} ${facts[stepIdsOf(lesson).indexOf(step!)]}`;
+};
+
+it("the link to each step of 0.3.0 opens a step with the same part, scenario and bug", () => {
+  expect(steps.map((line) => stepAt(line.split(" ")[0]!))).toEqual(steps);
 });
 
 it("a lecturer's lesson for 0.3.0 still runs, with its game", () => {

@@ -5,3 +5,19 @@ const releasedOrder = `no-reply rpc two-generals byzantine-generals system-model
 
 /** The id of the lesson that a link names, either by its id or by its number in release 0.3.0. */
 export const lessonIdOf = (name: string): string => releasedOrder[Number(name) - 1] ?? name;
+
+/**
+ * The released steps that have moved, as `"system-models/7": "links/1"`. A key hides any step that has its address
+ * today, so a lesson must not use that number again.
+ */
+const movedSteps: { readonly [released: string]: string } = {};
+
+/** The lesson and the step that a link opens today. */
+export const placeOf = (
+  name: string,
+  step: string | undefined,
+  moved: typeof movedSteps = movedSteps,
+): { readonly id: string; readonly step: string | undefined } => {
+  const [id = lessonIdOf(name), movedStep = step] = moved[`${lessonIdOf(name)}/${step}`]?.split("/") ?? [];
+  return { id, step: movedStep };
+};

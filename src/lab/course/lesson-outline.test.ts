@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { lessonIdOf } from "./lesson-links.ts";
+import { lessonIdOf, placeOf } from "./lesson-links.ts";
 import { outlineOf } from "./lesson-outline.ts";
 import { lessons } from "./lessons.ts";
 
@@ -13,6 +13,12 @@ it("a number in a link names the lesson that had it in 0.3.0", () => {
   );
   const released = Array.from({ length: 24 }, (_, at) => lessonIdOf(`${at + 1}`));
   expect(lessons.map(({ id }) => id)).toEqual(expect.arrayContaining(released));
+});
+
+it("a link to a step that has moved opens its new place, also if it names the lesson by number", () => {
+  const moved = { "system-models/7": "links/1" };
+  for (const name of ["system-models", "5"]) expect(placeOf(name, "7", moved)).toEqual({ id: "links", step: "1" });
+  for (const step of ["6", undefined]) expect(placeOf("5", step, moved)).toEqual({ id: "system-models", step });
 });
 
 it("a lesson's duration grows with its steps", () => {

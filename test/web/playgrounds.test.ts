@@ -1,0 +1,248 @@
+import type { Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { lessons } from "../../src/lab/course/lessons.ts";
+import { playgroundOf } from "../../src/lab/course/show-lesson.ts";
+import type { Venue } from "../../src/lesson/playground/arena.ts";
+import type { Action, Clip, Session } from "../../src/lesson/playground/clip.ts";
+import { demonstrate } from "../../src/lesson/playground/demonstrate.ts";
+import { playClip } from "../../src/lesson/playground/play-clip.ts";
+import { isMessageVerb } from "../../src/lesson/playground/players.ts";
+import type { Goal } from "../../src/lesson/playground/playground.ts";
+import { sessionText } from "../../src/lesson/playground/session-link.ts";
+import { seriousFindings } from "./accessibility.ts";
+import { newPage, open, serve } from "./browser.ts";
+import {
+  buttonOf,
+  choose,
+  type Device,
+  finger,
+  follow,
+  hurry,
+  keepWorker,
+  keyboard,
+  listed,
+  mouse,
+  playFast,
+  press,
+  settled,
+  spot,
+  standing,
+  tabTo,
+} from "./playground-controls.ts";
+
+const desktop = { viewport: { width: 1440, height: 900 }, reducedMotion: "reduce" } as const;
+const phone = { ...desktop, viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: "dark" } as const;
+let url: string;
+
+beforeAll(async () => {
+  url = (await serve()).replace(/#.*/, "");
+});
+
+/** Needs no free place on the screen, and is faster than the Tab key. */
+const enter: Device = (control) => control.press("Enter");
+
+const setValues = async (page: Page, { playground }: Venue, values: Session["values"]): Promise<void> => {
+  for (const { name, kind, text } of playground.settings!.filter((one) => one.name in values)) {
+    const control = page.locator(".knobs label", { hasText: text }).locator("input, select").first();
+    if (kind === "slider") await control.fill(`${values[name]}`);
+    else if (kind === "choice") await control.selectOption(`${values[name]}`);
+    else if ((await control.isChecked()) !== values[name]) await control.click();
+    await settled(page);
+  }
+};
+
+const make = async (page: Page, { verb, target, option }: Action, { beats, board, flights }: Clip): Promise<void> => {
+  const { lanes, messages } = beats[0]!;
+  const message = isMessageVerb(verb) ? messages.find(({ id }) => id === target) : undefined;
+  const { text } = (message ?? lanes[target]!).offers.find((one) => one.verb === verb && one.option === option)!;
+  if (message === undefined) return choose(spot(page, board.lanes[target]!), enter, text);
+  const row = page.locator(".transit button").nth(messages.indexOf(message));
+  const { from, to } = flights.find(({ id }) => id === target)!;
+  const name = `“${message.text}” from ${board.lanes[from]} to ${board.lanes[to]}`;
+  return choose((await row.count()) === 1 ? row : spot(page, name), enter, text);
+};
+
+/**
+ * A link sets up the solution as far as its last needed move. That move is made with the page's controls, and the run
+ * then plays to the win.
+ */
+const solve = async (page: Page, venue: Venue, goal: Goal): Promise<void> => {
+  const { session } = demonstrate(venue, goal.id);
+  const before = (at: number): Session => ({ ...session, actions: session.actions.slice(0, at) });
+  const clipAt = (at: number): Clip => playClip(venue, before(at), session.actions[at]!.atUs, true);
+  const last = session.actions.findLastIndex((_, at) => !clipAt(at).judgement.isReached);
+  const action = session.actions[last];
+  const start = action
+    ? { session: before(last), atUs: action.atUs }
+    : { session: { ...before(0), values: {} }, atUs: 0 };
+  await follow(page, `${url}#lesson/${venue.lesson.id}/play?${sessionText(start)}`);
+  expect(await page.locator(".goal[data-standing=open]").textContent()).toContain(goal.text);
+  if (action !== undefined) await make(page, action, clipAt(last));
+  else if (Object.keys(session.values).length > 0) await setValues(page, venue, session.values);
+  if (goal.isImpossible) await enter(buttonOf(page, "It can't be done"));
+  else await playFast(page);
+  await page.locator(".goal:not([data-standing=open]), .narration.problem, .hint").first().waitFor();
+  expect(await page.locator(".goal").getAttribute("data-standing"), goal.id).toBe(
+    goal.isImpossible ? "seen through" : "won",
+  );
+  expect(await page.locator(".goal").textContent()).toContain(goal.moral);
+};
+
+/** A known fault: the name of a listed message says "from A to B", and its visible text "A → B". */
+const ofListedMessage = /^label-content-name-mismatch: <button type="button" aria-label="“[^>]*><code/;
+
+describe.each([
+  { name: "desktop", options: desktop, share: 1 },
+  { name: "phone", options: phone, share: 0 },
+])("on a $name", ({ options, share }) => {
+  let shared: Awaited<ReturnType<typeof newPage>>;
+  beforeAll(async () => {
+    shared = await newPage(options);
+    await hurry(shared.page);
+    await keepWorker(shared.page);
+  });
+  afterAll(() => shared.page.close());
+
+  // Outside the campaign, the two sizes share the lessons.
+  it.each(lessons.filter((_, at) => process.env["QUORATE_CAMPAIGN"] === "1" || at % 2 === share))(
+    "every goal of $id that has a solution is won",
+    async (lesson) => {
+      const [{ page, errors }, venue] = [shared, playgroundOf(lesson)!];
+      const goals = venue.playground.goals.filter(({ solution }) => solution !== undefined);
+      if (goals.length === 0) await follow(page, `${url}#lesson/${lesson.id}/play`);
+      for (const goal of goals) await solve(page, venue, goal);
+      expect(await page.locator(".goal-tabs .is-won").count()).toBe(goals.length);
+      expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(options.viewport.width);
+      expect((await seriousFindings(page)).filter((finding) => !ofListedMessage.test(finding))).toEqual([]);
+      expect(errors.splice(0)).toEqual([]);
+    },
+  );
+});
+
+const quorums = async (options: typeof desktop | typeof phone = desktop): Promise<Page> => {
+  const page = await open("about:blank", options);
+  await hurry(page);
+  await follow(page, `${url}#lesson/quorums/play`);
+  return page;
+};
+
+const playToRest = async (page: Page, device: Device): Promise<void> => {
+  await press(page, device, "Play");
+  await page.locator(".transit", { hasText: "nothing" }).waitFor();
+  await press(page, device, "Pause");
+};
+
+const starsOf = async (page: Page): Promise<string | null> => {
+  await page.goto(`${url}#lessons`);
+  await page.reload();
+  return page.locator('.lesson-path a[href^="#lesson/quorums"] .stars').getAttribute("aria-label");
+};
+
+it("the mouse alone wins a goal, and the front page shows the stored win", async () => {
+  const page = await quorums();
+  await page.getByRole("slider", { name: "Read quorum r" }).click({ position: { x: 2, y: 8 } });
+  await settled(page);
+  await press(page, mouse, "Alice writes");
+  await choose(spot(page, /from Alice to replica 3/), mouse, "Drop");
+  await playToRest(page, mouse);
+  await press(page, mouse, "Bob reads");
+  await choose(spot(page, /from Bob to replica 3/), mouse, "Deliver now");
+  await choose(spot(page, /from replica 3 to Bob/), mouse, "Deliver now");
+  await standing(page, "won");
+  expect(await page.locator(".verdicts [data-outcome=violated]").count()).toBe(1);
+  expect(await starsOf(page)).toMatch(/^1 of/);
+});
+
+it("touch alone wins a goal", async () => {
+  const page = await quorums(phone);
+  await press(page, finger, /^4/);
+  await press(page, finger, "Alice writes");
+  for (const replica of [2, 3])
+    await choose(spot(page, new RegExp(`from Alice to replica ${replica}`)), finger, "Drop");
+  await playToRest(page, finger);
+  for (const replica of [3, 1]) {
+    await press(page, finger, "Bob reads");
+    await choose(spot(page, new RegExp(`from Bob to replica ${replica}`)), finger, "Drop");
+    if (replica === 3) await playToRest(page, finger);
+  }
+  await press(page, finger, "Play");
+  await standing(page, "won");
+});
+
+it("the keyboard alone wins a goal", async () => {
+  const page = await quorums();
+  await press(page, keyboard, /Survive two crashes/);
+  for (const [slider, key] of [
+    ["Read quorum r", "ArrowRight"],
+    ["Write quorum w", "ArrowLeft"],
+  ] as const) {
+    await tabTo(page.getByRole("slider", { name: slider }));
+    for (const _ of [1, 2]) await page.keyboard.press(key).then(() => settled(page));
+  }
+  for (const replica of ["replica 2", "replica 4"]) await choose(spot(page, replica), keyboard, "Crash");
+  await press(page, keyboard, "Alice writes");
+  await choose(listed(page, /to replica 1/), keyboard, "Deliver now");
+  await press(page, keyboard, "Bob reads");
+  await page.keyboard.press("k");
+  await standing(page, "won");
+});
+
+it("“Show me” reaches the goal, but is not a win", async () => {
+  const page = await quorums();
+  await page.getByLabel("Speed").selectOption("8");
+  await press(page, mouse, "Show me");
+  await standing(page, "shown");
+  expect(await starsOf(page)).toMatch(/^0 of/);
+});
+
+const stateOf = async (page: Page) => ({
+  picture: await page.locator(".stage > svg").textContent(),
+  views: await page.locator(".state [role=img]").getAttribute("aria-label"),
+  messages: await page.locator(".transit button").allTextContents(),
+});
+
+it("undo takes a move back, and a shared link gives the same state", async () => {
+  const page = await quorums();
+  await press(page, mouse, "Alice writes");
+  const sent = await stateOf(page);
+  await choose(listed(page, /to replica 1/), mouse, "Deliver now");
+  const delivered = await stateOf(page);
+  expect(delivered).not.toEqual(sent);
+  await page.getByText("Share", { exact: true }).click();
+  const other = await open(await page.getByLabel("Link to this run").inputValue(), desktop);
+  await settled(other);
+  expect(await stateOf(other)).toEqual(delivered);
+  for (const one of [page, other]) {
+    await press(one, enter, "Undo");
+    expect(await stateOf(one)).toEqual(sent);
+  }
+});
+
+it("a damaged, truncated or impossible link gives a sentence and a fresh start", async () => {
+  const page = await quorums();
+  const fresh = await stateOf(page);
+  const { session, untilUs: atUs } = demonstrate(playgroundOf(lessons.find(({ id }) => id === "quorums")!)!, "overlap");
+  const text = sessionText({ session, atUs });
+  const impossible = sessionText({ session: { ...session, actions: session.actions.slice(1) }, atUs });
+  for (const moves of [text.slice(0, -12), text.replace("H", "J"), "%3Cb%3E%zz", impossible]) {
+    await follow(page, `${url}#lesson/quorums/play?${moves}`);
+    expect(await page.locator(".narration.problem").textContent()).toContain("The moves in this link are damaged");
+    expect(await stateOf(page)).toEqual(fresh);
+  }
+});
+
+it("an action that the lesson or the system model forbids has a reason, and no button", async () => {
+  const page = await quorums();
+  await choose(spot(page, "replica 1"), mouse, "Crash");
+  for (const [lane, action, reason] of [
+    ["Alice", "Crash", "In this lesson, only replicas crash."],
+    ["replica 1", "Restart", "In this system model, a crashed process stays down."],
+  ] as const) {
+    await spot(page, lane).click();
+    const menu = page.getByRole("dialog", { name: lane });
+    expect(await menu.textContent()).toContain(`${action} ${reason}`);
+    expect(await buttonOf(menu, action).count()).toBe(0);
+    expect(await seriousFindings(page)).toEqual([]);
+    await page.keyboard.press("Escape");
+  }
+});

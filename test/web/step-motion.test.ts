@@ -1,0 +1,90 @@
+import { readFileSync } from "node:fs";
+import type { Page } from "playwright-core";
+import { beforeAll, expect, it } from "vitest";
+import { lessons } from "../../src/lab/course/lessons.ts";
+import { showLesson } from "../../src/lab/course/show-lesson.ts";
+import { viewsWords } from "../../src/lesson/frame-words.ts";
+import { click, open, serve } from "./browser.ts";
+
+const { frames } = showLesson(lessons.find(({ id }) => id === "quorums")!, (file) => readFileSync(file, "utf8"));
+
+/** A message that changes the state, late enough in its step to be still in view in the next one. */
+const { frame, arrow, before, after } = frames.flatMap((one, at) =>
+  one.figure.arrows.toReversed().flatMap((message) => {
+    const index = one.motion.findIndex(({ row }) => row === message.endRow);
+    const [from, to] = [index - 1, index].map((place) => one.motion[place] && viewsWords(one.motion[place].views));
+    const fits = message.fate === "delivered" && from !== undefined && from !== to && frames[at + 1]?.run === one.run;
+    return fits ? { frame: one, arrow: message, before: from, after: to } : [];
+  }),
+)[0]!;
+
+let url: string;
+beforeAll(async () => {
+  url = `${(await serve()).replace(/#.*/, "")}#lesson/quorums/${frame.id}`;
+});
+
+const scrubber = (page: Page) => page.getByLabel("Position in this step");
+const stateOf = (page: Page) => page.locator(".state [role=img]").getAttribute("aria-label");
+const isOver = (page: Page) => page.locator(".space-time[data-is-over=true]").waitFor();
+
+const arrowOf = (page: Page): Promise<readonly number[]> =>
+  page
+    .locator(`.arrow[data-id="${arrow.id}"] line`)
+    .evaluate((line) => ["x1", "y1", "x2", "y2"].map((name) => Number(line.getAttribute(name))));
+
+const scrubTo = (page: Page, row: number): Promise<void> => {
+  const startRow = Math.max(-0.5, frame.motion[0]!.row);
+  return scrubber(page).fill(
+    `${Math.min(100, Math.round((100 * (row - startRow)) / (frame.figure.rows - 1 - startRow)))}`,
+  );
+};
+
+it("a cell changes when its message arrives, and the arrow keeps its place in the next step", async () => {
+  const page = await open(url);
+  await scrubber(page).fill("100");
+  const arrived = await arrowOf(page);
+  await scrubTo(page, arrow.endRow - 0.15);
+  expect(await stateOf(page)).toBe(before);
+  expect((await arrowOf(page))[3]).toBeLessThan(arrived[3]!);
+  await scrubTo(page, arrow.endRow + 0.1);
+  expect([await stateOf(page), await arrowOf(page)]).toEqual([after, arrived]);
+  if (frame.question !== undefined) await page.locator(".question button").first().click();
+  await page.locator(".pager .primary").click();
+  await page.locator(`main[data-step="${frames.indexOf(frame) + 2}"]`).waitFor();
+  for (const percent of ["0", "5"]) {
+    await scrubber(page).fill(percent);
+    expect(await arrowOf(page)).toEqual(arrived);
+  }
+});
+
+it("a step plays to its still picture, and can be replayed and paused", async () => {
+  const page = await open(url);
+  await page.locator(".space-time[data-is-over=false]").waitFor();
+  await isOver(page);
+  const picture = await page.locator(".space-time .drawing").innerHTML();
+  // This runs in the page, so that the step can't end between two commands of a slow test.
+  const [paused, later] = (await page.evaluate(`(async () => {
+    const [button, slider] = document.querySelectorAll(".transport :is(.plays, input)");
+    const frame = () => new Promise(requestAnimationFrame);
+    button.click();
+    do await frame(); while (slider.valueAsNumber % 100 === 0);
+    button.click();
+    await frame();
+    const paused = slider.valueAsNumber;
+    for (let count = 0; count < 5; count++) await frame();
+    return [paused, slider.valueAsNumber];
+  })()`)) as readonly number[];
+  expect(paused).toBeLessThan(100);
+  expect(later).toBe(paused);
+  expect(await page.locator(".space-time .drawing").innerHTML()).not.toBe(picture);
+  await click(page, "Play");
+  await isOver(page);
+  expect(await page.locator(".transport .plays").textContent()).toContain("Replay");
+  expect(await page.locator(".space-time .drawing").innerHTML()).toBe(picture);
+});
+
+it("with reduced motion, a step is its still picture from the first frame", async () => {
+  const page = await open(url, { reducedMotion: "reduce" });
+  expect(await page.locator(".space-time").getAttribute("data-is-over")).toBe("true");
+  expect(await stateOf(page)).toBe(viewsWords(frame.views));
+});
