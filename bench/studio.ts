@@ -1,7 +1,7 @@
 // `npm run bench -- studio [--json]`
 //
-// Measures the studio in Chromium: the bytes and time until the first frame, and the frame rate while it pans and zooms
-// through traces of growing length.
+// Measures the studio in Chromium: the bytes and time until the first frame, and the frame rate while a lesson plays,
+// and while it pans and zooms through traces of growing length.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createWriteStream, mkdtempSync, rmSync } from "node:fs";
@@ -60,6 +60,44 @@ const frames = (events: number): string => `new Promise((resolve) => {
 const quantile = (values: readonly number[], share: number): number =>
   values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) * share)]!;
 
+const frameRate = (what: string, times: readonly number[], remark = ""): Measurement => {
+  const meanMs = times.reduce((sum, ms) => sum + ms, 0) / times.length;
+  const [median, slow] = [0.5, 0.95].map((share) => quantile(times, share).toFixed(1));
+  const beside = `time of a frame: median ${median} ms, p95 ${slow} ms${remark}`;
+  return { what, measured: Math.round(1_000 / meanMs), unit: "frames/s", beside };
+};
+
+/** A script for the page. It returns the times of at most 600 frames, for as long as a selector matches. */
+const framesWhile = (selector: string): string => `(async () => {
+  const frame = () => new Promise(requestAnimationFrame);
+  const times = [];
+  for (let before = await frame(); times.length < 600 && document.querySelector("${selector}"); ) {
+    const now = await frame();
+    times.push(now - before);
+    before = now;
+  }
+  return times;
+})()`;
+
+const lessonFrames = async (page: Page): Promise<readonly Measurement[]> => {
+  using studio = await serve();
+  const timesWhile = async (selector: string): Promise<readonly number[]> => {
+    await page.locator(selector).waitFor();
+    return page.evaluate(framesWhile(selector));
+  };
+  await page.goto(new URL("#lesson/raft-log/1", studio.url).href, { waitUntil: "commit" });
+  const drawn = await page.waitForFunction('document.querySelector(".space-time .drawing svg") && performance.now()');
+  const firstMs = Number(await drawn.jsonValue());
+  const step = await timesWhile(".space-time[data-is-over=false]");
+  await page.goto(new URL("#lesson/raft-log/play", studio.url).href);
+  await page.getByRole("button", { name: "Free play" }).click();
+  return [
+    { what: "studio, first frame of a lesson", measured: firstMs, unit: "ms" },
+    frameRate("studio, a step of a lesson plays", step),
+    frameRate("studio, Raft's playground plays", await timesWhile(".playground[data-pace=playing]")),
+  ];
+};
+
 const framesOf = async (page: Page, events: number): Promise<readonly Measurement[]> => {
   const path = join(folder, `${events}.jsonl`);
   await writeRun(path, events);
@@ -69,16 +107,8 @@ const framesOf = async (page: Page, events: number): Promise<readonly Measuremen
   await page.locator("main[aria-busy=false] .facts", { hasText: "records" }).waitFor({ timeout: 300_000 });
   const openSeconds = (performance.now() - start) / 1_000;
   const times = (await page.evaluate(frames(events))) as readonly number[];
-  const meanMs = times.reduce((sum, ms) => sum + ms, 0) / times.length;
-  const [median, slow] = [0.5, 0.95].map((share) => quantile(times, share).toFixed(1));
-  return [
-    {
-      what: `studio, zooming and panning through ${events.toLocaleString("en")} events`,
-      measured: Math.round(1_000 / meanMs),
-      unit: "frames/s",
-      beside: `time of a frame: median ${median} ms, p95 ${slow} ms; the file opens in ${openSeconds.toFixed(1)} s`,
-    },
-  ];
+  const what = `studio, zooming and panning through ${events.toLocaleString("en")} events`;
+  return [frameRate(what, times, `; the file opens in ${openSeconds.toFixed(1)} s`)];
 };
 
 const firstFrame = async (page: Page): Promise<readonly Measurement[]> => {
@@ -108,7 +138,7 @@ const browser = await chromium.launch({
 const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, bypassCSP: true });
 const measurements: Measurement[] = [];
 try {
-  measurements.push(...(await firstFrame(page)));
+  measurements.push(...(await firstFrame(page)), ...(await lessonFrames(page)));
   for (const events of lengths) measurements.push(...(await framesOf(page, events)));
 } finally {
   await browser.close();
