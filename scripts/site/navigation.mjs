@@ -5,7 +5,7 @@ const sections = [
   {
     text: "Learn",
     holds: /^docs\/learn\//,
-    order: ["tutorial", "course", "lessons", "studio", "exercises", "maelstrom", "hosting"],
+    order: ["tutorial", "course", "lessons", "studio", "exercises", "maelstrom", "hosting", "writing-a-lesson"],
     groups: [{ text: "Protocols by topic", holds: /^src\/textbook\/.*README\.md$/ }],
   },
   {

@@ -11,12 +11,18 @@ export const refuseUnless = (isRight: boolean, place: string, sentence: string):
   if (!isRight) throw new UsageError(`${place}: ${sentence}`);
 };
 
+/** A scenario has the field `labels`, so authors expect it in a picture too. */
+const meantBy = (name: string, names: readonly string[]): string =>
+  name === "labels" && names.includes("message")
+    ? "message and event, the functions that label messages and events"
+    : (nearest(name, names) ?? names.join(", "));
+
 /** Throws `UsageError` if a field is missing, unknown or of another type. */
 export const checkShape = (value: unknown, shape: { readonly [name: string]: string }, place: string): void => {
   refuseUnless(typeOf(value) === "object", place, `it must be an object, not ${typeOf(value)}`);
   const [fields, names] = [value as { readonly [name: string]: unknown }, Object.keys(shape)];
   for (const name of Object.keys(fields).filter((one) => !names.includes(one)))
-    refuseUnless(false, place, `the field "${name}" is unknown. Use ${nearest(name, names) ?? names.join(", ")}`);
+    refuseUnless(false, place, `the field "${name}" is unknown. Use ${meantBy(name, names)}`);
   for (const [name, type] of Object.entries(shape)) {
     const [wanted, actual] = [type.replace("?", ""), typeOf(fields[name])];
     const isRight = actual === wanted || (actual === "undefined" && type.endsWith("?"));

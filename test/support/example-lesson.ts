@@ -1,11 +1,15 @@
 import { readFileSync } from "node:fs";
 
-/** The lesson that the manual shows. */
-export const exampleLesson: string = /```ts name=crash\.lesson\.ts\n([\s\S]*?)```/.exec(
-  readFileSync(new URL("../../docs/learn/lessons.md", import.meta.url), "utf8"),
-)![1]!;
+const manual = readFileSync(new URL("../../docs/learn/writing-a-lesson.md", import.meta.url), "utf8");
+const blockOf = (name: string): string => manual.split(`\`\`\`ts name=${name}\n`)[1]!.split("```")[0]!;
 
-/** The same with a game in its last step, which the student wins by losing the message. */
+/** The lesson that the manual shows. */
+export const exampleLesson: string = blockOf("crash.lesson.ts");
+
+/** The manual's custom playground. It imports the example from `crash.lesson.ts`. */
+export const examplePlayground: string = blockOf("play.lesson.ts");
+
+/** The example with a game in its last step, which the student wins by losing the message. */
 export const exampleWithGame: string = exampleLesson
   .replace(
     /moves: \[loses\("p0", "p2"\)\],\s+verdict: "violated",/,

@@ -5,13 +5,15 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
-import axe from "axe-core";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { lessons } from "../../src/lab/course/lessons.ts";
 import { exercises } from "../../src/lab/exercises/index.ts";
-import { exampleWithGame } from "../support/example-lesson.ts";
+import { stepIdsOf } from "../../src/lesson/step-ids.ts";
+import { exampleLesson, examplePlayground, exampleWithGame } from "../support/example-lesson.ts";
+import { seriousFindings } from "./accessibility.ts";
 import { click, newPage, open, quorate, serve } from "./browser.ts";
+import { choose, listed, mouse, playFast, press, settled, spot, standing } from "./playground-controls.ts";
 
 const types: Record<string, string> = {
   ".html": "text/html",
@@ -31,8 +33,13 @@ const urls = { served: "", static: "" };
 beforeAll(async () => {
   const own = join(folder, "own.ts");
   writeFileSync(own, exampleWithGame);
-  urls.served = (await serve("--lessons", own)).replace(/#.*/, "");
-  expect(quorate(["studio", "--out", join(folder, "course"), "--lessons", own]).status).toBe(0);
+  writeFileSync(join(folder, "crash.lesson.ts"), exampleLesson);
+  const [plain, custom] = [join(folder, "plain.ts"), join(folder, "custom.ts")];
+  writeFileSync(plain, exampleLesson.replace("sender-crashes", "plain"));
+  writeFileSync(custom, examplePlayground.replace("...scripted,", '...scripted, id: "custom",'));
+  const named = ["--lessons", own, plain, custom];
+  urls.served = (await serve(...named)).replace(/#.*/, "");
+  expect(quorate(["studio", "--out", join(folder, "course"), ...named]).status).toBe(0);
   await once(server.listen(0, "127.0.0.1"), "listening");
   urls.static = `http://127.0.0.1:${(server.address() as AddressInfo).port}/course/index.html`;
 });
@@ -41,15 +48,6 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-const seriousFindings = async (page: Page): Promise<unknown> => {
-  // On a phone the buttons float over the page until its end, and axe would take them for the background of a text.
-  await page.evaluate("scrollTo(0, document.body.scrollHeight)");
-  if (!(await page.evaluate('"axe" in window'))) await page.evaluate(axe.source);
-  return page.evaluate(
-    'axe.run().then(({ violations }) => violations.filter(({ impact }) => impact === "serious" || impact === "critical").map(({ id, nodes }) => id + ": " + nodes[0].html))',
-  );
-};
-
 const win = async (page: Page, solution: readonly string[]): Promise<void> => {
   for (const [turn, name] of solution.entries())
     await page.locator(`.game[data-turn="${turn}"]`).getByRole("button", { name, exact: true }).click();
@@ -57,6 +55,21 @@ const win = async (page: Page, solution: readonly string[]): Promise<void> => {
 };
 
 const titleOf = (page: Page) => page.locator(".caption h2").evaluate((title) => title.firstChild!.textContent);
+
+/** Presents the step on a projector of 1024 by 768 pixels, and returns to the page. */
+const expectToFitProjector = async (page: Page): Promise<void> => {
+  const viewport = page.viewportSize()!;
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.getByRole("button", { name: "Present", exact: true }).click();
+  await page.locator("main.present").waitFor();
+  const cutOff = await page.evaluate(
+    `[...document.querySelectorAll(".caption, .space-time svg:not(svg svg), .side > *, .pager")]
+      .filter((part) => part.getBoundingClientRect().bottom > innerHeight).map((part) => part.getAttribute("class"))`,
+  );
+  expect(cutOff).toEqual([]);
+  await page.keyboard.press("Escape");
+  await page.setViewportSize(viewport);
+};
 
 /** Each walk takes seconds, so outside the campaign the two sites share the lessons. */
 const lessonsOn = (site: "served" | "static") =>
@@ -79,16 +92,15 @@ describe.each([
       const { page, errors } = shared;
       await page.goto(`${urls[site]}#lesson/${id}`);
       const steps = runs.flatMap((run) => run.steps);
-      const lastFix = steps.findLastIndex(({ part }) => part === "fix");
+      const ids = stepIdsOf({ runs });
+      const ruleStep = steps.findLastIndex(({ part }) => part !== "play");
       // Axe takes most of the time, so it sees one step of each lesson, and each site another kind of step.
-      const audited = site === "served" ? steps.findIndex(({ question }) => question) : lastFix;
+      const audited = site === "served" ? steps.findIndex(({ question }) => question) : ruleStep;
       for (const [at, { title, question, verdict, game }] of steps.entries()) {
         if (at > 0) await page.locator(".pager .primary").click();
-        await page.locator(`main[data-step="${at + 1}"] .space-time svg`).waitFor();
-        expect([await titleOf(page), new URL(page.url()).hash]).toEqual([
-          title,
-          `#lesson/${id}${at > 0 ? `/${at + 1}` : ""}`,
-        ]);
+        await page.locator(`main[data-step="${at + 1}"] .space-time .drawing > svg`).waitFor();
+        expect(await titleOf(page)).toBe(title);
+        await page.waitForURL(({ hash }) => hash === `#lesson/${id}/${ids[at]}`);
         const picture = (await page.locator(".space-time").boundingBox())!;
         expect(picture.y + picture.height, title).toBeLessThan(viewport.height);
         expect(await page.evaluate("document.documentElement.scrollWidth"), title).toBe(viewport.width);
@@ -96,14 +108,20 @@ describe.each([
         if (game === undefined) expect(await page.locator(".code mark").textContent()).not.toBe("");
         else await win(page, game.solution);
         if (question !== undefined) await click(page, question.options.find(({ isRight }) => isRight)!.text);
-        if (at === lastFix) expect(await page.locator(".rule").textContent()).toContain(rule);
-        const offered = at < lastFix ? [] : exercises.filter(({ lesson }) => lesson === id);
-        if (at === 0 || at >= lastFix)
-          expect(await page.locator(".exercise code").allTextContents()).toEqual(
-            offered.map(({ name }) => `npx quorate exercise start ${name}`),
-          );
+        if (at === 0) expect(await page.locator(".exercise").count()).toBe(0);
         if (at === audited || game !== undefined) expect(await seriousFindings(page)).toEqual([]);
+        if (at !== ruleStep) continue;
+        expect(await page.locator(".rule").textContent()).toContain(rule);
+        await expectToFitProjector(page);
       }
+      await page.locator(".pager .primary").click();
+      await settled(page);
+      expect(await page.locator(".rule").textContent()).toContain(rule);
+      expect(await page.locator(".exercise code").allTextContents()).toEqual(
+        exercises.filter(({ lesson }) => lesson === id).map(({ name }) => `npx quorate exercise start ${name}`),
+      );
+      const next = lessons[lessons.findIndex((one) => one.id === id) + 1];
+      expect(await page.locator(".pager .primary").getAttribute("href")).toBe(next ? `#lesson/${next.id}` : "#lessons");
       expect(errors.splice(0)).toEqual([]);
     },
   );
@@ -121,8 +139,25 @@ describe.each([
     await page.getByText("One way to win: Lose it.").waitFor();
     await click(page, "Undo");
     await win(page, ["Lose it"]);
-    expect(await page.locator(".outcome.violated").count()).toBe(1);
+    expect(await page.locator(".game.is-won").count()).toBe(1);
+    expect(await page.locator(".outcome").textContent()).toContain("never achieves “If one correct process delivers");
     expect(await seriousFindings(page)).toEqual([]);
+  });
+
+  it("gives a lecturer's lesson a playground with a goal, or runs the one that it describes", async () => {
+    const page = await open(`${urls[site]}#lesson/plain/play`, { viewport, reducedMotion: "reduce" });
+    await press(page, mouse, /^p0: broadcast/);
+    await choose(listed(page, /to p1/), mouse, "Deliver now");
+    await choose(spot(page, "p0"), mouse, "Crash");
+    await choose(listed(page, /to p2/), mouse, "Drop");
+    await playFast(page);
+    await standing(page, "won");
+    await page.goto(`${urls[site]}#lesson/custom/play`);
+    await page.getByText("Make p1 deliver the message").waitFor();
+    await settled(page);
+    await page.getByLabel("Speed").selectOption("8");
+    await click(page, "Show me");
+    await standing(page, "shown");
   });
 });
 
@@ -139,6 +174,42 @@ it("a question stops the arrow key until it is answered, and says why an answer 
   await page.locator('main[data-step="3"]').waitFor();
 });
 
+it("an answer is kept until the student asks again, or takes the lesson again", async () => {
+  const page = await open(`${urls.served}#lesson/lamport-clocks/2`, { reducedMotion: "reduce" });
+  const reply = page.locator(".question [role=status]");
+  await click(page, "2");
+  await page.reload();
+  expect(await reply.textContent()).toContain("Not “2”");
+  await click(page, "Ask again");
+  expect([await reply.textContent(), await page.locator(".pager .go").textContent()]).toEqual(["", "Answer to go on"]);
+  await click(page, "4");
+  expect(await reply.textContent()).not.toContain("Not");
+  await page.goto(`${urls.served}#lesson/lamport-clocks/play`);
+  await click(page, /^Take it again.*You answered 1 of/, "Next");
+  expect(await reply.textContent()).toBe("");
+});
+
+it("a touch on a term shows its definition inside a phone's screen, and a touch elsewhere closes it", async () => {
+  const page = await open(`${urls.static}#lesson/quorums`, { viewport: { width: 390, height: 844 }, hasTouch: true });
+  await page.locator(".term:visible").first().tap();
+  const popover = page.getByRole("note");
+  const { x, y, width, height } = (await popover.boundingBox())!;
+  expect(x >= 0 && y >= 0 && x + width <= 390 && y + height <= 844).toBe(true);
+  expect(await popover.getByRole("link").getAttribute("href")).toMatch(/^#glossary\/./);
+  await page.locator("h1").tap();
+  await popover.waitFor({ state: "detached" });
+});
+
+it("a frame states the problem in its first step only", async () => {
+  const page = await open(`${urls.static}#lesson/quorums/embed`, { viewport: { width: 760, height: 500 } });
+  const problem = page.locator("p.problem");
+  expect(await problem.textContent()).toContain(lessons.find(({ id }) => id === "quorums")!.problem);
+  expect(await problem.isVisible()).toBe(true);
+  await page.goto(`${urls.static}#lesson/quorums/2/embed`);
+  await page.locator('main[data-step="2"]').waitFor();
+  expect(await problem.isVisible()).toBe(false);
+});
+
 it("a line that a bug replaces is not shown as the code that ran", async () => {
   const page = await open(`${urls.served}#lesson/lamport-clocks/7`);
   expect(await page.locator(".code mark").textContent()).toContain("Math.max(own, theirs) + 1");
@@ -150,7 +221,7 @@ it("a presentation has larger type, and goes past questions with the keys", asyn
   await click(page, "Present");
   await page.keyboard.press("PageDown");
   await page.locator('main.present[data-step="3"]').waitFor();
-  expect(page.url()).toMatch(/\/3\/present$/);
+  await page.waitForURL(/\/3\/present$/);
   expect(
     await page.evaluate('parseInt(getComputedStyle(document.querySelector(".caption")).fontSize)'),
   ).toBeGreaterThan(24);
@@ -161,7 +232,7 @@ it("a presentation has larger type, and goes past questions with the keys", asyn
 it("a frame of 500 pixels shows the caption, the pictures, the answered question and the way on", async () => {
   const page = await open(`${urls.static}#lesson/paxos/4/embed`, { viewport: { width: 760, height: 500 } });
   await page.locator(".question button").first().click();
-  for (const part of [".caption", ".space-time svg", ".state svg", ".question", ".pager"]) {
+  for (const part of [".caption", ".space-time .drawing > svg", ".state svg", ".question", ".pager"]) {
     const { y, height } = (await page.locator(part).boundingBox())!;
     expect(y + height, part).toBeLessThanOrEqual(500);
   }
@@ -188,7 +259,7 @@ it("a step is saved as an SVG with its caption", async () => {
 
 it.each([
   ["paxxos", 'There is no lesson "paxxos"'],
-  ["paxos/99", "has 13 steps, and no step 99"],
+  ["paxos/99", 'The lesson "paxos" has no step "99"'],
   ["paxos/2/slides", 'This link ends in "slides"'],
 ])("the wrong link #lesson/%s gives a sentence", async (rest, sentence) => {
   const page = await open(`${urls.served}#lesson/${rest}`);

@@ -25,8 +25,8 @@ const rulesOf = (scenario: AnyScenario, name: string): object => bugOf(scenario,
 /** Undefined if the lesson has no playground. */
 export const playgroundOf = (lesson: Lesson): Venue | undefined => venueOf(lesson, rulesOf);
 
-/** Runs a lesson. Throws `UsageError` if it is broken. */
-export const showLesson = (lesson: Lesson, sourceOf: (file: string) => string): ShownLesson => {
+/** Runs the scripted steps of a lesson. Throws `UsageError` if they are broken. */
+export const showSteps = (lesson: Lesson, sourceOf: (file: string) => string): Omit<ShownLesson, "playground"> => {
   const performed = performLesson(lesson, rulesOf);
   const handlers = Object.values(lesson.handlers ?? {});
   const sources = Object.fromEntries(handlers.map(({ file }) => [file, sourceOf(file)]));
@@ -34,10 +34,8 @@ export const showLesson = (lesson: Lesson, sourceOf: (file: string) => string): 
   if (lacking !== undefined)
     throw new UsageError(`lesson ${lesson.id}: exactly one line of ${lacking.file} must contain "${lacking.anchor}"`);
   const runs = lesson.runs.map(({ bug, scenario = lesson.scenario }) => ({ bug, scenario }));
-  const venue = playgroundOf(lesson);
   return {
     ...performed,
-    playground: venue && shownPlayground(venue),
     sources,
     changes: Object.fromEntries(
       runs.flatMap(({ bug, scenario }) =>
@@ -48,15 +46,23 @@ export const showLesson = (lesson: Lesson, sourceOf: (file: string) => string): 
   };
 };
 
+/** Runs a lesson. Throws `UsageError` if it is broken. */
+export const showLesson = (lesson: Lesson, sourceOf: (file: string) => string): ShownLesson => {
+  const [steps, venue] = [showSteps(lesson, sourceOf), playgroundOf(lesson)];
+  return { ...steps, playground: venue && shownPlayground(venue) };
+};
+
 /** The frame of the game in step `index`, after the student's choices. */
 export const showGame = (lesson: Lesson, index: number, chosen: readonly string[]): Frame =>
   performGame(lesson, rulesOf, index, chosen);
 
 /**
- * A custom lesson that a lecturer wrote. The studio page runs none of the lesson's code, so every position of its games
- * is computed in advance.
+ * A custom lesson that a lecturer wrote. Only its playground runs in the browser, so that its steps and games also work
+ * if its file needs Node. Every position of its games is computed in advance.
  */
 export interface OwnLesson extends ShownLesson {
+  /** The path of its compiled file, from the folder of the studio's modules. Undefined if it has no playground. */
+  readonly module: string | undefined;
   readonly outline: LessonOutline;
   readonly text: LessonText;
   readonly positions: readonly { readonly index: number; readonly frame: Frame }[];

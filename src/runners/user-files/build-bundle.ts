@@ -122,10 +122,10 @@ const absoluteMap = (text: string, folder: string): SourceMapPayload => {
  * Bundles with esbuild, which tsx uses too. The hash covers the files that Node would load, so that the studio and the
  * command line compute the same hash.
  */
-export const buildBundle = async (given: string): Promise<Bundle> => {
+export const buildBundle = async (given: string, options: Pick<BuildOptions, "minify"> = {}): Promise<Bundle> => {
   const path = realpathSync(given);
   const { outputFiles, metafile } = await withEsbuild(({ build }) =>
-    build({ ...optionsFor(path, "browser"), sourcemap: "external", sourcesContent: false }),
+    build({ ...optionsFor(path, "browser"), ...options, sourcemap: "external", sourcesContent: false }),
   );
   const output = (extension: string): string => outputFiles.find((file) => file.path.endsWith(extension))!.text;
   return {

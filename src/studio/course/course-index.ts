@@ -12,9 +12,15 @@ export const courseChapters: readonly OutlinedChapter[] = (index as unknown as {
 
 export const courseLessons: readonly LessonOutline[] = courseChapters.flatMap(({ lessons }) => lessons);
 
+const ownLessonsUrl = (): string => document.querySelector<HTMLMetaElement>('meta[name="own-lessons"]')!.content;
+
+/** The address of a lecturer's compiled lesson file. */
+export const ownModuleUrl = (path: string): string =>
+  new URL(`../${path}`, new URL(ownLessonsUrl(), location.href)).href;
+
 /** The lessons that `quorate studio --lessons` has run. */
 export const fetchOwnLessons = async (): Promise<readonly OwnLesson[]> => {
-  const url = document.querySelector<HTMLMetaElement>('meta[name="own-lessons"]')!.content;
+  const url = ownLessonsUrl();
   const response = await fetch(url);
   if (!response.ok) throw new Error(`The server lacks ${url}. Reload the page, or upload the whole site again.`);
   return response.json();

@@ -5,9 +5,12 @@ import sources from "../../lab/course/lesson-sources.json" with { type: "json" }
 import { lessons } from "../../lab/course/lessons.ts";
 import { playgroundOf, type ShownLesson, showGame, showLesson } from "../../lab/course/show-lesson.ts";
 import type { Frame, Lesson } from "../../lesson/index.ts";
-import type { Clip, Demonstration, Session } from "../../lesson/playground/clip.ts";
+import type { Venue } from "../../lesson/playground/arena.ts";
+import type { Clip, Demonstration } from "../../lesson/playground/clip.ts";
 import { demonstrate } from "../../lesson/playground/demonstrate.ts";
 import { playClip } from "../../lesson/playground/play-clip.ts";
+import { loadUserLesson } from "./user-scenario.ts";
+import type { LessonName, Questions } from "./worker-messages.ts";
 
 export type ListedLesson = Pick<Lesson, "id" | "number" | "title" | "problem">;
 
@@ -23,8 +26,17 @@ export const courseLesson = (id: string): ShownLesson =>
 export const courseGame = (id: string, index: number, chosen: readonly string[]): Frame =>
   showGame(lessonOf(id), index, chosen);
 
-export const courseClip = (question: { id: string; session: Session; fromUs: number; isStill: boolean }): Clip =>
-  playClip(playgroundOf(lessonOf(question.id))!, question.session, question.fromUs, question.isStill);
+/** A worker serves one page, and so at most one lesson of a lecturer. */
+let ownLesson: Promise<Lesson> | undefined;
 
-export const courseDemonstration = (id: string, goal: string): Demonstration =>
-  demonstrate(playgroundOf(lessonOf(id))!, goal);
+const venueOf = async ({ id, moduleUrl }: LessonName): Promise<Venue> => {
+  if (moduleUrl === undefined) return playgroundOf(lessonOf(id))!;
+  ownLesson ??= loadUserLesson(moduleUrl, id);
+  return playgroundOf(await ownLesson)!;
+};
+
+export const courseClip = async ({ session, fromUs, isStill, ...name }: Questions["clip"]["ask"]): Promise<Clip> =>
+  playClip(await venueOf(name), session, fromUs, isStill);
+
+export const courseDemonstration = async (name: LessonName, goal: string): Promise<Demonstration> =>
+  demonstrate(await venueOf(name), goal);

@@ -82,7 +82,7 @@ export class Engine {
     exercises: async ({ id }) => (await import("./exercises.ts")).exercisesOf(id),
     game: async ({ id, index, chosen }) => (await import("./course-lessons.ts")).courseGame(id, index, chosen),
     clip: async (question) => (await import("./course-lessons.ts")).courseClip(question),
-    demonstration: async ({ id, goal }) => (await import("./course-lessons.ts")).courseDemonstration(id, goal),
+    demonstration: async ({ goal, ...name }) => (await import("./course-lessons.ts")).courseDemonstration(name, goal),
     lesson: async ({ id }) => (await import("./course-lessons.ts")).courseLesson(id),
     models: async () => (await lab()).modelRows(),
     cell: async ({ id, model }) =>

@@ -1,3 +1,4 @@
+import type { Lesson } from "../../lesson/index.ts";
 import type { AnyScenario } from "../../simulate/index.ts";
 import type { HandInModule } from "./exercises.ts";
 
@@ -20,16 +21,18 @@ const outside = `fetch XMLHttpRequest WebSocket WebSocketStream WebTransport Eve
   importScripts Notification FontFace fonts navigator indexedDB caches cookieStore webkitRequestFileSystem
   webkitRequestFileSystemSync webkitResolveLocalFileSystemURL webkitResolveLocalFileSystemSyncURL postMessage close`;
 
-let isLoading = false;
+/** While a file loads: whether the sources of its lines are known. */
+let loading: { readonly hasSources: boolean } | undefined;
 
 /**
  * Whether the caller is a package that is being loaded. This relies on `prepareStackTrace` to put the names of packages
  * into stack traces, and only V8 calls that function. Other engines are recognized by the missing "at" in their traces.
- * There, all code counts as a package while the file loads.
+ * There, and in a minified file, all code counts as a package while the file loads.
  */
 const isPackageLoading = (): boolean => {
   const { stack = "" } = new Error();
-  return isLoading && (stack.includes("/file/node_modules/") || !stack.includes("    at "));
+  if (loading === undefined) return false;
+  return !loading.hasSources || stack.includes("/file/node_modules/") || !stack.includes("    at ");
 };
 
 const replace = (owner: object, name: string, descriptor: PropertyDescriptor): void => {
@@ -96,18 +99,33 @@ const isScenario = (value: unknown): value is AnyScenario =>
   typeof value === "object" && value !== null && ["id", "setup", "model", "parameters"].every((key) => key in value);
 
 /** Imports a file and passes its exports to `read`. An error of either names the line. */
-const load = async <Module, T>({ path, url, sourceLines }: ScenarioFile, read: (module: Module) => T): Promise<T> => {
+const load = async <Module, T>(
+  { path, url, sourceLines }: Pick<ScenarioFile, "path" | "url" | "sourceLines">,
+  read: (module: Module) => T,
+): Promise<T> => {
   lockDown();
   mapStackTraces(sourceLines);
-  isLoading = true;
+  loading = { hasSources: sourceLines.length > 0 };
   try {
     return read(await import(url));
   } catch (thrown) {
     const [message, line] = [thrown instanceof Error ? thrown.message : String(thrown), userLineOf(thrown)];
     throw new Error(`${path} cannot be loaded: ${message}${line === undefined ? "" : ` (${line})`}`);
   } finally {
-    isLoading = false;
+    loading = undefined;
   }
+};
+
+/** Runs a lecturer's compiled file, and returns one of its lessons. */
+export const loadUserLesson = (url: string, id: string): Promise<Lesson> => {
+  const file = { path: "The lesson's file", url, sourceLines: [] };
+  return load(file, (exports: { readonly default?: unknown }) => {
+    // The exports of a CommonJS file are in its default export.
+    const values = [exports, Object(exports.default)].flatMap((one) => Object.values<Partial<Lesson> | undefined>(one));
+    const found = values.find((one) => one?.id === id && one.runs !== undefined);
+    if (found === undefined) throw new Error(`in a browser, it exports no lesson "${id}"`);
+    return found as Lesson;
+  });
 };
 
 /** Runs the code of a file, and returns its scenario under the id that replay strings need. */

@@ -36,6 +36,12 @@ export interface OpenedReplay {
   readonly isOfLab: boolean;
 }
 
+/** A lesson of the course, or a lecturer's lesson with the address of its compiled file. */
+export interface LessonName {
+  readonly id: string;
+  readonly moduleUrl: string | undefined;
+}
+
 /** Questions of the page, with the type of their answers. */
 export interface Questions {
   /** Runs the code of a user's file. */
@@ -69,11 +75,11 @@ export interface Questions {
   readonly game: Exchange<{ readonly id: string; readonly index: number; readonly chosen: readonly string[] }, Frame>;
   /** A stretch of a run in a lesson's playground. */
   readonly clip: Exchange<
-    { readonly id: string; readonly session: Session; readonly fromUs: number; readonly isStill: boolean },
+    LessonName & { readonly session: Session; readonly fromUs: number; readonly isStill: boolean },
     Clip
   >;
   /** The solution of a goal in a lesson's playground. */
-  readonly demonstration: Exchange<{ readonly id: string; readonly goal: string }, Demonstration>;
+  readonly demonstration: Exchange<LessonName & { readonly goal: string }, Demonstration>;
   /** Runs all steps of a lesson. */
   readonly lesson: Exchange<{ readonly id: string }, ShownLesson>;
   /** Rows of the table of protocols and system models. */

@@ -1,8 +1,9 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChild } from "preact";
 import { useEffect } from "preact/hooks";
+import { placeOf } from "../../lab/course/lesson-links.ts";
 import type { OwnLesson } from "../../lab/course/show-lesson.ts";
-import { courseLessons, fetchOwnLessons } from "../course/course-index.ts";
+import { courseLessons, fetchOwnLessons, ownModuleUrl } from "../course/course-index.ts";
 import type { Address } from "../page/address.ts";
 import { Messages, type StoreProps } from "../page/controls.tsx";
 import type { RunStore } from "../page/run-store.ts";
@@ -20,9 +21,10 @@ const playOwn =
  * Loads a lesson. The code that draws lessons is imported when the first lesson is opened, so
  * that the other pages don't have to load it.
  */
-const load = async ({ simulator }: RunStore, address: OfLesson): Promise<ComponentChild> => {
+const load = async ({ simulator }: RunStore, linked: OfLesson): Promise<ComponentChild> => {
   const own = await fetchOwnLessons();
-  const ownLesson = own.find(({ id }) => id === address.id);
+  const ownLesson = own.find(({ id }) => id === linked.id);
+  const address = ownLesson === undefined ? { ...linked, ...placeOf(linked.id, linked.step) } : linked;
   const [lesson, { LessonView }, { LessonWalk }] = await Promise.all([
     ownLesson ?? simulator.ask("lesson", { id: address.id }),
     import("./lesson-view.tsx"),
@@ -33,12 +35,12 @@ const load = async ({ simulator }: RunStore, address: OfLesson): Promise<Compone
   document.title = `${lesson.title} · quorate`;
   const list = ownLesson === undefined ? courseLessons : own;
   const next = list[list.findIndex(({ id }) => id === lesson.id) + 1];
-  const { id } = lesson;
+  const [{ id }, moduleUrl] = [lesson, ownLesson?.module && ownModuleUrl(ownLesson.module)];
   const engine: LessonEngine = {
     game:
       ownLesson === undefined ? (index, chosen) => simulator.ask("game", { id, index, chosen }) : playOwn(ownLesson),
-    clip: (session, fromUs, isStill) => simulator.ask("clip", { id, session, fromUs, isStill }),
-    demonstrate: (goal) => simulator.ask("demonstration", { id, goal }),
+    clip: (session, fromUs, isStill) => simulator.ask("clip", { id, moduleUrl, session, fromUs, isStill }),
+    demonstrate: (goal) => simulator.ask("demonstration", { id, moduleUrl, goal }),
   };
   return <LessonView exercises={exercises} walk={new LessonWalk(lesson, next, address, engine)} />;
 };

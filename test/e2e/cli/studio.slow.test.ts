@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { exampleLesson, exampleWithGame } from "../../support/example-lesson.ts";
+import { exampleLesson, examplePlayground, exampleWithGame } from "../../support/example-lesson.ts";
 import { quorate, quorateHere } from "./command.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-site-"));
@@ -110,10 +110,63 @@ describe("quorate studio --lessons", () => {
       /throws: .*my\.lesson\.ts:\d+/,
     ],
     ["a solution that loses", changed('solution: ["Lose', 'solution: ["Deliver', exampleWithGame), /does not win/],
+    ["labels in a picture", changed("runs: [", "picture: { labels: {} }, runs: ["), /Use message and event/],
+    [
+      "a playground without goals",
+      changed("runs: [", 'playground: { caption: "", run: () => ({}) }, runs: ['),
+      /"goals"/,
+    ],
+    [
+      "a playground whose solution fails",
+      changed('{ kind: "drop", to: "p2" },', "", examplePlayground),
+      /goal disagree: the solution misses its goal/,
+    ],
   ])("refuses a file with %s, and writes nothing", (_, text, sentence) => {
-    const folder = folderWith({ "my.lesson.ts": text });
+    const folder = folderWith({ "crash.lesson.ts": exampleLesson, "my.lesson.ts": text });
     const { status, stderr } = quorate(["studio", "--out", join(folder, "site"), join(folder, "my.lesson.ts")]);
     expect([status, stderr.replace(/\s+/g, " ")]).toEqual([64, expect.stringMatching(sentence)]);
-    expect(namesIn(folder)).toEqual(["my.lesson.ts"]);
+    expect(namesIn(folder)).toEqual(["crash.lesson.ts", "my.lesson.ts"]);
+  });
+
+  const publish = (files: Record<string, string>) => {
+    const folder = folderWith(files);
+    const out = join(folder, "site");
+    const { status, stdout, stderr } = quorate(["studio", "--out", out, "--json", join(folder, "own/my.lesson.ts")]);
+    expect(status, stderr).toBe(0);
+    const names: readonly string[] = JSON.parse(stdout).files;
+    const read = (part: string) =>
+      names.flatMap((name) => (name.includes(part) ? readFileSync(join(out, name), "utf8") : []));
+    const [{ playground }] = JSON.parse(read("own-lessons.json")[0]!);
+    return { stderr: stderr.replace(/\s+/g, " "), playground, modules: read("/lessons/"), all: read("") };
+  };
+
+  it("publishes the code of a playground without comments, local paths or source maps", () => {
+    const { stderr, playground, modules, all } = publish({
+      "private-folder/words.cjs": 'exports.greeting = "good morning"; // a private remark',
+      "own/my.lesson.ts": `import words from "../private-folder/words.cjs";
+        ${changed("runs: [", "keywords: [words.greeting], runs: [")}`,
+    });
+    expect([stderr, playground.goals.length, modules]).toEqual(["", 1, [expect.stringContaining("good morning")]]);
+    for (const secret of [root, "private-folder", "private remark", "sourceMappingURL"])
+      expect(all.filter((text) => text.includes(secret)).length, secret).toBe(0);
+  });
+
+  it.each([
+    ["playground: false", changed("runs: [", "playground: false, runs: ["), /^$/],
+    ["an import of Node's", `import "node:os";\n${exampleLesson}`, /without a playground\..*node:os/],
+    [
+      "a default playground that can't start",
+      changed(
+        "runs: [",
+        'picture: { views: () => (new Error().stack.includes("beatOf") ? null.length : []) }, runs: [',
+      ),
+      /without a playground\..*the code of the lesson throws/,
+    ],
+  ])("shows a lesson with %s without a playground, and publishes no code", (_, text, sentence) => {
+    expect(publish({ "own/my.lesson.ts": text })).toMatchObject({
+      stderr: expect.stringMatching(sentence),
+      playground: undefined,
+      modules: [],
+    });
   });
 });

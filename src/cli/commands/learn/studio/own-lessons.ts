@@ -1,15 +1,20 @@
-// Runs a lecturer's lesson files. The page gets only their results, as data.
+// Runs a lecturer's lesson files. The page gets the steps as data, and code only for a playground.
 import { readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { outlineOf } from "../../../../lab/course/lesson-outline.ts";
 import { textOf } from "../../../../lab/course/lesson-text.ts";
 import { lessons } from "../../../../lab/course/lessons.ts";
-import { type OwnLesson, showGame, showLesson } from "../../../../lab/course/show-lesson.ts";
+import { type OwnLesson, playgroundOf, showGame, showSteps } from "../../../../lab/course/show-lesson.ts";
 import type { Lesson } from "../../../../lesson/index.ts";
+import { checkPlayground } from "../../../../lesson/playground/check-playground.ts";
+import type { ShownPlayground } from "../../../../lesson/playground/clip.ts";
+import { shownPlayground } from "../../../../lesson/playground/venue.ts";
 import { usage } from "../../../../runners/cli-error.ts";
 import { importUserFile } from "../../../../runners/user-files/import-user-file.ts";
 import { isModulePath } from "../../../../runners/user-files/module-path.ts";
 import { UsageError } from "../../../../simulate/index.ts";
+import { complain } from "../../../terminal/terminal.ts";
+import { compileLessonFile, type LessonModule } from "./lesson-module.ts";
 
 const positionsMax = 500;
 const sourceBytesMax = 1_000_000;
@@ -47,36 +52,83 @@ const sourceBeside = (path: string) => (file: string) => {
     .replaceAll("\r\n", "\n");
 };
 
-const shownOf = (lesson: Lesson, path: string): OwnLesson => {
+/** Turns whatever `work` throws into a usage error that names the file, and the line if its code threw. */
+const inFile = <Result>(path: string, work: () => Result): Result => {
   try {
-    const shown = showLesson(lesson, sourceBeside(path));
-    const positions = shown.frames.flatMap(({ play }, index) => (play === undefined ? [] : positionsOf(lesson, index)));
-    return { ...shown, playground: undefined, positions, outline: outlineOf(lesson), text: textOf(lesson) };
+    return work();
   } catch (thrown) {
-    if (thrown instanceof UsageError) throw usage(`${path}: ${thrown.message}.`);
+    if (thrown instanceof UsageError) throw usage(`${path}: ${thrown.message.replace(/\.$/, "")}.`);
     const { message = String(thrown), stack = "" } = Object(thrown) as Partial<Error>;
     const line = stack.split("\n").find((one) => one.includes(dirname(resolve(path))) && !one.includes("node_modules"));
     throw usage(`${path}: the code of the lesson throws: ${message}${line === undefined ? "" : ` (${line.trim()})`}.`);
   }
 };
 
+const checkedPlayground = (lesson: Lesson, path: string): ShownPlayground =>
+  inFile(path, () => {
+    const venue = playgroundOf(lesson)!;
+    checkPlayground(venue);
+    return shownPlayground(venue);
+  });
+
+/**
+ * A fault in a playground that the lecturer wrote refuses the lesson. Any other obstacle only removes the playground,
+ * because the lesson's steps still work.
+ */
+const playgroundFor = async (
+  lesson: Lesson,
+  path: string,
+): Promise<{ readonly playground?: ShownPlayground; readonly module?: LessonModule }> => {
+  if (lesson.playground === false) return {};
+  const written = lesson.playground && checkedPlayground(lesson, path);
+  try {
+    return { playground: written ?? checkedPlayground(lesson, path), module: await compileLessonFile(path) };
+  } catch (thrown) {
+    // The remedy of a scenario file, to write a trace, does not apply to a lesson.
+    const cause = (thrown as Error).message.replace(/ Write a trace with .*/, "");
+    complain(
+      `The lesson "${lesson.id}" is shown without a playground. ${cause} To accept that, set playground: false.`,
+    );
+    return {};
+  }
+};
+
 const isLesson = (value: unknown): value is Lesson =>
   typeof value === "object" && value !== null && ("runs" in value || ("problem" in value && "scenario" in value));
 
+const loadLesson = async (lesson: Lesson, path: string): Promise<readonly [OwnLesson, LessonModule | undefined]> => {
+  const steps = inFile(path, () => showSteps(lesson, sourceBeside(path)));
+  const positions = inFile(path, () =>
+    steps.frames.flatMap(({ play }, index) => (play === undefined ? [] : positionsOf(lesson, index))),
+  );
+  const { playground, module } = await playgroundFor(lesson, path);
+  const outline = { ...outlineOf(lesson), goals: playground?.goals.map(({ id }) => id) ?? [] };
+  return [{ ...steps, playground, module: module?.path, positions, outline, text: textOf(lesson) }, module];
+};
+
+/** A lecturer's lessons, and the code of their playgrounds by its path. */
+export interface OwnCourse {
+  readonly lessons: readonly OwnLesson[];
+  readonly modules: ReadonlyMap<string, string>;
+}
+
 /** Loads and runs the lessons that some files export. Throws a usage error if one is broken. */
-export const ownLessons = async (paths: readonly string[]): Promise<readonly OwnLesson[]> => {
+export const ownCourse = async (paths: readonly string[]): Promise<OwnCourse> => {
   const shown: OwnLesson[] = [];
+  const modules = new Map<string, string>();
   for (const path of new Set(paths)) {
     if (!isModulePath(path))
       throw usage(`${path} is not a module: give the path of a .ts or .js file that exports a lesson.`);
     const { exports } = await importUserFile(resolve(path), path);
     const found = new Set(Object.values(exports).filter(isLesson));
-    if (found.size === 0) throw usage(`${path} exports no lesson: see docs/learn/lessons.md for an example.`);
+    if (found.size === 0) throw usage(`${path} exports no lesson: see docs/learn/writing-a-lesson.md for an example.`);
     for (const lesson of found) {
       if ([...lessons, ...shown].some(({ id }) => id === lesson.id))
         throw usage(`${path}: there is already a lesson "${lesson.id}". Give this one another id.`);
-      shown.push(shownOf(lesson, path));
+      const [own, module] = await loadLesson(lesson, path);
+      shown.push(own);
+      if (module !== undefined) modules.set(module.path, module.code);
     }
   }
-  return shown.toSorted((one, other) => one.number - other.number);
+  return { lessons: shown.toSorted((one, other) => one.number - other.number), modules };
 };

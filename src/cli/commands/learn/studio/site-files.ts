@@ -3,9 +3,9 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { parse } from "es-module-lexer/minimal";
-import type { OwnLesson } from "../../../../lab/course/show-lesson.ts";
 import { builtFile, manifestUrl } from "../../../../runners/built-files.ts";
 import { withEsbuild } from "../../../../runners/user-files/esbuild-service.ts";
+import type { OwnCourse } from "./own-lessons.ts";
 
 /** The text of each file, by its path in the site. */
 export type SiteFiles = ReadonlyMap<string, string>;
@@ -23,12 +23,15 @@ const needsServer = `<script>
 
 const readBuilt = (path: string): string => readFileSync(builtFile(path), "utf8");
 
-/** The modules that the page and its worker import, statically or dynamically. */
-const pageModules = (): readonly string[] => {
-  const paths = new Set(pageEntries);
-  for (const path of paths)
-    for (const { n: specifier } of parse(readBuilt(path))[0])
-      if (specifier?.startsWith(".") === true) paths.add(posix.join(posix.dirname(path), specifier));
+const importsOf = (path: string, code: string): readonly string[] =>
+  parse(code)[0].flatMap(({ n: specifier }) =>
+    specifier?.startsWith(".") === true ? posix.join(posix.dirname(path), specifier) : [],
+  );
+
+/** The modules of the build that the page, its worker and a lecturer's modules import, statically or dynamically. */
+const pageModules = (own: OwnCourse["modules"]): readonly string[] => {
+  const paths = new Set([...pageEntries, ...[...own].flatMap(([path, code]) => importsOf(path, code))]);
+  for (const path of paths) for (const imported of importsOf(path, readBuilt(path))) paths.add(imported);
   return [...paths];
 };
 
@@ -47,11 +50,12 @@ const minified = (paths: readonly string[]): Promise<readonly (readonly [string,
  * The files of the site. All but `index.html` lie in a folder that is named after their content, so a browser never
  * mixes cached modules of two versions.
  */
-export const siteFiles = async (lessons: readonly OwnLesson[]): Promise<SiteFiles> => {
+export const siteFiles = async ({ lessons, modules }: OwnCourse): Promise<SiteFiles> => {
   const styles = readdirSync(builtFile("studio")).filter((name) => name.endsWith(".css"));
   const assets = [
-    ...(await minified([...pageModules(), ...styles.map((name) => `studio/${name}`)])),
+    ...(await minified([...pageModules(modules), ...styles.map((name) => `studio/${name}`)])),
     [ownLessonsPath, JSON.stringify(lessons)] as const,
+    ...modules,
   ];
   const folder = `quorate-${createHash("sha256").update(JSON.stringify(assets)).digest("hex").slice(0, 12)}`;
   const page = readBuilt("studio/index.html")

@@ -3,8 +3,8 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from "node:net";
 import { basename } from "node:path";
 import { pipeline } from "node:stream";
-import type { OwnLesson } from "../../../../lab/course/show-lesson.ts";
 import { builtFile } from "../../../../runners/built-files.ts";
+import type { OwnCourse } from "./own-lessons.ts";
 import { ServedFile } from "./served-file.ts";
 import { ownLessonsPath } from "./site-files.ts";
 import type { CompiledFile } from "./studio-modules.ts";
@@ -47,7 +47,7 @@ const isLocal = ({ headers: { host = "" } }: IncomingMessage): boolean =>
 
 /** What the user named on the command line. */
 export interface UserFiles {
-  readonly lessons?: readonly OwnLesson[];
+  readonly course?: OwnCourse;
   /** Path of a trace file. */
   readonly trace?: string;
   /** Compiles a scenario file as it is now. */
@@ -76,12 +76,12 @@ const builtContent = (path: string): Content => {
 const answering = ({
   trace,
   scenario,
-  lessons = [],
+  course,
 }: UserFiles): ((request: IncomingMessage, response: ServerResponse) => void) => {
   const file = scenario === undefined ? undefined : new ServedFile(scenario);
   const contentOf = async (path: string): Promise<Content> => {
-    if (path === `/${ownLessonsPath}`) return { type: "json", body: JSON.stringify(lessons) };
-    const code = file?.codeAt(path);
+    if (path === `/${ownLessonsPath}`) return { type: "json", body: JSON.stringify(course?.lessons ?? []) };
+    const code = file?.codeAt(path) ?? course?.modules.get(path.slice(1));
     if (code !== undefined) return { type: "js", body: code };
     if (file === undefined || (path !== "/file" && path !== "/file-version")) return builtContent(path);
     const state = await file.current();

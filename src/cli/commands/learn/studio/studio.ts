@@ -19,7 +19,7 @@ import { scenarioArgument } from "../../../options/scenario-argument.ts";
 import { stopSignals } from "../../../process/signals.ts";
 import { StopRequest } from "../../../process/stop-request.ts";
 import { print, printJson } from "../../../terminal/terminal.ts";
-import { isLessonPath, ownLessons } from "./own-lessons.ts";
+import { isLessonPath, type OwnCourse, ownCourse } from "./own-lessons.ts";
 import { siteFiles } from "./site-files.ts";
 import { compileScenarioFile } from "./studio-modules.ts";
 import { studioPort } from "./studio-port.ts";
@@ -143,7 +143,7 @@ const startOf = async (
 const writeStudio = async (
   text: string | undefined,
   out: string,
-  own: readonly OwnLesson[],
+  own: OwnCourse,
   { port, set, json }: StudioFlags,
 ): Promise<void> => {
   if (port !== undefined) throw usage("--out writes files and starts no server: leave out --port.");
@@ -156,7 +156,8 @@ const writeStudio = async (
   const bytes = [...files.values()].reduce((sum, content) => sum + Buffer.byteLength(content), 0);
   if (json === true) return printJson({ directory: resolve(out), files: [...files.keys()], bytes });
   print(`Wrote the studio to ${out}: ${files.size} files, ${(bytes / 1e6).toFixed(1)} MB.`);
-  for (const { id } of own) print(`Your lesson is at index.html#lesson/${id}`);
+  for (const { id } of own.lessons) print(`Your lesson is at index.html#lesson/${id}`);
+  if (own.modules.size > 0) print("The site has the compiled code of your lesson files, for their playgrounds.");
   print("Copy that directory to any web server, and open its address.");
 };
 
@@ -183,11 +184,11 @@ export const studio = async (
   const { out, set, lessons: paths = [] } = flags;
   const named = [first ?? [], second ?? []].flat();
   const [text, file] = named.filter((one) => !isLessonPath(one));
-  const own = await ownLessons([...named.filter(isLessonPath), ...paths]);
+  const own = await ownCourse([...named.filter(isLessonPath), ...paths]);
   if (out !== undefined) await writeStudio(text, out, own, flags);
   else {
-    const start = set === undefined ? await startOf(text, file, own) : startWith(text, file, set);
-    await serveStudio({ ...start, lessons: own }, flags);
+    const start = set === undefined ? await startOf(text, file, own.lessons) : startWith(text, file, set);
+    await serveStudio({ ...start, course: own }, flags);
   }
   return 0;
 };
