@@ -8,7 +8,6 @@ import {
   arrivesAgain,
   type Lesson,
   type LessonStep,
-  lessonParts,
   loses,
   type PerformedLesson,
   performGame,
@@ -43,7 +42,7 @@ describe.each(lessons)("the lesson $id", (lesson) => {
   it("goes through the four parts in order, asks a question, and has a verdict on the break and on the fix", () => {
     const { frames } = perform(lesson);
     const parts = frames.map(({ part }) => part).filter((part, at, all) => part !== all[at - 1]);
-    expect(parts).toEqual(lessonParts.slice(0, Math.max(4, parts.length)));
+    expect(parts.join(" ")).toMatch(/^watch( break why fix)+( play)?$/);
     const questions = frames.flatMap(({ question }) => question ?? []);
     expect(questions).not.toEqual([]);
     expect(frames.findLast(({ part }) => part === "why")?.verdict?.outcome).toMatch(/violated|pending/);

@@ -4,7 +4,7 @@ import { type Shape, shape } from "../../trace/svg/markup.ts";
 import type { Band, Cut, Figure } from "../frame.ts";
 import type { Grid } from "./grid.ts";
 import type { Palette } from "./palette.ts";
-import { type Box, rectangle, text, widthOf } from "./shapes.ts";
+import { type Box, rectangle, sizeToFit, text, widthOf } from "./shapes.ts";
 
 /** The heights of a range of rows, as far as it is in view. */
 const heightsOf = ({ fromRow, toRow }: Band | Cut, grid: Grid, topRow: number) => ({
@@ -32,7 +32,11 @@ export const drawHeads = ({ lanes, bands }: Figure, grid: Grid, palette: Palette
       ...name.map((line) => ({ line, size: fontSize + 1, fill: palette.text })),
       ...role.map((line) => ({ line, size: fontSize - 1, fill: palette[band?.tone ?? "plain"] })),
     ].map(({ line, ...style }, at) =>
-      text(line, grid.xOf(lane), top + (at + 0.5) * (fontSize + 3), { ...style, isBold: true }),
+      text(line, grid.xOf(lane), top + (at + 0.5) * (fontSize + 3), {
+        ...style,
+        size: sizeToFit(line, style.size, grid.lanePitch - 4),
+        isBold: true,
+      }),
     );
   });
 

@@ -72,7 +72,7 @@ export const drawLogs = ({ rows }: LogsView, before: LogsView | undefined, pen: 
       return [
         rectangle(
           { x: x - 3, y: y - 8, width: inner + 6, height: bottom - y + size * 1.6 },
-          { fill: palette.amber, "fill-opacity": 0.16 },
+          { fill: "none", stroke: palette.amber, "stroke-width": 2, "stroke-dasharray": "5 3" },
         ),
         text("differ", x + inner / 2, bottom + size * 0.2, {
           size: sizeToFit("differ", size, inner + 6),

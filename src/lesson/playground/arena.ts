@@ -31,6 +31,10 @@ export interface Arena extends PreparedRun {
   readonly choices: Choices;
   /** The longest delay that the system model allows. */
   readonly boundUs: number;
+  /** The present values of the settings. */
+  readonly values: Parameters;
+  /** Moves a live slider. Returns what to tell, or undefined if the student may not do that. */
+  adjust(setting: number, position: number): string | undefined;
   delayUs(from: number, to: number, send: TraceEvent): number;
 }
 
@@ -81,14 +85,15 @@ const modelWords: { readonly [Part in keyof SystemModel]: { readonly [Value in S
 };
 
 /** Only timeouts and the protocol's own draws are random. The faults are left to the student. */
-const choicesOf = ({ timeoutSpread = 1, parameters = {} }: PlaygroundRun, seed: number): Choices => {
+const choicesOf = (current: () => PlaygroundRun, seed: number): Choices => {
+  const { parameters = {} } = current();
   const random = seeded(seed);
   const isOfProtocol = (name: string): boolean => name.includes("/") && !/^(?:workload|swarm)\//.test(name);
   return {
     ...harmless,
     below: (name, ...rest) => {
       const drawn = random.below(name, ...rest);
-      return name === "timer" ? Math.floor(drawn * timeoutSpread) : isOfProtocol(name) ? drawn : 0;
+      return name === "timer" ? Math.floor(drawn * (current().timeoutSpread ?? 1)) : isOfProtocol(name) ? drawn : 0;
     },
     chance: (name, ...rest) => name === "loss" && "loss" in parameters && random.chance(name, ...rest),
   };
@@ -110,8 +115,9 @@ export const arenaOf = ({ lesson, playground, rulesOf }: Venue, session: Omit<Se
   const { settings = [], goals, isLive = false } = playground;
   const goal = goals.find(({ id }) => id === session.goal);
   if (goal?.id !== session.goal) throw new UsageError(`there is no goal "${session.goal}"`);
-  const values = valuesOf(settings, goal, session.values);
-  const run = playground.run(values);
+  const values = { ...valuesOf(settings, goal, session.values) };
+  const run = playground.run({ ...values });
+  let current = run;
   const bugs = settings.flatMap((one) => (one.kind === "rule" && values[one.name] === false ? (one.bug ?? []) : []));
   const ready = prepareRun(lesson, run, bugs, rulesOf);
   const opening = [...(run.opening ?? []), ...(goal?.opening ?? [])];
@@ -132,7 +138,6 @@ export const arenaOf = ({ lesson, playground, rulesOf }: Venue, session: Omit<Se
       clients: run.clients ?? [],
       legend: ready.picture.legend ?? "",
       model: [modelWords.network[model.network], modelWords.nodes[model.nodes], modelWords.timing[model.timing]],
-      values,
       usPerSecond,
       tickUs: Math.max(8, Math.round(usPerSecond / 200)),
     },
@@ -140,9 +145,23 @@ export const arenaOf = ({ lesson, playground, rulesOf }: Venue, session: Omit<Se
     bans: [...(goal?.bans ?? []), ...(run.bans ?? [])],
     opening,
     answers: new Map(calls.flatMap(({ request, until }) => (until === undefined ? [] : [[request, until]]))),
-    choices: edited(choicesOf(run, session.seed), run.decisions ?? []),
+    choices: edited(
+      choicesOf(() => current, session.seed),
+      run.decisions ?? [],
+    ),
     boundUs,
+    values,
+    adjust: (at, position) => {
+      const setting = settings[at];
+      if (setting?.kind !== "slider" || !setting.isLive || !(goal?.unlocks?.includes(setting.name) ?? !goal))
+        return undefined;
+      const value = setting.min + position * (setting.step ?? 1);
+      if (!isValueOf(setting, value)) return undefined;
+      values[setting.name] = value;
+      current = playground.run({ ...values });
+      return `You set “${setting.text}” to ${`${value} ${setting.unit ?? ""}`.trim()}.`;
+    },
     delayUs: (from, to, send) =>
-      Math.max(1, Math.min(boundUs, Math.round((run.delayMs ?? usualMs)(from, to, send) * microseconds))),
+      Math.max(1, Math.min(boundUs, Math.round((current.delayMs ?? usualMs)(from, to, send) * microseconds))),
   };
 };

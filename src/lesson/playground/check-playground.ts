@@ -39,6 +39,7 @@ const goalShape: Shape<Goal> = {
   blocks: "string?",
   isAtRest: "boolean?",
   reached: "function?",
+  coach: "function?",
   isImpossible: "boolean?",
   solution: "object?",
 };
@@ -57,6 +58,8 @@ const runShape: Shape<PlaygroundRun> = {
   msPerSecond: "number?",
   timeoutSpread: "number?",
   face: "function?",
+  strip: "function?",
+  details: "function?",
   clients: "array?",
   opening: "array?",
 };
@@ -72,6 +75,7 @@ const settingShapes = {
     initial: "number",
     unit: "string?",
     atMost: "string?",
+    isLive: "boolean?",
   },
   choice: { ...named, options: "array" },
   rule: { ...named, bug: "string?" },

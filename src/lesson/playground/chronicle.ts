@@ -13,6 +13,9 @@ const [pastRows, pastLines] = [16, 8];
 /** Where time is drawn to scale, a longer gap is shortened to this. */
 const gapRowsMax = 8;
 
+/** Whether a label continues a sentence after a name, as "times out" does. */
+const isPredicate = (label: string): boolean => /^[a-z]+[^s]s(?: |$)/.test(label);
+
 /** Reads the events of a live run as they happen, and keeps what a picture of it needs. */
 export class Chronicle {
   readonly lines: Line[] = [];
@@ -31,11 +34,11 @@ export class Chronicle {
 
   /** Reads the new events, routes the messages among them, and returns the events. */
   read(): readonly TraceEvent[] {
-    const { events, labeller, traffic } = this.#run;
+    const { arena, events, labeller, traffic } = this.#run;
     const fresh = events.slice(this.#before.length);
     for (const [at, event] of fresh.entries()) {
       const message = event.kind === "send" ? labeller.message(event, this.#before) : null;
-      if (message !== null) traffic.sent(event, message);
+      if (message !== null) traffic.sent(event, message).detail = arena.run.details?.(event, this.#run.snapshot) ?? "";
       if (event.kind === "deliver" || event.kind === "drop") this.#end(event);
       const label = labeller.event(event, this.#before, fresh.slice(at + 1, at + 100));
       if (label !== null) this.#addPoints(label, event, fresh);
@@ -71,7 +74,7 @@ export class Chronicle {
   }
 
   /** What a clip from this time on shows of the run. */
-  since(fromUs: number): Pick<Clip, "flights" | "lines" | "figure" | "moments" | "lastRow"> {
+  since(fromUs: number): Pick<Clip, "flights" | "links" | "lines" | "figure" | "moments" | "lastRow"> {
     const { arena, traffic, snapshot, agenda } = this.#run;
     const firstRow = (this.moments.findLast(({ atUs }) => atUs <= fromUs)?.row ?? 0) - pastRows;
     const moments = this.moments.filter(({ row }) => row >= firstRow);
@@ -106,7 +109,15 @@ export class Chronicle {
       path,
       end,
     });
-    return { figure, moments, lastRow, flights: flights.map(plain), lines: this.lines.slice(Math.max(0, firstLine)) };
+    const links = new Set(traffic.flights.map(({ from, to }) => `${Math.min(from, to)} ${Math.max(from, to)}`));
+    return {
+      figure,
+      moments,
+      links: [...links],
+      lastRow,
+      flights: flights.map(plain),
+      lines: this.lines.slice(Math.max(0, firstLine)),
+    };
   }
 
   /** A message in transit ends in the row in which it is expected. */
@@ -166,7 +177,7 @@ export class Chronicle {
         isCurrent: true,
         events,
       });
-    const text = `${arena.board.lanes[main.lane]}: ${main.text}${main.detail === undefined ? "" : ` (${main.detail})`}.`;
+    const text = `${arena.board.lanes[main.lane]}${isPredicate(main.text) ? "" : ":"} ${main.text}${main.detail === undefined ? "" : ` (${main.detail})`}.`;
     this.lines.push({
       kind: "event",
       atUs: agenda.now,

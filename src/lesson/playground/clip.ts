@@ -12,8 +12,9 @@ export interface Act {
   readonly option: number;
 }
 
-/** What the student did. */
-export interface Action extends Act {
+/** What the student did. To `adjust` moves the live slider `target` to its position `option`. */
+export interface Action extends Omit<Act, "verb"> {
+  readonly verb: Verb | "adjust";
   readonly atUs: number;
 }
 
@@ -37,6 +38,7 @@ export interface Offer extends Act {
 export interface LaneState {
   readonly role: Role | null;
   readonly face: Cell | null;
+  readonly strip: readonly (Cell & { readonly isFilled?: boolean })[] | undefined;
   readonly isCutOff: boolean;
   readonly timer: { readonly setUs: number; readonly dueUs: number } | undefined;
   readonly offers: readonly Offer[];
@@ -48,11 +50,15 @@ export interface Beat {
   /** False if only time has passed since the previous beat. */
   readonly isInstant: boolean;
   readonly views: readonly StateView[];
+  readonly values: Parameters;
+  /** What the goal has to say at this point. */
+  readonly coaching: string;
   readonly lanes: readonly LaneState[];
   /** The messages in transit, with their present labels. */
   readonly messages: readonly (Cell & {
     readonly id: number;
-    readonly state: string;
+    readonly state: "" | "delayed" | "held back" | "waits for the partition to end";
+    readonly isWaiting: boolean;
     readonly offers: readonly Offer[];
   })[];
 }
@@ -96,7 +102,6 @@ export interface Board {
   readonly legend: string;
   /** The system model, in sentences. */
   readonly model: readonly string[];
-  readonly values: Parameters;
   readonly usPerSecond: number;
   /** The time that an action takes. */
   readonly tickUs: number;
@@ -111,6 +116,8 @@ export interface Clip {
   readonly untilUs: number;
   readonly beats: readonly Beat[];
   readonly flights: readonly Flight[];
+  /** The pairs of lanes between which a message has travelled, as "1 3". */
+  readonly links: readonly string[];
   readonly lines: readonly Line[];
   readonly figure: Figure;
   /** The rows of the figure at the moments at which something visible happens. */

@@ -41,11 +41,11 @@ const restart = "Undo a move, or start again.";
 export const driveRun = (arena: Arena, player: Player, watcher: Watcher): DrivenRun => {
   const opening = new DeedPlayer(arena.opening, true);
   let events: TraceEvent[] = [];
-  let [startUs, hasActed, limit] = [-1, false, ""];
+  let [hasActed, limit] = [false, ""];
   const closeInstant = (): number | undefined => {
-    const nextUs = Math.min(run.agenda.dueUs, (startUs < 0 ? opening : player).wakesUs);
+    const nextUs = Math.min(run.agenda.dueUs, (run.startUs === undefined ? opening : player).wakesUs);
     if (events.length > 0) chronicle.close(run.snapshot);
-    const next = startUs < 0 ? nextUs : watcher.after({ run, chronicle, events, hasActed, nextUs });
+    const next = run.startUs === undefined ? nextUs : watcher.after({ run, chronicle, events, hasActed, nextUs });
     [events, hasActed] = [[], false];
     if (next === undefined || !Number.isFinite(next)) return undefined;
     return next;
@@ -57,9 +57,9 @@ export const driveRun = (arena: Arena, player: Player, watcher: Watcher): Driven
     if (run.events.length > eventsMax) limit = `This run is as long as a playground allows. ${restart}`;
     if (limit !== "" || run.violations.some(({ property }) => property === thrownId)) return undefined;
     if (agenda.dueUs <= agenda.now) return agenda.now;
-    if (startUs < 0 && opening.play(run, chronicle)) return agenda.now;
-    if (startUs < 0 && opening.isDone) startUs = agenda.now;
-    if (startUs >= 0 && player.play(run, chronicle)) {
+    if (run.startUs === undefined && opening.play(run, chronicle)) return agenda.now;
+    if (run.startUs === undefined && opening.isDone) run.startUs = agenda.now;
+    if (run.startUs !== undefined && player.play(run, chronicle)) {
       hasActed = true;
       return agenda.now;
     }
@@ -67,15 +67,17 @@ export const driveRun = (arena: Arena, player: Player, watcher: Watcher): Driven
     if (next === undefined) return undefined;
     // The watcher sees the state once more at the new time, before anything has happened at it.
     agenda.now = next;
-    if (startUs >= 0) watcher.before?.(run);
+    if (run.startUs !== undefined) watcher.before?.(run);
     return next;
   };
   const run: LiveRun = new LiveRun(arena, atRest);
   const chronicle = new Chronicle(run);
   const { ended, violations } = run.simulation.run();
   const thrown = violations.find(({ property }) => property === thrownId);
-  if (thrown !== undefined) limit = `The protocol's code failed: ${thrown.clause}. ${restart}`;
+  if (thrown !== undefined && thrown !== violations[0])
+    limit = `After the violation, the protocol reached a state that its code was not written for. ${restart}`;
+  else if (thrown !== undefined) limit = `The protocol's code failed: ${thrown.clause}. ${restart}`;
   else if (ended === "budget") limit = `This run is as long as a playground allows. ${restart}`;
-  if (startUs < 0) throw opening.stuck(chronicle);
-  return { run, chronicle, startUs, limit };
+  if (run.startUs === undefined) throw opening.stuck(chronicle);
+  return { run, chronicle, startUs: run.startUs, limit };
 };

@@ -3,6 +3,18 @@ import type { Judgement } from "./clip.ts";
 import type { LiveRun } from "./live-run.ts";
 import { isHeld } from "./traffic.ts";
 
+/** Why the protocol need not make progress. */
+const excuseOf = ({ arena, snapshot }: LiveRun): string | undefined => {
+  const { f } = arena.prepared.setup;
+  const crashed = new Set(
+    snapshot.events.flatMap(({ kind, name, node }) => (kind === "crash" && name !== "leaves" ? node! : [])),
+  );
+  const down = [...crashed].filter((node) => !snapshot.isUp(node)).length;
+  return f !== undefined && down > f
+    ? `The protocol promises this only if at most ${f} of the processes fail.`
+    : undefined;
+};
+
 /**
  * What the scenario's checkers say about a run so far. A liveness property is never called violated, because the
  * student can always go on.
@@ -17,13 +29,20 @@ export const judgeRun = (run: LiveRun): Judgement => {
   const properties = shown.map(({ id, name, ...stories }): Judgement["properties"][number] => {
     const outcome = isViolated(id) ? "violated" : pending.includes(id) ? "pending" : "not violated";
     const isLiveness = prepared.setup.properties.some((one) => one.id === id && one.kind === "liveness");
-    return { name, outcome, isLiveness, story: outcome === "violated" ? stories.violated : undefined };
+    return {
+      name,
+      outcome,
+      isLiveness,
+      story: outcome === "violated" ? stories.violated : outcome === "pending" ? excuseOf(run) : undefined,
+    };
   });
   const isReached =
     goal !== undefined &&
     (goal.breaks === undefined ? !shown.some(({ id }) => isViolated(id)) : isViolated(goal.breaks)) &&
-    (goal.blocks === undefined || (pending.includes(goal.blocks) && !run.traffic.open.some(isHeld))) &&
+    (goal.blocks === undefined ||
+      (pending.includes(goal.blocks) &&
+        !run.traffic.open.some((flight) => flight.pending === undefined || isHeld(flight)))) &&
     (goal.isAtRest !== true || (run.traffic.open.length === 0 && !Number.isFinite(run.agenda.dueUs))) &&
-    (goal.reached?.(run.snapshot, run.arena.board.values) ?? true);
+    (goal.reached?.(run.snapshot, run.arena.values) ?? true);
   return { properties, isReached };
 };

@@ -32,6 +32,8 @@ export class LiveRun {
   readonly events: readonly TraceEvent[];
   readonly violations: Controls["violations"];
   readonly #controls: Controls;
+  /** When the opening ended. */
+  startUs: number | undefined;
   readonly #taker = new SnapshotTaker();
   readonly #names: readonly string[];
   #partition: Partition | undefined;
@@ -109,6 +111,10 @@ export class LiveRun {
 
   #input(input: Input): void {
     const { agenda } = this;
+    if (input.kind === "fault" && input.fault.kind === "partition")
+      throw new UsageError(
+        'a playground has one partition, which the student can end: make it with the deed "cut off"',
+      );
     if (input.kind === "fault") return void this.#begin(input.fault, input.lastsMs);
     if (input.kind !== "call" && input.kind !== "recover" && input.kind !== "leave")
       throw new UsageError("a playground's move must be made with `calls`, `injects`, `starts` or `leaves`");

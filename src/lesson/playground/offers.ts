@@ -19,9 +19,9 @@ type Draft = Omit<Choice, "target" | "option" | "whyNot"> & { readonly option?: 
 
 const unless = (isAllowed: boolean, reason: string): string => (isAllowed ? "" : reason);
 
-const finished = ({ arena }: LiveRun, target: number, lanes: readonly string[], drafts: readonly Draft[]) =>
+const finished = ({ arena, startUs }: LiveRun, target: number, lanes: readonly string[], drafts: readonly Draft[]) =>
   drafts.map(({ option = 0, whyNot = "", ...draft }): Choice => {
-    const ban = arena.bans.find(
+    const ban = (startUs === undefined ? [] : arena.bans).find(
       ({ verbs, at = lanes }) => verbs.includes(draft.verb) && lanes.some((lane) => at.includes(lane)),
     );
     return { ...draft, target, option, whyNot: whyNot || (ban?.reason ?? "") };
@@ -36,7 +36,9 @@ const boundText = ({ arena }: LiveRun): string =>
 const timingDrafts = (run: LiveRun, flight: LiveFlight, name: string): readonly Draft[] => {
   const { arena, agenda, traffic } = run;
   const { dueUs } = flight.pending!;
-  const latestUs = Math.round(flight.send.at * microseconds) + arena.boundUs;
+  // No bound tells a traitor when to send.
+  const boundUs = isTraitorIn(run, flight.send.node!) ? Number.POSITIVE_INFINITY : arena.boundUs;
+  const latestUs = Math.round(flight.send.at * microseconds) + boundUs;
   const laterUs = Math.min(latestUs, dueUs + arena.delayUs(flight.from, flight.to, flight.send));
   const draft = (verb: Verb, text: string, take: () => void, whyNot = ""): Draft => ({
     verb,
@@ -48,10 +50,14 @@ const timingDrafts = (run: LiveRun, flight: LiveFlight, name: string): readonly 
   const soonUs = Math.min(dueUs, agenda.now + Math.floor(arena.board.tickUs / 2));
   const deliver = draft("deliver", "Deliver now", () => traffic.arrive(flight, soonUs));
   if (isHeld(flight)) return [deliver, draft("release", "Let it go", () => traffic.release(flight))];
+  const delay = (): void => {
+    flight.isDelayed = true;
+    traffic.arrive(flight, laterUs);
+  };
   const hold = (): void => traffic.arrive(flight, Number.POSITIVE_INFINITY);
   return [
     deliver,
-    draft("delay", "Delay", () => traffic.arrive(flight, laterUs), unless(laterUs > dueUs, boundText(run))),
+    draft("delay", "Delay", delay, unless(laterUs > dueUs, boundText(run))),
     draft("hold", "Hold back", hold, unless(!Number.isFinite(latestUs), boundText(run))),
   ];
 };
@@ -67,7 +73,7 @@ const lieDrafts = (run: LiveRun, flight: LiveFlight, name: string, snapshot: Sna
       const { dueUs } = flight.pending!;
       run.agenda.remove((pending) => pending === flight.pending);
       flight.pending = run.agenda.add(dueUs, { ...messageOf(flight), body: message });
-      Object.assign(flight, { text: label?.text ?? text, tone: "bad" });
+      Object.assign(flight, { text: label?.text ?? text, tone: "bad", detail: "" });
     },
   }));
 
@@ -151,8 +157,7 @@ const requestDrafts = (run: LiveRun, name: string, whyDown: string, snapshot: Sn
   });
 
 const lifeDraft = (run: LiveRun, node: number, name: string, snapshot: Snapshot): Draft => {
-  if (snapshot.isUp(node))
-    return { verb: "crash", text: "Crash", told: `You crash ${name}.`, take: () => run.crash(node) };
+  if (snapshot.isUp(node)) return { verb: "crash", text: "Crash", told: "", take: () => run.crash(node) };
   const { model, setup } = run.arena.prepared;
   const crash = snapshot.events.findLast((event) => event.kind === "crash" && event.node === node);
   const whyNot =
@@ -162,7 +167,7 @@ const lifeDraft = (run: LiveRun, node: number, name: string, snapshot: Snapshot)
       "In this system model, a crashed process stays down.",
     );
   const text = crash === undefined ? "Start" : "Restart";
-  return { verb: "restart", text, told: `You ${text.toLowerCase()} ${name}.`, whyNot, take: () => run.start(node) };
+  return { verb: "restart", text, told: "", whyNot, take: () => run.start(node) };
 };
 
 const partitionDraft = (run: LiveRun, node: number, name: string, { names }: Snapshot): Draft => {
@@ -179,13 +184,19 @@ const partitionDraft = (run: LiveRun, node: number, name: string, { names }: Sna
 };
 
 export const laneChoices = (run: LiveRun, lane: number, snapshot: Snapshot): readonly Choice[] => {
-  const name = run.arena.board.lanes[lane]!;
-  const node = processOf(run.arena.picture, lane);
+  const { picture, board } = run.arena;
+  const [name, node] = [board.lanes[lane]!, processOf(picture, lane)];
   // A lane may also stand for something that is no process, such as a clock.
-  const isProcess = node < snapshot.names.length;
+  const isKnown = picture.processes !== undefined || board.lanes.length === snapshot.names.length;
+  const isProcess = isKnown && node < snapshot.names.length;
   const requests = requestDrafts(run, name, unless(!isProcess || snapshot.isUp(node), `${name} is down.`), snapshot);
-  const faults = isProcess
-    ? [...timerDrafts(run, lane), lifeDraft(run, node, name, snapshot), partitionDraft(run, node, name, snapshot)]
-    : [];
-  return finished(run, lane, [name], [...requests, ...faults]);
+  if (!isProcess) return finished(run, lane, [name], requests);
+  const mates = board.lanes.filter((_, other) => other !== lane && processOf(picture, other) === node);
+  const faults = [lifeDraft(run, node, name, snapshot), partitionDraft(run, node, name, snapshot)].map((draft) =>
+    mates.length === 0 ? draft : { ...draft, text: `${draft.text} (with ${mates.join(", ")})` },
+  );
+  return [
+    ...finished(run, lane, [name], [...requests, ...timerDrafts(run, lane)]),
+    ...finished(run, lane, [name, ...mates], faults),
+  ];
 };

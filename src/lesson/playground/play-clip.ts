@@ -2,7 +2,7 @@
  * Runs a session from its start, and returns one stretch of it. No state is kept between two calls, so undo, a link and
  * a look back are all the same: another session, or another time.
  */
-import { equal } from "../../model/index.ts";
+import { clone, equal } from "../../model/index.ts";
 import { microseconds, type Snapshot } from "../../simulate/index.ts";
 import { processOf, roleOf } from "../label-events.ts";
 import { type Arena, arenaOf, type Venue } from "./arena.ts";
@@ -14,11 +14,14 @@ import { type Choice, laneChoices, messageChoices, timersAt } from "./offers.ts"
 import { Replayer } from "./players.ts";
 import { isHeld } from "./traffic.ts";
 
-const instantsMax = 16;
+/** A clip costs as much as the run before it, so the clips of a long run are longer. */
+const instantsMaxOf = ({ events }: LiveRun): number => 16 + events.length / 250;
 /** The views are drawn this often in a second, and at most `samplesMax` times between two instants. */
 const [samplesPerSecond, samplesMax] = [4, 24];
 /** The length of a clip of a live playground in which nothing is pending. */
 const idleSeconds = 6;
+
+const stripMax = 5;
 
 const offerOf = ({ verb, target, option, text, whyNot }: Choice): Offer => ({ verb, target, option, text, whyNot });
 
@@ -32,10 +35,21 @@ const laneStateOf = (run: LiveRun, lane: number, snapshot: Snapshot): LaneState 
   return {
     role: roleOf(picture, lane, snapshot),
     face: own.face?.(lane, snapshot) ?? null,
+    strip: own.strip?.(lane, snapshot).slice(-stripMax),
     isCutOff: run.cutOff.includes(node),
     timer: timer && { setUs: timer.setAtMs * microseconds, dueUs: timer.dueAtMs * microseconds },
     offers: laneChoices(run, lane, snapshot).map(offerOf),
   };
+};
+
+/** A lesson's views may not expect every state that a student can reach. The run goes on without them. */
+const viewsOf = (arena: Arena, snapshot: Snapshot): Beat["views"] => {
+  try {
+    // A view may contain arrays of the state, which the run goes on to change.
+    return clone(arena.views(snapshot));
+  } catch (error) {
+    return [{ kind: "lines", title: "The lesson can't draw this state", lines: [{ text: String(error) }] }];
+  }
 };
 
 const beatOf = (run: LiveRun): Beat => {
@@ -43,13 +57,24 @@ const beatOf = (run: LiveRun): Beat => {
   return {
     atUs: run.agenda.now,
     isInstant: true,
-    views: arena.views(snapshot),
+    views: viewsOf(arena, snapshot),
+    values: { ...arena.values },
+    coaching: arena.goal?.coach?.(snapshot, arena.values) ?? "",
     lanes: arena.board.lanes.map((_, lane) => laneStateOf(run, lane, snapshot)),
     messages: traffic.open.map((flight) => ({
       id: flight.id,
       text: flight.text,
       tone: flight.tone,
-      state: flight.pending === undefined ? "waits for the partition to end" : isHeld(flight) ? "held back" : "",
+      state:
+        flight.pending === undefined
+          ? "waits for the partition to end"
+          : isHeld(flight)
+            ? "held back"
+            : flight.isDelayed
+              ? "delayed"
+              : "",
+      isWaiting: flight.pending === undefined || isHeld(flight),
+      detail: flight.detail,
       offers: messageChoices(run, flight, snapshot).map(offerOf),
     })),
   };
@@ -75,7 +100,7 @@ class ClipRecorder implements Watcher {
   before(run: LiveRun): void {
     const last = this.beats.at(-1);
     if (last === undefined) return;
-    const views = this.#arena.views(run.snapshot);
+    const views = viewsOf(this.#arena, run.snapshot);
     if (!equal(views, last.views)) this.beats.push({ ...last, atUs: run.agenda.now, isInstant: false, views });
   }
 
@@ -91,7 +116,7 @@ class ClipRecorder implements Watcher {
       this.beats.push(beatOf(run));
       // A checker of histories speaks only when the run ends, so an answer to a client ends the clip too.
       const isDecisive = hasActed || !equal(before, judgement) || events.some(({ kind }) => kind === "answer");
-      if (isFirst ? this.#isStill : isDecisive || ++this.#instants === instantsMax) return undefined;
+      if (isFirst ? this.#isStill : isDecisive || ++this.#instants >= instantsMaxOf(run)) return undefined;
     }
     const untilUs = Number.isFinite(nextUs) ? nextUs : this.#lastInstantUs + idleSeconds * board.usPerSecond;
     if (this.isAtRest || now >= untilUs) return undefined;

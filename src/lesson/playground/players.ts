@@ -43,11 +43,15 @@ export class Replayer implements Player {
   play(run: LiveRun, chronicle: Chronicle): boolean {
     if (this.wakesUs > run.agenda.now) return false;
     const { verb, target, option, atUs } = this.#actions[this.#next++]!;
-    const choice = choicesFor(run, verb, target).find((one) => one.verb === verb && one.option === option);
-    if (choice?.whyNot !== "" || atUs < run.agenda.now)
+    const choice =
+      verb === "adjust"
+        ? undefined
+        : choicesFor(run, verb, target).find((one) => one.verb === verb && one.option === option);
+    const told = verb === "adjust" ? run.arena.adjust(target, option) : choice?.whyNot === "" ? choice.told : undefined;
+    if (told === undefined || atUs < run.agenda.now)
       throw new UsageError(`move ${this.#next}, “${verb}”, is not possible at its time`);
-    chronicle.tell(choice.told);
-    choice.take();
+    chronicle.tell(told);
+    choice?.take();
     return true;
   }
 }

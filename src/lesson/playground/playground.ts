@@ -9,7 +9,7 @@ import type { Move } from "../moves.ts";
 import type { Picture } from "../picture.ts";
 import type { LessonProperty } from "../verdict.ts";
 
-/** A control beside the picture. Changing it starts the run again. */
+/** A control beside the picture. Changing it starts the run again, unless it is live. */
 export type Setting = { readonly name: string; readonly text: string } & (
   | {
       readonly kind: "slider";
@@ -21,6 +21,8 @@ export type Setting = { readonly name: string; readonly text: string } & (
       readonly unit?: string;
       /** The name of another slider, whose value this one can't exceed. */
       readonly atMost?: string;
+      /** Whether it changes the running system. It may then affect only the run's `delayMs` and `timeoutSpread`. */
+      readonly isLive?: boolean;
     }
   /** The first option is the initial one. */
   | { readonly kind: "choice"; readonly options: readonly string[] }
@@ -57,7 +59,7 @@ export interface ShownTimer {
   readonly isManual?: boolean;
 }
 
-/** Something that a playground or a goal rules out, although the system model allows it. */
+/** Something that a playground or a goal rules out, although the system model allows it. It spares the opening. */
 export interface Ban {
   readonly verbs: readonly Verb[];
   /** The lanes that it protects, with the messages from and to them. Default: all. */
@@ -113,6 +115,10 @@ export interface PlaygroundRun {
   readonly timeoutSpread?: number;
   /** What stands in the circle of a lane in the ring. */
   face?(lane: number, snapshot: Snapshot): Cell | null;
+  /** A row of small boxes at a lane of the ring, such as its log. Each has up to three characters, and the last five show. */
+  strip?(lane: number, snapshot: Snapshot): readonly (Cell & { readonly isFilled?: boolean })[];
+  /** What the menu of a message says about it. It is asked right after the message was sent. */
+  details?(send: TraceEvent, snapshot: Snapshot): string;
   /** The lanes that the ring draws as clients, not as servers. */
   readonly clients?: readonly string[];
   /** What happens before the student takes over. */
@@ -140,11 +146,13 @@ export interface Goal {
   readonly isPaused?: boolean;
   /** The id of a property that the checker must find violated. Without it, no shown property may be violated. */
   readonly breaks?: string;
-  /** The id of a liveness property that must be pending while no message is held back. */
+  /** The id of a liveness property that must be pending while no message is held back, by the student or a partition. */
   readonly blocks?: string;
   /** Whether the run must have come to rest: no message is on its way, and no timer is running. */
   readonly isAtRest?: boolean;
   reached?(snapshot: Snapshot, values: Parameters): boolean;
+  /** Says what to do first, how far the student has come, or why this attempt can't succeed. Empty says nothing. */
+  coach?(snapshot: Snapshot, values: Parameters): string;
   /** The student is meant to try, and to see why it can't be done. */
   readonly isImpossible?: boolean;
   /** What "Show me" plays. For an impossible goal it is the most promising attempt. */

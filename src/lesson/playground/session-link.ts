@@ -3,7 +3,8 @@
  * option and distance in time from the previous action. Numbers are in base 36.
  */
 import type { Action, Session } from "./clip.ts";
-import type { Verb } from "./playground.ts";
+
+type Verb = Action["verb"];
 
 /** Links contain these letters, so they must not change. */
 const letters: { readonly [Name in Verb]: string } = {
@@ -20,6 +21,7 @@ const letters: { readonly [Name in Verb]: string } = {
   restart: "K",
   "cut off": "L",
   reconnect: "M",
+  adjust: "N",
 };
 
 /** The seed of the goals. Their openings and solutions rely on its timeouts. */
@@ -38,8 +40,14 @@ export interface SessionAt {
 const checksumOf = (text: string): string =>
   [...text].reduce((sum, char) => (sum * 31 + char.codePointAt(0)!) % 46_649, 7).toString(36);
 
+/** Percent-encoding with `_`, which no browser or chat program decodes on the way. */
+const escaped = (text: string): string =>
+  encodeURIComponent(text)
+    .replace(/[^A-Za-z\d%]/g, (char) => `%${char.charCodeAt(0).toString(16)}`)
+    .replaceAll("%", "_");
+
 export const sessionText = ({ session: { goal = "", seed, values, actions }, atUs }: SessionAt): string => {
-  const settings = Object.entries(values).map((entry) => encodeURIComponent(JSON.stringify(entry).slice(1, -1)));
+  const settings = Object.entries(values).map((entry) => escaped(JSON.stringify(entry).slice(1, -1)));
   const moves = actions.map(({ verb, target, option, atUs: actionUs }, at) => {
     const numbers = [target, option, actionUs - (actions[at - 1]?.atUs ?? 0)];
     return `${letters[verb]}${numbers.map((number) => number.toString(36)).join(".")}`;
@@ -50,7 +58,7 @@ export const sessionText = ({ session: { goal = "", seed, values, actions }, atU
 
 const actionsOf = (text: string): readonly Action[] => {
   let atUs = 0;
-  return [...text.matchAll(/([A-M])([a-z\d]{1,9})\.([a-z\d]{1,9})\.([a-z\d]{1,10})/g)].map(([, letter, ...digits]) => {
+  return [...text.matchAll(/([A-N])([a-z\d]{1,9})\.([a-z\d]{1,9})\.([a-z\d]{1,10})/g)].map(([, letter, ...digits]) => {
     const [target = 0, option = 0, afterUs = 0] = digits.map((one) => Number.parseInt(one!, 36));
     const verb = (Object.keys(letters) as Verb[]).find((one) => letters[one] === letter)!;
     atUs += afterUs;
@@ -62,7 +70,9 @@ const actionsOf = (text: string): readonly Action[] => {
 export const parseSession = (text: string): SessionAt | undefined => {
   const [goal, seed, time, moves = "", ...settings] = text.split("~").slice(0, -1);
   try {
-    const values = Object.fromEntries(settings.map((one) => JSON.parse(`[${decodeURIComponent(one)}]`)));
+    const values = Object.fromEntries(
+      settings.map((one) => JSON.parse(`[${decodeURIComponent(one.replaceAll("_", "%"))}]`)),
+    );
     const session = { goal: goal || undefined, seed: Number(seed), values, actions: actionsOf(moves) };
     const parsed = { session, atUs: Number(time) };
     const isSound = [session.seed, parsed.atUs].every(Number.isSafeInteger) && session.actions.length <= actionsMax;

@@ -1,6 +1,7 @@
 import type { EventId, Message, TraceEvent } from "../../model/index.ts";
+import { microseconds } from "../../simulate/index.ts";
 import type { MessageLabel } from "../picture.ts";
-import type { Arena } from "./arena.ts";
+import { type Arena, neverMs } from "./arena.ts";
 import type { Flight } from "./clip.ts";
 import { shareAt } from "./flight-path.ts";
 import type { FlowAgenda, Pending } from "./flow-agenda.ts";
@@ -12,6 +13,8 @@ export interface LiveFlight extends Flight {
   text: string;
   tone: Flight["tone"];
   end: Flight["end"];
+  detail: string;
+  isDelayed: boolean;
   /** Undefined while a reliable network holds the message at a partition. */
   pending: Pending | undefined;
 }
@@ -54,7 +57,16 @@ export class Traffic {
       { atUs: now, share: 0 },
       { atUs: wallUs, share: wallShare },
     ];
-    const flight = { ...label, id: this.flights.length, send, path, end: undefined, pending: undefined };
+    const flight = {
+      ...label,
+      id: this.flights.length,
+      send,
+      path,
+      end: undefined,
+      pending: undefined,
+      detail: "",
+      isDelayed: false,
+    };
     this.flights.push(flight);
     this.open.push(flight);
     return flight;
@@ -78,13 +90,14 @@ export class Traffic {
       const flight = this.#takenFlight(message.event);
       // The simulator schedules a message a second time if it finds the receiver paused.
       const isAgain = this.#routed.has(message);
+      const againUs = plannedUs >= neverMs * microseconds ? Number.POSITIVE_INFINITY : Math.ceil(plannedUs);
       this.#routed.add(message);
       if (flight === undefined) {
-        pending.dueUs = isAgain ? plannedUs : now;
+        pending.dueUs = isAgain ? againUs : now;
         continue;
       }
       flight.pending = pending;
-      if (isAgain) pending.dueUs = plannedUs;
+      if (isAgain) pending.dueUs = againUs;
       else this.release(flight);
     }
   }
@@ -107,10 +120,13 @@ export class Traffic {
     const { now } = this.#agenda;
     const { from, to, text, tone, send } = flight;
     const copy = this.sent(send, { from, to, text, tone });
+    copy.detail = flight.detail;
     copy.pending = this.#agenda.add(now, { ...messageOf(flight) });
     this.#routed.add(messageOf(copy));
     copy.path.splice(0, 2, { atUs: now, share: shareAt(flight, now) - 0.25 });
     this.release(copy);
+    const latestUs = Math.max(flight.pending!.dueUs, Math.round(send.at * microseconds) + this.#arena.boundUs);
+    if (copy.pending.dueUs > latestUs) this.arrive(copy, latestUs);
   }
 
   /** From now on the message heads for `next`, or stands still. */

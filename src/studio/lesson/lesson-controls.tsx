@@ -1,6 +1,8 @@
+import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
+import { useReducer } from "preact/hooks";
 import { slideOf } from "../../lesson/draw/draw-slide.ts";
-import { type LessonPart, lessonParts } from "../../lesson/lesson.ts";
+import type { LessonPart } from "../../lesson/lesson.ts";
 import { escaped } from "../../trace/svg/markup.ts";
 import { progress } from "../course/progress.ts";
 import { lessonHash } from "../page/address.ts";
@@ -26,20 +28,24 @@ const partsOf = ({ lesson, ids }: LessonWalk): readonly LessonPart[] =>
 /** The parts of the lesson, each with a dot for each of its steps. */
 export const Parts = ({ walk }: WalkProps): JSX.Element => {
   const [parts, now] = [partsOf(walk), walk.at.value];
+  const starts = [...parts.keys()].filter((at) => parts[at] !== parts[at - 1]);
   return (
     <ol class="parts" aria-label="Parts">
-      {lessonParts
-        .filter((part) => parts.includes(part))
-        .map((part) => (
-          <li key={part} aria-current={parts[now] === part ? "step" : undefined}>
-            <Button onClick={() => walk.go(parts.indexOf(part))}>
-              {partNames[part]}
+      {starts.map((first, at) => {
+        const steps = walk.ids.slice(first, starts[at + 1]);
+        return (
+          <li key={first} aria-current={steps.includes(walk.ids[now]!) ? "step" : undefined}>
+            <Button onClick={() => walk.go(first)}>
+              {partNames[parts[first]!]}
               <span class="dots">
-                {parts.map((one, at) => one === part && <i key={walk.ids[at]} class={at <= now ? "is-seen" : ""} />)}
+                {steps.map((id, step) => (
+                  <i key={id} class={first + step <= now ? "is-seen" : ""} />
+                ))}
               </span>
             </Button>
           </li>
-        ))}
+        );
+      })}
     </ol>
   );
 };
@@ -89,16 +95,30 @@ export const Pager = ({ walk }: WalkProps): JSX.Element => {
   );
 };
 
-const Field = ({ label, text }: { readonly label: string; readonly text: string }): JSX.Element => (
-  <label>
-    {label} <input type="text" readOnly value={text} onFocus={({ currentTarget }) => currentTarget.select()} />
-  </label>
-);
+const Field = ({ label, text }: { readonly label: string; readonly text: string }): JSX.Element => {
+  const copied = useSignal("");
+  const copy = async (): Promise<void> => {
+    await navigator.clipboard.writeText(text);
+    copied.value = text;
+  };
+  return (
+    <div class="copy">
+      <label>
+        {label} <input type="text" readOnly value={text} onFocus={({ currentTarget }) => currentTarget.select()} />
+      </label>
+      {isSecureContext && (
+        <Button onClick={() => copy().catch(() => undefined)}>{copied.value === text ? "Copied" : "Copy"}</Button>
+      )}
+    </div>
+  );
+};
 
 /** Tools for a lecturer: the presentation mode, a link to the step, an iframe for course notes, and the step as SVG. */
 export const LectureTools = ({ walk }: WalkProps): JSX.Element => {
   const { lesson, at, mode } = walk;
   const frame = walk.player.value?.frame;
+  // The link of a playground changes as time runs, so it is read again whenever the menu is used.
+  const [, refresh] = useReducer((count: number) => count + 1, 0);
   const urlOf = (hash: string): string => new URL(hash, location.href).href;
   if (mode.value === "present") return <Button onClick={() => walk.go(at.value, "page")}>End presenting</Button>;
   if (mode.value === "embed")
@@ -110,7 +130,7 @@ export const LectureTools = ({ walk }: WalkProps): JSX.Element => {
   const embedded = `<iframe src="${urlOf(walk.hashFor("embed"))}" title="${escaped(lesson.title)}" width="100%" height="500"></iframe>`;
   const slide = (): Blob => new Blob([slideOf(lesson, frame!)], { type: "image/svg+xml" });
   return (
-    <div class="lecture">
+    <div class="lecture" onFocusIn={refresh} onPointerDown={refresh}>
       <Button onClick={() => walk.go(at.value, "present")}>Present</Button>
       <Menu label="Share">
         <Field

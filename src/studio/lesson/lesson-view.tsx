@@ -52,6 +52,21 @@ const figureSize = (
   return { height: height / scale - 300 - 2 * controls, scale };
 };
 
+/** Browsers limit how often a page may change its address, and scrubbing would exceed that. */
+const addressDelayMs = 350;
+
+/** Keeps the address of the page up to date: at once for a step, and soon after a move or a pause in the playground. */
+const useAddress = (walk: LessonWalk): void => {
+  const write = (): void => history.replaceState(null, "", walk.hashFor(walk.mode.value));
+  useSignalEffect(write);
+  useSignalEffect(() => {
+    const { isBusy, pace } = walk.playground?.playback ?? {};
+    const [hash, isDue] = [location.hash, pace?.value !== undefined && isBusy?.value === false];
+    const timer = setTimeout(() => isDue && location.hash === hash && write(), addressDelayMs);
+    return () => clearTimeout(timer);
+  });
+};
+
 const Rule = ({ walk: { lesson } }: WalkProps): JSX.Element => (
   <p class="card rule">
     <b>The rule.</b> <WithTerms text={lesson.rule} terms={lesson.terms} />
@@ -75,7 +90,7 @@ export const LessonView = ({
     event.preventDefault();
     action(walk);
   });
-  useSignalEffect(() => history.replaceState(null, "", walk.hashFor(walk.mode.value)));
+  useAddress(walk);
   const size = figureSize(mode, screen.value, frame);
   const isLast = at === walk.ids.length - 1;
   return (

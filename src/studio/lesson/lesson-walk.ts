@@ -30,8 +30,9 @@ export class LessonWalk {
   /** Why the last choice in a game failed. */
   readonly error: Signal<string> = signal("");
   readonly #engine: LessonEngine;
-  /** The moves of the link, until the playground has been opened with them. */
-  #link: string | undefined;
+  /** The moves of the link with which the lesson was opened. */
+  readonly #link: string;
+  #isOpened = false;
   /** The figure of a game before the last choice. */
   #gameFigure: Figure | undefined;
 
@@ -39,8 +40,11 @@ export class LessonWalk {
   constructor(lesson: ShownLesson, nextLesson: ListedLesson | undefined, address: LessonAddress, engine: LessonEngine) {
     const { id, frames, playground } = lesson;
     this.ids = [...frames.map((frame) => frame.id), ...(playground === undefined ? [] : [playgroundId])];
-    const at = address.step === undefined ? 0 : this.ids.indexOf(address.step);
-    if (at < 0) throw new Error(`The lesson "${id}" has no step "${address.step}". Open #lesson/${id} instead.`);
+    // A number that is no step's id is a position, as the page counts them.
+    const { step = this.ids[0]! } = address;
+    const at = this.ids.includes(step) ? this.ids.indexOf(step) : Number(step) - 1;
+    if (this.ids[at] === undefined)
+      throw new Error(`The lesson "${id}" has no step "${address.step}". Open #lesson/${id} instead.`);
     this.lesson = lesson;
     this.nextLesson = nextLesson;
     this.ruleStep = frames.findLastIndex(({ part }) => part !== "play");
@@ -67,12 +71,16 @@ export class LessonWalk {
     );
   }
 
-  /** In the playground, the link has the student's moves, up to the last one or the last pause. */
+  /** In the playground, the link has the student's moves up to now. */
   hashFor(mode: LessonMode): string {
     const step = this.ids[this.at.value]!;
-    const playground = step === playgroundId ? this.playground : undefined;
-    const isSettled = playground?.playback.pace.value !== undefined && !playground.playback.isBusy.value;
-    return lessonHash({ id: this.lesson.id, step, mode, moves: (isSettled || undefined) && playground?.linkText });
+    const isShown = step === playgroundId && this.playground!.playback.clip.peek() !== undefined;
+    return lessonHash({
+      id: this.lesson.id,
+      step,
+      mode,
+      moves: isShown ? this.playground!.linkText : step === playgroundId ? this.#link : undefined,
+    });
   }
 
   /** The figures that share a grid with a frame's, and the position of its own. */
@@ -121,8 +129,8 @@ export class LessonWalk {
       if (at !== before) this.player.value = frame && new StepPlayer(frame, at !== before - 1);
       [this.at.value, this.mode.value] = [at, mode];
     });
-    if (frame === undefined && this.#link !== undefined) void this.playground!.open(this.#link);
-    if (frame === undefined) this.#link = undefined;
+    if (frame === undefined && !this.#isOpened) void this.playground!.open(this.#link);
+    this.#isOpened ||= frame === undefined;
     if (mode === "page") progress.visit(id, this.ids[at]!);
     if (mode === "page" && at >= this.ruleStep && before === at - 1) progress.finish(id);
     scrollTo(0, 0);

@@ -1,4 +1,5 @@
 /* The processes in a ring, with the messages that travel between them. */
+import { drawCell } from "../../lesson/draw/draw-cells.ts";
 import { drawLabel } from "../../lesson/draw/draw-figure.ts";
 import type { Room } from "../../lesson/draw/grid.ts";
 import { overlapOf } from "../../lesson/draw/place-labels.ts";
@@ -29,14 +30,17 @@ interface Ring extends Room {
   readonly places: readonly Place[];
   readonly radius: number;
   readonly size: number;
+  /** The height of the row of small boxes at each process; 0 if there is none. */
+  readonly stripHeight: number;
 }
 
 /** For how many seconds of the run an event's label stays at its process. */
 const bubbleSeconds = 2;
-export const touchSize = 40;
+const touchSize = 44;
 
 /** The ring is open at the top: the first lane is at the upper left, and the last at the upper right. */
-const ringOf = (lanes: number, room: Room): Ring => {
+const ringOf = (states: Beat["lanes"], room: Room): Ring => {
+  const lanes = states.length;
   const { width, height } = room;
   const size = width < 520 ? 11.5 : 14;
   const radius = size * (lanes > 6 ? 1.9 : 2.3);
@@ -47,14 +51,16 @@ const ringOf = (lanes: number, room: Room): Ring => {
       most - least < 1e-6 ? middle : middle + half * ((2 * (value - least)) / (most - least) - 1),
     );
   };
-  const halfHeight = height / 2 - radius - 3.1 * size - 4;
+  // A strip needs a line, so the name and the role then share one.
+  const stripHeight = states.some(({ strip }) => strip !== undefined) ? size * 1.45 : 0;
+  const halfHeight = height / 2 - radius - 3.1 * size - 4 - stripHeight / 4;
   const xs = spread(
     angles.map(Math.cos),
     width / 2,
     Math.min(width / 2 - size * (width < 520 ? 4 : 9), halfHeight * 2.3),
   );
   const ys = spread(angles.map(Math.sin), height / 2, halfHeight);
-  return { ...room, radius, size, places: xs.map((x, lane) => ({ x, y: ys[lane]! })) };
+  return { ...room, radius, size, stripHeight, places: xs.map((x, lane) => ({ x, y: ys[lane]! })) };
 };
 
 /** A point on the way from one rim to the other. Each direction has its own side of the link. */
@@ -69,10 +75,12 @@ const pointOn = ({ places, radius }: Ring, from: number, to: number, share: numb
 const line = (from: Place, to: Place, paint: Shape["attributes"]): Shape =>
   shape("line", { x1: from.x, y1: from.y, x2: to.x, y2: to.y, ...paint });
 
-const drawLinks = (ring: Ring, { beat: { lanes }, clip: { board } }: StageFrame): readonly Shape[] =>
+const drawLinks = (ring: Ring, { beat: { lanes }, clip: { board, links } }: StageFrame): readonly Shape[] =>
   lanes.flatMap((one, from) =>
     lanes.flatMap((other, to): readonly Shape[] => {
-      if (to <= from || [from, to].every((lane) => board.clients.includes(board.lanes[lane]!))) return [];
+      // Where there are clients, other links are drawn only once they have carried a message.
+      const clients = [from, to].filter((lane) => board.clients.includes(board.lanes[lane]!)).length;
+      if (to <= from || (board.clients.length > 0 && clients !== 1 && !links.includes(`${from} ${to}`))) return [];
       const [start, end] = [pointOn(ring, from, to, 0, 0), pointOn(ring, from, to, 1, 0)];
       if (one.isCutOff === other.isCutOff) return [line(start, end, { stroke: palette.shade, "stroke-width": 2 })];
       const paint = { stroke: palette.bad, "stroke-linecap": "round" };
@@ -87,11 +95,11 @@ const drawLinks = (ring: Ring, { beat: { lanes }, clip: { board } }: StageFrame)
 const drawTimer = ({ x, y }: Place, r: number, timer: LaneState["timer"], nowUs: number): readonly Shape[] => {
   if (timer === undefined) return [];
   const left = Math.max(0, Math.min(1, (timer.dueUs - nowUs) / (timer.dueUs - timer.setUs || 1)));
-  const circle = { cx: x, cy: y, r, fill: "none", "stroke-width": 5 };
+  const circle = { cx: x, cy: y, r, fill: "none", "stroke-width": 4 };
   const dashes = { pathLength: 1, "stroke-dasharray": `${left} 1`, transform: `rotate(${-90 - 360 * left} ${x} ${y})` };
   return [
     shape("circle", { ...circle, stroke: palette.shade }),
-    shape("circle", { ...circle, ...dashes, class: "timer", stroke: palette.amber }),
+    shape("circle", { ...circle, ...dashes, class: "timer", stroke: palette.text }),
   ];
 };
 
@@ -99,7 +107,7 @@ const isAbove = ({ y }: Place, { height }: Ring): boolean => y < height / 2 - 1;
 
 const captionBoxOf = (place: Place, ring: Ring): Box => {
   const { size, radius } = ring;
-  const [width, height] = [size * 10, size * 2.4];
+  const [width, height] = [size * 10, size * 2.4 + ring.stripHeight / 4];
   return {
     x: place.x - width / 2,
     y: isAbove(place, ring) ? place.y - radius - 11 - height : place.y + radius + 11,
@@ -108,8 +116,55 @@ const captionBoxOf = (place: Place, ring: Ring): Box => {
   };
 };
 
+const drawStrip = (cells: NonNullable<LaneState["strip"]>, { x, y }: Place, ring: Ring): readonly Shape[] => {
+  const [pitch, height] = [ring.size * 2, ring.stripHeight];
+  const left = Math.max(1, Math.min(x - (cells.length * pitch) / 2, ring.width - cells.length * pitch));
+  const pen = { width: ring.width, size: ring.size - 2, palette };
+  if (cells.length === 0) return [text("empty", x, y, { size: pen.size, fill: palette.plain })];
+  return cells.flatMap((cell, at) =>
+    drawCell(cell, { x: left + at * pitch, y: y - height / 2, width: pitch - 2, height }, cell.isFilled === true, pen),
+  );
+};
+
+/** The name, the role and the strip of a process. */
+const drawCaption = (
+  ring: Ring,
+  lane: number,
+  name: string,
+  { role, isCutOff, strip }: LaneState,
+): readonly Shape[] => {
+  const [place, { size }] = [ring.places[lane]!, ring];
+  const state = [role?.text ?? [], isCutOff ? "cut off" : []].flat().join(", ");
+  const fill = palette[isCutOff ? "bad" : (role?.tone ?? "plain")];
+  const lines =
+    strip === undefined
+      ? [
+          { content: name, size: size + 1, fill: palette.text },
+          { content: state, size: size - 1, fill },
+        ].filter(({ content }) => content !== "")
+      : [
+          {
+            content: `${name} ${state}`.trim(),
+            size,
+            fill: role?.tone === undefined && !isCutOff ? palette.text : fill,
+          },
+        ];
+  const box = captionBoxOf(place, ring);
+  const top = box.y + (strip === undefined && lines.length === 1 && isAbove(place, ring) ? size * 1.2 : 0);
+  return [
+    ...lines.map(({ content, ...style }, at) => {
+      const half = widthOf(content, style.size) / 2;
+      return text(content, Math.max(half, Math.min(place.x, ring.width - half)), top + size * (0.6 + 1.25 * at), {
+        ...style,
+        isBold: true,
+      });
+    }),
+    ...(strip === undefined ? [] : drawStrip(strip, { ...place, y: box.y + box.height - ring.stripHeight / 2 }, ring)),
+  ];
+};
+
 const drawProcess = (ring: Ring, lane: number, { clip: { board }, beat, nowUs }: StageFrame): Shape => {
-  const { role, face, timer, isCutOff } = beat.lanes[lane]!;
+  const { role, face, timer } = beat.lanes[lane]!;
   const [place, name] = [ring.places[lane]!, board.lanes[lane]!];
   const { x, y } = place;
   const { radius: r, size } = ring;
@@ -121,11 +176,6 @@ const drawProcess = (ring: Ring, lane: number, { clip: { board }, beat, nowUs }:
   const inside = isDown
     ? ["✕"]
     : [face?.text ?? (name.length <= 6 ? name : name.replace(/\B\w+| /g, "")), ...(face?.detail ? [face.detail] : [])];
-  const caption = captionBoxOf(place, ring);
-  const below = [role?.text ?? [], isCutOff ? "cut off" : []].flat().join(", ");
-  const top = caption.y + (below === "" && isAbove(place, ring) ? size * 1.2 : 0);
-  const half = widthOf(below, size - 1) / 2;
-  const roleColour = palette[isCutOff ? "bad" : (role?.tone ?? "plain")];
   return shape(
     "g",
     { class: "process" },
@@ -139,12 +189,7 @@ const drawProcess = (ring: Ring, lane: number, { clip: { board }, beat, nowUs }:
         isBold: true,
       }),
     ),
-    text(name, x, top + size * 0.6, { size: size + 1, fill: palette.text, isBold: true }),
-    text(below, Math.max(half, Math.min(x, ring.width - half)), top + size * 1.85, {
-      size: size - 1,
-      fill: roleColour,
-      isBold: true,
-    }),
+    ...drawCaption(ring, lane, inside[0] === name ? "" : name, beat.lanes[lane]!),
   );
 };
 
@@ -164,7 +209,7 @@ const bubblesOf = (ring: Ring, { clip: { lines, board }, nowUs }: StageFrame) =>
     const outward = (place.x < ring.width / 2 - 1 ? -1 : 1) * (ring.radius + 17 + widthOf(content, ring.size - 1) / 2);
     const beside = boxOf(content, { ...place, x: place.x + outward }, ring);
     const isClear = Math.abs(beside.x + beside.width / 2 - place.x - outward) < 12;
-    const onRole = { ...place, y: captionBoxOf(place, ring).y + ring.size * 1.85 };
+    const onRole = { ...place, y: captionBoxOf(place, ring).y + ring.size * (ring.stripHeight > 0 ? 0.6 : 1.85) };
     return { ...last.bubble!, box: isClear ? beside : boxOf(content, onRole, ring) };
   });
 
@@ -199,7 +244,7 @@ export const drawToken = (
     return shape("path", { d: `M${x - 7} ${y - 7}l14 14m0 -14l-14 14`, stroke: palette.bad, "stroke-width": 3.5 });
   const message = beat.messages.find((one) => one.id === id);
   const degrees = (Math.atan2(to.y - y, to.x - x) * 180) / Math.PI;
-  const isHeld = (message?.state ?? "") !== "";
+  const isHeld = message?.isWaiting === true;
   const mark = isHeld ? "M-2.5 -4v8M2.5 -4v8" : "M-2 -4l4 4l-4 4";
   return shape(
     "g",
@@ -219,12 +264,7 @@ export const spotOf = ({ id }: Traveller, { x, y }: Place): Spot => ({
 });
 
 /** Labels go beside their messages, as long as they hide nothing. */
-const drawMessageLabels = (
-  ring: Ring,
-  frame: StageFrame,
-  travellers: readonly Traveller[],
-  taken: Box[],
-): readonly Shape[] =>
+const messageLabelsOf = (ring: Ring, frame: StageFrame, travellers: readonly Traveller[], taken: Box[]) =>
   travellers
     .toSorted((one, other) => Number(other.id === frame.selected) - Number(one.id === frame.selected))
     .flatMap(({ id, from, to, share, isLost, ...flight }) => {
@@ -241,17 +281,11 @@ const drawMessageLabels = (
       const box = boxes.find((one) => taken.every((other) => overlapOf(one, other) < 12));
       if (box === undefined && id !== frame.selected) return [];
       taken.push(box ?? boxes[0]!);
-      return drawLabel(
-        { text: content, box: taken.at(-1)! },
-        isLost ? "context" : "outlined",
-        palette[tone],
-        ring.size - 1,
-        palette,
-      );
+      return { id, isLost, tone, text: content, box: taken.at(-1)! };
     });
 
 export const drawRing = (frame: StageFrame, room: Room): StageDrawing => {
-  const ring = ringOf(frame.beat.lanes.length, room);
+  const ring = ringOf(frame.beat.lanes, room);
   const { places, radius, size } = ring;
   const travellers = spacedOut(frame.travellers, ring);
   const placeOf = ({ from, to, share }: Traveller): Place => pointOn(ring, from, to, share);
@@ -268,6 +302,7 @@ export const drawRing = (frame: StageFrame, room: Room): StageDrawing => {
     ...travellers.map((one) => square(placeOf(one), size * 0.6)),
   ];
   const alive = travellers.filter(({ isLost }) => !isLost);
+  const labels = messageLabelsOf(ring, frame, travellers, taken);
   const layers = [
     drawLinks(ring, frame),
     alive.map((one) =>
@@ -277,14 +312,28 @@ export const drawRing = (frame: StageFrame, room: Room): StageDrawing => {
         opacity: 0.55,
       }),
     ),
+    travellers.map((one) => drawToken(one, placeOf(one), pointOn(ring, one.from, one.to, 2), frame, size * 0.75)),
     places.map((_, lane) => drawProcess(ring, lane, frame)),
     bubbles.map((one) => drawLabel(one, "solid", palette[one.tone ?? "plain"], size - 1, palette)),
-    travellers.map((one) => drawToken(one, placeOf(one), pointOn(ring, one.from, one.to, 2), frame, size * 0.75)),
-    drawMessageLabels(ring, frame, travellers, taken),
+    labels.map((one) => drawLabel(one, one.isLost ? "context" : "outlined", palette[one.tone], size - 1, palette)),
   ];
+  const labelSpot = (kind: Spot["kind"], target: number, { x, y, width, height }: Box): Spot => ({
+    kind,
+    target,
+    x: x + width / 2,
+    y: y + height / 2,
+    width,
+    height,
+    isLabel: true,
+  });
+  // Later spots lie on top.
   const spots = [
+    ...places.map((place, lane) =>
+      labelSpot("lane", lane, { ...captionBoxOf(place, ring), x: place.x - radius, width: 2 * radius }),
+    ),
+    ...labels.flatMap(({ id, isLost, box }) => (isLost ? [] : labelSpot("message", id, box))),
     ...places.map(
-      (place, target): Spot => ({ kind: "lane", target, ...place, width: 2 * radius + 14, height: 2 * radius + 14 }),
+      (place, target): Spot => ({ kind: "lane", target, ...place, width: 2 * radius + 6, height: 2 * radius + 6 }),
     ),
     ...alive.map((one) => spotOf(one, placeOf(one))),
   ];

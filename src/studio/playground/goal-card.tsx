@@ -1,4 +1,4 @@
-import { useSignal } from "@preact/signals";
+import { useComputed, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import type { ShownGoal } from "../../lesson/playground/clip.ts";
 import { progress } from "../course/progress.ts";
@@ -56,12 +56,16 @@ const Outcome = ({
   );
 };
 
+/** The moves that count as an attempt. */
+const movesMin = 3;
+
 /** Every goal has the button for the impossible ones, so that it gives nothing away. */
 const Task = ({ store, goal }: PlayProps & { readonly goal: ShownGoal }): JSX.Element => {
   const help = useSignal("");
-  const hasTried = store.playback.session.value.actions.length > 0;
+  const coaching = useComputed(() => store.playback.beat.value?.coaching ?? "");
+  const hasTried = store.playback.session.value.actions.length >= movesMin;
   const doubt = (): void => {
-    if (!hasTried) help.value = "Try it first: make at least one move.";
+    if (!hasTried) help.value = `Try it first, with at least ${movesMin} moves.`;
     else if (goal.isImpossible) store.seeThrough();
     else help.value = `It can be done. ${goal.hint}`;
   };
@@ -71,7 +75,8 @@ const Task = ({ store, goal }: PlayProps & { readonly goal: ShownGoal }): JSX.El
   return (
     <>
       <p>
-        {goal.text} {help.value !== "" && <span class="hint">{help}</span>}
+        {goal.text} {coaching.value !== "" && <span class="coaching">{coaching}</span>}{" "}
+        {help.value !== "" && <span class="hint">{help}</span>}
       </p>
       <div class="helps">
         <Button onClick={hint}>Hint</Button>

@@ -108,7 +108,7 @@ export class Playback {
     if (isShown && now < this.#actionEndUs(clip)) return (this.speed.value * board.tickUs) / shownActionMs;
     const lastUs = Math.max(fromUs, moments.findLast(({ atUs }) => atUs <= now)?.atUs ?? 0);
     const gapUs = (moments.find(({ atUs }) => atUs > now)?.atUs ?? untilUs) - lastUs;
-    const isIdle = !this.#isLive && this.beat.value!.messages.every(({ state }) => state !== "");
+    const isIdle = !this.#isLive && this.beat.value!.messages.every(({ isWaiting }) => isWaiting);
     const usual = board.usPerSecond / 1000;
     if (pace === "step") return Math.max(usual, gapUs / stepMs);
     return this.speed.value * Math.max(usual, isIdle ? gapUs / gapMsMax : 0);

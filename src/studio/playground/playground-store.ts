@@ -1,6 +1,7 @@
 import { computed, effect, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import type { Parameters } from "../../check/index.ts";
-import type { Act, Demonstration, Session, ShownGoal, ShownPlayground } from "../../lesson/playground/clip.ts";
+import type { Action, Demonstration, Session, ShownGoal, ShownPlayground } from "../../lesson/playground/clip.ts";
+import type { Setting } from "../../lesson/playground/playground.ts";
 import {
   actionsMax,
   goalSeed,
@@ -27,6 +28,9 @@ export interface Subject {
 /** How a goal stands. `shown` means that a demonstration or a link reached it, not the student. */
 export type Standing = "open" | "won" | "shown" | "seen through";
 
+/** A session that the student has left, with the latest time that had been shown. */
+type Earlier = SessionAt & { readonly endUs?: number };
+
 const freshSession = (goal: string | undefined): Session => ({ goal, values: {}, seed: goalSeed, actions: [] });
 
 /** What a student does in a playground: goals, settings, actions and undo. */
@@ -40,13 +44,15 @@ export class PlaygroundStore {
   readonly demonstration: Signal<Demonstration | undefined> = signal();
   readonly notice: Signal<string> = signal("");
   /** The earlier sessions, each with the time at which the student left it. */
-  readonly history: Signal<readonly SessionAt[]> = signal([]);
+  readonly history: Signal<readonly Earlier[]> = signal([]);
   readonly goal: ReadonlySignal<ShownGoal | undefined> = computed(() =>
     this.playground.goals.find(({ id }) => id === this.playback.session.value.goal),
   );
   readonly #engine: PlaygroundEngine;
-  /** Whether the moves so far are not the student's own. */
-  #isBorrowed = false;
+  /** The actions and the settings that come from a demonstration or a link. */
+  readonly #borrowed = new WeakSet<object>();
+  /** The moves that wait for the worker. */
+  #moves: Promise<void> = Promise.resolve();
   #wantedUs: number | undefined;
 
   constructor(lessonId: string, playground: ShownPlayground, engine: PlaygroundEngine) {
@@ -62,23 +68,18 @@ export class PlaygroundStore {
     });
   }
 
-  /** The session as a part of a link; empty if there is nothing to keep. */
+  /** The session as a part of a link. Actions after the playhead are left out, except for one that is just taking effect. */
   get linkText(): string {
-    const { session, nowUs, clip } = this.playback;
-    const atUs = nowUs.peek();
-    // Actions after the playhead are not what the student sees.
-    const actions = session.value.actions.filter((action) => action.atUs <= atUs);
-    return clip.peek() === undefined ? "" : sessionText({ session: { ...session.value, actions }, atUs });
+    const { session, nowUs } = this.playback;
+    const actions = session.peek().actions.filter(({ atUs }) => atUs <= nowUs.peek() + 1);
+    const atUs = Math.max(nowUs.peek(), actions.at(-1)?.atUs ?? 0);
+    return sessionText({ session: { ...session.peek(), actions }, atUs });
   }
 
   /** Starts with the session of a link, or afresh if there is none or it is damaged. */
   async open(link: string): Promise<void> {
     const [fresh, linked] = [this.playback.session.value, parseSession(link)];
-    this.#isBorrowed = true;
-    if (linked !== undefined && (await this.playback.show(linked.session, linked.atUs))) {
-      this.#isBorrowed = this.standing.value !== "open";
-      return;
-    }
+    if (linked !== undefined && (await this.playback.show(this.#borrow(linked.session), linked.atUs))) return;
     await this.#start(fresh);
     if (link !== "")
       this.notice.value =
@@ -92,12 +93,39 @@ export class PlaygroundStore {
   /** In free play, the timeouts are drawn anew. */
   restart(): Promise<void> {
     const session = this.playback.session.value;
-    return this.#start({ ...session, actions: [], seed: session.goal === undefined ? session.seed + 1 : goalSeed });
+    return this.#start({
+      ...session,
+      values: this.#presentValues,
+      actions: [],
+      seed: session.goal === undefined ? session.seed + 1 : goalSeed,
+    });
   }
 
-  change(values: Parameters): Promise<void> {
-    const session = this.playback.session.value;
-    return this.#start({ ...session, actions: [], values: { ...session.values, ...values } });
+  async change(setting: Setting, value: Parameters[string]): Promise<void> {
+    const { session, nowUs, clip } = this.playback;
+    if (setting.kind === "slider" && setting.isLive) {
+      const option = Math.round((Number(value) - setting.min) / (setting.step ?? 1));
+      return this.act({
+        verb: "adjust",
+        target: this.playground.settings.findIndex(({ name }) => name === setting.name),
+        option,
+      });
+    }
+    const hadBegun = nowUs.value > (clip.value?.board.startUs ?? 0);
+    await this.#start({ ...session.value, actions: [], values: { ...this.#presentValues, [setting.name]: value } });
+    if (hadBegun) this.notice.value = "This setting needs a new run. Undo brings back the old one.";
+  }
+
+  /** The session's settings, with the positions to which the student has moved the live sliders. */
+  get #presentValues(): Parameters {
+    const { session, beat } = this.playback;
+    const adjusted = session.value.actions.flatMap(({ verb, target }) =>
+      verb === "adjust" ? this.playground.settings[target]!.name : [],
+    );
+    return {
+      ...session.value.values,
+      ...Object.fromEntries(adjusted.map((name) => [name, beat.value!.values[name]!])),
+    };
   }
 
   select(subject: Subject | undefined): void {
@@ -106,15 +134,21 @@ export class PlaygroundStore {
   }
 
   /** Acts at the playhead. Later actions, if the student has gone back in time, are dropped. */
-  async act({ verb, target, option }: Act): Promise<void> {
+  act(act: Omit<Action, "atUs">): Promise<void> {
+    this.#moves = this.#moves.then(() => this.#act(act));
+    return this.#moves;
+  }
+
+  async #act({ verb, target, option }: Omit<Action, "atUs">): Promise<void> {
     const { playback } = this;
-    if (playback.isBusy.value) return;
-    const [session, nowUs] = [playback.session.value, Math.floor(playback.nowUs.value)];
-    const actions = [...session.actions.filter(({ atUs }) => atUs <= nowUs), { verb, target, option, atUs: nowUs + 1 }];
+    const [session, endUs] = [playback.session.value, playback.endUs.value];
+    const earlier = session.actions.filter(({ atUs }) => atUs <= playback.nowUs.value + 1);
+    const nowUs = Math.max(Math.floor(playback.nowUs.value), earlier.at(-1)?.atUs ?? 0);
+    const actions = [...earlier, { verb, target, option, atUs: nowUs + 1 }];
     this.select(undefined);
     this.notice.value = actions.length > actionsMax ? `A run has at most ${actionsMax} moves. Start again.` : "";
     if (actions.length > actionsMax || !(await playback.show({ ...session, actions }, nowUs, false))) return;
-    this.#remember({ session: { ...session, actions: actions.slice(0, -1) }, atUs: nowUs });
+    this.#remember({ session, atUs: nowUs, endUs });
     const wasShown = this.demonstration.value !== undefined;
     this.#endDemonstration();
     if (playback.pace.value !== "playing" || wasShown) playback.pace.value = "action";
@@ -128,11 +162,12 @@ export class PlaygroundStore {
       session: { ...session.value, actions: session.value.actions.slice(0, -1) },
       atUs: last.atUs - 1,
     };
-    const earlier = this.history.value.at(-1) ?? shortened;
+    const earlier: Earlier | undefined = this.history.value.at(-1) ?? shortened;
     if (earlier === undefined) return;
     this.history.value = this.history.value.slice(0, -1);
     this.#reset();
-    await this.playback.show(earlier.session, earlier.atUs);
+    if (await this.playback.show(earlier.session, earlier.atUs))
+      this.playback.endUs.value = earlier.endUs ?? earlier.atUs;
   }
 
   /** While a slider is dragged, only its latest position is run. */
@@ -163,13 +198,13 @@ export class PlaygroundStore {
 
   async demonstrate(): Promise<void> {
     const { playback } = this;
-    const shown = await this.#engine.demonstrate(this.goal.value!.id).catch((thrown: Error) => thrown);
-    if (shown instanceof Error) {
-      playback.error.value = shown.message;
-      return;
-    }
-    await this.#start(shown.session);
-    [this.demonstration.value, this.#isBorrowed, playback.showsUntilUs] = [shown, true, shown.untilUs];
+    const goal = this.goal.value!;
+    const shown = await this.#engine.demonstrate(goal.id).catch((thrown: Error) => thrown);
+    if (shown instanceof Error) playback.error.value = shown.message;
+    if (shown instanceof Error || goal !== this.goal.value || playback.isBusy.value) return;
+    await this.#start(this.#borrow(shown.session));
+    if (playback.session.value !== shown.session) return;
+    [this.demonstration.value, playback.showsUntilUs] = [shown, shown.untilUs];
     [playback.endUs.value, playback.pace.value] = [shown.untilUs, "playing"];
   }
 
@@ -183,9 +218,8 @@ export class PlaygroundStore {
   async #start(session: Session): Promise<void> {
     const { playback } = this;
     if (playback.clip.value !== undefined)
-      this.#remember({ session: playback.session.value, atUs: playback.nowUs.value });
+      this.#remember({ session: playback.session.value, atUs: playback.nowUs.value, endUs: playback.endUs.value });
     this.#reset();
-    this.#isBorrowed = false;
     if (!(await playback.show(session, 0))) return;
     const runs = this.playground.isLive && this.goal.value?.isPaused !== true && !prefersStill();
     if (runs) playback.pace.value = "playing";
@@ -198,7 +232,7 @@ export class PlaygroundStore {
     [this.standing.value, this.notice.value, this.playback.pace.value] = ["open", "", "paused"];
   }
 
-  #remember(earlier: SessionAt): void {
+  #remember(earlier: Earlier): void {
     this.history.value = [...this.history.value.slice(-actionsMax), earlier];
   }
 
@@ -206,10 +240,17 @@ export class PlaygroundStore {
     [this.demonstration.value, this.playback.showsUntilUs] = [undefined, undefined];
   }
 
+  #borrow(session: Session): Session {
+    for (const part of [session.values, ...session.actions]) this.#borrowed.add(part);
+    return session;
+  }
+
+  /** The goal counts if the last move is the student's own. */
   #reach(): void {
-    const { pace } = this.playback;
-    this.standing.value = this.#isBorrowed ? "shown" : "won";
+    const { pace, session } = this.playback;
+    const isBorrowed = this.#borrowed.has(session.peek().actions.at(-1) ?? session.peek().values);
+    this.standing.value = isBorrowed ? "shown" : "won";
     if (pace.peek() === "playing") pace.value = "paused";
-    if (!this.#isBorrowed) progress.win(this.lessonId, this.goal.peek()!.id);
+    if (!isBorrowed) progress.win(this.lessonId, this.goal.peek()!.id);
   }
 }

@@ -24,6 +24,7 @@ export const PlaygroundView = ({
   scale,
 }: PlayProps & { readonly height: number; readonly scale: number }): JSX.Element => {
   const { playback } = store;
+  const isFree = store.goal.value === undefined;
   const isPlaying = useComputed(() => {
     const pace = playback.pace.value;
     return pace !== "paused" && !playback.isHeld.value && !(pace === "playing" && playback.isAtEnd.value);
@@ -44,9 +45,10 @@ export const PlaygroundView = ({
         <Transport store={store} />
       </div>
       <div class="side">
-        <Settings store={store} />
-        <LiveViews store={store} scale={scale} />
+        {!isFree && <Settings store={store} />}
         <Verdicts store={store} />
+        <LiveViews store={store} scale={scale} />
+        {isFree && <Settings store={store} />}
         <Transit store={store} />
       </div>
       <Key store={store} />

@@ -57,6 +57,8 @@ const Slider = ({ setting: { text, min, max, step = 1, unit = "" }, value, onCha
   const dragged = useSignal<number | undefined>(undefined);
   const release = async (chosen: number): Promise<void> => {
     await onChange(chosen);
+    // A live slider takes effect with the next frame.
+    await new Promise((resolve) => setTimeout(resolve, 100));
     dragged.value = undefined;
   };
   return (
@@ -81,7 +83,7 @@ const Control = ({
   setting,
   value,
 }: PlayProps & { readonly setting: Setting; readonly value: Parameters[string] }): JSX.Element => {
-  const onChange = (chosen: Parameters[string]): Promise<void> => store.change({ [setting.name]: chosen });
+  const onChange = (chosen: Parameters[string]): Promise<void> => store.change(setting, chosen);
   if (setting.kind === "slider") return <Slider setting={setting} value={Number(value)} onChange={onChange} />;
   if (setting.kind === "rule") return <Check label={setting.text} value={value === true} onChange={onChange} />;
   return <Choice label={setting.text} value={`${value}`} options={setting.options} onChange={onChange} />;
@@ -92,17 +94,15 @@ const limited = (setting: Setting, values: Parameters): Setting =>
     ? { ...setting, max: Number(values[setting.atMost]) }
     : setting;
 
-const valueWords = (setting: Setting, value: Parameters[string] | undefined): string =>
-  setting.kind === "rule"
-    ? value
-      ? "on"
-      : "off"
-    : `${value} ${(setting.kind === "slider" && setting.unit) || ""}`.trim();
+const fixedWords = (setting: Setting, value: Parameters[string] | undefined): string => {
+  if (setting.kind === "rule") return `The rule “${setting.text}” is ${value ? "on" : "off"}.`;
+  return `${`${setting.text}: ${value} ${(setting.kind === "slider" && setting.unit) || ""}`.trim()}.`;
+};
 
 /** The settings that the goal leaves open. The others are named if the goal has changed them. */
 export const Settings = ({ store }: PlayProps): JSX.Element | null => {
   const goal = store.goal.value;
-  const text = useComputed(() => JSON.stringify(store.playback.clip.value?.board.values ?? {}));
+  const text = useComputed(() => JSON.stringify(store.playback.beat.value?.values ?? {}));
   const values: Parameters = JSON.parse(text.value);
   const isOpen = ({ name }: Setting): boolean => goal?.unlocks.includes(name) ?? true;
   const { settings } = store.playground;
@@ -116,11 +116,7 @@ export const Settings = ({ store }: PlayProps): JSX.Element | null => {
       {open.map((setting) => (
         <Control key={setting.name} store={store} setting={limited(setting, values)} value={values[setting.name]!} />
       ))}
-      {fixed.length > 0 && (
-        <small>
-          Set by this goal: {fixed.map((one) => `${one.text}: ${valueWords(one, values[one.name])}`).join("; ")}.
-        </small>
-      )}
+      {fixed.length > 0 && <small>{fixed.map((one) => fixedWords(one, values[one.name])).join(" ")}</small>}
     </fieldset>
   );
 };

@@ -8,6 +8,8 @@ export interface Spot extends Subject {
   readonly y: number;
   readonly width: number;
   readonly height: number;
+  /** Whether it is the label of something that has a spot of its own. */
+  readonly isLabel?: true;
 }
 
 /** A message as it is shown now. */

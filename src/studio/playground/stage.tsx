@@ -45,6 +45,8 @@ const ActionMenu = ({
 }: PlayProps & { readonly subject: Subject; readonly place: CSSProperties }): JSX.Element => {
   const menu = useRef<HTMLDivElement>(null);
   const { name, state, offers } = describeSubject(subject, store.playback.clip.value!, store.playback.beat.value!);
+  const { detail } =
+    store.playback.beat.value!.messages.find(({ id }) => subject.kind === "message" && id === subject.target) ?? {};
   const refused = offers.filter(({ whyNot }) => whyNot !== "");
   useLayoutEffect(() => {
     const opener = document.activeElement as HTMLElement | null;
@@ -64,6 +66,7 @@ const ActionMenu = ({
       <b>
         {name} <small>{state}</small>
       </b>
+      {detail && <small>{detail}</small>}
       <div>
         {offers.flatMap((offer) =>
           offer.whyNot === "" ? (
@@ -105,28 +108,29 @@ export const Stage = ({
   });
   const [clip, beat, nowUs, subject] = [playback.clip.value, playback.beat.value, playback.nowUs.value, selected.value];
   if (clip === undefined || beat === undefined || width === 0)
-    return <div ref={element} class="stage" style={{ height }} />;
+    return <div ref={element} class="stage" style={{ height: `${height}px` }} />;
   motion.frame(performance.now(), playback.jumps, prefersStill());
   const travellers = motion.travellers(clip, nowUs);
   const frame = { clip, beat, nowUs, travellers, selected: subject?.kind === "message" ? subject.target : undefined };
   const room = { width: width / scale, height };
   const drawing = store.view.value === "ring" ? drawRing(frame, room) : diagram.draw(frame, room, motion);
   const placeOf = ({ x, y }: Spot) => ({ left: percent(x / drawing.width), top: percent(y / drawing.height) });
-  const anchor = drawing.spots.find((spot) => isSame(spot, subject));
+  const anchor = drawing.spots.findLast((spot) => isSame(spot, subject));
   const { x = room.width / 2, y = 0 } = anchor ?? {};
   return (
     <div ref={element} class="stage drawing" data-frame={frames.value}>
       <SvgOf drawing={drawing} />
       {drawing.spots.map((spot) => (
         <button
-          key={`${spot.kind} ${spot.target}`}
+          key={`${spot.kind} ${spot.target} ${spot.isLabel}`}
           type="button"
-          class={`spot ${spot.kind}`}
+          class={`spot ${spot.kind}${spot.isLabel ? " is-label" : ""}`}
+          aria-hidden={spot.isLabel}
           // The keyboard reaches the messages in their list, where they stand still.
-          tabIndex={spot.kind === "lane" ? 0 : -1}
+          tabIndex={spot.kind === "lane" && !spot.isLabel ? 0 : -1}
           aria-label={describeSubject(spot, clip, beat).name}
           aria-expanded={isSame(spot, subject)}
-          style={{ ...placeOf(spot), width: spot.width * scale, height: spot.height * scale }}
+          style={{ ...placeOf(spot), width: `${spot.width * scale}px`, height: `${spot.height * scale}px` }}
           // A message would have moved on before the click ends.
           onPointerDown={() => {
             playback.isHeld.value = true;

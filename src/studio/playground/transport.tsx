@@ -68,14 +68,14 @@ export const Narration = ({ store }: PlayProps): JSX.Element => {
   });
   const isWaiting = pace.value === "paused" && store.standing.value === "open";
   const hasMessages = (beat.value?.messages.length ?? 0) > 0;
-  const advice = hasMessages
-    ? "Touch a message to decide its fate, or press Play."
-    : "Touch a process to see what you can do to it.";
+  const hasRequests = beat.value?.lanes.some(({ offers }) => offers.some(({ verb }) => verb === "request"));
+  const idle = `${hasRequests ? "Press a button above, or touch" : "Touch"} a process to see what you can do to it.`;
+  const advice = hasMessages && isWaiting ? "Touch a message to decide its fate, or press Play." : idle;
   const needsAdvice =
     session.value.actions.length === 0 || (isWaiting && hasMessages && session.value.actions.length < 3);
   return (
     <p
-      class={problem === "" ? "narration" : "narration problem"}
+      class={problem === "" ? "narration" : "narration is-problem"}
       role="status"
       aria-live={pace.value === "playing" ? "off" : "polite"}
     >

@@ -89,7 +89,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A read waits for only r replicas",
     caption:
-      "Bob [reads]. He asks all three, but needs only r = 2 answers, his read quorum. The two disagree: replica 2 [has Tue (v2)], and replica 3 still [has Mon (v1)].",
+      "Bob [reads]. He asks all three, and one question is lost. But he needs only r = 2 answers, his read quorum. The two disagree: replica 2 [has Tue (v2)], and replica 3 still [has Mon (v1)].",
     moves: asksTwo,
     handler: "query",
     question: {

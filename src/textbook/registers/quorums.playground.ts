@@ -7,7 +7,7 @@ import { majorityVotingRegister } from "./majority-voting-register.ts";
 import { regularValidity } from "./properties.ts";
 import { type Answered, type Asked, quorumCall } from "./quorum-call.ts";
 import { registerEvent, registerMessage } from "./register.picture.ts";
-import { copiesView, operationsOf, quorumsView, sizesView } from "./register.views.ts";
+import { answerersOf, copiesView, operationsOf, quorumsView, sizesView } from "./register.views.ts";
 import { quorumsScenario } from "./regular-register.scenario.ts";
 
 const days = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
@@ -36,13 +36,16 @@ const scenarioOf = (replicas: readonly string[], r: number, w: number): AnyScena
 const valuesOf = (snapshot: Snapshot, kind: "read" | "write") =>
   operationsOf(snapshot).filter(({ input }) => input.kind === kind);
 
-const whyBusy = (name: string, kind: "read" | "write") => (snapshot: Snapshot) =>
-  valuesOf(snapshot, kind).some(({ returnedAt }) => returnedAt === undefined)
-    ? `${name} is still waiting for answers. If too many were lost, touch ${name} to send again.`
-    : "";
+const whyBusy =
+  (name: string) =>
+  ({ events, names }: Snapshot) =>
+    events.findLast(({ kind, node }) => names[node!] === name && (kind === "call" || kind === "answer"))?.kind ===
+    "call"
+      ? `${name} is still waiting for answers. If too many were lost, touch ${name} to send again.`
+      : "";
 
-const nextDay = (snapshot: Snapshot): string => {
-  const writes = valuesOf(snapshot, "write").length;
+const nextDay = ({ state, names }: Snapshot): string => {
+  const { writes } = state<{ readonly writes: number }>(names.indexOf("Alice"), "");
   return `${days[writes % days.length]}${writes < days.length ? "" : ` ${Math.floor(writes / days.length) + 1}`}`;
 };
 
@@ -55,7 +58,10 @@ const runOf = (n: number, r: number, w: number): PlaygroundRun => {
   const processes: readonly NodeId[] = [n, ...replicas.keys(), n + 1];
   const faceOf = (lane: number, snapshot: Snapshot): Cell | null => {
     const copy = copiesView(ofReplicas(snapshot)).rows[0]!.cells[processes[lane]!];
-    return copy === undefined ? null : { ...copy, detail: copy.detail?.replace("version ", "v") ?? "" };
+    if (copy !== undefined) return { ...copy, detail: copy.detail?.replace("version ", "v") ?? "" };
+    const last = valuesOf(snapshot, lane === 0 ? "write" : "read").at(-1);
+    if (last === undefined || last.returnedAt !== undefined) return null;
+    return { text: "waits", detail: `${new Set(answerersOf(last)).size} of ${lane === 0 ? w : r}`, tone: "amber" };
   };
   return {
     scenario: scenarioOf(replicas, r, w),
@@ -65,7 +71,10 @@ const runOf = (n: number, r: number, w: number): PlaygroundRun => {
       legend: "“Tue (v2)” is the value Tue with version 2. Each version has a colour. All replicas start with Mon.",
       message: registerMessage,
       event: registerEvent,
-      views: (snapshot) => [...quorumsView(ofReplicas(snapshot)), sizesView(r, w, n, true)],
+      views: (snapshot) => [
+        ...quorumsView(ofReplicas(snapshot), operationsOf(snapshot).slice(1)),
+        sizesView(r, w, n, true),
+      ],
     },
     face: faceOf,
     clients: ["Alice", "Bob"],
@@ -74,9 +83,9 @@ const runOf = (n: number, r: number, w: number): PlaygroundRun => {
         text: "Alice writes",
         at: "Alice",
         move: (snapshot) => calls("Alice", "write", nextDay(snapshot)),
-        whyNot: whyBusy("Alice", "write"),
+        whyNot: whyBusy("Alice"),
       },
-      { text: "Bob reads", at: "Bob", move: calls("Bob", "read"), whyNot: whyBusy("Bob", "read") },
+      { text: "Bob reads", at: "Bob", move: calls("Bob", "read"), whyNot: whyBusy("Bob") },
     ],
     timers: ["impose.repeat", "consult.repeat"].map((name) => ({ name, text: "Send again", isManual: true })),
     bans: [{ verbs: ["crash"], at: ["Alice", "Bob"], reason: "In this lesson, only replicas crash." }],
@@ -118,10 +127,14 @@ const goals: readonly Goal[] = [
   {
     id: "stale-read",
     title: "A stale read",
-    text: "Make Bob read the old value after Alice's write is done. You may choose r and w.",
+    text: "Let Alice finish a write. Only then let Bob start a read, and make it return the old value. You may choose r and w.",
     hint: "Set r to 1. Let Alice write, and drop her message to one replica. When she is done, let Bob read, and make that replica answer first.",
     moral: "Bob's read quorum shared no replica with Alice's write quorum. That is possible whenever r + w ≤ n.",
     unlocks: ["r", "w"],
+    coach: ({ events }, { r, w }) =>
+      events.filter(({ name }) => name === "readReturn").length > 0 && Number(r) + Number(w) > 3
+        ? "With these sizes, the quorums always overlap."
+        : "",
     breaks: "ONRR2",
     solution: {
       settings: { r: 1 },
@@ -135,10 +148,10 @@ const goals: readonly Goal[] = [
   {
     id: "overlap",
     title: "Again, with r = w = 2",
-    text: "Now r = 2 and w = 2. Make Bob read the old value after Alice's write is done.",
+    text: "Now r = 2 and w = 2. Again, let Alice finish a write, and then start a read that returns the old value.",
     hint: "When Alice is done, how many replicas can still have the old value? How many must Bob hear from?",
     moral:
-      "When the write is done, at most one replica still has the old value. Bob hears from two, so one of them has the new version, and he takes the higher one.",
+      "When the write is done, at most one replica still has the old value. Bob hears from two, so one of them has the new version, and he takes the higher one. Only a read that starts before the write is done may return either value.",
     breaks: "ONRR2",
     isImpossible: true,
     solution: {
@@ -158,6 +171,12 @@ const goals: readonly Goal[] = [
       "Only r = w = 3 works: majorities. Larger quorums wait forever for a crashed replica, and smaller ones need not overlap. To survive f crashes, you need 2f + 1 replicas.",
     settings: { n: 5, r: 1, w: 5 },
     unlocks: ["r", "w"],
+    coach: (_snapshot, { r, w }) => {
+      if (Number(r) + Number(w) <= 5) return "With these sizes, a read can be stale.";
+      return Math.max(Number(r), Number(w)) > 3
+        ? "With these sizes, one operation will wait forever after two crashes."
+        : "";
+    },
     reached: (snapshot, { r, w }) => Number(r) + Number(w) > 5 && worksAfterCrashes(snapshot),
     solution: {
       settings: { r: 3, w: 3 },

@@ -134,7 +134,7 @@ export const copiesView = ({ names, state, events }: Snapshot): TableView => ({
  * The replicas whose answers an operation has counted. Late answers to earlier calls are excluded by their call
  * numbers.
  */
-const answerersOf = ({ events, node }: RegisterOperation): readonly NodeId[] => {
+export const answerersOf = ({ events, node }: RegisterOperation): readonly NodeId[] => {
   const own = events.filter((one) => one.node === node);
   const fieldsOf = ({ data }: TraceEvent): Partial<Asked<unknown> & Answered<unknown>> => Object(data);
   const question = own.find((one) => one.kind === "send" && fieldsOf(one).question !== undefined);
@@ -148,13 +148,16 @@ const answerersOf = ({ events, node }: RegisterOperation): readonly NodeId[] => 
 };
 
 /** The replicas that have answered the latest write, and the latest read. */
-export const quorumsView = (snapshot: Snapshot): readonly QuorumsView[] => {
-  const operations = operationsOf(snapshot);
+export const quorumsView = (
+  snapshot: Snapshot,
+  operations: readonly RegisterOperation[] = operationsOf(snapshot),
+): readonly QuorumsView[] => {
   const sets = (["write", "read"] as const).flatMap((kind) => {
     const latest = operations.findLast(({ input }) => input.kind === kind);
     if (latest === undefined) return [];
     const tone = kind === "read" ? "amber" : operationCell(latest, snapshot).tone!;
-    return { name: `${kind} quorum`, tone, members: answerersOf(latest), isDone: latest.returnedAt !== undefined };
+    const isDone = latest.returnedAt !== undefined;
+    return { name: isDone ? `${kind} quorum` : `${kind}, not done`, tone, members: answerersOf(latest), isDone };
   });
   if (sets.length === 0) return [];
   // The answers are a quorum only once the operation has returned.

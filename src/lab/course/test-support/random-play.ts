@@ -43,7 +43,7 @@ export const playAtRandom = (
     wasReached ||= clip.judgement.isReached;
     const drawn = drawViews(clip.beats.at(-1)!.views, [], 360, printPalette).shapes.map(markupOf);
     const texts = [...drawn, ...clip.lines.map(({ text }) => text), ...clip.flights.map(({ text }) => text)];
-    const wrong = texts.find((text) => /\b(?:undefined|NaN)\b|\[object /.test(text));
+    const wrong = texts.find((text) => /\b(?:undefined|NaN)\b|\[object |can't draw/.test(text));
     assert(wrong === undefined, `after ${JSON.stringify(session)} the page would show: ${wrong}`);
   }
   return { session, clip, wasReached };

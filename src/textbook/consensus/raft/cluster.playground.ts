@@ -29,13 +29,14 @@ const frontDesk: Module<{
   },
 };
 
-const clusterScenario = (electionTimeoutMs: number): AnyScenario => ({
+/** Servers of figure 2 that take commands from clients. */
+export const clusterScenario = (names: readonly string[], electionTimeoutMs: number): AnyScenario => ({
   ...figure2Scenario,
   setup: (_parameters, _model, rules: Partial<Figure2Rules>) => {
     const raft = figure2<string>({ electionTimeoutMs, heartbeatMs, backsOff: false, rules });
     const server = stack(frontDesk, { log: stack(raft, { links: network<Figure2Message<string>>("raft") }) });
     return {
-      processes: servers.map((name) => ({ name, stack: server })),
+      processes: names.map((name) => ({ name, stack: server })),
       workload: () => [],
       properties: raftViews("log"),
     };
@@ -53,8 +54,28 @@ export const timingSettings: readonly Setting[] = [
     initial: 60,
     unit: "ms",
   },
-  { kind: "slider", name: "spread", text: "Random extra, up to", min: 0, max: 100, step: 10, initial: 100, unit: "%" },
-  { kind: "slider", name: "delayMs", text: "Message delay", min: 5, max: 60, step: 5, initial: 10, unit: "ms" },
+  {
+    kind: "slider",
+    name: "spread",
+    isLive: true,
+    text: "Randomness of timeouts",
+    min: 0,
+    max: 100,
+    step: 10,
+    initial: 100,
+    unit: "%",
+  },
+  {
+    kind: "slider",
+    name: "delayMs",
+    isLive: true,
+    text: "Message delay",
+    min: 5,
+    max: 60,
+    step: 5,
+    initial: 10,
+    unit: "ms",
+  },
 ];
 
 const entriesText = ({ prevLogIndex, entries }: Figure2Message<string> & { kind: "AppendEntries" }): string => {
@@ -99,14 +120,31 @@ const faceOf = (node: NodeId, snapshot: Snapshot): Cell => {
   return role === "candidate" ? { ...face, detail: "●".repeat(votes.length).padEnd(servers.length, "○") } : face;
 };
 
+/** The fields of a message, or the reason for a refusal. */
+const detailsOf = ({ data, node, peer }: TraceEvent, snapshot: Snapshot): string => {
+  const m = data as Figure2Message<string>;
+  const name = `${m.kind}, term ${m.term}.`;
+  if (m.kind === "RequestVote")
+    return `${name} ${m.lastLogIndex === 0 ? "The candidate's log is empty" : `The candidate's log ends with ${entryText(m.lastLogIndex, m.lastLogTerm)}`}.`;
+  if (m.kind === "AppendEntries")
+    return `${name} Previous entry: ${m.prevLogIndex === 0 ? "none" : entryText(m.prevLogIndex, m.prevLogTerm)}. Commit index: ${m.leaderCommit}.`;
+  if (m.kind === "AppendEntriesReply" ? m.success : m.voteGranted) return name;
+  const asked = snapshot.events.findLast((event) => event.kind === "deliver" && event.node === node)?.data;
+  if ((asked as Figure2Message<string>).term < m.term) return `${name} The request was from an earlier term.`;
+  if (m.kind === "AppendEntriesReply") return `${name} The follower lacks the previous entry.`;
+  const { votedFor } = serverOf(node!, snapshot);
+  return `${name} ${votedFor === null || votedFor === peer ? "The candidate's log is behind" : `It has already voted for ${servers[votedFor]}`}.`;
+};
+
 /** What both playgrounds have in common. */
 export const clusterRun = (values: Parameters): PlaygroundRun => ({
-  scenario: clusterScenario(Number(values["timeoutMs"])),
+  scenario: clusterScenario(servers, Number(values["timeoutMs"])),
   timers: [{ name: "log.election", text: "Time out now" }],
   timeoutSpread: Number(values["spread"]) / 100,
   delayMs: (from, to) => Number(values["delayMs"]) * (0.85 + 0.05 * ((from * 3 + to * 5) % 7)),
   msPerSecond: 10,
   face: faceOf,
+  details: detailsOf,
 });
 
 /** The servers that are up and believe that they lead. */

@@ -45,7 +45,9 @@ const vote = <C>(
   // 1. Reply false if term < currentTerm.
   if (m.term < s.currentTerm) return false;
   // 2. If votedFor is null or candidateId, and candidate's log is at least as up to date as receiver's log, grant vote.
-  const own = rules.comparedEntry(entryAt(io, lastLogIndex(io)), entryAt(io, s.commitIndex));
+  // Only a known bug can truncate a log below its commit index.
+  const last = lastLogIndex(io);
+  const own = rules.comparedEntry(entryAt(io, last), entryAt(io, Math.min(last, s.commitIndex)));
   if (!rules.mayVoteFor(candidate, s.votedFor)) return false;
   if (!rules.isUpToDate({ index: m.lastLogIndex, term: m.lastLogTerm }, own)) return false;
   s.votedFor = candidate;

@@ -110,7 +110,7 @@ export const votesView = (snapshot: Snapshot, candidatesMin: number): readonly Q
   );
   return sets.length < candidatesMin
     ? []
-    : [{ kind: "quorums", title: `Votes received in term ${term}`, members: snapshot.names, sets }];
+    : [{ kind: "quorums", title: `Votes counted in term ${term}`, members: snapshot.names, sets }];
 };
 
 /** The timers, terms and votes. */

@@ -1,6 +1,7 @@
 import {
   allArrive,
   arrives,
+  at,
   crashes,
   fires,
   type Handler,
@@ -38,6 +39,8 @@ const requests = allArrive({ message: { kind: "RequestVote" } });
 const votes = allArrive({ message: { kind: "RequestVoteReply" } });
 const heartbeats = [allArrive({ message: { kind: "AppendEntries" } }), allArrive()];
 
+const heartbeatAt = (ms: number): readonly Move[] => [at(ms, heartbeats[0]!), heartbeats[1]!];
+
 const watch: readonly LessonStep[] = [
   {
     part: "watch",
@@ -59,9 +62,18 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A majority of votes makes a leader",
     caption:
-      "s1 and s3 have not voted in term 1, so they answer [yes]. Two votes of three are a majority, so s2 [wins term 1]. The new leader regularly sends a [heartbeat]. Watch the bars: each heartbeat restarts a follower's timer.",
-    moves: [requests, votes, ...heartbeats],
+      "s1 and s3 have not voted in term 1, so they answer [yes]. Two votes of three are a majority, so s2 [wins term 1]. The new leader announces itself with a [heartbeat], an empty message that says “I am alive”.",
+    moves: [at(78, requests), at(86, votes), ...heartbeatAt(94)],
     handler: "count",
+  },
+  {
+    id: "heartbeats",
+    part: "watch",
+    title: "Heartbeats keep the followers waiting",
+    caption:
+      "Watch the bars. They drain while a follower hears nothing, and each [heartbeat] refills them with a new random time. The leader sends one every 25 ms, far more often than any timer runs out, so no election starts.",
+    moves: [111, 136, 161].flatMap((ms) => [at(ms, fires("s2", "log.heartbeat")), ...heartbeatAt(ms + 8)]),
+    handler: "timer",
   },
   {
     part: "watch",
@@ -149,14 +161,17 @@ export const raftElectionLesson: Omit<Lesson, "number"> = {
   playground: raftElectionPlayground,
   picture: raftElectionPicture,
   handlers: {
-    timer: handler("const awaitLeader = ", ({ kind }) => kind === "boot"),
+    timer: handler("const awaitLeader = ", (event) => event.kind === "boot" || receives("AppendEntries")(event)),
     start: handler("const startElection = ", ({ kind, name }) => kind === "timer" && name === "election"),
     vote: handler('case "RequestVote": {', receives("RequestVote")),
     count: handler('case "RequestVoteReply": {', receives("RequestVoteReply")),
     receive: handler("deliver(s, io, from, m) {", receives("RequestVote")),
   },
   runs: [
-    { decisions: timeouts([100, 110, 90, 70], [70, 105], [115, 85, 90, 115, 100, 95]), steps: watch },
+    {
+      decisions: timeouts([100, 110, 105, 75, 115, 90, 70], [70, 105], [115, 85, 70, 110, 80, 90, 115, 100, 95]),
+      steps: watch,
+    },
     {
       action: "Break it: vote for every candidate",
       bug: "votes-twice",

@@ -51,8 +51,9 @@ const goals: readonly Goal[] = [
     text: "s1 leads, and its heartbeats keep refilling the timers around the other servers. Get another server elected.",
     hint: "Touch s1 and crash it. Then press Play, and watch the timers.",
     moral:
-      "The first server to time out started a new term, and a majority voted for it. No server ever knew that s1 had failed: silence was enough.",
+      "The first server to time out started a new term, and a majority voted for it. No server knew what had become of s1: silence was enough.",
     opening: firstElection,
+    bans: [{ verbs: ["time out"], reason: "For this goal, let a timer run out by itself." }],
     reached: (snapshot) => leadersOf(snapshot).some((node) => node !== 0),
     solution: {
       deeds: [
@@ -69,6 +70,7 @@ const goals: readonly Goal[] = [
     moral:
       "Raft allows this, because the terms differ. The old leader does no harm: a majority has moved on to the new term and rejects its messages, so it can't commit a new entry.",
     opening: firstElection,
+    coach: (snapshot) => (snapshot.isUp(0) ? "" : "A crashed server believes nothing. Both leaders must be running."),
     reached: (snapshot) => leadersOf(snapshot).length > 1,
     solution: {
       deeds: [
@@ -83,9 +85,10 @@ const goals: readonly Goal[] = [
     text: "Cause a split vote: at least three servers are running, all of them have voted in the same term, and no candidate has three votes.",
     hint: "Make two or three servers time out, and deliver their requests to different voters. Or take the randomness out of the timeouts.",
     moral:
-      "This term will have no leader. That costs time, but breaks nothing: the candidates time out again, and random timeouts make it likely that one of them is first.",
+      "Unless a crashed server returns in time to vote, this term will have no leader. That costs time, but breaks nothing: the candidates time out again, and random timeouts make it likely that one of them is first.",
     unlocks: ["spread"],
     isPaused: true,
+    coach: (snapshot) => (leadersOf(snapshot).length > 0 ? "This term has a leader. Start another one, or reset." : ""),
     reached: isSplit,
     solution: {
       deeds: [
@@ -105,6 +108,17 @@ const goals: readonly Goal[] = [
     moral:
       "The two majorities share one server, and that server forgot its vote. This is why Raft writes the term and the vote to disk before it answers.",
     settings: { storesVote: false },
+    coach: (snapshot) => {
+      const states = [...servers.keys()].map((node) => serverOf(node, snapshot));
+      const leader = states.find(({ role }) => role === "leader");
+      if (leader === undefined) return "";
+      const hasRival = states.some(
+        ({ role, currentTerm }) => role === "candidate" && currentTerm === leader.currentTerm,
+      );
+      return hasRival
+        ? "One has won. Keep its heartbeats away from its rival."
+        : "You need a second candidate in the leader's term. Undo, or reset.";
+    },
     isPaused: true,
     breaks: "ElectionSafety",
     solution: { deeds: rivals },

@@ -1,5 +1,6 @@
 import {
   arrives,
+  calls,
   crashes,
   cutsOff,
   drains,
@@ -15,6 +16,7 @@ import {
   summary,
   together,
 } from "../../../lesson/index.ts";
+import { clusterScenario } from "./cluster.playground.ts";
 import { figure2Scenario } from "./figure-2.scenario.ts";
 import type { Figure2Message } from "./figure-2-types.ts";
 import { raftLogPicture } from "./raft-log.picture.ts";
@@ -139,7 +141,7 @@ const watch: readonly LessonStep[] = [
   },
   {
     part: "watch",
-    title: "A new leader has every committed entry",
+    title: "Voters refuse a log that is behind",
     caption:
       "A heartbeat is late, so s3 starts an election and names its last entry: [vote for me? last 2:t2]. A voter refuses a log that is behind its own: one that ends in an earlier term, or in the same term but is shorter. s2 answers [yes]. It would have refused s1.",
     moves: thirdElection,
@@ -185,43 +187,29 @@ const alone = (one: string, other: string, down: string): readonly Move[] => [
   loses(one, down),
 ];
 
-/** Figure 8 of the paper, with three servers: s1 and s3 have different entries at index 1, and s2 has none. */
+/** Figure 8 of the paper needs commands at chosen moments. Three servers are enough for it. */
+const withClients = clusterScenario(["s1", "s2", "s3"], 60);
+
+const isElected = (server: string, term: number): Move =>
+  summary(`${server} wins term ${term}`, fires(server, "log.election"), drains());
+const keepsToItself = (leader: string, command: string, ...others: readonly string[]): readonly Move[] => [
+  calls(leader, "propose", command),
+  ...others.map((other) => loses(leader, other)),
+];
 const twoEntries = [
-  summary(
-    "term 1: only s1 stores x=1",
-    fires("s1", "log.election"),
-    drains(),
-    newCommand("s1"),
-    loses("s1", "s2"),
-    loses("s1", "s3"),
-  ),
-  summary(
-    "term 2: only s3 stores x=5, and crashes",
-    fires("s3", "log.election"),
-    drains(),
-    newCommand("s3"),
-    loses("s3", "s1"),
-    loses("s3", "s2"),
-    crashes("s3"),
-  ),
+  isElected("s1", 1),
+  ...keepsToItself("s1", "x=1", "s2", "s3"),
+  isElected("s3", 2),
+  ...keepsToItself("s3", "x=5", "s1", "s2"),
+  crashes("s3"),
 ];
 const oldEntryCopied = [
-  summary(
-    "term 3: s1 leads, and s2 lacks 1:t1",
-    ...wins("s1", "s2"),
-    ...exchange("s1", "s2", append(3, [1, 1], [], 0)),
-    loses("s1", "s3"),
-  ),
+  summary("s1 wins term 3", ...wins("s1", "s2"), loses("s1", "s3")),
+  ...exchange("s1", "s2", append(3, [1, 1], [], 0)),
   ...exchange("s1", "s2", append(3, [0, 0], [1], 0)),
 ];
-const thirdReturns = [
-  summary(
-    "s1 crashes, and s3 restarts",
-    crashes("s1"),
-    starts("s3"),
-    fires("s3", "log.election"),
-    ...alone("s3", "s2", "s1"),
-  ),
+const thirdAsks = [
+  summary("s3 restarts, and starts term 4", starts("s3"), fires("s3", "log.election"), ...alone("s3", "s2", "s1")),
   fires("s3", "log.election"),
   loses("s3", "s1"),
   arrives("s3", "s2"),
@@ -230,18 +218,27 @@ const thirdReturns = [
 
 const completeness: LessonProperty = {
   id: "LeaderCompleteness",
-  name: "Every new leader has all committed entries",
-  violated: "s1 executed x=1, and now s3 has overwritten it.",
+  name: "Leaders of later terms have every committed entry",
+  violated: "s1 has executed x=1, and now s3 leads without it.",
 };
 
 const figure8: readonly LessonStep[] = [
   {
     id: "figure-8",
-    part: "fix",
-    title: "A majority has an old entry",
+    part: "break",
+    title: "Two leaders leave different entries",
     caption:
-      "Two leaders have left different entries at index 1. Now s1 leads term 3, and copies its old entry to s2: [append 1:t1, commit 0]. A majority has the entry, so this s1 [commits 1:t1].",
-    moves: [...twoEntries, ...oldEntryCopied],
+      "Is a majority always enough to commit? In this new run, s1 puts a [new command], x=1, at index 1, but its messages are lost. Then s3 wins term 2 with the vote of s2, and puts x=5 at index 1. Its messages are lost too, and it [crashes].",
+    moves: twoEntries,
+    handler: "propose",
+  },
+  {
+    id: "old-entry",
+    part: "break",
+    title: "A majority gets the old entry",
+    caption:
+      "s1 leads again, in term 3. s2 answers its heartbeat with [reject], so s1 sends its old entry: [append 1:t1, commit 0]. Now a majority has the entry, and this careless leader [commits 1:t1].",
+    moves: oldEntryCopied,
     handler: "commit",
     question: {
       text: "s1 crashes, and s3 returns with 1:t2. Will s2, which has 1:t1, vote for it?",
@@ -252,36 +249,59 @@ const figure8: readonly LessonStep[] = [
     },
   },
   {
-    id: "overwritten",
-    part: "fix",
-    title: "A committed entry is overwritten",
+    id: "elected-without",
+    part: "why",
+    title: "A server without the entry wins",
     caption:
-      "s3 asks: [vote for me? last 1:t2]. s2 answers [yes], and the new leader replaces the entry of s2 with its own. So for an entry of an earlier term, a majority is not enough. This is figure 8 of the Raft paper.",
-    moves: [...thirdReturns, summary("s3 repairs the log of s2", ...alone("s3", "s2", "s1"))],
+      "s1 [crashes], and s3 asks: [vote for me? last 1:t2]. Term 2 is later than term 1, so s2 answers [yes]. The vote protects an entry only if that entry makes the voter's log the newer one.",
+    moves: [crashes("s1"), ...thirdAsks, loses("s3", "s1")],
     handler: "vote",
     verdict: "violated",
   },
+  {
+    id: "overwritten",
+    part: "why",
+    title: "A committed entry is overwritten",
+    caption:
+      "The new leader repairs the log of s2 as usual: [append 1:t2, commit 0] replaces x=1 with x=5. So for an entry of an earlier term, a majority is not enough. This is figure 8 of the Raft paper.",
+    moves: [arrives("s3", "s2"), arrives("s2", "s3"), arrives("s3", "s2"), arrives("s2", "s3")],
+    handler: "append",
+    verdict: "violated",
+    story: "At index 1, s1 executed x=1 and s3 executes x=5.",
+  },
 ];
 
-const ownTerm: LessonStep = {
-  id: "own-term",
-  part: "fix",
-  title: "A leader counts only entries of its own term",
-  caption:
-    "The real s1 waits until a majority has a [new command] of term 3. Then it [commits 2:t3], and the old entry with it. Now the log of s2 ends in term 3, so s3 gets a [no]. That is Raft's safety: no later leader lacks a committed entry.",
-  moves: [
-    summary("as before: s1 and s2 have 1:t1, s3 has 1:t2", ...twoEntries, ...oldEntryCopied),
-    newCommand("s1"),
-    loses("s1", "s3"),
-    arrives("s1", "s2"),
-    arrives("s2", "s1"),
-    summary("s2 learns of the commit", fires("s1", "log.heartbeat"), ...alone("s1", "s2", "s3")),
-    ...thirdReturns,
-  ],
-  handler: "commit",
-  verdict: "holds",
-  story: "x=1 is committed, and s3 can't be elected without it.",
-};
+const ownTerm: readonly LessonStep[] = [
+  {
+    id: "own-term",
+    part: "fix",
+    title: "A leader counts only entries of its own term",
+    caption:
+      "The real s1 does not commit 1:t1, although a majority has it. It waits until a majority has a [new command] of its own term. Then it [commits 2:t3], and with it all earlier entries.",
+    moves: [
+      summary("as before: s1 and s2 have 1:t1, s3 has 1:t2", ...twoEntries, ...oldEntryCopied),
+      ...keepsToItself("s1", "x=2", "s3"),
+      arrives("s1", "s2"),
+      arrives("s2", "s1"),
+    ],
+    handler: "commit",
+  },
+  {
+    id: "refused",
+    part: "fix",
+    title: "Now the vote protects the entry",
+    caption:
+      "Again s1 [crashes], and s3 asks: [vote for me? last 1:t2]. But the log of s2 now ends in term 3, so it answers [no]. That is Raft's safety: no leader of a later term lacks a committed entry.",
+    moves: [
+      summary("s2 learns of the commit", fires("s1", "log.heartbeat"), ...alone("s1", "s2", "s3")),
+      crashes("s1"),
+      ...thirdAsks,
+    ],
+    handler: "vote",
+    verdict: "holds",
+    story: "x=1 is committed, and s3 can't be elected without it.",
+  },
+];
 
 const handler = (anchor: string, handles: Handler["handles"]): Handler => ({
   file: "src/textbook/consensus/raft/figure-2.ts",
@@ -294,7 +314,7 @@ export const raftLogLesson: Omit<Lesson, "number"> = {
   title: "Raft's log",
   problem:
     "Raft's servers need consensus on every position of a replicated log, so that all execute the same commands in the same order. But leaders crash, and leave half-copied entries behind.",
-  rule: "A leader commits an entry of its own term once a majority has it, and with it all earlier ones. A follower accepts entries only if the entry before them matches in index and term; otherwise the leader goes back, and replaces the conflicting entries. Voters refuse a log that is behind their own, so every new leader has all committed entries.",
+  rule: "A leader commits an entry of its own term once a majority has it, and with it all earlier ones. A follower accepts entries only if the entry before them matches in index and term; otherwise the leader goes back, and replaces the conflicting entries. Voters refuse a log that is behind their own, so the leaders of later terms have every committed entry.",
   keywords: ["Raft log replication", "AppendEntries", "commit index", "log matching", "replicated log", "consensus"],
   scenario: figure2Scenario,
   parameters: { user: "writing-leader", commands: 2 },
@@ -314,12 +334,15 @@ export const raftLogLesson: Omit<Lesson, "number"> = {
     id: "StateMachineSafety",
     name: "All servers commit the same entry at each index",
     violated: "At index 2, s1 executed x=2 and the others executed x=3.",
-    holds: "All servers have executed the same commands in the same order.",
+    holds: "No two servers have executed different commands at one index.",
   },
   playground: raftLogPlayground,
   picture: raftLogPicture,
   handlers: {
-    propose: handler("propose(s, io, command) {", ({ kind, name }) => kind === "timer" && name === "propose"),
+    propose: handler(
+      "propose(s, io, command) {",
+      ({ kind, name }) => (kind === "timer" || kind === "call") && name === "propose",
+    ),
     append: handler(
       "const append = ",
       ({ kind, data }) => kind === "deliver" && (data as Message).kind === "AppendEntries",
@@ -377,12 +400,13 @@ export const raftLogLesson: Omit<Lesson, "number"> = {
       ],
     },
     {
-      action: "One more trap: an old entry",
+      action: "Break it again: commit an old entry",
+      scenario: withClients,
       bug: "counts-earlier-terms",
       condition: "any entry on a majority is committed",
       property: completeness,
       steps: figure8,
     },
-    { action: "Fix it: count only your own term", steps: [ownTerm] },
+    { action: "Fix it: count only your own term", scenario: withClients, steps: ownTerm },
   ],
 };

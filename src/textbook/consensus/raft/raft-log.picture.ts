@@ -17,11 +17,21 @@ const messageLabel = ({ data }: TraceEvent): MessageLabel | null => {
   return { text: `append ${entries}${after}, commit ${m.leaderCommit}`, tone };
 };
 
-const eventLabel = ({ kind, name, data }: TraceEvent): EventLabel | null => {
-  if (kind === "timer" && name === "propose") return { text: "new command", tone: "plain" };
-  if (kind !== "indication" || name !== "committed") return null;
-  const [index, term, command] = data as [number, number, string];
-  return { text: `commits ${entryText(index, term)}`, detail: command, tone: "good" };
+const isCommit = ({ kind, name }: TraceEvent): boolean => kind === "indication" && name === "committed";
+
+/** Entries that a server commits at once share the label of the last. */
+const eventLabel = (
+  event: TraceEvent,
+  before: readonly TraceEvent[],
+  after: readonly TraceEvent[],
+): EventLabel | null => {
+  if (event.kind === "call" || (event.kind === "timer" && event.name === "propose"))
+    return { text: "new command", tone: "plain" };
+  const isAlong = (other: TraceEvent): boolean => isCommit(other) && other.node === event.node && other.at === event.at;
+  if (!isCommit(event) || after.some(isAlong)) return null;
+  const [index, term] = event.data as [number, number];
+  const commands = [...before.filter(isAlong), event].map(({ data }) => (data as readonly string[])[2]);
+  return { text: `commits ${entryText(index, term)}`, detail: commands.join(", "), tone: "good" };
 };
 
 /** Draws the messages and logs of three servers of figure 2. */

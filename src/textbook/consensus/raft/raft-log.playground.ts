@@ -48,16 +48,25 @@ const hasCommand = (node: NodeId, command: unknown, { entries }: Snapshot): bool
 const isErased = (snapshot: Snapshot): boolean =>
   commandsOf(snapshot).some(({ node, data }) => !hasCommand(node!, (data as [string])[0], snapshot));
 
-/** Whether a command is committed that was sent while two servers were already down. */
-const commitsWithThree = ({ events }: Snapshot): boolean => {
-  const lives = events.filter(({ kind }) => kind === "crash" || kind === "recover");
-  const down = lives.reduce((count, { kind }) => count + (kind === "crash" ? 1 : -1), 0);
-  const since = lives.at(-1)?.id ?? 0;
-  const commands = events.flatMap(({ id, kind, data }) => (kind === "call" && id > since ? (data as [string])[0] : []));
-  return (
-    down >= 2 && events.some(({ name, data }) => name === "committed" && commands.includes((data as string[])[2]!))
+const commitsOf = ({ events }: Snapshot) => events.filter(({ name }) => name === "committed");
+
+/** Whether the first server to commit some entry did so while two servers were down. */
+const commitsWithThree = (snapshot: Snapshot): boolean => {
+  const lives = snapshot.events.filter(({ kind }) => kind === "crash" || kind === "recover");
+  const downAt = (event: number): number =>
+    lives.reduce((count, { id, kind }) => count + (id > event ? 0 : kind === "crash" ? 1 : -1), 0);
+  const firsts = new Map(
+    commitsOf(snapshot)
+      .toReversed()
+      .map(({ id, data }) => [(data as [number])[0], id]),
   );
+  return [...firsts.values()].some((event) => downAt(event) >= 2);
 };
+
+/** Whether x=1 was committed, and one of the two servers that first had it has lost it. */
+const isOverwritten = (snapshot: Snapshot): boolean =>
+  commitsOf(snapshot).some(({ data }) => (data as readonly unknown[])[2] === "x=1") &&
+  [0, 1].some((node) => !hasCommand(node, "x=1", snapshot));
 
 const command = (at: string): Deed => ({ kind: "request", at });
 const behind = (kind: "cut off" | "reconnect", ...names: readonly string[]): readonly Deed[] =>
@@ -107,6 +116,18 @@ const overwrites = (says: string): readonly Deed[] => [
   },
 ];
 
+const figure8Coach = (snapshot: Snapshot): string => {
+  const isCommitted = commitsOf(snapshot).some(({ data }) => (data as readonly unknown[])[2] === "x=1");
+  const isGone = (command: string): boolean =>
+    [...servers.keys()].every((node) => !hasCommand(node, command, snapshot));
+  if (isGone("x=2") || (!isCommitted && isGone("x=1")))
+    return `${isGone("x=2") ? "x=2" : "x=1"} has been erased everywhere. Undo, or reset.`;
+  if (!isCommitted) return "";
+  return leadersOf(snapshot).includes(4)
+    ? "s5 leads. Let it repair the other logs."
+    : "x=1 is committed. Now s5 must win, before a leader erases its x=2.";
+};
+
 const goals: readonly Goal[] = [
   {
     id: "majority",
@@ -133,6 +154,16 @@ const goals: readonly Goal[] = [
     moral:
       "The entry was never committed, so no client was told that it had succeeded. Being in a log is not enough: only a committed entry is final.",
     opening: firstElection,
+    coach: (snapshot) => {
+      const [first, ...later] = commandsOf(snapshot);
+      const hasSuccessor =
+        first !== undefined && leadersOf(snapshot).some((node) => !hasCommand(node, "x=1", snapshot));
+      if (commitsOf(snapshot).length > 0 && later.length === 0)
+        return "That command is committed, so it is final. Try with another one.";
+      return hasSuccessor && later.length === 0
+        ? "An entry is erased only when another takes its index. Send the new leader a command."
+        : "";
+    },
     reached: isErased,
     solution: {
       deeds: [
@@ -148,7 +179,7 @@ const goals: readonly Goal[] = [
   {
     id: "outdated-leader",
     title: "An outdated leader",
-    text: "These servers vote without comparing logs. Get a leader elected that lacks a committed entry.",
+    text: "These servers vote without comparing logs. Commit an entry, and then get a leader of a later term elected that lacks it.",
     hint: "Commit a command while s5 is down. Then restart s5, and make it time out before the leader has repaired its log.",
     moral:
       "This leader will overwrite a committed entry. Real Raft prevents that: the entry is on a majority, so one voter of every majority has it, and refuses a candidate whose log is behind.",
@@ -176,13 +207,14 @@ const goals: readonly Goal[] = [
     opening: twoEntries,
     isPaused: true,
     breaks: "LeaderCompleteness",
-    reached: (snapshot) => [1, 2, 3].some((node) => hasCommand(node, "x=2", snapshot)),
+    coach: figure8Coach,
+    reached: isOverwritten,
     solution: { deeds: overwrites("A majority has x=1, so s1 commits it. Then s1 crashes.") },
   },
   {
     id: "committed-is-final",
     title: "Beat real Raft",
-    text: "The same situation, with all rules on. Get x=1 committed, and then elect a leader that lacks it.",
+    text: "The same situation, with all rules on. Get x=1 committed, and then elect a leader of a later term that lacks it.",
     hint: "s1 commits x=1 only together with a new command of its own term. Could s5 still win a vote after that?",
     moral:
       "You can overwrite x=1, but only while it is uncommitted. It is committed once a majority has an entry of the leader's own term after it, and each of those servers then refuses to vote for s5.",
@@ -211,10 +243,18 @@ export const raftLogPlayground: Playground = {
   run: (values) => ({
     ...clusterRun(values),
     requests,
+    strip: (node, snapshot) => {
+      const { entries, commitIndex } = logsView(snapshot).rows[node]!;
+      return entries.map(({ detail = "", tone = "plain" }, at) => ({
+        text: detail.slice(-3),
+        tone,
+        isFilled: at < commitIndex,
+      }));
+    },
     properties: [
       {
         id: "LeaderCompleteness",
-        name: "Every new leader has all committed entries",
+        name: "Leaders of later terms have every committed entry",
         violated: "A leader lacks an entry that was committed before its term.",
       },
       {
@@ -225,7 +265,7 @@ export const raftLogPlayground: Playground = {
     ],
     picture: {
       legend:
-        "“2:t1” is the entry at index 2 from term 1, and “ok 2” means “I have your log up to index 2”. The ring around a server is its election timer.",
+        "“2:t1” is the entry at index 2 from term 1, and “ok 2” means “I have your log up to index 2”. The ring around a server is its election timer, and the boxes are the end of its log.",
       message: clusterMessage,
       event: clusterEvent,
       role: clusterRole,
