@@ -24,7 +24,6 @@ export const PlaygroundView = ({
   scale,
 }: PlayProps & { readonly height: number; readonly scale: number }): JSX.Element => {
   const { playback } = store;
-  const isFree = store.goal.value === undefined;
   const isPlaying = useComputed(() => {
     const pace = playback.pace.value;
     return pace !== "paused" && !playback.isHeld.value && !(pace === "playing" && playback.isAtEnd.value);
@@ -45,10 +44,9 @@ export const PlaygroundView = ({
         <Transport store={store} />
       </div>
       <div class="side">
-        {!isFree && <Settings store={store} />}
-        <Verdicts store={store} />
+        <Settings store={store} />
         <LiveViews store={store} scale={scale} />
-        {isFree && <Settings store={store} />}
+        <Verdicts store={store} />
         <Transit store={store} />
       </div>
       <Key store={store} />
