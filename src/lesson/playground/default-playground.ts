@@ -53,7 +53,7 @@ const runOf = (lesson: Lesson, run: LessonRun, rulesOf: RulesOfBug): PlaygroundR
 };
 
 const nameOf = ({ condition, action }: LessonRun, at: number): string =>
-  `${at + 1}: ${condition ?? action ?? "as in the first steps"}`;
+  `${at + 1} (${condition ?? action ?? "as in the first steps"})`;
 
 /** The student repeats the first run that breaks a safety property, or blocks a liveness property. */
 const goalsOf = (lesson: Lesson, rulesOf: RulesOfBug): readonly Goal[] => {
@@ -68,7 +68,9 @@ const goalsOf = (lesson: Lesson, rulesOf: RulesOfBug): readonly Goal[] => {
     {
       id: "break",
       title: "Break it yourself",
-      text: isLiveness ? `Make the run come to rest without “${name}”.` : `Make a run that violates “${name}”.`,
+      text: isLiveness
+        ? `Make the run get stuck, so that it never achieves “${name}”.`
+        : `Make a run that violates “${name}”.`,
       hint: `The lesson did it in these steps: ${run.steps.map(({ title }) => `“${title}”`).join(", ")}.`,
       moral: `${step.story ?? violated} ${lesson.rule}`,
       settings: {
@@ -88,7 +90,7 @@ export const defaultPlayground = (lesson: Lesson, rulesOf: RulesOfBug): Playgrou
   const rules = [...new Set(lesson.runs.flatMap(({ bug }) => bug ?? []))].map(
     (bug): Setting => ({ kind: "rule", name: bug, text: `Correct, without the bug ${bug}`, bug }),
   );
-  const choice: Setting = { kind: "choice", name: "run", text: "The setting of run", options };
+  const choice: Setting = { kind: "choice", name: "run", text: "Start as in run", options };
   const goals = goalsOf(lesson, rulesOf).filter(
     ({ settings }) => hasSwitches || !Object.values(settings!).includes(false),
   );
