@@ -81,7 +81,7 @@ const solve = async (page: Page, venue: Venue, goal: Goal): Promise<void> => {
   else if (Object.keys(session.values).length > 0) await setValues(page, venue, session.values);
   if (goal.isImpossible) await enter(buttonOf(page, "It can't be done"));
   else await playFast(page);
-  await page.locator(".goal:not([data-standing=open]), .narration.problem, .hint").first().waitFor();
+  await page.locator(".goal:not([data-standing=open]), .narration.is-problem").first().waitFor();
   expect(await page.locator(".goal").getAttribute("data-standing"), goal.id).toBe(
     goal.isImpossible ? "seen through" : "won",
   );
@@ -226,7 +226,7 @@ it("a damaged, truncated or impossible link gives a sentence and a fresh start",
   const impossible = sessionText({ session: { ...session, actions: session.actions.slice(1) }, atUs });
   for (const moves of [text.slice(0, -12), text.replace("H", "J"), "%3Cb%3E%zz", impossible]) {
     await follow(page, `${url}#lesson/quorums/play?${moves}`);
-    expect(await page.locator(".narration.problem").textContent()).toContain("The moves in this link are damaged");
+    expect(await page.locator(".narration.is-problem").textContent()).toContain("The moves in this link are damaged");
     expect(await stateOf(page)).toEqual(fresh);
   }
 });
