@@ -88,9 +88,6 @@ const solve = async (page: Page, venue: Venue, goal: Goal): Promise<void> => {
   expect(await page.locator(".goal").textContent()).toContain(goal.moral);
 };
 
-/** A known fault: the name of a listed message says "from A to B", and its visible text "A → B". */
-const ofListedMessage = /^label-content-name-mismatch: <button type="button" aria-label="“[^>]*><code/;
-
 describe.each([
   { name: "desktop", options: desktop, share: 1 },
   { name: "phone", options: phone, share: 0 },
@@ -113,7 +110,7 @@ describe.each([
       for (const goal of goals) await solve(page, venue, goal);
       expect(await page.locator(".goal-tabs .is-won").count()).toBe(goals.length);
       expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(options.viewport.width);
-      expect((await seriousFindings(page)).filter((finding) => !ofListedMessage.test(finding))).toEqual([]);
+      expect(await seriousFindings(page)).toEqual([]);
       expect(errors.splice(0)).toEqual([]);
     },
   );
@@ -187,12 +184,37 @@ it("the keyboard alone wins a goal", async () => {
   await standing(page, "won");
 });
 
-it("“Show me” reaches the goal, but is not a win", async () => {
+it("“Show me” reaches the goal, but is not a win, even through Undo", async () => {
   const page = await quorums();
   await page.getByLabel("Speed").selectOption("8");
   await press(page, mouse, "Show me");
   await standing(page, "shown");
+  await press(page, mouse, "Now you try");
+  await press(page, mouse, "Undo");
+  await standing(page, "shown");
   expect(await starsOf(page)).toMatch(/^0 of/);
+});
+
+it("a process and a message can be touched at their rims", async () => {
+  const page = await quorums();
+  await press(page, mouse, "Alice writes");
+  for (const part of [".process rect", ".token circle"]) {
+    const { x, y, height } = (await page.locator(part).last().boundingBox())!;
+    await page.mouse.click(x + 3, y + height / 2);
+    await page.getByRole("dialog").waitFor();
+    await page.keyboard.press("Escape");
+  }
+});
+
+it("a live slider changes the running cluster, and the link has the move at once", async () => {
+  const page = await open("about:blank", desktop);
+  await follow(page, `${url}#lesson/raft-election/play`);
+  await press(page, mouse, "Free play");
+  await choose(spot(page, "s1"), mouse, "Time out now");
+  await page.getByRole("slider", { name: "Message delay" }).fill("30");
+  await page.getByText("You set “Message delay” to 30 ms.").waitFor();
+  expect(await page.locator(".transit button").count()).toBe(4);
+  await page.waitForURL(/~I[^~]*N/);
 });
 
 const stateOf = async (page: Page) => ({
@@ -226,7 +248,9 @@ it("a damaged, truncated or impossible link gives a sentence and a fresh start",
   const impossible = sessionText({ session: { ...session, actions: session.actions.slice(1) }, atUs });
   for (const moves of [text.slice(0, -12), text.replace("H", "J"), "%3Cb%3E%zz", impossible]) {
     await follow(page, `${url}#lesson/quorums/play?${moves}`);
-    expect(await page.locator(".narration.is-problem").textContent()).toContain("The moves in this link are damaged");
+    expect(await page.locator(".narration.is-problem:visible").textContent()).toContain(
+      "The moves in this link are damaged",
+    );
     expect(await stateOf(page)).toEqual(fresh);
   }
 });

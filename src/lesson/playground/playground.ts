@@ -168,6 +168,7 @@ export interface Playground {
   /** Whether time runs from the start, and even while nothing is pending. Default: it waits for the student. */
   readonly isLive?: boolean;
   readonly settings?: readonly Setting[];
+  /** The run for the present values of the settings, by their names. */
   run(values: Parameters): PlaygroundRun;
   readonly goals: readonly Goal[];
 }

@@ -5,7 +5,7 @@ import type { Setting } from "../../lesson/playground/playground.ts";
 import { viewsBetween } from "../../lesson/views-between.ts";
 import { pagePalette, ViewsDrawing } from "../lesson/drawing-view.tsx";
 import { Check, Choice } from "../page/controls.tsx";
-import { describeSubject, type PlayProps } from "./stage.tsx";
+import type { PlayProps } from "./stage.tsx";
 
 /** The views of the state. What the latest event changed is marked. */
 export const LiveViews = ({
@@ -138,14 +138,8 @@ export const Transit = ({ store }: PlayProps): JSX.Element => {
         const { lanes } = clip.value!.board;
         const subject = { kind: "message", target } as const;
         return (
-          <button
-            key={target}
-            type="button"
-            aria-label={describeSubject(subject, clip.value!, beat.value!).name}
-            onPointerDown={hold(true)}
-            onClick={() => store.select(subject)}
-          >
-            <code style={{ color: pagePalette[tone] }}>{text}</code> {lanes[from]} → {lanes[to]}
+          <button key={target} type="button" onPointerDown={hold(true)} onClick={() => store.select(subject)}>
+            <code style={{ color: pagePalette[tone] }}>{text}</code> from {lanes[from]} to {lanes[to]}
             {state !== "" && `, ${state}`}
           </button>
         );

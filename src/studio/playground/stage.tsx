@@ -16,7 +16,7 @@ export interface PlayProps {
 }
 
 /** The name of a process or a message, and what can be done with it. */
-export const describeSubject = (
+const describeSubject = (
   { kind, target }: Subject,
   { board, flights }: Clip,
   beat: Beat,
