@@ -24,7 +24,7 @@ export const drawBars = ({ rows }: BarsView, pen: Pen): Drawing => {
 /** Draws the ends of the intervals in order, but not to scale, so that short intervals have room too. */
 export const drawIntervals = ({ rows, axis: quantity = "time" }: IntervalsView, pen: Pen): Drawing => {
   const { size, palette, width } = pen;
-  const [left, pitch] = [namesWidth(rows, pen), heightOfCell(pen) + 10];
+  const [left, pitch] = [namesWidth(rows, pen), heightOfCell(pen) + 16];
   const all = rows.flatMap(({ intervals }) => intervals);
   const ends = [...new Set(all.flatMap(({ from, to }) => [from, to ?? Number.POSITIVE_INFINITY]))].sort(
     (a, b) => a - b,
@@ -49,11 +49,11 @@ export const drawIntervals = ({ rows, axis: quantity = "time" }: IntervalsView, 
         const middle = Math.max(left + half, Math.min((x1 + x2) / 2, width - half));
         return [
           rectangle(
-            { x: x1, y: y - 6, width: x2 - x1, height: 12 },
+            { x: x1, y: y - 10, width: x2 - x1, height: 20 },
             to === undefined ? { ...paint, "stroke-dasharray": "4 3" } : paint,
           ),
-          text(content, middle, y - 8 - size * 0.6, { size: size - 1, fill: colour, isBold: true }),
-          ...(point === undefined ? [] : [shape("circle", { cx: xOf(point), cy: y, r: 6, fill: palette.text })]),
+          text(content, middle, y - 12 - size * 0.6, { size: size - 1, fill: colour, isBold: true }),
+          ...(point === undefined ? [] : [shape("circle", { cx: xOf(point), cy: y, r: 7, fill: palette.text })]),
         ];
       }),
     ];
