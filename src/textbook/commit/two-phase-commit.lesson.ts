@@ -17,11 +17,17 @@ import {
 } from "../../lesson/index.ts";
 import type { CommitFrame, CommitVote } from "./transaction.ts";
 import { twoPhaseCommitPicture } from "./two-phase-commit.picture.ts";
+import { twoPhaseCommitPlayground } from "./two-phase-commit.playground.ts";
 import { cooperativeTerminationScenario, twoPhaseCommitScenario } from "./two-phase-commit.scenario.ts";
 
 const [coordinator, A, B] = ["coordinator", "participant 1", "participant 2"];
 const parameters = { transactions: 1, nonBlocking: true };
-const nonBlocking: LessonProperty = { id: "NBAC1", name: "Every bank that is up learns the outcome" };
+const nonBlocking: LessonProperty = {
+  id: "NBAC1",
+  name: "Every bank that is up learns the outcome",
+  pending: "A running bank is still waiting for the outcome.",
+  holds: "Every running bank knows the outcome.",
+};
 
 const prepare = (voteOfB: CommitVote): readonly Move[] => [
   together(calls(A, "vote", 1, "yes"), calls(B, "vote", 1, voteOfB)),
@@ -51,7 +57,7 @@ const commit: readonly LessonStep[] = [
     part: "watch",
     title: "Phase 1: every participant votes",
     caption:
-      "To [transfer $100], two banks, the participants, lock their accounts. The coordinator asks if they can commit: [prepare]. Each promises on disk that it can, votes [yes], and is then in doubt: it does not know the outcome.",
+      "The transaction [transfer $100] has two participants, the banks, and each locks its account. The coordinator sends [prepare] to ask if they can commit. Each saves its vote on disk and answers [yes]. It is now in doubt: it does not know the outcome.",
     moves: prepare("yes"),
     handler: "vote",
   },
@@ -59,7 +65,7 @@ const commit: readonly LessonStep[] = [
     part: "watch",
     title: "Phase 2: if all vote yes, all commit",
     caption:
-      "With both votes, the coordinator [decides commit]. It saves that on disk, and only then sends [commit]. Each bank [commits] and releases its locks.",
+      "With both votes, the coordinator [decides commit]. It saves that on disk, and only then sends [commit]. Each bank [commits] and releases its locks, and the balances change. This is atomic commit: the transfer happens at both banks or at neither.",
     moves: [allArrive(), allArrive(), allArrive()],
     handler: "count",
     verdict: "holds",
@@ -104,7 +110,7 @@ const blocked: LessonStep = {
   part: "why",
   title: "A participant in doubt is blocked",
   caption:
-    "Bank B asks again and again, but the coordinator is down and receives nothing: [lost outcome?] With its yes, B gave up the right to decide alone. Its account stays locked for as long as this lasts.",
+    "Bank B keeps asking, but the coordinator is down, so each [lost outcome?] goes unanswered. With its yes, B gave up the right to decide alone. Its account stays locked until the coordinator is back. This is called blocking.",
   moves: [...asksCoordinator(B), ...asksCoordinator(B)],
   handler: "doubt",
   property: nonBlocking,
@@ -118,6 +124,7 @@ const guess: LessonStep = {
     "Suppose that bank B stops waiting after a timeout, and [aborts]. That contradicts the coordinator, which [decides commit]. Bank A [commits] as told, so $100 leave A and never reach B. Blocking is the price of preventing this.",
   moves: [bothVoteYes, ...onlyAKnows, timesOut(B)],
   handler: "doubt",
+  story: "Bank A paid $100 that bank B never received.",
   verdict: "violated",
 };
 
@@ -157,7 +164,11 @@ const recovery: readonly LessonStep[] = [
       "The coordinator [restarts], finds its decision on disk, and sends [commit] again. Each bank [commits]. To avoid waiting for one machine, databases such as Spanner replicate the coordinator with a consensus algorithm.",
     moves: [starts(coordinator), allArrive(), allArrive()],
     handler: "restart",
-    property: { id: "AC4", name: "Once all are up, every bank learns the outcome" },
+    property: {
+      id: "AC4",
+      name: "Once all are up, every bank learns the outcome",
+      holds: "Both banks have committed, and released their locks.",
+    },
     verdict: "holds",
   },
 ];
@@ -176,11 +187,18 @@ export const twoPhaseCommitLesson: Omit<Lesson, "number"> = {
   title: "Two-phase commit",
   problem:
     "A transfer takes $100 from an account at one bank, and adds it to an account at another. Either both changes must happen or neither, even if a bank refuses or a machine crashes.",
-  rule: "The coordinator collects votes, commits only if all are yes, and saves a commit on disk before it announces it. A participant that has voted yes may not decide alone. If it can reach no process that knows the outcome, it blocks and keeps its locks.",
+  rule: "In two-phase commit, the coordinator collects votes, commits only if all are yes, and saves a commit on disk before it announces it. A participant that has voted yes may not decide alone. If it can reach no process that knows the outcome, it blocks and keeps its locks.",
   keywords: ["2PC", "atomic commit", "distributed transaction", "coordinator crash", "blocking", "in doubt"],
   scenario: twoPhaseCommitScenario,
   parameters,
-  property: { id: "AC1", name: "No two reach different outcomes" },
+  terms: ["two-phase commit", "atomic commit", "coordinator", "participant", "in doubt", "blocking"],
+  property: {
+    id: "AC1",
+    name: "All reach the same outcome",
+    violated: "One process decided to commit, and another to abort.",
+    holds: "The transfer happened at both banks or at neither.",
+  },
+  playground: twoPhaseCommitPlayground,
   picture: twoPhaseCommitPicture,
   handlers: {
     vote: handler("participant", "const promise = ", receives("prepare")),

@@ -1,9 +1,42 @@
 import type { EventLabel, MessageLabel, Picture } from "../../lesson/index.ts";
 import type { TraceEvent } from "../../model/index.ts";
+import type { Cell, Snapshot, StateView } from "../../simulate/index.ts";
 import type { CommitFrame, Decision } from "./transaction.ts";
 import { commitTones, twoPhaseCommitViews } from "./two-phase-commit.views.ts";
+import type { Phase } from "./two-phase-participant.ts";
 
 const lanes = ["coordinator", "bank A", "bank B"];
+
+export const banks: readonly number[] = [1, 2];
+
+const openingBalance = 500;
+
+export const phaseOf = (bank: number, { state }: Snapshot): Phase =>
+  state<{ readonly phase: Phase } | undefined>(bank, "each[1]")?.phase ?? "init";
+
+const dollarsAt = (bank: number, snapshot: Snapshot): number =>
+  openingBalance + (phaseOf(bank, snapshot) === "commit" ? (bank === 1 ? -100 : 100) : 0);
+
+/** A bank's balance changes when it commits. */
+export const balanceOf = (bank: number, snapshot: Snapshot): Cell => ({
+  text: `$${dollarsAt(bank, snapshot)}`,
+  tone: ({ init: "plain", ready: "amber", ...commitTones } as const)[phaseOf(bank, snapshot)],
+});
+
+const balancesView = (snapshot: Snapshot): StateView => {
+  const total = banks.reduce((sum, bank) => sum + dollarsAt(bank, snapshot), 0);
+  const isOff = total !== banks.length * openingBalance;
+  // While a bank is undecided, its account is locked, so no customer sees the wrong total.
+  const isFinal = banks.every((bank) => /commit|abort/.test(phaseOf(bank, snapshot)));
+  const sum: Cell = isOff && !isFinal ? { text: "pending" } : { text: `$${total}`, tone: isOff ? "bad" : "plain" };
+  const cells = [...banks.map((bank) => balanceOf(bank, snapshot)), sum];
+  return {
+    kind: "table",
+    title: "The accounts",
+    columns: [...lanes.slice(1), "total"],
+    rows: [{ name: "balance", cells }],
+  };
+};
 
 const messageLabel = ({ data }: TraceEvent): MessageLabel => {
   const frame = data as CommitFrame;
@@ -39,9 +72,13 @@ export const twoPhaseCommitPicture: Picture = {
     "To commit is to make a change final, and to abort is to undo it. While a bank holds its locks, no other transfer can use the account.",
   message: messageLabel,
   event: eventLabel,
-  views: (snapshot) =>
-    twoPhaseCommitViews({ ...snapshot, names: lanes }).map((view) => ({
+  role: (lane, snapshot) =>
+    lane > 0 && phaseOf(lane, snapshot) === "ready" ? { text: "in doubt", tone: "amber" } : null,
+  views: (snapshot) => [
+    balancesView(snapshot),
+    ...twoPhaseCommitViews({ ...snapshot, names: lanes }).map((view) => ({
       ...view,
       title: "$100 from bank A to bank B",
     })),
+  ],
 };
