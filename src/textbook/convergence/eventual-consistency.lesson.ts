@@ -12,12 +12,18 @@ import {
   together,
 } from "../../lesson/index.ts";
 import { counterPicture, registerPicture } from "./eventual-consistency.picture.ts";
+import { eventualConsistencyPlayground } from "./eventual-consistency.playground.ts";
 import { counterScenario, lastWriterWinsScenario } from "./state-based.scenario.ts";
 
 const updates = [cutsOff("p0"), together(calls("p0", "update", 2), calls("p1", "update", 1))];
 const gossips = (from: string, to: string) => [fires(from, "gossip"), arrives(from, to)];
 
-const delivery = { id: "SEC2", name: "Every replica eventually sees every update" };
+const delivery = {
+  id: "SEC2",
+  name: "Every replica eventually sees every update",
+  pending: "Each replica still lacks the other's likes.",
+  holds: "Both replicas have seen all three likes.",
+};
 
 const watch: readonly LessonStep[] = [
   {
@@ -32,7 +38,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "For a while, the replicas disagree",
     caption:
-      "Each replica regularly sends its state to another, but Lima never gets the [lost counts 2 | 0]. One reader sees 2 likes, and another sees 1. That is the price of answering without asking the other replica.",
+      "Each replica regularly sends its state to another, but the partition stops it: [lost counts 2 | 0]. One reader sees 2 likes, and another sees 1. In the terms of the CAP theorem, this store keeps availability and gives up linearizability.",
     moves: [fires("p0", "gossip")],
     handler: "gossip",
     verdict: "pending",
@@ -75,12 +81,18 @@ export const eventualConsistencyLesson: Omit<Lesson, "number"> = {
   id: "eventual-consistency",
   title: "Eventual consistency",
   problem:
-    "A replica that waits for the others cannot answer during a partition. If each one accepts updates alone, how do they become equal again without losing any?",
-  rule: "Replicas answer alone, and exchange their states later. They converge if every update reaches them all, and a merge gives the same result in any order and after any repetition. Converging is not enough: “last writer wins” drops a concurrent write, whereas a counter with one count per replica keeps both.",
-  keywords: ["CRDT", "convergence", "last writer wins", "anti-entropy", "conflict resolution", "CAP", "availability"],
+    "By the CAP theorem, replicas that keep answering during a partition can disagree. If each one accepts updates alone, how do they become equal again without losing any?",
+  rule: "Replicas answer alone, and exchange their states later. They converge if every update reaches them all, and a merge gives the same result in any order and after any repetition. Converging is not enough: “last writer wins” is a CRDT too, but drops a concurrent write, whereas a counter with one count per replica keeps both.",
+  keywords: ["CRDT", "convergence", "last writer wins", "anti-entropy", "conflict resolution", "G-counter"],
+  terms: ["eventual consistency", "converge", "CRDT", "last writer wins", "CAP theorem", "idempotent"],
   scenario: counterScenario,
   parameters: { n: 2, counter: "grow-only" },
-  property: { id: "CRDT1", name: "A replica counts each update that it has seen exactly once" },
+  property: {
+    id: "CRDT1",
+    name: "A replica counts each update that it has seen exactly once",
+    holds: "Both replicas show 3: no like was lost or counted twice.",
+  },
+  playground: eventualConsistencyPlayground,
   picture: counterPicture,
   handlers: {
     update: handler("update(s, io, update) {", "call"),
@@ -94,12 +106,16 @@ export const eventualConsistencyLesson: Omit<Lesson, "number"> = {
       condition: "only the total",
       scenario: lastWriterWinsScenario,
       parameters: { n: 2, claim: "no write is lost" },
-      property: { id: "CRDT1", name: "No concurrent write is lost" },
+      property: {
+        id: "CRDT1",
+        name: "No concurrent write is lost",
+        violated: "Three people liked the photo, but both replicas show 2.",
+      },
       picture: registerPicture,
       steps: [
         {
           part: "break",
-          title: "One value, and the last writer wins",
+          title: "With a single value, the last writer wins",
           caption:
             "Now each replica stores only the total. For the same likes, Oslo [writes total 1] and then [writes total 2], while Lima writes 1. A merge keeps the value with the higher timestamp, and drops the other.",
           moves: [cutsOff("p0"), calls("p0", "update", 1), calls("p1", "update", 1), calls("p0", "update", 2)],
@@ -117,7 +133,7 @@ export const eventualConsistencyLesson: Omit<Lesson, "number"> = {
           part: "why",
           title: "The replicas agree, but a like is gone",
           caption:
-            "[total 2, timestamp 2] wins, so Lima drops its own write and [shows 2]. The replicas have converged. But the writes were concurrent: Oslo's total replaces one that Oslo had never seen.",
+            "The write [total 2, timestamp 2] wins, so Lima drops its own write and [shows 2]. The replicas have converged. But the writes were concurrent: Oslo's total replaces one that Oslo had never seen.",
           moves: [heals(), ...gossips("p0", "p1")],
           handler: "merge",
           verdict: "violated",
@@ -146,7 +162,7 @@ export const eventualConsistencyLesson: Omit<Lesson, "number"> = {
           part: "fix",
           title: "Neither order nor repetition matters",
           caption:
-            "A second copy of [counts 0 | 1] brings [nothing new], and after [counts 2 | 1], Lima [shows 3] too. Data types that merge like this are conflict-free replicated data types (CRDTs). “Last writer wins” is one too: converging says nothing about what is kept.",
+            "A second copy of [counts 0 | 1] brings [nothing new]: the merge is idempotent. After [counts 2 | 1], Lima [shows 3] too. A data type whose merges ignore order and repetition is a conflict-free replicated data type (CRDT).",
           moves: [arrivesAgain("p1", "p0"), ...gossips("p0", "p1")],
           handler: "merge",
           verdict: "holds",

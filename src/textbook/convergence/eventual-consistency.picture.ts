@@ -6,7 +6,7 @@ import type { LastWrite } from "./last-writer-wins-register.ts";
 import { counterViews, registerViews } from "./state-based.views.ts";
 import type { Gossip } from "./state-based-replication.ts";
 
-const lanes = ["Oslo", "Lima"];
+export const cities: readonly string[] = ["Oslo", "Lima"];
 
 const counter = growOnlyCounter();
 
@@ -18,7 +18,7 @@ const pictureOf = <State>(
   stateText: (state: State) => string,
   views: (snapshot: Snapshot) => readonly StateView[],
 ): Picture => ({
-  lanes,
+  lanes: cities,
   legend,
   message: ({ data, node }) => ({ text: stateText((data as Gossip<State>).state), tone: hueOf(node! + 1) }),
   event: ({ kind, data, node, cause, id }, before, after) => {
@@ -30,7 +30,7 @@ const pictureOf = <State>(
     const isMerge = before.some((one) => one.id === cause && one.kind === "deliver");
     return isMerge ? { text: `shows ${amount}`, tone: hueOf(node! + 1) } : null;
   },
-  views: (snapshot) => views({ ...snapshot, names: lanes }),
+  views: (snapshot) => views({ ...snapshot, names: cities }),
 });
 
 /** The counts of a replica before an event: its own updates, merged with the states that it has received. */
@@ -51,7 +51,7 @@ const lastMerge = ({ events, state }: Snapshot): readonly StateView[] => {
     { text: `received: ${countsText((data as Gossip<Counts>).state)}` },
     { text: `maximum of each: ${countsText(state<{ readonly data: Counts }>(node, "").data)}`, tone: hueOf(node + 1) },
   ];
-  return [{ kind: "lines", title: `The last merge, in ${lanes[node]}`, lines }];
+  return [{ kind: "lines", title: `The last merge, in ${cities[node]}`, lines }];
 };
 
 /** Each write is the total that its replica knew, plus one like. */

@@ -12,6 +12,7 @@ import {
   together,
 } from "../../lesson/index.ts";
 import { membershipPicture } from "./membership.picture.ts";
+import { membershipPlayground } from "./membership.playground.ts";
 import { gossipMembershipScenario } from "./swim.scenario.ts";
 
 const exchange = (process: string, other: string): readonly Move[] => [
@@ -43,7 +44,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A newcomer needs one contact",
     caption:
-      "In the SWIM protocol, each member keeps its own list of the group. Cem [starts], and knows only Bob. He sends [join: Cem alive #0], where #0 is his incarnation number, and gets Bob's list in return. Ann knows nothing of him yet.",
+      "In SWIM, a membership protocol, each member keeps its own list of the group. Cem [starts], and knows only Bob. He sends [join: Cem alive #0], and gets Bob's list. The #0 is his incarnation number, a version of his status.",
     moves: [summary("Ann and Bob are members", ...firstJoin), ...secondJoin],
     handler: "deliver",
   },
@@ -51,7 +52,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "News spreads by gossip",
     caption:
-      "Every member regularly sends a [ping] to one other member, to see if it is alive. Pings and their acks also carry recent news. With [ack: Cem alive #0], Ann learns that [Cem is alive #0].",
+      "Every member regularly sends a [ping] to one other member, to see if it is alive. Pings and their acks also carry recent news: this is gossip. From [ack: Cem alive #0], Ann learns that [Cem is alive #0].",
     moves: news,
     handler: "deliver",
   },
@@ -59,11 +60,11 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "Silence is only a suspicion",
     caption:
-      "Ann's [lost ping] gets no ack, and [please ping Cem] does not help either. Cem may have crashed, but here he is alive. So she notes only that [Cem is suspect #0], starts a timer, and spreads the rumor.",
+      "Ann's [lost ping] gets no ack. She asks Bob to try with [please ping Cem], also in vain. Cem may have crashed, or the network may be at fault. So she notes only that [Cem is suspect #0], starts a timer, and spreads the rumor.",
     moves: [fires("p0", "period"), loses("p0", "p2"), ...indirectly, loses("p1", "p2"), ...suspicion],
     handler: "learn",
     question: {
-      text: "Cem will hear the rumor. How can the others tell his objection from older gossip?",
+      text: "Cem will hear the rumor. How can the others tell his answer from older gossip?",
       options: [
         { text: "He says “alive #0” again", reply: "The gossip from before the suspicion says exactly the same." },
         { text: "He says “alive #1”", reply: "A higher incarnation number marks it as newer.", isRight: true },
@@ -72,7 +73,7 @@ const watch: readonly LessonStep[] = [
   },
   {
     part: "watch",
-    title: "A live member objects with a higher number",
+    title: "A live member refutes the rumor with a higher number",
     caption:
       "Cem reads [ack: Cem suspect #0], and raises his incarnation number: [Cem is alive #1]. No other member may raise it. The higher number wins, so the suspicion ends wherever [ping: Cem alive #1] arrives.",
     moves: objection,
@@ -83,9 +84,9 @@ const watch: readonly LessonStep[] = [
 const death: readonly LessonStep[] = [
   {
     part: "watch",
-    title: "Without an objection, the member is declared dead",
+    title: "Without a refutation, the member is declared dead",
     caption:
-      "In a new run Cem [crashes], and again the others note that [Cem is suspect #0]. No objection comes before their timers end, so [Cem is dead #0]. A member that is only cut off for too long would be declared dead too.",
+      "In a new run Cem [crashes], and again the others note that [Cem is suspect #0]. No refutation comes before their timers end, so [Cem is dead #0]. A member that is only cut off for too long would be declared dead too.",
     moves: [joined, crashes("p2"), unanswered, ...suspicion, together(timeout, fires("p1", "suspicion"))],
     handler: "suspicion",
   },
@@ -93,7 +94,7 @@ const death: readonly LessonStep[] = [
     part: "watch",
     title: "A member returns with a higher number",
     caption:
-      "Cem [restarts], joins again, and reads [my list: Cem dead #0]. He objects as before: [Cem is alive #1]. That is newer than “dead #0”, so Ann takes him back. (In the original SWIM, dead is final; this is a common variant.)",
+      "Cem [restarts], joins again, and reads [my list: Cem dead #0]. He refutes it as before: [Cem is alive #1]. That is newer than “dead #0”, so Ann takes him back. (In the original SWIM, dead is final; this is a common variant.)",
     moves: comeback,
     handler: "learn",
     verdict: "holds",
@@ -124,7 +125,14 @@ export const membershipLesson: Omit<Lesson, "number"> = {
   ],
   scenario: gossipMembershipScenario,
   parameters: { n: 3, leavers: 0 },
-  property: { id: "SW4", name: "A dead member returns only with a higher number" },
+  terms: ["membership", "SWIM", "gossip", "incarnation number"],
+  property: {
+    id: "SW4",
+    name: "A dead member returns only with a higher number",
+    violated: "An old rumor brought a dead member back into a list.",
+    holds: "No old rumor has brought a dead member back.",
+  },
+  playground: membershipPlayground,
   picture: membershipPicture,
   handlers: {
     deliver: handler("swim", "deliver(s, io, from, message) {", ({ kind }) => kind === "deliver"),

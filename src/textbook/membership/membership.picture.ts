@@ -7,11 +7,11 @@ import type { Belief, MemberStatus, Swim, SwimMessage } from "./swim-types.ts";
 const lanes = ["Ann", "Bob", "Cem"];
 
 /** The member that the lesson is about. The picture shows what the others believe about this member. */
-const followed = 2;
+export const followed = 2;
 
 const kindNames = { sync: "join", list: "my list", ping: "ping", "ping-req": "please ping Cem", ack: "ack" } as const;
 
-const newsIn = ({ data }: TraceEvent): Belief | undefined =>
+export const newsIn = ({ data }: TraceEvent): Belief | undefined =>
   (data as SwimMessage).gossip?.find(([node]) => node === followed);
 
 const beliefOf = ({ kind, name, data }: TraceEvent): Belief | undefined => {
@@ -28,7 +28,7 @@ const suspicionTimers = ({ timers, nowMs }: Snapshot): readonly StateView[] => {
       tone: statusTones.suspect,
       share: (dueAtMs - nowMs) / (dueAtMs - setAtMs),
     }));
-  return rows.length === 0 ? [] : [{ kind: "bars", title: "Time for Cem to object", rows }];
+  return rows.length === 0 ? [] : [{ kind: "bars", title: "Time for Cem to refute", rows }];
 };
 
 /**

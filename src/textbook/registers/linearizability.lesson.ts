@@ -14,8 +14,9 @@ import {
 } from "../../lesson/index.ts";
 import type { Cell, Snapshot, StateView } from "../../simulate/index.ts";
 import { oneWriterRegisterScenario } from "./atomic-register.scenario.ts";
-import { linearizationGame, orderView, people } from "./linearization-game.picture.ts";
-import { isAck, isQuery, isReport, isStore, receives, registerEvent, registerMessage } from "./register.picture.ts";
+import { linearizabilityPlayground } from "./linearizability.playground.ts";
+import { linearizationGame, people } from "./linearization-game.picture.ts";
+import { isAck, isQuery, isReport, isStore, receives, registerEvent, writeBackMessage } from "./register.picture.ts";
 import { copiesView, intervalsView, linearizationPoints, operationCell, operationsOf } from "./register.views.ts";
 import { regularRegisterScenario } from "./regular-register.scenario.ts";
 
@@ -52,20 +53,19 @@ const picture: Picture = {
   lanes: people,
   legend:
     "A bar runs from call to return, on a lane and in the chart. Everyone keeps a copy, and an operation needs two: its own and one more. “v2” is version 2; the higher version wins.",
-  message: (send, before) => {
-    const label = registerMessage(send, before);
-    return send.node === 0 ? label : { ...label, text: label.text.replace("store", "write back") };
-  },
+  message: writeBackMessage,
   event: registerEvent,
   role: pendingOperation,
   views: (unnamed) => {
     const snapshot = { ...unnamed, names: people };
     const operations = operationsOf(snapshot);
     const points = linearizationPoints(operations);
-    const order = snapshot.atFault.size > 0 ? contradiction(snapshot) : orderView(snapshot, points);
     // The checker names the first write too, but the contradiction is among the last three operations.
     const wrong = operations.slice(-3).filter(({ events: [call] }) => snapshot.atFault.has(call!.id));
-    return [intervalsView(snapshot, operations, points, wrong), order, copiesView(snapshot)];
+    return [
+      intervalsView(snapshot, operations, points, wrong),
+      wrong.length > 0 ? contradiction(snapshot) : copiesView(snapshot),
+    ];
   },
 };
 
@@ -159,7 +159,7 @@ const writeBack: readonly LessonStep[] = [
     part: "fix",
     title: "A reader writes the value back before it returns",
     caption:
-      "Again Alice [has cafe (v2)]. But now Bob first makes sure that two copies have it, his own and one more: [write back cafe (v2)]. After that he [gets cafe]. This is the ABD algorithm, after Attiya, Bar-Noy and Dolev.",
+      "Again Alice [has cafe (v2)]. Now Bob sends [write back cafe (v2)], and waits until two copies have the value. He [gets cafe] only after this write-back. This is the ABD algorithm, named after Attiya, Bar-Noy and Dolev.",
     moves: [slowWriteAsBefore, ...reads(bob, alice), ...stores(bob, alice)],
     handler: "return",
   },
@@ -206,7 +206,14 @@ export const linearizabilityLesson: Omit<Lesson, "number"> = {
   keywords: ["linearization point", "atomic register", "ABD", "strong consistency", "write-back", "read repair"],
   scenario: oneWriterRegisterScenario,
   model,
-  property: { id: "LIN", name: "The run is linearizable" },
+  terms: ["linearizable", "linearization point", "write-back", "ABD", "quorum"],
+  property: {
+    id: "LIN",
+    name: "The run is linearizable",
+    violated: "A read returned an older value than an earlier read. A single copy could never do that.",
+    holds: "A single copy could have given the same results.",
+  },
+  playground: linearizabilityPlayground,
   picture,
   handlers: {
     store: { file: voting, anchor: "asked(s, io, writer, call, versioned) {", handles: receives(isStore) },

@@ -16,7 +16,7 @@ const namedCell = (one: RegisterOperation, snapshot: Snapshot): Cell => {
 };
 
 /** The operations in the order of their points. The `wrong` ones are red. */
-export const orderView = (snapshot: Snapshot, points: Points, wrong: readonly RegisterOperation[] = []): StateView => ({
+const orderView = (snapshot: Snapshot, points: Points, wrong: readonly RegisterOperation[] = []): StateView => ({
   kind: "sequence",
   title: "In the order of the dots",
   items: inOrder(points).map((one) => ({
@@ -81,8 +81,8 @@ export const linearizationGame = (initial: string): Game => ({
       returnedAt: at,
     }));
     return checkLinearizability(history, specifications.register<string | null>(initial)).verdict === "holds"
-      ? { outcome: "holds", sentence: "The checker accepts your points: each read returns the latest write before it." }
-      : { outcome: "violated", sentence: `The checker rejects your points. ${reasons.join(" ")}` };
+      ? { outcome: "holds", sentence: "Your points fit: each read returns the latest write before it." }
+      : { outcome: "violated", sentence: `Your points do not fit. ${reasons.join(" ")}` };
   },
   views: (snapshot, chosen) => {
     const operations = puzzleOf(snapshot);
@@ -95,6 +95,6 @@ export const linearizationGame = (initial: string): Game => ({
   },
   goal: "holds",
   won: "Bob returned last, and with the older value. That is linearizable, because his read overlaps both other operations.",
-  lost: "The red read does not fit its dot. A read of the old value must come before Alice's dot, and a read of the new value after it. Look where all three bars overlap.",
+  lost: "The red read does not fit its dot. Which value is stored at that moment? Try other places for the dots.",
   solution: ["In the middle", "Near its start", "Near its end"],
 });

@@ -1,11 +1,11 @@
 import { properties } from "../../check/index.ts";
 import { calls, type Deed, type Goal, type Playground, type PlaygroundRun } from "../../lesson/index.ts";
-import { type NodeId, network, stack } from "../../model/index.ts";
+import { type Bound, type NodeId, network, stack } from "../../model/index.ts";
 import type { AnyScenario, Cell, Snapshot } from "../../simulate/index.ts";
 import { bestEffortBroadcast } from "../broadcast/index.ts";
 import { majorityVotingRegister } from "./majority-voting-register.ts";
 import { regularValidity } from "./properties.ts";
-import { type Answered, type Asked, quorumCall } from "./quorum-call.ts";
+import { type Answered, type Asked, type QuorumCall, quorumCall } from "./quorum-call.ts";
 import { registerEvent, registerMessage } from "./register.picture.ts";
 import { answerersOf, copiesView, operationsOf, quorumsView, sizesView } from "./register.views.ts";
 import { quorumsScenario } from "./regular-register.scenario.ts";
@@ -13,7 +13,7 @@ import { quorumsScenario } from "./regular-register.scenario.ts";
 const days = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
 
 /** A call to the replicas that ends after `size` answers. A client is no replica, so it does not ask itself. */
-const callOf = <Question, Answer>(size: number) =>
+export const callOf = <Question, Answer>(size: number): Bound<QuorumCall<Question, Answer>> =>
   stack(quorumCall<Question, Answer>({ isQuorum: (members) => members.length >= size, repeatMs: 100 }), {
     broadcast: stack(bestEffortBroadcast<Asked<Question>>("sender-skips-itself"), { links: network() }),
     links: network<Answered<Answer>>(),
@@ -36,9 +36,9 @@ const scenarioOf = (replicas: readonly string[], r: number, w: number): AnyScena
 const valuesOf = (snapshot: Snapshot, kind: "read" | "write") =>
   operationsOf(snapshot).filter(({ input }) => input.kind === kind);
 
-const whyBusy =
-  (name: string) =>
-  ({ events, names }: Snapshot) =>
+export const whyBusy =
+  (name: string): ((snapshot: Snapshot) => string) =>
+  ({ events, names }: Snapshot): string =>
     events.findLast(({ kind, node }) => names[node!] === name && (kind === "call" || kind === "answer"))?.kind ===
     "call"
       ? `${name} is still waiting for answers. If too many were lost, touch ${name} to send again.`

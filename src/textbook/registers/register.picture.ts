@@ -28,6 +28,12 @@ export const registerMessage = ({ data }: TraceEvent, before: readonly TraceEven
   return { text, tone: toneOfValue(content.value, before) };
 };
 
+/** Labels the messages of a register whose only writer is process 0. Any other process stores only to write back. */
+export const writeBackMessage = (send: TraceEvent, before: readonly TraceEvent[]): MessageLabel => {
+  const label = registerMessage(send, before);
+  return send.node === 0 ? label : { ...label, text: label.text.replace("store", "write back") };
+};
+
 /** Labels the calls and returns of reads and writes. */
 export const registerEvent = (event: TraceEvent, before: readonly TraceEvent[]): EventLabel | null => {
   if (event.kind !== "call" && event.kind !== "answer") return null;
