@@ -21,8 +21,10 @@ import { membershipLesson } from "../../textbook/membership/membership.lesson.ts
 import { linearizabilityLesson } from "../../textbook/registers/linearizability.lesson.ts";
 import { quorumsLesson } from "../../textbook/registers/quorums.lesson.ts";
 import { totalOrderLesson } from "../../textbook/replication/bank.lesson.ts";
+import { capLesson } from "../../textbook/replication/cap.lesson.ts";
 import { noReplyLesson } from "../../textbook/rpc/no-reply.lesson.ts";
 import { rpcLesson } from "../../textbook/rpc/rpc.lesson.ts";
+import { shardingLesson } from "../../textbook/sharding/sharding.lesson.ts";
 import { pbftScenario } from "../../verification/pbft/register.scenario.ts";
 
 /** Lessons that belong together. */
@@ -64,7 +66,7 @@ const unnumbered: readonly LessonChapter<Omit<Lesson, "number">>[] = [
     id: "replication",
     title: "Replication and consistency",
     summary: "Copies of your data survive a crash, but they can give different answers.",
-    lessons: [quorumsLesson, linearizabilityLesson, eventualConsistencyLesson],
+    lessons: [quorumsLesson, linearizabilityLesson, capLesson, eventualConsistencyLesson],
   },
   {
     id: "consensus",
@@ -76,7 +78,7 @@ const unnumbered: readonly LessonChapter<Omit<Lesson, "number">>[] = [
     id: "scale",
     title: "Transactions and scale",
     summary: "A large system spreads its data over many machines, and keeps track of them as they come and go.",
-    lessons: [twoPhaseCommitLesson, membershipLesson],
+    lessons: [twoPhaseCommitLesson, shardingLesson, membershipLesson],
   },
 ];
 

@@ -1,0 +1,53 @@
+import { properties, property } from "../../check/index.ts";
+import { network, stack } from "../../model/index.ts";
+import { type AnyScenario, scenario } from "../../simulate/index.ts";
+import { keyRouting, type OwnerOf } from "./key-routing.ts";
+
+/** The last server joins later. */
+export const serverNames: readonly string[] = ["A", "B", "C", "D"];
+
+/** Hashes from 0 to 99. All remainders modulo 12 occur, so they divide evenly among three servers, and among four. */
+export const storedKeys: readonly number[] = [5, 14, 22, 31, 39, 47, 56, 61, 72, 78, 88, 93];
+
+/** The position of each server on the ring. Without positions, a key belongs to its hash modulo the number of servers. */
+export type Positions = readonly number[] | undefined;
+
+export const ringWithDAt = (position: number): Positions => [33, 66, 99, position];
+
+export const placementOf =
+  (positions: Positions): OwnerOf =>
+  (key, servers) => {
+    if (positions === undefined) return key % servers;
+    const distances = positions.slice(0, servers).map((position) => (position - key + 100) % 100);
+    return distances.indexOf(Math.min(...distances));
+  };
+
+const keysAreFound = property<null>({
+  id: "FOUND",
+  kind: "safety",
+  text: "A lookup of a stored key finds it.",
+  init: () => null,
+  on(_s, { kind, name, args, event }, report) {
+    if (kind !== "indication") return;
+    report.premise();
+    if (name === "missing") report.violated(`the stored key ${String(args[0])} is not found`, event);
+  },
+});
+
+/** Four servers, and a client after them. */
+export const keyRoutingScenario = (positions: Positions, rebalances = true, followsKeys = true): AnyScenario =>
+  scenario({
+    id: "sharding/key-routing",
+    title: "Which server has the key?",
+    model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
+    parameters: {},
+    setup: () => {
+      const options = { servers: 3, keys: storedKeys, ownerOf: placementOf(positions), rebalances, followsKeys };
+      const one = stack(keyRouting(options), { links: network() });
+      return {
+        processes: [...serverNames, "client"].map((name) => ({ name, stack: one })),
+        workload: () => [],
+        properties: properties(keysAreFound),
+      };
+    },
+  });
