@@ -133,16 +133,16 @@ describe.each(games)("the game in step $index of $id", ({ lesson, index, game })
 const paxosLesson = lessons.find(({ id }) => id === "paxos")!;
 const firstStep = paxosLesson.runs[0]!.steps[0]!;
 const start = firstStep.moves.slice(0, 2);
-const prepare = (ballot: number) => arrives("p0", "p2", { kind: "prepare", ballot });
+const prepare = (ballot: number) => arrives("proposer A", "acceptor 3", { kind: "prepare", ballot });
 const withFirstStep = (change: Partial<LessonStep>): Lesson => ({
   ...paxosLesson,
   runs: [{ steps: [{ ...firstStep, ...change }] }],
 });
 
 it("draws each copy of a duplicated message, and a message that is not lost as on its way", () => {
-  const { arrows } = perform(withFirstStep({ moves: [...start, prepare(3), arrivesAgain("p0", "p2")] })).frames[0]!
-    .figure;
-  expect(arrows.filter(({ text }) => text === "prepare(3)").map(({ to, fate }) => [to, fate])).toEqual([
+  const { arrows } = perform(withFirstStep({ moves: [...start, prepare(1), arrivesAgain("proposer A", "acceptor 3")] }))
+    .frames[0]!.figure;
+  expect(arrows.filter(({ text }) => text === "prepare(1)").map(({ to, fate }) => [to, fate])).toEqual([
     [3, "delivered"],
     [3, "delivered"],
     [1, "in transit"],
@@ -156,7 +156,7 @@ it("a lesson fails if a handler throws, also in a run with a bug", () => {
   };
   const lesson = {
     ...paxosLesson,
-    runs: [{ bug: "throws", steps: [{ ...firstStep, moves: [...start, prepare(3)] }] }],
+    runs: [{ bug: "throws", steps: [{ ...firstStep, moves: [...start, prepare(1)] }] }],
   };
   expect(() => performLesson(lesson, () => ({ mayPromise }))).toThrow(/the run fails.*broken/);
 });
@@ -164,16 +164,32 @@ it("a lesson fails if a handler throws, also in a run with a bug", () => {
 describe("a lesson fails with a sentence", () => {
   it.each<[string, Partial<LessonStep>, string]>([
     ["its caption names an event that the run lacks", { caption: "[prepare(4)]" }, "this step has no such event"],
-    ["its caption calls a delivered message lost", { caption: "[lost prepare(3)]" }, "this step has no such event"],
-    ["a message arrives that was not sent", { moves: [arrives("p0", "p1")] }, "no message from p0 to p1 is on its way"],
+    ["its caption calls a delivered message lost", { caption: "[lost prepare(1)]" }, "this step has no such event"],
+    [
+      "a message arrives that was not sent",
+      { moves: [arrives("proposer A", "acceptor 2")] },
+      "no message from proposer A to acceptor 2 is on its way",
+    ],
     [
       "its caption takes an event of this step for an earlier one",
       { caption: "[^wants cat]" },
       "earlier steps have no",
     ],
-    ["a message lacks a named field", { moves: [...start, prepare(99)] }, "from p0 to p2 is on its way"],
-    ["a lost message arrives", { moves: [...start, loses("p0", "p2"), prepare(3)] }, "from p0 to p2 is on its way"],
-    ["it loses a message that was not sent", { moves: [loses("p0", "p2")] }, "no message from p0 to p2 is on its way"],
+    [
+      "a message lacks a named field",
+      { moves: [...start, prepare(99)] },
+      "from proposer A to acceptor 3 is on its way",
+    ],
+    [
+      "a lost message arrives",
+      { moves: [...start, loses("proposer A", "acceptor 3"), prepare(1)] },
+      "from proposer A to acceptor 3 is on its way",
+    ],
+    [
+      "it loses a message that was not sent",
+      { moves: [loses("proposer A", "acceptor 3")] },
+      "no message from proposer A to acceptor 3 is on its way",
+    ],
     ["it names a handler that did not run", { handler: "accept" }, 'no handler "accept" ran'],
     ["it claims a violation that the checker does not find", { verdict: "violated" }, "C4 is not violated here"],
     ["it claims a property that was never checked", { verdict: "holds" }, "C4 was never checked"],

@@ -13,6 +13,7 @@ import { paxosLesson } from "../../textbook/consensus/paxos/paxos.lesson.ts";
 import { raftElectionLesson } from "../../textbook/consensus/raft/raft-election.lesson.ts";
 import { raftLogLesson } from "../../textbook/consensus/raft/raft-log.lesson.ts";
 import { splitBrainLesson } from "../../textbook/consensus/raft/split-brain.lesson.ts";
+import { consensusLesson } from "../../textbook/consensus/voting/consensus.lesson.ts";
 import { eventualConsistencyLesson } from "../../textbook/convergence/eventual-consistency.lesson.ts";
 import { failureDetectorsLesson } from "../../textbook/detectors/failure-detectors.lesson.ts";
 import { twoGeneralsLesson } from "../../textbook/generals/two-generals.lesson.ts";
@@ -72,7 +73,15 @@ const unnumbered: readonly LessonChapter<Omit<Lesson, "number">>[] = [
     id: "consensus",
     title: "Consensus",
     summary: "Servers agree on one value, and then on a whole log, although some of them crash or lie.",
-    lessons: [splitBrainLesson, paxosLesson, flpLesson, raftElectionLesson, raftLogLesson, pbftLessonOn(pbftScenario)],
+    lessons: [
+      splitBrainLesson,
+      consensusLesson,
+      paxosLesson,
+      flpLesson,
+      raftElectionLesson,
+      raftLogLesson,
+      pbftLessonOn(pbftScenario),
+    ],
   },
   {
     id: "scale",

@@ -15,13 +15,19 @@ import {
 import type { NodeId } from "../../model/index.ts";
 import type { Snapshot, StateView, TableView } from "../../simulate/index.ts";
 import { generalsPicture, votesView } from "./byzantine-generals.picture.ts";
+import { byzantineGeneralsPlayground } from "./byzantine-generals.playground.ts";
 import { commander, orders, waysOf } from "./council.setup.ts";
 import { oralMessagesScenario } from "./oral-messages.scenario.ts";
 
 type Order = (typeof orders)[number];
 
 const [ann, bob, cem] = [1, 2, 3];
-const sameOrder: LessonProperty = { id: "IC1", name: "All loyal lieutenants do the same" };
+const sameOrder: LessonProperty = {
+  id: "IC1",
+  name: "All loyal lieutenants do the same",
+  holds: "The loyal lieutenants all do the same.",
+  violated: "One loyal lieutenant attacks, and another retreats.",
+};
 
 const betrays = (node: NodeId): Move => injects({ kind: "byzantine", node, behaviour: "arbitrary" });
 
@@ -49,7 +55,7 @@ const lyingCommander: LessonRun = {
       part: "break",
       title: "Case 1: the commander is the traitor",
       caption:
-        "He gives two different orders, [to Ann: attack] and [to Bob: retreat]. Bob honestly reports [he said retreat]. Each lieutenant has a tie and [retreats], so they still act as one. Note Ann's column.",
+        "The commander gives two different orders, [to Ann: attack] and [to Bob: retreat]. This is called equivocation. Bob honestly reports [he said retreat]. Each lieutenant has a tie and [retreats], so they still act as one. Remember what Ann has received.",
       moves: [betrays(commander), says(commander, 3, "attack", "retreat"), ...command, ...reports(3), roundEnds(3)],
       handler: "majority",
       verdict: "holds",
@@ -88,7 +94,7 @@ const three: readonly LessonRun[] = [
         part: "watch",
         title: "Loyal generals must act as one",
         caption:
-          "The commander orders his lieutenants, Ann and Bob, to [attack]. But any general might be a traitor, who lies at will: a Byzantine fault. Loyal lieutenants must all do the same, and must obey the commander if he is loyal.",
+          "The commander orders his lieutenants, Ann and Bob, to [attack]. But any general may be a traitor, who can send anything: a Byzantine fault. The loyal lieutenants must all do the same. If the commander is loyal, they must also obey him.",
         moves: command,
         handler: "order",
       },
@@ -96,7 +102,7 @@ const three: readonly LessonRun[] = [
         part: "watch",
         title: "The lieutenants compare what they heard",
         caption:
-          "The commander might have told them different things, so each reports to the other: [he said attack]. Each then follows the majority of what they heard, and retreats on a tie. Here it is 2 to 0, so each [attacks].",
+          "The system is synchronous, so the generals can work in rounds. In round 2, each lieutenant reports the order to the other: [he said attack]. Each then follows the majority, and retreats on a tie. Here the count is 2 to 0, so each [attacks].",
         moves: [...reports(3), roundEnds(3)],
         handler: "majority",
         verdict: "holds",
@@ -130,7 +136,7 @@ const three: readonly LessonRun[] = [
         part: "why",
         title: "With three generals, Ann can't tell who lies",
         caption:
-          "Ann has received the same as in case 1, so she [retreats], against a loyal commander's [^attack]. Would obeying the commander help? Then Ann and Bob would split in case 1. With three generals, no rule gets every case right.",
+          "Ann has received the same as in case 1, so she [retreats], although a loyal commander ordered [^attack]. If lieutenants always obeyed the commander instead, Ann and Bob would act differently in case 1. With three generals, no rule gets every case right.",
         moves: [roundEnds(3)],
         handler: "majority",
         verdict: "violated",
@@ -151,7 +157,7 @@ const four: readonly LessonRun[] = [
     steps: [
       {
         part: "fix",
-        title: "With four generals, everyone hears three voices",
+        title: "With four generals, each lieutenant hears three voices",
         caption:
           "The loyal commander orders [attack]. This time Cem is the traitor, and claims [he said retreat (lie)]. But Ann and Bob also hear from each other: [he said attack].",
         moves: [betrays(cem), says(cem, 4, "retreat", "retreat"), ...command, ...reportsOfFour],
@@ -185,7 +191,7 @@ const four: readonly LessonRun[] = [
         part: "fix",
         title: "Four generals also survive a lying commander",
         caption:
-          "Only one order differs, [to Cem: retreat]. Ann counts two votes for attack and one against, and [attacks]. Bob and Cem get the same three votes. To withstand f traitors takes at least 3f + 1 generals, unless messages are signed and arrive within a known time.",
+          "Only one order differs: [to Cem: retreat]. Ann counts two votes for attack and one against, and [attacks]. Bob and Cem count the same three votes. In general, f traitors require 3f + 1 generals, unless messages carry signatures and arrive within a known time.",
         moves: [
           betrays(commander),
           says(commander, 4, "attack", "attack", "retreat"),
@@ -221,7 +227,7 @@ const treason: Game = {
   turn: (_snapshot, chosen) => turns[chosen.length] ?? null,
   goal: "violated",
   won: "One attacks and one retreats. Four generals withstand one traitor; against two it takes 7 generals, and a second round of reports.",
-  lost: "Ann and Bob did the same. Give both a tie with the orders, then let Cem break it in opposite ways.",
+  lost: "Ann and Bob did the same. Look at their columns: which of the three votes can you make differ?",
   solution: ["Ann: attack, Bob: retreat", "Ann: attack, Bob: retreat"],
 };
 
@@ -232,11 +238,18 @@ export const byzantineGeneralsLesson: Omit<Lesson, "number"> = {
   title: "The Byzantine generals problem",
   problem:
     "Every message arrives in time, but some generals are traitors who tell different lies to different people. How many generals does it take for the loyal ones to agree?",
-  rule: "Report what you heard to all others, and follow the majority. To withstand f traitors takes 3f + 1 generals and f rounds of reports: four can outvote one traitor, and three cannot. Signatures allow fewer generals only if delays have a known bound.",
+  rule: "Report what you heard to all others, and follow the majority. In a synchronous system, withstanding f traitors takes 3f + 1 generals and f rounds of reports: four can outvote one traitor, and three cannot. Signatures allow fewer generals only if delays have a known bound.",
   keywords: ["Byzantine fault", "traitor", "oral messages", "3f + 1", "interactive consistency", "Byzantine agreement"],
   scenario: oralMessagesScenario,
   parameters: { n: 3 },
-  property: { id: "IC2", name: "Loyal lieutenants obey a loyal commander" },
+  property: {
+    id: "IC2",
+    name: "Loyal lieutenants obey a loyal commander",
+    holds: "Every loyal lieutenant follows the loyal commander's order.",
+    violated: "A loyal lieutenant acts against the loyal commander's order.",
+  },
+  terms: ["Byzantine fault", "equivocation", "synchronous", "majority", "signature"],
+  playground: byzantineGeneralsPlayground,
   picture: generalsPicture(3),
   handlers: {
     order: { file, anchor: "order(_s, io, value) {", handles: ({ kind }) => kind === "call" },

@@ -4,9 +4,9 @@ import type { Cell, Snapshot, TableView, Tone } from "../../simulate/index.ts";
 import { commander } from "./council.setup.ts";
 import type { Oral } from "./oral-messages.ts";
 
-const names = ["commander", "Ann", "Bob", "Cem"];
+export const names: readonly string[] = ["commander", "Ann", "Bob", "Cem", "Dee", "Eli", "Fay"];
 
-const toneOf = (order: string): Tone => (order === "attack" ? "teal" : "purple");
+export const toneOf = (order: string): Tone => (order === "attack" ? "teal" : "purple");
 const oralOf = ({ data }: TraceEvent): Oral<string> => data as Oral<string>;
 const argumentOf = ({ data }: TraceEvent): string => (data as [string])[0];
 

@@ -14,6 +14,7 @@ import {
   together,
 } from "../../../lesson/index.ts";
 import { type PbftMessage, pbftPicture } from "./pbft.picture.ts";
+import { pbftPlayground } from "./pbft.playground.ts";
 
 type Kind = PbftMessage["kind"];
 
@@ -33,7 +34,7 @@ const normalCase: readonly LessonStep[] = [
     part: "watch",
     title: "Pre-prepare: the primary numbers the request",
     caption:
-      "Four replicas tolerate f = 1 faulty one, which may lie or stay silent. Here R3 [crashes]. A client [sends “pay”], a request. One replica, the primary, proposes its number to the others, the backups: [pre-prepare #1 pay].",
+      "Four replicas tolerate f = 1 Byzantine fault: one may lie or stay silent. Here R3 [crashes]. A client [sends “pay”]. One replica, the primary, gives this request a sequence number, and tells the others, the backups: [pre-prepare #1 pay].",
     moves: [...greeting, crashes(replica(3)), ...request],
     handler: "propose",
   },
@@ -69,15 +70,16 @@ const normalCase: readonly LessonStep[] = [
     moves: [all("commit"), all("reply")],
     handler: "execute",
     verdict: "holds",
+    story: "The three running replicas have all executed the payment as #1.",
   },
 ];
 
 const threeReplicas: readonly LessonStep[] = [
   {
     part: "break",
-    title: "Only three replicas, and the primary lies",
+    title: "With only three replicas, the primary lies",
     caption:
-      "One of three may stay silent, so a quorum cannot be larger than 2. The primary R0 is a traitor. It tells R2 [pre-prepare #1 pay], but R1 [pre-prepare #1 skip]: “#1 is empty”.",
+      "One of three replicas may stay silent, so a quorum cannot be larger than 2. The primary R0 is a traitor. It tells R2 [pre-prepare #1 pay], but tells R1 that #1 is empty: [pre-prepare #1 skip]. This is called equivocation.",
     moves: [...greeting, ...request],
     handler: "propose",
     question: {
@@ -93,7 +95,7 @@ const threeReplicas: readonly LessonStep[] = [
     part: "why",
     title: "Two quorums overlap only in the traitor",
     caption:
-      "With the traitor's vote, each backup is [prepared]; it cannot wait for the other, which might be the faulty one. After [commit #1 skip], R1 [skips #1]. After [commit #1 pay], R2 [executes] the payment as #1: two correct replicas disagree.",
+      "With the traitor's vote, each backup is [prepared]. It cannot wait for the other backup, which might be the faulty one. After [commit #1 skip], R1 [skips #1]. After [commit #1 pay], R2 [executes] the payment as #1.",
     moves: [all("pre-prepare"), all("prepare"), all("commit")],
     handler: "execute",
     verdict: "violated",
@@ -114,7 +116,7 @@ const isLeftOutOfFour = (m: PbftMessage, _from: number, to: number): boolean => 
 const fourReplicas: readonly LessonStep[] = [
   {
     part: "fix",
-    title: "The same lie among four replicas",
+    title: "Among four replicas, the same lie needs more votes",
     caption:
       "Now a quorum is 3 of 4. The traitor tells R2 [pre-prepare #1 pay], and the other two [pre-prepare #1 skip]. Its vote and a backup's own are no longer enough. We follow R2, and draw only the votes that it receives.",
     moves: [summary("as before: the client sends “pay”", ...greeting, ...request), all("pre-prepare")],
@@ -124,27 +126,41 @@ const fourReplicas: readonly LessonStep[] = [
     part: "fix",
     title: "Any two quorums share a correct replica",
     caption:
-      "R1 and R3 have three votes for skip, and are [prepared]. R2 has [no quorum]: pay would need R1 or R3 too, and a correct replica votes only once. Two quorums of 2f + 1 among 3f + 1 share at least f + 1 replicas: more than can lie.",
+      "R1 and R3 have three votes for skip, and are [prepared]. R2 has [no quorum]: pay would need R1 or R3, but a correct replica votes only once. Among 3f + 1 replicas, two quorums always share f + 1, and at most f of those lie.",
     moves: [among(backups, "prepare")],
     handler: "advance",
   },
   {
+    id: "retry",
     part: "fix",
-    title: "A primary that makes no progress is replaced",
+    title: "The client gets no reply, and alerts the backups",
     caption:
-      "The payment is stuck. A backup that [times out] sends a [view-change], with proof of what it has prepared. With these two and its own, R1 has a quorum and becomes the primary. Skip might have been executed, so R1 must keep it: [new-view: #1 skip].",
-    moves: [
-      summary(
-        "the client retries, but R1 misses it",
-        among(backups, "commit"),
-        fires(client, "retry"),
-        loses(client, R1),
-        allArrive({ from: client }),
-      ),
-      together(fires(R2, "replica.suspect"), fires(R3, "replica.suspect")),
-      among(backups, "view-change"),
-      among(backups, "new-view"),
-    ],
+      "No replica has executed the payment, so the client sends its [request] again, this time to all replicas. The copy for R1 is lost. R2 and R3 now know that a request is waiting, and their timers are running.",
+    moves: [among(backups, "commit"), fires(client, "retry"), loses(client, R1), allArrive({ from: client })],
+    handler: "request",
+  },
+  {
+    id: "view-change",
+    part: "fix",
+    title: "Backups that wait too long ask for a new primary",
+    caption:
+      "The period of one primary is called a view, and the replicas take turns: view 1 belongs to R1. Each backup that [times out] sends a [view-change]. It includes the signed votes for every proposal that this backup has prepared.",
+    moves: [together(fires(R2, "replica.suspect"), fires(R3, "replica.suspect"))],
+    handler: "suspect",
+    question: {
+      text: "R3 proves that it has prepared “skip” as #1. What must the new primary propose as #1?",
+      options: [
+        { text: "pay", reply: "For all R1 knows, a replica has already executed skip as #1." },
+        { text: "skip", reply: "A prepared proposal may have been executed, so it keeps its number.", isRight: true },
+      ],
+    },
+  },
+  {
+    part: "fix",
+    title: "The new primary keeps what may have been executed",
+    caption:
+      "R1 receives two [view-change] messages, and adds its own: a quorum. It completes the view change with [new-view: #1 skip]. This message includes the three signed ones, so the backups can check that R1 has left nothing out.",
+    moves: [among(backups, "view-change"), among(backups, "new-view")],
     handler: "viewChange",
   },
   {
@@ -161,6 +177,7 @@ const fourReplicas: readonly LessonStep[] = [
     ],
     handler: "execute",
     verdict: "holds",
+    story: "All correct replicas have skipped #1, and executed the payment as #2.",
   },
 ];
 
@@ -179,15 +196,27 @@ export const pbftLessonOn = (scenario: Lesson["scenario"]): Omit<Lesson, "number
   title: "PBFT",
   problem:
     "Replicas must execute the same requests in the same order, but up to f of them may lie. Even the primary, which proposes the order, may tell each replica something else.",
-  rule: "PBFT uses 3f + 1 replicas and three phases: pre-prepare, prepare and commit. A replica waits for quorums of 2f + 1, because f may stay silent. Any two quorums share a correct replica, so up to f liars, even the primary, can delay requests, but cannot make correct replicas disagree.",
+  rule: "PBFT uses 3f + 1 replicas and three phases: pre-prepare, prepare and commit. A replica waits for quorums of 2f + 1, because f may stay silent. Any two quorums share a correct replica, so up to f liars, even the primary, can delay requests, but cannot make correct replicas disagree. A view change replaces a primary that makes no progress.",
   keywords: ["Practical Byzantine Fault Tolerance", "BFT", "3f + 1", "pre-prepare", "view change", "equivocation"],
   scenario,
   parameters: { clients: 1, operations: 1, checkpointEvery: 8 },
-  property: { id: "PBFT1", name: "Correct replicas have the same state after each request number" },
+  property: {
+    id: "PBFT1",
+    name: "Correct replicas have the same state after each request number",
+    violated: "One correct replica has executed the payment as #1, and another has skipped #1.",
+  },
+  terms: ["PBFT", "Byzantine fault", "primary", "pre-prepare", "quorum", "equivocation", "view change"],
+  playground: pbftPlayground,
   handlers: {
     propose: handler("normal-case", "propose", "request"),
     prePrepare: handler("normal-case", "advance", "pre-prepare"),
     advance: handler("normal-case", "advance", "prepare"),
+    request: handler("normal-case", "receiveRequest", "request"),
+    suspect: {
+      file: "src/consensus/pbft/replica.ts",
+      anchor: "suspect(s, io) {",
+      handles: ({ name }) => name === "suspect",
+    },
     execute: handler("normal-case", "execute", "commit"),
     viewChange: handler("view-change", "countViewChange", "view-change"),
   },

@@ -15,9 +15,9 @@ import type { Snapshot } from "../../../simulate/index.ts";
 import type { ToAcceptor } from "./acceptor.ts";
 import type { Ballot } from "./ballot.ts";
 import { flpPicture } from "./flp.picture.ts";
+import { flpPlayground } from "./flp.playground.ts";
 import { flpScenario } from "./flp.scenario.ts";
-
-const [A, B] = ["p0", "p1"];
+import { A, B, withSeparateRoles } from "./separate-roles.setup.ts";
 
 const wishes = together(calls(A, "propose", "cat"), calls(B, "propose", "dog"));
 const tries = (proposer: string): Move => fires(proposer, "proposer.retry");
@@ -35,7 +35,7 @@ const firstSchedule: readonly LessonStep[] = [
     part: "watch",
     title: "Two proposals, and only one may be decided",
     caption:
-      "A [wants cat], and B [wants dog]. In the Paxos algorithm, a proposer gives each attempt a number, its ballot. A is faster, and sends [prepare(3)]. Three acceptors, which vote, [promise(3)] to refuse all lower ballots.",
+      "Paxos never decides two values. But does it always decide one? That property is called termination. A [wants cat], and B [wants dog]. A is faster: it sends [prepare(1)], and the acceptors answer [promise(1)].",
     moves: phaseOneOfA.slice(0, -1),
     handler: "prepare",
   },
@@ -43,10 +43,11 @@ const firstSchedule: readonly LessonStep[] = [
     part: "watch",
     title: "If nothing interferes, a value is decided",
     caption:
-      "With these promises, A sends [accept(3, cat)]. Once a majority has accepted, the outcome is settled, and each proposer [decides cat].",
+      "With these promises, A sends [accept(1, cat)]. Once a majority has accepted, the outcome is settled, and each proposer [decides cat].",
     moves: [replies(A, "promise"), ...wins(A)],
     handler: "accept",
     verdict: "holds",
+    story: "Both proposers have decided cat.",
   },
 ];
 
@@ -54,10 +55,11 @@ const secondSchedule: LessonStep = {
   part: "watch",
   title: "Timing alone can change the outcome",
   caption:
-    "The same wishes, but now B is faster: [accept(4, dog)] arrives, and each [decides dog]. So at the start, both values were possible. Such a state is called bivalent.",
+    "The proposals are the same, but now B is faster: [accept(2, dog)] arrives, and each proposer [decides dog]. So at the start, both decisions were possible. Such a state is called bivalent.",
   moves: [wishes, tries(B), ...prepares(B), ...wins(B)],
   handler: "accept",
   verdict: "holds",
+  story: "Both proposers have decided dog.",
 };
 
 const duel: readonly LessonStep[] = [
@@ -65,7 +67,7 @@ const duel: readonly LessonStep[] = [
     part: "break",
     title: "An adversary delays the deciding message",
     caption:
-      "In an asynchronous system, a message may take any finite time. Imagine an adversary who picks the delays. A's [accept(3, cat)] would settle the outcome, so the adversary delays it: [accept held back].",
+      "In an asynchronous system, a message may take any finite time. Imagine an adversary who picks the delays. A's [accept(1, cat)] would settle the outcome, so the adversary delays it: [accept held back].",
     moves: phaseOneOfA,
     handler: "promise",
     question: {
@@ -80,13 +82,13 @@ const duel: readonly LessonStep[] = [
     part: "break",
     title: "B cannot tell slow from crashed, and goes ahead",
     caption:
-      "B hears of no decision, [times out], and tries its own ballot: [prepare(4)]. The acceptors answer [promise(4)], while the adversary still holds A's [accept(3, cat)].",
+      "B hears of no decision, [times out], and tries its own ballot: [prepare(2)]. The acceptors answer [promise(2)], while the adversary still holds A's [accept(1, cat)].",
     moves: [tries(B), requests(B, "prepare")],
     handler: "prepare",
     question: {
-      text: "The adversary must deliver every message in the end. What if accept(3, cat) arrives now?",
+      text: "The adversary must deliver every message in the end. What if accept(1, cat) arrives now?",
       options: [
-        { text: "It is refused", reply: "The acceptors have promised ballot 4, and 3 is lower.", isRight: true },
+        { text: "It is refused", reply: "The acceptors have promised ballot 2, and 1 is lower.", isRight: true },
         { text: "Cat is decided", reply: "It would have been a moment ago. Look at the promises." },
       ],
     },
@@ -95,7 +97,7 @@ const duel: readonly LessonStep[] = [
     part: "why",
     title: "The message arrives when it can no longer decide",
     caption:
-      "Now [accept(3, cat)] is harmless, and the adversary delivers it. The acceptors answer [refuse(3, promised 4)]. The adversary now holds back B's [accept(4, dog)]. The state is still bivalent.",
+      "Now [accept(1, cat)] is harmless, and the adversary delivers it. The acceptors answer [refuse(1, promised 2)]. The adversary now holds back B's [accept(2, dog)]. The state is still bivalent.",
     moves: [...isRefused(A), replies(B, "promise")],
     handler: "accept",
   },
@@ -103,7 +105,7 @@ const duel: readonly LessonStep[] = [
     part: "why",
     title: "The same trick works again, with swapped roles",
     caption:
-      "A [times out] and sends [prepare(6)], its next ballot (5 is reserved for a third proposer). Only then [accept(4, dog)] arrives: [refuse(4, promised 6)]. Again one accept is refused, and the next is held back.",
+      "A [times out] and sends [prepare(3)]. Only then does the adversary deliver [accept(2, dog)], and the answer is [refuse(2, promised 3)]. The proposers keep working but get nowhere: a livelock.",
     moves: [tries(A), requests(A, "prepare"), ...isRefused(B), replies(A, "promise")],
     handler: "accept",
     verdict: "pending",
@@ -112,19 +114,20 @@ const duel: readonly LessonStep[] = [
     part: "why",
     title: "The theorem: no deterministic algorithm always decides",
     caption:
-      "Ballots 3, 4, 6, and now [prepare(7)]: the table can grow forever, though no process crashes and every message arrives. FLP proves this in general. If delays have no bound and one process may crash, every deterministic consensus algorithm has a run that never decides.",
+      "After [prepare(4)], this can go on forever, although no process crashes and every message arrives. FLP proves that this is no flaw of Paxos. If delays have no bound, every deterministic algorithm that keeps agreement and validity can be kept from deciding, with at most one crash.",
     moves: [tries(B), requests(B, "prepare"), ...isRefused(A), replies(B, "promise")],
     handler: "promise",
     verdict: "pending",
   },
   {
     part: "fix",
-    title: "There is no fix, except to assume more",
+    title: "To guarantee a decision, assume more",
     caption:
-      "FLP does not say that runs usually fail: once [accept(7, dog)] is on time, each proposer [decides dog]. Paxos and Raft always keep agreement, and count on delays being short at some point. Some randomized algorithms decide with probability 1.",
+      "FLP says that an endless run exists, not that it is likely. Once [accept(4, dog)] is on time, each proposer [decides dog]. Paxos and Raft assume partial synchrony: delays are eventually bounded. Randomized algorithms escape differently: they toss coins, and decide with probability 1.",
     moves: wins(B),
     handler: "accept",
     verdict: "holds",
+    story: "One message was on time, and both proposers have decided dog.",
   },
 ];
 
@@ -138,7 +141,7 @@ const deliveryOf = (name: string, proposer: string, { names, events, record }: S
   const request = sent.findLast(({ kind }) => kind === "prepare" || kind === "accept")!;
   if (request.kind === "prepare") return { text: `${name}'s prepare(${request.ballot})`, moves: prepares(proposer) };
   const { ballot, value } = request.vote;
-  const isLate = ballot < record<Ballot>(0, "acceptor", "promised")!;
+  const isLate = ballot < record<Ballot>(1, "acceptor", "promised")!;
   const moves = isLate ? [...isRefused(proposer), tries(proposer)] : wins(proposer);
   return { text: `${name}'s accept(${ballot}, ${value})`, moves };
 };
@@ -151,14 +154,14 @@ const game: Game = {
   },
   goal: "pending",
   won: "Still undecided, and you are back at the start, with higher ballots and swapped roles. So you could go on forever, and still deliver every message.",
-  lost: "That accept had the promised ballot, so it settled the outcome. Hold it until the rival's higher prepare has arrived. If the rival has none on its way, deliver its old accept first: the refusal makes it retry.",
+  lost: "That accept had the promised ballot, so it settled the outcome. Try again, and look at what the acceptors have promised before you deliver an accept.",
   solution: [
+    "B's prepare(2)",
+    "A's accept(1, cat)",
+    "A's prepare(3)",
+    "B's accept(2, dog)",
     "B's prepare(4)",
     "A's accept(3, cat)",
-    "A's prepare(6)",
-    "B's accept(4, dog)",
-    "B's prepare(7)",
-    "A's accept(6, cat)",
   ],
 };
 
@@ -168,7 +171,7 @@ const play: LessonStep = {
   caption:
     "You are the adversary. In each turn you must deliver one request to the acceptors, and you may not lose any. Prevent a decision for six turns.",
   moves: [
-    summary("as before: all promise ballot 3", ...phaseOneOfA.slice(0, -1)),
+    summary("as before: all promise ballot 1", ...phaseOneOfA.slice(0, -1)),
     together(replies(A, "promise"), tries(B)),
   ],
   game,
@@ -185,7 +188,7 @@ export const flpLesson: Omit<Lesson, "number"> = {
   title: "FLP impossibility",
   problem:
     "Processes must agree on one value, but one of them may crash, and there is no limit on how long a message takes. Can an algorithm guarantee that they always reach a decision?",
-  rule: "Fischer, Lynch and Paterson (FLP): in an asynchronous system where one process may crash, no deterministic algorithm guarantees agreement, validity and termination together, even if no message is lost. Paxos and Raft always keep agreement, and rely on timing assumptions to terminate; other algorithms use randomness.",
+  rule: "Fischer, Lynch and Paterson (FLP): in an asynchronous system where one process may crash, no deterministic algorithm guarantees agreement, validity and termination together, even if no message is lost. Paxos and Raft always keep agreement, and terminate once delays are bounded (partial synchrony). The other ways out are a failure detector that is eventually right, or randomness.",
   keywords: [
     "Fischer Lynch Paterson",
     "impossibility of consensus",
@@ -194,8 +197,25 @@ export const flpLesson: Omit<Lesson, "number"> = {
     "termination",
     "livelock",
   ],
-  scenario: flpScenario,
-  property: { id: "C1", name: "Every proposer decides" },
+  terms: [
+    "FLP",
+    "asynchronous",
+    "deterministic",
+    "termination",
+    "agreement",
+    "validity",
+    "bivalent",
+    "livelock",
+    "partial synchrony",
+    "failure detector",
+  ],
+  scenario: withSeparateRoles(flpScenario, { notifiesAll: true }),
+  property: {
+    id: "C1",
+    name: "Every proposer decides",
+    pending: "No process has crashed, but a proposer is still waiting for a decision.",
+  },
+  playground: flpPlayground,
   picture: flpPicture,
   handlers: {
     prepare: handler("acceptor", 'if (m.kind === "prepare") {', "prepare"),

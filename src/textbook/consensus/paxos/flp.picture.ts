@@ -1,41 +1,32 @@
 import type { EventLabel, MessageLabel, Picture } from "../../../lesson/index.ts";
-import { majorityOf, type TraceEvent } from "../../../model/index.ts";
+import type { TraceEvent } from "../../../model/index.ts";
 import type { Cell, ListsView, Snapshot, StateView } from "../../../simulate/index.ts";
 import type { FromAcceptor, ToAcceptor } from "./acceptor.ts";
-import type { Vote } from "./ballot.ts";
-import { paxosPicture } from "./paxos.picture.ts";
+import { paxosMessage, paxosPicture, voteOf } from "./paxos.picture.ts";
+import { acceptorIds, majority } from "./separate-roles.setup.ts";
 
 /**
  * While no acceptor has accepted, either proposer can win with a higher ballot. The lesson delivers each request to all
  * acceptors at once, so it never shows a value that only a minority has accepted.
  */
-const outcomes = ({ names, record, events }: Snapshot): ListsView => {
-  const votes = names.flatMap((_, node) => record<Vote<string> | null>(node, "acceptor", "accepted") ?? []);
-  const items = events
+const outcomes = (snapshot: Snapshot): ListsView => {
+  const votes = acceptorIds.flatMap((node) => voteOf(node, snapshot) ?? []);
+  const items = snapshot.events
     .filter(({ kind }) => kind === "call")
     .map(({ data, node }) => ({ text: (data as readonly [string])[0], tone: node === 0 ? "blue" : "amber" }) as const)
-    .filter(({ text }) => votes.filter(({ value }) => value !== text).length < majorityOf(names.length));
+    .filter(({ text }) => votes.filter(({ value }) => value !== text).length < majority);
   const name = items.length > 1 ? "bivalent" : "settled";
   return { kind: "lists", title: "Can still be decided", rows: [{ name, items }] };
 };
 
-/**
- * The third process only accepts. All acceptors get the same messages at the same time, so the picture draws only the
- * messages of this acceptor.
- */
+/** All acceptors get the same messages at the same time, so the picture draws only the messages of this one. */
 const acceptor = 2;
-const proposerLane = (node: number): number => 2 * node;
+const proposerLane = (node: number): number => (node === 0 ? 0 : 2);
 
-const messageLabel = (send: TraceEvent, before: readonly TraceEvent[]): MessageLabel | null => {
+const messageLabel = (send: TraceEvent): MessageLabel | null => {
   const { node = 0, peer = 0 } = send;
-  const { kind, ballot } = send.data as { readonly kind?: string; readonly ballot: number };
-  const isRequest = kind === "prepare" || kind === "accept";
-  const [proposer, other] = isRequest ? [node, peer] : [peer, node];
-  if (other !== acceptor || proposer === acceptor) return null;
-  // `paxosPicture` labels an “accepted” only if it goes to the owner of the ballot, so pretend that this one does.
-  const label = paxosPicture.message!(kind === undefined ? { ...send, peer: ballot % 3 } : send, before)!;
-  const lane = proposerLane(proposer);
-  return isRequest ? { ...label, from: lane, to: 1 } : { ...label, from: 1, to: lane };
+  if (peer === acceptor) return { ...paxosMessage(send), from: proposerLane(node), to: 1 };
+  return node === acceptor ? { ...paxosMessage(send), from: 1, to: proposerLane(peer) } : null;
 };
 
 const messageOf = ({ data }: TraceEvent): ToAcceptor<string> | FromAcceptor<string> => Object(data);
@@ -56,7 +47,7 @@ const eventLabel = (
   if (event.kind === "timer" && before.some((one) => isSendOf("prepare", one)))
     return { text: "times out", tone: "plain" };
   if (isSendOf("accept", event) && event.peer === acceptor && isHeld(event, after))
-    return { text: "accept held back", detail: "by the adversary", tone: "purple" };
+    return { text: "accept held back", tone: "purple" };
   return paxosPicture.event!(event, before, after);
 };
 
@@ -88,11 +79,12 @@ const ballots = ({ events }: Snapshot): StateView => {
 /** Draws Paxos with all acceptors on one lane, its ballots, and the values that can still be decided. */
 export const flpPicture: Picture = {
   lanes: ["proposer A", "3 acceptors", "proposer B"],
+  processes: [0, acceptor, 4],
   legend:
-    "Each arrow stands for three messages, one per acceptor. Its number is the ballot: A owns 3, 6, 9, …, and B owns 4, 7, 10, … “Bivalent” means that both values can still be decided.",
+    "Each arrow stands for three messages, one per acceptor. Its number is the ballot: A owns the odd ones, and B the even ones. “Bivalent” means that both values can still be decided.",
   message: messageLabel,
   event: (event, ...context) => {
-    const label = event.node === acceptor ? null : eventLabel(event, ...context);
+    const label = acceptorIds.includes(event.node!) ? null : eventLabel(event, ...context);
     return label && { ...label, lane: proposerLane(event.node!) };
   },
   views: (snapshot) => [ballots(snapshot), outcomes(snapshot)],

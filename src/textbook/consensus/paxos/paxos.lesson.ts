@@ -12,15 +12,15 @@ import {
   together,
 } from "../../../lesson/index.ts";
 import { paxosPicture } from "./paxos.picture.ts";
+import { paxosPlayground } from "./paxos.playground.ts";
 import { paxosScenario } from "./paxos.scenario.ts";
-
-const [A, B] = ["p0", "p2"];
+import { A, B, withSeparateRoles } from "./separate-roles.setup.ts";
 
 /** Acceptors count from 1. */
 const asks = (proposer: string, kind: string, ...acceptors: readonly number[]): Move =>
-  together(...acceptors.map((number) => arrives(proposer, `p${number - 1}`, { kind })));
+  together(...acceptors.map((number) => arrives(proposer, `acceptor ${number}`, { kind })));
 const replies = (proposer: string, message: object, ...acceptors: readonly number[]): Move =>
-  together(...acceptors.map((number) => arrives(`p${number - 1}`, proposer, message)));
+  together(...acceptors.map((number) => arrives(`acceptor ${number}`, proposer, message)));
 const starts = (proposer: string, value: string): readonly Move[] => [
   calls(proposer, "propose", value),
   fires(proposer, "proposer.retry"),
@@ -34,35 +34,35 @@ const accepts = (proposer: string, ballot: number, value: string, ...acceptors: 
 
 const prepareA = [...starts(A, "cat"), asks(A, "prepare", 1, 2, 3)];
 const promisesA = replies(A, promise, 1, 2, 3);
-const acceptA = [loses(A, "p2"), ...accepts(A, 3, "cat", 1, 2)];
-const prepareB = [...starts(B, "dog"), loses(B, "p0"), asks(B, "prepare", 3, 2)];
-const promisesB = [replies(B, promise, 3, 2), loses(B, "p0")];
+const acceptA = [loses(A, "acceptor 3"), ...accepts(A, 1, "cat", 1, 2)];
+const prepareB = [...starts(B, "dog"), loses(B, "acceptor 1"), asks(B, "prepare", 3, 2)];
+const promisesB = [replies(B, promise, 3, 2), loses(B, "acceptor 1")];
 const catIsChosen = [
-  summary("as before: ballot 3 chooses cat", ...prepareA, promisesA, ...acceptA.slice(0, -1)),
+  summary("as before: ballot 1 chooses cat", ...prepareA, promisesA, ...acceptA.slice(0, -1)),
   ...acceptA.slice(-1),
 ];
 const catReachesOne = [
-  summary("as before: A prepares ballot 3", ...prepareA),
+  summary("as before: A prepares ballot 1", ...prepareA),
   promisesA,
-  loses(A, "p2"),
-  ...accepts(A, 3, "cat", 1),
+  loses(A, "acceptor 3"),
+  ...accepts(A, 1, "cat", 1),
 ];
-const dogIsChosen = [...prepareB, ...promisesB, ...accepts(B, 5, "dog", 3, 2)];
+const dogIsChosen = [...prepareB, ...promisesB, ...accepts(B, 2, "dog", 3, 2)];
 
 const oneValue: readonly LessonStep[] = [
   {
     part: "watch",
     title: "Phase 1: ask for promises",
     caption:
-      "Proposers suggest values, and acceptors vote. A [wants cat], and sends [prepare(3)]: 3 is its ballot, a number for this attempt that no other proposer uses. With [promise(3)], an acceptor promises to refuse lower ballots, and reports any value that it has accepted.",
+      "Paxos solves consensus with proposers, which suggest values, and acceptors, which vote. A [wants cat]. It numbers this attempt as ballot 1, and sends [prepare(1)]. Each acceptor answers [promise(1)]: “I will refuse all lower ballots.”",
     moves: prepareA,
     handler: "prepare",
   },
   {
     part: "watch",
-    title: "A majority promises",
+    title: "With promises from a majority, A may propose",
     caption:
-      "Proposer A needs two promises, a majority. No [promise(3)] reports a value, so it is free to propose its own, and sends [accept(3, cat)].",
+      "A promise also reports the last value that the acceptor has accepted, if there is one. A needs two of the three promises, a majority. No [promise(1)] reports a value, so A is free to propose its own: [accept(1, cat)].",
     moves: [promisesA],
     handler: "promise",
   },
@@ -70,15 +70,15 @@ const oneValue: readonly LessonStep[] = [
     part: "watch",
     title: "Phase 2: a majority accepts, and the value is chosen",
     caption:
-      "Acceptors 1 and 2 write down “cat in 3”. A value that a majority accepts in one ballot is chosen, so the [lost accept(3, cat)] does no harm. Proposer A learns that from two [accepted(3)], and [decides cat].",
+      "Acceptors 1 and 2 write “cat in 1” to disk. A value that a majority accepts in one ballot is chosen, so the [lost accept(1, cat)] does no harm. A is also a learner: it counts two [accepted(1)], and [decides cat].",
     moves: acceptA,
     handler: "accept",
   },
   {
     part: "watch",
-    title: "A second proposer arrives",
+    title: "A second proposer asks a different majority",
     caption:
-      "B has not heard of cat, and [wants dog]. Its [prepare(5)] reaches a majority. Acceptor 3 has nothing to report: [promise(5)]. Acceptor 2 reports what it accepted: [promise(5, cat in 3)].",
+      "B has not heard of cat, and [wants dog]. Its [prepare(2)] reaches acceptors 2 and 3. Acceptor 3 has nothing to report: [promise(2)]. Acceptor 2 reports its vote: [promise(2, cat in 1)].",
     moves: prepareB,
     handler: "prepare",
     question: {
@@ -92,29 +92,30 @@ const oneValue: readonly LessonStep[] = [
   },
   {
     part: "watch",
-    title: "B takes over the reported value",
+    title: "B adopts the reported value",
     caption:
-      "Any two majorities share an acceptor, so B had to learn of cat: [promise(5, cat in 3)]. It drops dog and sends [accept(5, cat)]. Acceptors 2 and 3 accept, and B [decides cat] too.",
-    moves: [...promisesB, ...accepts(B, 5, "cat", 3, 2)],
+      "Any two majorities share an acceptor, so B was sure to hear of cat: [promise(2, cat in 1)]. B gives up dog, and sends [accept(2, cat)]. Acceptors 2 and 3 accept, and B [decides cat] too.",
+    moves: [...promisesB, ...accepts(B, 2, "cat", 3, 2)],
     handler: "promise",
     verdict: "holds",
+    story: "A and B have both decided cat.",
   },
 ];
 
 const twoValues: readonly LessonStep[] = [
   {
     part: "watch",
-    title: "One acceptor is not a majority",
+    title: "A value with one vote is not chosen",
     caption:
-      "A new run. This time [accept(3, cat)] reaches only acceptor 1: one copy is lost, and one is slow. With a single [accepted(3)], cat is not chosen.",
+      "We start again. This time [accept(1, cat)] reaches only acceptor 1: one copy is lost, and one is slow. A gets a single [accepted(1)], so cat is accepted, but not chosen.",
     moves: catReachesOne,
     handler: "accept",
   },
   {
     part: "watch",
-    title: "So another value can still be chosen",
+    title: "Another value can still be chosen",
     caption:
-      "B [wants dog], and its majority does not include acceptor 1. No [promise(5)] reports a value, so B sends [accept(5, dog)] and [decides dog].",
+      "B [wants dog], and its majority does not include acceptor 1. No [promise(2)] reports a value, so B sends [accept(2, dog)] and [decides dog].",
     moves: dogIsChosen,
     handler: "promise",
   },
@@ -122,24 +123,25 @@ const twoValues: readonly LessonStep[] = [
     part: "watch",
     title: "A promise shuts out lower ballots",
     caption:
-      "Now A's slow [accept(3, cat)] reaches acceptor 2. Accepting it would give cat a majority too. But acceptor 2 keeps its promise to ballot 5: [refuse(3, promised 5)].",
+      "Now A's slow [accept(1, cat)] reaches acceptor 2. Accepting it would give cat a majority too. But acceptor 2 keeps its promise to ballot 2: [refuse(1, promised 2)].",
     moves: [asks(A, "accept", 2), replies(A, { kind: "refuse" }, 2)],
     handler: "accept",
   },
   {
     part: "watch",
-    title: "Two different reports",
+    title: "A retries, and gets two different reports",
     caption:
-      "Proposer A tries again with a higher ballot: [prepare(6)]. Acceptor 1 answers [promise(6, cat in 3)], and acceptor 2 answers [promise(6, dog in 5)].",
-    moves: [fires(A, "proposer.retry"), loses(A, "p2"), asks(A, "prepare", 1, 2)],
+      "Proposer A tries again with a higher ballot: [prepare(3)]. Acceptor 1 answers [promise(3, cat in 1)], and acceptor 2 answers [promise(3, dog in 2)].",
+    moves: [fires(A, "proposer.retry"), loses(A, "acceptor 3"), asks(A, "prepare", 1, 2)],
     handler: "prepare",
     question: {
       text: "Which value must A propose?",
       options: [
-        { text: "cat", reply: "If cat had been chosen, ballot 5 would have carried cat too." },
+        { text: "cat", reply: "If cat had been chosen, ballot 2 would have carried cat too." },
         {
           text: "dog",
-          reply: "Its ballot is the highest, and has taken all lower ones into account.",
+          reply:
+            "It has the higher ballot, whose proposer already checked that no lower ballot could succeed with another value.",
           isRight: true,
         },
       ],
@@ -149,10 +151,11 @@ const twoValues: readonly LessonStep[] = [
     part: "watch",
     title: "The report with the highest ballot wins",
     caption:
-      "If cat had been chosen in ballot 3, B would have heard of it and proposed cat in ballot 5. B proposed dog, so only dog can have been chosen. A follows [promise(6, dog in 5)], sends [accept(6, dog)] and [decides dog].",
-    moves: [replies(A, promise, 1, 2), loses(A, "p2"), ...accepts(A, 6, "dog", 1, 2)],
+      "If cat had been chosen in ballot 1, B would have heard of it, and proposed cat. B proposed dog, so only dog can have been chosen. A follows [promise(3, dog in 2)], sends [accept(3, dog)] and [decides dog].",
+    moves: [replies(A, promise, 1, 2), loses(A, "acceptor 3"), ...accepts(A, 3, "dog", 1, 2)],
     handler: "promise",
     verdict: "holds",
+    story: "A and B have both decided dog, although acceptor 1 once accepted cat.",
   },
 ];
 
@@ -166,8 +169,8 @@ export const paxosLesson: Omit<Lesson, "number"> = {
   id: "paxos",
   title: "Paxos",
   problem:
-    "Several machines must agree on one value, although messages get lost and anyone may propose at any time. Once a value is chosen, no later proposer may choose another.",
-  rule: "A value is chosen once a majority accepts it in one ballot. Acceptors keep promises and votes on disk, and refuse ballots below their promise. A proposer gets promises from a majority, and proposes the reported value of the highest ballot, or else its own. Rival proposers can delay a choice, but never change it.",
+    "Several machines must agree on one value, although messages get lost and several of them may propose at once. How can a latecomer be kept from overturning a value that is already chosen?",
+  rule: "A value is chosen once a majority accepts it in one ballot. Acceptors keep promises and votes on disk, and refuse ballots below their promise. A proposer takes a ballot number of its own, gets promises from a majority, and proposes the reported value of the highest ballot, or else its own. Rival proposers can delay a choice, but never change it.",
   keywords: [
     "consensus",
     "making decisions",
@@ -178,8 +181,26 @@ export const paxosLesson: Omit<Lesson, "number"> = {
     "ballot",
     "prepare promise accept",
   ],
-  scenario: paxosScenario,
-  property: { id: "C4", name: "No two processes decide differently" },
+  terms: [
+    "consensus",
+    "proposer",
+    "acceptor",
+    "learner",
+    "ballot",
+    "promise",
+    "majority",
+    "chosen",
+    "agreement",
+    "safety",
+    "liveness",
+  ],
+  scenario: withSeparateRoles(paxosScenario),
+  property: {
+    id: "C4",
+    name: "No two processes decide differently",
+    violated: "One proposer has decided cat, and the other dog.",
+  },
+  playground: paxosPlayground,
   picture: paxosPicture,
   handlers: {
     prepare: handler("acceptor", 'if (m.kind === "prepare") {', "prepare"),
@@ -197,13 +218,13 @@ export const paxosLesson: Omit<Lesson, "number"> = {
           part: "break",
           title: "B ignores what the promises report",
           caption:
-            "Back to the first run: cat is chosen, and B receives [promise(5, cat in 3)]. But now it sends [accept(5, dog)] anyway.",
+            "Back to the first run: cat is chosen, and B receives [promise(2, cat in 1)]. But now it sends [accept(2, dog)] anyway.",
           moves: [...catIsChosen, ...prepareB, ...promisesB],
           handler: "promise",
           question: {
             text: "Acceptor 2 has accepted cat. Will it accept dog?",
             options: [
-              { text: "Yes", reply: "An acceptor compares only ballots, and 5 is the one it promised.", isRight: true },
+              { text: "Yes", reply: "An acceptor compares only ballots, and 2 is the one it promised.", isRight: true },
               {
                 text: "No",
                 reply:
@@ -216,8 +237,8 @@ export const paxosLesson: Omit<Lesson, "number"> = {
           part: "why",
           title: "Two values are decided",
           caption:
-            "Acceptors check only the ballot, so [accept(5, dog)] overwrites cat at acceptor 2. Proposer A [^decides cat], but B [decides dog]. Only B could have prevented this: it had the warning in [^promise(5, cat in 3)].",
-          moves: accepts(B, 5, "dog", 3, 2),
+            "Acceptors check only the ballot, so [accept(2, dog)] overwrites cat at acceptor 2. A [^decides cat], but B [decides dog]: agreement, the safety property of consensus, is broken. Only B could have prevented this, by following [^promise(2, cat in 1)].",
+          moves: accepts(B, 2, "dog", 3, 2),
           handler: "accept",
           verdict: "violated",
         },
@@ -230,14 +251,15 @@ export const paxosLesson: Omit<Lesson, "number"> = {
           part: "fix",
           title: "Every higher ballot carries the chosen value",
           caption:
-            "After [promise(5, cat in 3)], B sends [accept(5, cat)] and [decides cat]. Every later proposer needs a majority too, so it hears of cat, and must propose it. The ballots go up, but the value stays.",
+            "After [promise(2, cat in 1)], B sends [accept(2, cat)] and [decides cat]. Every later proposer needs a majority too, so its highest report will be cat as well. This safety holds under any timing. Liveness needs one proposer to run undisturbed.",
           moves: [
-            summary("as before: cat is chosen, B prepares 5", ...catIsChosen, ...prepareB),
+            summary("as before: cat is chosen, B prepares 2", ...catIsChosen, ...prepareB),
             ...promisesB,
-            ...accepts(B, 5, "cat", 3, 2),
+            ...accepts(B, 2, "cat", 3, 2),
           ],
           handler: "promise",
           verdict: "holds",
+          story: "A and B have both decided cat.",
         },
       ],
     },

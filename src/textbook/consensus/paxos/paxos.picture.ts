@@ -1,61 +1,109 @@
 import type { MessageLabel, Picture } from "../../../lesson/index.ts";
-import { majorityOf, type TraceEvent } from "../../../model/index.ts";
+import type { NodeId, TraceEvent } from "../../../model/index.ts";
 import type { Cell, QuorumsView, Snapshot, TableView, Tone } from "../../../simulate/index.ts";
 import type { FromAcceptor, ToAcceptor } from "./acceptor.ts";
 import { type Ballot, noBallot, type Vote } from "./ballot.ts";
+import { acceptorIds, acceptorNames, majority, ownerOf } from "./separate-roles.setup.ts";
 
-type Message = ToAcceptor<string> | FromAcceptor<string> | (Vote<string> & { readonly kind?: undefined });
+export type PaxosMessage = ToAcceptor<string> | FromAcceptor<string> | (Vote<string> & { readonly kind?: undefined });
 
-const nodes = [0, 1, 2];
-const acceptors = nodes.map((node) => `acceptor ${node + 1}`);
+export const proposerTone = (node: NodeId): Tone => (node === 0 ? "blue" : "amber");
+export const ballotTone = (ballot: Ballot): Tone => proposerTone(ownerOf(ballot));
 
-/**
- * The first and the last process also propose. Each proposer has a lane of its own, next to the lane of its acceptor.
- */
-const proposerLane = (node: number): number => (node === 0 ? 0 : acceptors.length + 1);
-const proposerOf = (ballot: Ballot): number => ballot % nodes.length;
-const proposerTone = (node: number): Tone => (node === 0 ? "blue" : "amber");
-const toneOf = (ballot: Ballot): Tone => proposerTone(proposerOf(ballot));
-
+const ballotIn = (m: PaxosMessage): Ballot => (m.kind === "accept" ? m.vote.ballot : m.ballot);
 const voteText = ({ ballot, value }: Vote<string>): string => `${value} in ${ballot}`;
 
-const messageLabel = ({ data, node = 0, peer = 0 }: TraceEvent): MessageLabel | null => {
-  const m = data as Message;
-  const ballot = m.kind === "accept" ? m.vote.ballot : m.ballot;
-  const request = { tone: toneOf(ballot), from: proposerLane(node), to: peer + 1 };
-  const reply = { tone: toneOf(ballot), from: node + 1, to: proposerLane(peer) };
+const textOf = (m: PaxosMessage): string => {
   switch (m.kind) {
     case "prepare":
-      return { ...request, text: `prepare(${ballot})` };
+      return `prepare(${m.ballot})`;
     case "accept":
-      return { ...request, text: `accept(${ballot}, ${m.vote.value})` };
+      return `accept(${m.vote.ballot}, ${m.vote.value})`;
     case "promise":
-      return { ...reply, text: `promise(${ballot}${m.accepted === null ? "" : `, ${voteText(m.accepted)}`})` };
+      return `promise(${m.ballot}${m.accepted === null ? "" : `, ${voteText(m.accepted)}`})`;
     case "refuse":
-      return { ...reply, text: `refuse(${ballot}, promised ${m.promised})` };
+      return `refuse(${m.ballot}, promised ${m.promised})`;
     case undefined:
-      return peer === proposerOf(ballot) ? { ...reply, text: `accepted(${ballot})` } : null;
+      return `accepted(${m.ballot})`;
   }
 };
 
+export const paxosMessage = ({ data }: TraceEvent): MessageLabel => ({
+  text: textOf(data as PaxosMessage),
+  tone: ballotTone(ballotIn(data as PaxosMessage)),
+});
+
+/** What the acceptors have answered in one ballot. */
+export interface BallotRecord {
+  readonly ballot: Ballot;
+  /** Undefined until phase 2. */
+  value: string | undefined;
+  readonly promised: Set<NodeId>;
+  readonly accepted: Set<NodeId>;
+  /** The acceptors that refused the request of phase 1. */
+  readonly refusedPrepare: Set<NodeId>;
+  /** The acceptors that refused the request of phase 2. */
+  readonly refusedAccept: Set<NodeId>;
+}
+
+/** All ballots of a run, lowest first. */
+export const ballotsOf = ({ events }: Snapshot): readonly BallotRecord[] => {
+  const records = new Map<Ballot, BallotRecord>();
+  /** The kind of the request that each acceptor is answering. */
+  const asked = new Map<NodeId, PaxosMessage["kind"]>();
+  for (const { kind, node = 0, data } of events) {
+    const m = data as PaxosMessage;
+    if (kind === "deliver") asked.set(node, m.kind);
+    if (kind !== "send") continue;
+    const ballot = ballotIn(m);
+    const record = records.get(ballot) ?? {
+      ballot,
+      value: undefined,
+      promised: new Set(),
+      accepted: new Set(),
+      refusedPrepare: new Set(),
+      refusedAccept: new Set(),
+    };
+    records.set(ballot, record);
+    if (m.kind === "accept") record.value = m.vote.value;
+    if (m.kind === "promise") record.promised.add(node);
+    if (m.kind === "refuse") record[asked.get(node) === "accept" ? "refusedAccept" : "refusedPrepare"].add(node);
+    if (m.kind === undefined) record.accepted.add(node);
+  }
+  return [...records.values()].sort((one, other) => one.ballot - other.ballot);
+};
+
+export const hasChosen = ({ accepted }: BallotRecord): boolean => accepted.size >= majority;
+
+/** The distinct values that a majority has accepted in one ballot. */
+export const chosenValues = (snapshot: Snapshot): readonly string[] => [
+  ...new Set(ballotsOf(snapshot).flatMap((record) => (hasChosen(record) ? record.value! : []))),
+];
+
+export const promiseOf = (node: NodeId, { record }: Snapshot): Ballot =>
+  record<Ballot>(node, "acceptor", "promised") ?? noBallot;
+
+export const voteOf = (node: NodeId, { record }: Snapshot): Vote<string> | null =>
+  record<Vote<string> | null>(node, "acceptor", "accepted") ?? null;
+
 const nothing: Cell = { text: "–" };
 
-const disks = ({ record }: Snapshot): TableView => {
-  const promised = (node: number): Cell => {
-    const ballot = record<Ballot>(node, "acceptor", "promised") ?? noBallot;
-    return ballot === noBallot ? nothing : { text: `ballot ${ballot}`, tone: toneOf(ballot) };
+const disks = (snapshot: Snapshot): TableView => {
+  const promised = (node: NodeId): Cell => {
+    const ballot = promiseOf(node, snapshot);
+    return ballot === noBallot ? nothing : { text: `ballot ${ballot}`, tone: ballotTone(ballot) };
   };
-  const accepted = (node: number): Cell => {
-    const vote = record<Vote<string> | null>(node, "acceptor", "accepted") ?? null;
-    return vote === null ? nothing : { text: voteText(vote), tone: toneOf(vote.ballot) };
+  const accepted = (node: NodeId): Cell => {
+    const vote = voteOf(node, snapshot);
+    return vote === null ? nothing : { text: voteText(vote), tone: ballotTone(vote.ballot) };
   };
   return {
     kind: "table",
     title: "On the acceptors' disks",
-    columns: acceptors,
+    columns: acceptorNames,
     rows: [
-      { name: "promised", cells: nodes.map(promised) },
-      { name: "accepted", cells: nodes.map(accepted) },
+      { name: "promised", cells: acceptorIds.map(promised) },
+      { name: "accepted", cells: acceptorIds.map(accepted) },
     ],
   };
 };
@@ -64,40 +112,32 @@ const disks = ({ record }: Snapshot): TableView => {
  * Shows each majority that chose a value. It also shows the acceptors that promised the latest ballot, if that ballot
  * is higher than the first one in which a value was chosen.
  */
-const quorums = ({ events }: Snapshot): readonly QuorumsView[] => {
-  const sends = (kind: Message["kind"]) =>
-    events.flatMap((one) =>
-      one.kind === "send" && (one.data as Message).kind === kind
-        ? { ...(one.data as Vote<string>), node: one.node! }
-        : [],
-    );
-  const setOf = (kind: Message["kind"], ballot: Ballot, name: string) => {
-    const members = [...new Set(sends(kind).flatMap((one) => (one.ballot === ballot ? one.node : [])))];
-    return { name, tone: toneOf(ballot), members };
-  };
-  const votes = sends(undefined).filter(({ ballot }, at, all) => all.findIndex((one) => one.ballot === ballot) === at);
-  const [first, ...later] = votes
-    .map((vote) => ({ ...vote, set: setOf(undefined, vote.ballot, `chose ${vote.value}, ballot ${vote.ballot}`) }))
-    .filter(({ set }) => set.members.length >= majorityOf(nodes.length));
-  const latest = Math.max(noBallot, ...sends("promise").map(({ ballot }) => ballot));
-  const sets = [
-    ...(first === undefined ? [] : [first.set]),
-    ...(latest > (first?.ballot ?? noBallot) ? [setOf("promise", latest, `promised ballot ${latest}`)] : []),
-    ...later.map(({ set, value }) => (value === first!.value ? set : { ...set, tone: "bad" as const })),
-  ];
-  return sets.length === 0 ? [] : [{ kind: "quorums", title: "Majorities", members: acceptors, sets }];
+const quorums = (snapshot: Snapshot): readonly QuorumsView[] => {
+  const ballots = ballotsOf(snapshot);
+  const choices = ballots.filter(hasChosen);
+  const setOf = (name: string, tone: Tone, nodes: ReadonlySet<NodeId>) => ({
+    name,
+    tone,
+    members: [...nodes].map((node) => acceptorIds.indexOf(node)),
+  });
+  const chose = choices.map(({ ballot, value, accepted }) =>
+    setOf(`chose ${value}, ballot ${ballot}`, value === choices[0]!.value ? ballotTone(ballot) : "bad", accepted),
+  );
+  const promises = ballots
+    .filter(({ ballot, promised }) => promised.size > 0 && ballot > (choices[0]?.ballot ?? noBallot))
+    .map(({ ballot, promised }) => setOf(`promised ballot ${ballot}`, ballotTone(ballot), promised));
+  const sets = [...chose.slice(0, 1), ...promises.slice(-1), ...chose.slice(1)];
+  return sets.length === 0 ? [] : [{ kind: "quorums", title: "Majorities", members: acceptorNames, sets }];
 };
 
-/** Draws three Paxos processes as two proposers and three acceptors. */
+/** Draws two proposers and three acceptors. */
 export const paxosPicture: Picture = {
-  lanes: ["proposer A", ...acceptors, "proposer B"],
-  legend:
-    "“cat in 3” is the value cat, accepted in ballot 3. A shares a machine with acceptor 1, and B with acceptor 3. Only the proposer's copy of “accepted” is drawn.",
-  message: messageLabel,
+  legend: "A owns the odd ballots, and B the even ones. “cat in 1” is the value cat, accepted in ballot 1.",
+  message: paxosMessage,
   event: ({ kind, name, node = 0, data }) => {
     if (kind !== "call" && kind !== "answer") return null;
     const text = `${name === "decide" ? "decides" : "wants"} ${(data as [string])[0]}`;
-    return { text, tone: name === "decide" ? "good" : proposerTone(node), lane: proposerLane(node) };
+    return { text, tone: name === "decide" ? "good" : proposerTone(node) };
   },
   views: (snapshot) => [disks(snapshot), ...quorums(snapshot)],
 };

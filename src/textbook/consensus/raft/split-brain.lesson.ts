@@ -16,7 +16,8 @@ import {
 import { bullyScenario } from "../../election/election.scenario.ts";
 import { figure2Scenario } from "./figure-2.scenario.ts";
 import type { Figure2Spec } from "./figure-2-types.ts";
-import { bullyPicture, majorityPicture } from "./split-brain.picture.ts";
+import { bullyPicture, majorityPicture, threeServers } from "./split-brain.picture.ts";
+import { splitBrainPlayground } from "./split-brain.playground.ts";
 
 const staleLeaderStepsDown: AnyProperty = property<{ readonly nodes: readonly number[]; leaders: number }>({
   id: "stale-leader-steps-down",
@@ -39,7 +40,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "One server leads, and the others watch it",
     caption:
-      "The leader decides on all writes, so there must be only one. In the bully algorithm, the live server with the highest number leads: s3. The others send it a [ping] now and then, and get a [pong].",
+      "The leader decides the order of all writes, so there must be only one. The bully algorithm is a simple leader election: the running server with the highest number leads, here s3. The others check on it with a [ping], and get a [pong].",
     moves: [together(fires("p0", "ping"), fires("p1", "ping")), allArrive(), allArrive()],
     handler: "ping",
   },
@@ -53,9 +54,9 @@ const watch: readonly LessonStep[] = [
   },
   {
     part: "watch",
-    title: "If no higher server answers, take over",
+    title: "If no higher server answers, s2 takes over",
     caption:
-      "No answer comes, so s2 [takes over] and announces [I lead]. Now s1 [follows s2]. Again there is exactly one leader.",
+      "No answer comes, so s2 [takes over] and announces [I lead]. Then s1 [follows s2], and there is exactly one leader again. Replacing a failed leader in this way is called failover.",
     moves: [timeout, allArrive()],
     handler: "timeout",
     verdict: "holds",
@@ -67,7 +68,7 @@ const splitBrain: readonly LessonStep[] = [
     part: "break",
     title: "A partition looks like a crash",
     caption:
-      "This time s3 stays alive, but the network between it and the others fails: a partition. Again there is a [lost ping], a [timeout] and no answer to the election.",
+      "This time s3 keeps running, but a partition cuts it off from the others. s2 sees exactly what it saw after the crash: a [lost ping], a [timeout], and no answer to its election.",
     moves: [cutsOff("p2"), fires("p1", "ping"), timeout],
     handler: "timeout",
     question: {
@@ -83,7 +84,7 @@ const splitBrain: readonly LessonStep[] = [
     part: "why",
     title: "Split brain: two leaders at once",
     caption:
-      "s2 [takes over], but its [I lead] never reaches s3. Each leader would confirm its own clients' writes, and could sell the same seat to a different person. The flaw: a leader may confirm writes without a majority.",
+      "s2 [takes over], but its [I lead] never reaches s3. This is split brain: each leader would confirm the writes of its own clients, and could sell the same seat to a different person. No timeout is long enough to rule it out.",
     moves: takeover,
     handler: "timeout",
     verdict: "violated",
@@ -95,7 +96,7 @@ const fix: readonly LessonStep[] = [
     part: "fix",
     title: "A leader needs the votes of a majority",
     caption:
-      "Now elections have numbers, called terms, and each server votes once per term. s2 asks [vote for me, term 2], has 2 of 3 with one [yes], and [takes over]. s3 still acts as a leader, so we now check a weaker rule: at most one leader per term.",
+      "Now each election has a number, its term, and a server votes once per term. s2 asks [vote for me, term 2]. With one [yes] and its own vote, it has a majority and [takes over]. s3 still believes that it leads, but in an older term.",
     moves: [
       summary(
         "s3 wins term 1 with the vote of s1",
@@ -113,6 +114,7 @@ const fix: readonly LessonStep[] = [
     ],
     handler: "votes",
     verdict: "holds",
+    story: "s3 leads in term 1 and s2 in term 2, but no term has two leaders.",
     property: { id: "ElectionSafety", name: "At most one leader per term" },
     question: {
       text: "s3 still believes that it leads. If every write needs a majority too, who can confirm one?",
@@ -127,20 +129,22 @@ const fix: readonly LessonStep[] = [
     part: "fix",
     title: "Every write needs a majority too",
     caption:
-      "Each leader gets a write. s3 can store x=3 on only 1 of 3 servers, so it never confirms it. s2 sends [store x=2, term 2], has 2 of 3 with the [ok] of s1, and [confirms x=2]. Reads need a majority too: alone, s3 would return the old x.",
+      "Each leader gets a write. s3 can store x=3 only on itself, so it never confirms it. s2 sends [store x=2, term 2], gets an [ok] from s1, and [confirms x=2]. Reads need a majority too: on its own, s3 would return an old value.",
     moves: [fires("s3", "propose"), fires("s2", "propose"), arrives("s2", "s1"), arrives("s1", "s2")],
     handler: "commit",
     verdict: "holds",
+    story: "Only x=2 is confirmed, and two of the three servers store it.",
   },
   {
     part: "fix",
-    title: "Fencing: an old term is refused",
+    title: "The others refuse a leader from an old term",
     caption:
       "The partition ends, and s3 still claims [I lead, term 1]. The others answer [no, term is 2], and s3 [steps down]. A growing number that locks out an old leader is called a fencing token.",
     moves: [heals(), fires("s3", "log.heartbeat"), allArrive(), allArrive()],
     handler: "fence",
     property: { id: staleLeaderStepsDown.id, name: "One of two leaders eventually steps down" },
     verdict: "holds",
+    story: "s3 has stepped down, and s2 is the only leader.",
   },
 ];
 
@@ -152,7 +156,7 @@ export const splitBrainLesson: Omit<Lesson, "number"> = {
   title: "Leader election and split brain",
   problem:
     "When the leader falls silent, another server must take over. What if the old leader is not dead, but only cut off?",
-  rule: "Timeouts alone can produce two leaders: split brain. Require a majority for every election and every write, and number the leaders, so that an old one is refused. A leader must also ask a majority before it answers a read, or it may return an old value.",
+  rule: "Timeouts alone can produce two leaders: split brain. Require a majority for every election and every write. Allow one vote per term, and refuse messages from older terms. A leader must also ask a majority before it answers a read, or it may return an old value.",
   keywords: [
     "split brain",
     "bully algorithm",
@@ -165,8 +169,24 @@ export const splitBrainLesson: Omit<Lesson, "number"> = {
   scenario: bullyScenario,
   parameters: { n: 3 },
   model: { network: "fair-loss", timing: "asynchronous" },
-  property: { id: "EL1", name: "At most one live server acts as the leader" },
-  picture: bullyPicture,
+  property: {
+    id: "EL1",
+    name: "At most one live server acts as the leader",
+    holds: "Only one running server acts as the leader.",
+    violated: "Two running servers have acted as the leader at the same time.",
+  },
+  picture: bullyPicture(threeServers),
+  playground: splitBrainPlayground,
+  terms: [
+    "leader election",
+    "bully algorithm",
+    "failover",
+    "partition",
+    "split brain",
+    "majority",
+    "term",
+    "fencing token",
+  ],
   handlers: {
     ping: { file: bully, anchor: "ping(s, io) {", handles: ({ name }) => name === "ping" },
     timeout: { file: bully, anchor: "noReply(s, io) {", handles: ({ name }) => name === "noReply" },

@@ -3,40 +3,48 @@ import type { NodeId, TraceEvent } from "../../../model/index.ts";
 import { type Cell, hueOf, type Snapshot, type StateView } from "../../../simulate/index.ts";
 import type { Figure2Message, Figure2Spec, LogEntry } from "./figure-2-types.ts";
 
-const lanes = ["s1", "s2", "s3"];
+export const threeServers: readonly string[] = ["s1", "s2", "s3"];
 
-/** In both pictures the first leader, s3, is blue and the second, s2, is purple. */
-const toneOfLeader = (node: NodeId) => hueOf(lanes.length - node);
+/** In both pictures the first leader is blue and the second is purple. */
+const toneOfLeader = (node: NodeId, lanes: readonly string[]) => hueOf(lanes.length - node);
 
-const coordinatorOf = (node: NodeId, { state }: Snapshot): NodeId =>
+export const coordinatorOf = (node: NodeId, { state }: Snapshot): NodeId =>
   state<{ readonly coordinator: NodeId }>(node, "").coordinator;
 
 const bullyMessages: { readonly [kind: string]: MessageLabel } = {
   ping: { text: "ping", tone: "teal" },
   pong: { text: "pong", tone: "teal" },
   election: { text: "election", tone: "amber" },
-  coordinator: { text: "I lead", tone: toneOfLeader(1) },
+  ok: { text: "ok", tone: "amber" },
+  coordinator: { text: "I lead", tone: "purple" },
 };
 
-const bullyEvent = ({ kind, name, node, data, at }: TraceEvent, before: readonly TraceEvent[]): EventLabel | null => {
-  const hasPinged = before.findLast((one) => one.kind === "timer" && one.node === node)?.name === "ping";
-  if (kind === "timer" && name === "noReply" && hasPinged) return { text: "timeout", tone: "amber" };
+const bullyEvent = (
+  { kind, name, node, data, at }: TraceEvent,
+  before: readonly TraceEvent[],
+  lanes: readonly string[],
+): EventLabel | null => {
+  const hasPinged = (): boolean => before.findLast((one) => one.kind === "timer" && one.node === node)?.name === "ping";
+  if (kind === "timer" && name === "noReply" && hasPinged()) return { text: "timeout", tone: "amber" };
   if (kind !== "answer" || at === 0) return null;
   const [leader] = data as [NodeId];
-  if (leader !== node) return { text: `follows ${lanes[leader]}`, tone: toneOfLeader(leader) };
+  if (leader !== node) return { text: `follows ${lanes[leader]}`, tone: toneOfLeader(leader, lanes) };
   const hasWaited = before.findLast((one) => one.node === node && /timer|deliver/.test(one.kind))?.kind === "timer";
-  return { text: "takes over", tone: toneOfLeader(leader), ...(hasWaited && { detail: "after a timeout" }) };
+  return { text: "takes over", tone: toneOfLeader(leader, lanes), ...(hasWaited && { detail: "after a timeout" }) };
 };
 
-const beliefs = (snapshot: Snapshot): readonly StateView[] => {
+const beliefs = (snapshot: Snapshot, lanes: readonly string[]): readonly StateView[] => {
   const leaders = lanes.filter((_, node) => snapshot.isUp(node) && coordinatorOf(node, snapshot) === node);
   const acting = leaders.map(
-    (text): Cell => ({ text: `★ ${text}`, tone: leaders.length > 1 ? "bad" : toneOfLeader(lanes.indexOf(text)) }),
+    (text): Cell => ({
+      text: `★ ${text}`,
+      tone: leaders.length > 1 ? "bad" : toneOfLeader(lanes.indexOf(text), lanes),
+    }),
   );
   const cellOf = (node: NodeId): Cell => {
     const leader = coordinatorOf(node, snapshot);
     if (!snapshot.isUp(node)) return { text: "down" };
-    return { text: leader === node ? "★ itself" : lanes[leader]!, tone: toneOfLeader(leader) };
+    return { text: leader === node ? "★ itself" : lanes[leader]!, tone: toneOfLeader(leader, lanes) };
   };
   const rows = [{ name: "leader", cells: [...lanes.keys()].map(cellOf) }];
   return [
@@ -45,16 +53,16 @@ const beliefs = (snapshot: Snapshot): readonly StateView[] => {
   ];
 };
 
-/** Draws the bully algorithm on three servers. */
-export const bullyPicture: Picture = {
+/** Draws the bully algorithm. */
+export const bullyPicture = (lanes: readonly string[]): Picture => ({
   lanes,
   legend: "A thick line marks a server that acts as the leader.",
   message: ({ data }) => bullyMessages[(data as { readonly kind: string }).kind] ?? null,
-  event: bullyEvent,
+  event: (event, before) => bullyEvent(event, before, lanes),
   role: (node, snapshot) =>
-    coordinatorOf(node, snapshot) === node ? { text: "★ leader", tone: toneOfLeader(node) } : null,
-  views: beliefs,
-};
+    coordinatorOf(node, snapshot) === node ? { text: "★ leader", tone: toneOfLeader(node, lanes) } : null,
+  views: (snapshot) => beliefs(snapshot, lanes),
+});
 
 const stateOf = (node: NodeId, { state }: Snapshot) => state<Figure2Spec<string>["state"]>(node, "log");
 
@@ -89,7 +97,7 @@ const raftEvent = (event: TraceEvent, before: readonly TraceEvent[]): EventLabel
 
 /** The voters of each term until a leader writes, and from then on the servers that store each write. */
 const majorities = (snapshot: Snapshot): readonly StateView[] => {
-  const nodes = [...lanes.keys()];
+  const nodes = [...threeServers.keys()];
   const logs = nodes.map((node) => snapshot.entries<LogEntry<string>>(node, "log", "entries"));
   const writes = new Map(logs.flat().map(({ command, term }) => [command, term]));
   const stored = [...writes]
@@ -102,12 +110,12 @@ const majorities = (snapshot: Snapshot): readonly StateView[] => {
   const voted = nodes.toReversed().flatMap((node) => {
     const { role, currentTerm, votes } = stateOf(node, snapshot);
     return role === "leader"
-      ? { name: `term ${currentTerm}: ${lanes[node]}`, tone: hueOf(currentTerm), members: votes }
+      ? { name: `term ${currentTerm}: ${threeServers[node]}`, tone: hueOf(currentTerm), members: votes }
       : [];
   });
   const [title, sets] =
     stored.length > 0 ? ["Who stores each write (2 of 3 needed)", stored] : ["Votes (2 of 3 needed)", voted];
-  return [{ kind: "quorums", title, members: lanes, sets }];
+  return [{ kind: "quorums", title, members: threeServers, sets }];
 };
 
 /** Draws Raft's terms and majorities, without its logs. */

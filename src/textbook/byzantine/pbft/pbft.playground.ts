@@ -1,0 +1,287 @@
+import { settingsOf } from "../../../consensus/pbft/replica.ts";
+import {
+  calls,
+  type Deed,
+  type Goal,
+  injects,
+  type MessageLabel,
+  type Picture,
+  type Playground,
+  type PlaygroundRun,
+} from "../../../lesson/index.ts";
+import type { NodeId, TraceEvent } from "../../../model/index.ts";
+import { type Cell, type Snapshot, signSymbolically } from "../../../simulate/index.ts";
+import type { PbftMessage } from "./pbft.picture.ts";
+import { replicaOf } from "./pbft.views.ts";
+
+const settingsFor = (n: number) =>
+  settingsOf({ replicas: [...Array(n).keys()], application: { init: () => null, apply: () => null } });
+
+const emptyDigest = settingsFor(1).digestOf([]);
+const [skip, wrongResult] = ["Say “skip”", "Say “refused”"];
+
+/** The client makes one request, so every batch that is not empty is the payment. */
+const batchOf = (digest: string): MessageLabel =>
+  digest === emptyDigest ? { text: "skip", tone: "amber" } : { text: "pay", tone: "blue" };
+
+const messageLabel = ({ data }: TraceEvent): MessageLabel | null => {
+  const m = data as PbftMessage;
+  const about = (digest: string, sequence: number): MessageLabel => {
+    const { text, tone } = batchOf(digest);
+    return { text: `${m.kind} ${sequence === 1 ? "" : `#${sequence} `}${text}`, tone };
+  };
+  if (m.kind === "pre-prepare" || m.kind === "prepare") return about(m.order.body.digest, m.order.body.sequence);
+  if (m.kind === "commit" || m.kind === "executed") return about(m.digest, m.sequence);
+  if (m.kind === "request") return { text: "request", tone: "blue" };
+  if (m.kind === "reply") return { text: Object(m.reply.body.outcome).result ?? "paid", tone: "good" };
+  return m.kind === "view-change" || m.kind === "new-view" ? { text: m.kind, tone: "purple" } : null;
+};
+
+/** A traitor signs only in its own name, so it can't invent a client's request. It can claim that there is none. */
+const lies: NonNullable<PlaygroundRun["lies"]> = ({ data, node = 0 }) => {
+  const m = data as PbftMessage;
+  if (m.kind === "commit") return [{ text: skip, message: { ...m, digest: emptyDigest } }];
+  if (m.kind === "reply") {
+    const reply = signSymbolically(node, { ...m.reply.body, outcome: { kind: "result", result: "refused" } });
+    return [{ text: wrongResult, message: { ...m, reply } }];
+  }
+  if ((m.kind !== "pre-prepare" && m.kind !== "prepare") || m.order.signer !== node) return [];
+  const order = signSymbolically(node, { ...m.order.body, digest: emptyDigest });
+  return [{ text: skip, message: m.kind === "prepare" ? { ...m, order } : { ...m, order, batch: [] } }];
+};
+
+const executedBy = (node: NodeId, snapshot: Snapshot): readonly Cell[] =>
+  [...(replicaOf(node, snapshot)?.slots.values() ?? [])]
+    .toSorted((one, other) => one.sequence - other.sequence)
+    .flatMap(({ executedAs }) => (executedAs === null ? [] : batchOf(executedAs)));
+
+/** The proposal that a replica is working on, with the votes and the commits that match it. */
+const progressOf = (node: NodeId, snapshot: Snapshot) => {
+  const slots = [...(replicaOf(node, snapshot)?.slots.values() ?? [])].filter(({ order }) => order !== null);
+  const slot = slots.toSorted((one, other) => one.sequence - other.sequence).at(-1);
+  if (slot === undefined) return undefined;
+  const { digest } = slot.order!.body;
+  return {
+    batch: batchOf(digest),
+    slot,
+    // The pre-prepare is the primary's vote.
+    votes: 1 + slot.prepares.filter(({ body }) => body.digest === digest).length,
+    commits: slot.commits.filter((commit) => commit.digest === digest).length,
+  };
+};
+
+const pictureOf = (n: number, traitors: readonly NodeId[]): Picture => {
+  const replicas = [...Array(n).keys()];
+  const correct = replicas.filter((node) => !traitors.includes(node));
+  const { quorum } = settingsFor(n);
+  const columnOf = (node: NodeId, snapshot: Snapshot): readonly Cell[] => {
+    const progress = progressOf(node, snapshot);
+    const executed = executedBy(node, snapshot);
+    const count = (votes = 0): Cell => (votes < quorum ? { text: `${votes}` } : { text: `${votes} ✔`, tone: "good" });
+    return [
+      { text: `${replicaOf(node, snapshot)?.view ?? 0}` },
+      progress ? { ...progress.batch, text: `#${progress.slot.sequence} ${progress.batch.text}` } : { text: "–" },
+      count(progress?.votes),
+      count(progress?.commits),
+      { ...executed[0], text: executed.map(({ text }) => text).join(", ") || "–" },
+    ];
+  };
+  return {
+    lanes: [...replicas.map((node) => `R${node}`), "client"],
+    legend:
+      "You speak for the red replicas. A replica shows the proposal that it follows. Its dots count equal votes, and then, as squares, equal commits. Greetings and progress reports are not drawn.",
+    message: messageLabel,
+    event: ({ kind, name, node = 0, data }) => {
+      if (traitors.includes(node)) return null;
+      if (kind === "answer") {
+        const [result = "paid"] = data as [string?];
+        return { text: `believes “${result}”`, tone: result === "paid" ? "good" : "bad" };
+      }
+      if (kind === "timer" && name === "suspect") return { text: "times out", tone: "purple" };
+      return kind === "note" && name === "executes" ? { text: "executes pay", tone: "good" } : null;
+    },
+    role: (node, snapshot) => {
+      const replica = replicaOf(node, snapshot);
+      if (replica === undefined) return null;
+      const role = replica.view % n === node ? "primary" : "backup";
+      if (traitors.includes(node)) return { text: `${role} (you)`, tone: "bad" };
+      if (!replica.isInView) return { text: `wants view ${replica.view}` };
+      const last = executedBy(node, snapshot).at(-1);
+      return last === undefined ? { text: role } : { ...last, text: last.text === "pay" ? "paid" : "skipped" };
+    },
+    views: (snapshot) => {
+      const columns = correct.map((node) => columnOf(node, snapshot));
+      const rows = ["view", "proposal", "votes", "commits", "executed"].map((name, row) => ({
+        name,
+        cells: columns.map((cells) => cells[row]!),
+      }));
+      const title = `The correct replicas (a quorum is ${quorum} of ${n})`;
+      return [{ kind: "table", title, columns: correct.map((node) => `R${node}`), rows }];
+    },
+  };
+};
+
+const saysSkip = (from: string, to: string, message: string): Deed => ({ kind: "lie", from, to, message, text: skip });
+const hasResult = ({ events }: Snapshot): boolean => events.some(({ kind }) => kind === "answer");
+
+const coachSplit =
+  (advice: string) =>
+  (snapshot: Snapshot): string => {
+    const executed = [1, 2].map((node) => executedBy(node, snapshot)[0]?.text);
+    return executed[0] !== undefined && executed[0] === executed[1]
+      ? "R1 and R2 have executed the same #1. Undo or reset to try other lies."
+      : advice;
+  };
+
+const goals: readonly Goal[] = [
+  {
+    id: "view-change",
+    title: "Get yourself replaced",
+    text: "You are the primary, R0. Behave so badly that the backups move to a new view. The client must still get its result.",
+    hint: "Drop your three pre-prepares and crash R0. Then press Play, and watch the timers of the backups.",
+    moral:
+      "The backups needed no proof that you are a traitor. A request that waits too long is enough for a view change. A bad primary can cost time, but can't stop the service.",
+    bans: [{ verbs: ["time out"], reason: "For this goal, let the timers run out by themselves." }],
+    coach: (snapshot) => (hasResult(snapshot) ? "The client has its result. Reset, and be less helpful." : ""),
+    reached: (snapshot) => {
+      const states = [1, 2, 3].map((node) => replicaOf(node, snapshot));
+      return hasResult(snapshot) && states.filter((state) => state?.isInView && state.view > 0).length >= 2;
+    },
+    solution: {
+      deeds: [
+        { kind: "drop", message: "pre-prepare", isForAll: true, says: "R0 orders nothing, and falls silent." },
+        { kind: "crash", at: "R0" },
+        { kind: "wait", until: 30 },
+        {
+          kind: "wait",
+          until: "times out",
+          says: "The client sends its request to all. The backups start their timers.",
+        },
+        { kind: "wait", until: "believes", says: "The backups ask for view 1, and its primary R1 orders the payment." },
+      ],
+    },
+  },
+  {
+    id: "fool-client",
+    title: "Fool the client",
+    text: "This client believes the first reply. Make it believe that its payment was refused.",
+    hint: "Behave until the replies appear. Then pause, change yours, and deliver it first.",
+    moral:
+      "The replicas agreed, and it did not help: one reply can be a lie. A real client waits for f + 1 equal replies, because at least one of them comes from a correct replica.",
+    settings: { countsReplies: false },
+    coach: (snapshot) => (hasResult(snapshot) ? "The client has taken its answer. Undo, and pause sooner." : ""),
+    breaks: "PBFT9",
+    reached: ({ events }) => events.some(({ kind, data }) => kind === "answer" && (data as [unknown])[0] === "refused"),
+    solution: {
+      deeds: [
+        { kind: "wait", until: 1, says: "R0 follows the protocol through all three phases." },
+        { kind: "lie", from: "R0", text: wrongResult, says: "Then it lies to the client, and is the fastest." },
+        { kind: "deliver", from: "R0", to: "client" },
+      ],
+    },
+  },
+  {
+    id: "three",
+    title: "Split three replicas",
+    text: "There are only three replicas, and a quorum is two. Make R1 and R2 execute different things as #1.",
+    hint: "Tell R1 “skip” in your pre-prepare. Pause when your commits appear, and tell R1 “skip” again.",
+    moral:
+      "The quorum for pay and the quorum for skip shared only you, and you voted for both. Three replicas can survive a crash, but not a liar.",
+    settings: { replicas: 3 },
+    coach: coachSplit(
+      "Touch a message of R0 to change it. Each backup needs two equal votes, and then two equal commits.",
+    ),
+    breaks: "PBFT1",
+    solution: {
+      deeds: [
+        { ...saysSkip("R0", "R1", "pre-prepare"), says: "R0 proposes “skip” to R1, and “pay” to R2." },
+        { ...saysSkip("R0", "R1", "commit"), says: "It also sends each of them the commit that it is waiting for." },
+      ],
+    },
+  },
+  {
+    id: "four",
+    title: "Split four replicas",
+    text: "Now there are four replicas, and a quorum is three. Make two correct replicas execute different things as #1.",
+    hint: "Each of the two proposals needs your vote and those of two backups. Count the backups.",
+    moral:
+      "Two quorums of three among four replicas share two, and only one of them can be you. The other is correct and votes once per view. A view change carries every proposal that may have been executed into the next view.",
+    coach: coachSplit(""),
+    breaks: "PBFT1",
+    isImpossible: true,
+    solution: {
+      deeds: [
+        { ...saysSkip("R0", "R1", "pre-prepare"), says: "R0 proposes “skip” to R1, and “pay” to the other two." },
+        saysSkip("R0", "R1", "commit"),
+        { kind: "wait", until: 25, says: "R1 has only two votes for skip, so it never executes it." },
+      ],
+    },
+  },
+  {
+    id: "accomplice",
+    title: "Bring an accomplice",
+    text: "There are four replicas again, but you speak for both R0 and R3. Make R1 and R2 execute different things as #1.",
+    hint: "Let R2 hear the truth. Change every message from R0 and R3 to R1: one pre-prepare, one prepare and two commits.",
+    moral:
+      "The two quorums shared R0 and R3, and both lied. With more than f traitors, PBFT promises nothing. To withstand two, it needs 3 · 2 + 1 = 7 replicas.",
+    settings: { traitors: 2 },
+    coach: coachSplit("Each of R1 and R2 needs three equal votes, and then three equal commits."),
+    breaks: "PBFT1",
+    solution: {
+      deeds: [
+        { ...saysSkip("R0", "R1", "pre-prepare"), says: "R0 proposes “skip” to R1 only." },
+        { ...saysSkip("R3", "R1", "prepare"), says: "R3 backs the lie, so R1 has three votes for skip." },
+        { ...saysSkip("R3", "R1", "commit"), says: "Both traitors commit “skip” to R1, and “pay” to R2." },
+        saysSkip("R0", "R1", "commit"),
+      ],
+    },
+  },
+];
+
+export const pbftPlayground: Playground = {
+  caption:
+    "Real PBFT, and you are its primary. The client has asked to pay, and your pre-prepares are on their way. Touch one of your messages to drop it, or to change it to “skip”: “request number 1 is empty”.",
+  settings: [
+    { kind: "slider", name: "replicas", text: "Replicas", min: 3, max: 5, initial: 4 },
+    { kind: "slider", name: "traitors", text: "Traitors", min: 1, max: 2, initial: 1 },
+    { kind: "rule", name: "countsReplies", text: "The client waits for f + 1 replies", bug: "believes-first-reply" },
+  ],
+  run: (values) => {
+    const n = Number(values["replicas"]);
+    const traitors = [0, n - 1].slice(0, Number(values["traitors"]));
+    const { quorum } = settingsFor(n);
+    return {
+      parameters: { n, f: traitors.length },
+      picture: pictureOf(n, traitors),
+      properties: [
+        { id: "PBFT1", name: "Correct replicas execute the same requests", violated: "One has paid, and one has not." },
+        {
+          id: "PBFT9",
+          name: "The client's result has f + 1 signatures",
+          violated: "The client trusted a single reply.",
+        },
+      ],
+      clients: ["client"],
+      timers: [{ name: "replica.suspect", text: "Suspect the primary" }],
+      lies,
+      face: (node, snapshot) => {
+        const progress = traitors.includes(node) ? undefined : progressOf(node, snapshot);
+        if (progress === undefined) return null;
+        const [count, full, empty] = progress.slot.isPrepared
+          ? [progress.commits, "■", "□"]
+          : [progress.votes, "●", "○"];
+        return { ...progress.batch, detail: full.repeat(count).padEnd(quorum, empty) };
+      },
+      delayMs: () => 10,
+      msPerSecond: 5,
+      opening: [
+        ...traitors.map(
+          (node): Deed => ({ kind: "move", move: injects({ kind: "byzantine", node, behaviour: "arbitrary" }) }),
+        ),
+        { kind: "move", move: calls("client 1", "invoke", { kind: "write", value: "pay" }) },
+        { kind: "wait", until: 15 },
+      ],
+    };
+  },
+  goals,
+};
