@@ -89,7 +89,7 @@ const pictureOf = (n: number, traitors: readonly NodeId[]): Picture => {
   return {
     lanes: [...replicas.map((node) => `R${node}`), "client"],
     legend:
-      "You speak for the red replicas. A replica shows the proposal that it follows. Its dots count equal votes, and then, as squares, equal commits. Greetings and progress reports are not drawn.",
+      "You speak for the red replicas. A replica shows the proposal that it follows. Its dots count equal votes, and then, as squares, equal commits. Here, replicas don't resend lost messages.",
     message: messageLabel,
     event: ({ kind, name, node = 0, data }) => {
       if (traitors.includes(node)) return null;
@@ -262,7 +262,11 @@ export const pbftPlayground: Playground = {
         },
       ],
       clients: ["client"],
-      timers: [{ name: "replica.suspect", text: "Suspect the primary" }],
+      timers: [
+        { name: "replica.suspect", text: "Suspect the primary" },
+        // Periodic progress reports would keep the run from ever coming to rest.
+        { name: "replica.progress", text: "Report progress", at: [], isManual: true },
+      ],
       lies,
       face: (node, snapshot) => {
         const progress = traitors.includes(node) ? undefined : progressOf(node, snapshot);
