@@ -1,5 +1,13 @@
 import { arrives, at, calls, fires, injects, type Lesson, type LessonRun, type Move } from "../../../lesson/index.ts";
-import { boundsPicture, delayPicture, driftPicture, exchangePicture, travelPicture } from "./ntp.picture.ts";
+import {
+  boundsPicture,
+  delayPicture,
+  driftPicture,
+  errorBound,
+  exchangePicture,
+  travelPicture,
+} from "./ntp.picture.ts";
+import { ntpPlayground } from "./ntp.playground.ts";
 import { ntpScenario, ntpSymmetricScenario } from "./ntp.scenario.ts";
 
 const minuteMs = 60_000;
@@ -27,7 +35,7 @@ const drift: LessonRun = {
       part: "watch",
       title: "Clocks drift apart",
       caption:
-        "Both clocks start at [08:00:00.100], but the client's quartz runs 0.005 % (50 parts per million) slow. After 20 minutes it shows [08:20:00.040], and the server's shows [08:20:00.100]. The client does not know this gap of 60 ms, the offset.",
+        "Both clocks start at [08:00:00.100], but the client's quartz runs 0.005 % slow. This is its drift. After 20 minutes it shows [08:20:00.040], and the server's shows [08:20:00.100]. This gap of 60 ms is the offset, or skew, and the client does not know it.",
       moves: [drifts, at(10 * minuteMs + 100, runsSlow), at(laterMs + 100, runsSlow)],
       handler: "drift",
     },
@@ -57,7 +65,7 @@ const normal: LessonRun = {
       part: "watch",
       title: "Four timestamps give the network delay",
       caption:
-        "The [reply] leaves at [t3 = 180], carries t2 and t3, and arrives at [t4 = 130]. The client waited 30 ms by its clock, and the server worked 10 ms by its clock. The other 20 ms are the delay: the travel time of both messages together.",
+        "The [reply] leaves at [t3 = 180], carries t2 and t3, and arrives at [t4 = 130]. The round trip took 30 ms by the client's clock, and the server worked for 10 ms. The other 20 ms are the delay: both travel times together.",
       moves: symmetric.slice(2),
       handler: "estimate",
     },
@@ -71,7 +79,7 @@ const offset: LessonRun = {
       part: "watch",
       title: "Half of the delay gives the offset",
       caption:
-        "The client assumes that the reply took half of the delay, 10 ms. Then the server's clock has moved on from [t3 = 180] to 190, while its own shows [t4 = 130]. So the offset is 60 ms, and the client can correct its clock by that much.",
+        "The client assumes that the reply took half of the delay, 10 ms. Then the server's clock has moved on from [t3 = 180] to 190, while its own shows [t4 = 130]. So the client must correct its clock by an offset of 60 ms.",
       moves: [drifts, ...symmetric],
       handler: "estimate",
       verdict: "holds",
@@ -131,7 +139,7 @@ const bounded: LessonRun = {
   action: "Fix it: state an error bound",
   scenario: ntpScenario,
   parameters: { offsetMs: 0 },
-  property: { id: "NTP1", name: "The error is at most half of the delay" },
+  property: errorBound,
   picture: boundsPicture,
   steps: [
     {
@@ -147,7 +155,7 @@ const bounded: LessonRun = {
       part: "fix",
       title: "Ask several times, and trust the shortest delay",
       caption:
-        "The second try, from [t1 = 220] to [t4 = 260], has a delay of only 10 ms. Its estimate of 62 ms is not exact, but the offset must lie between 57 and 67 ms. That is why NTP prefers the exchange with the shortest delay.",
+        "The second try, from [t1 = 220] to [t4 = 260], has a delay of only 10 ms. Its estimate of 62 ms is not exact, but the offset must lie between 57 and 67 ms. So NTP prefers the shortest delay.",
       moves: exchange(280, 287, 317, 320),
       handler: "estimate",
       verdict: "holds",
@@ -170,10 +178,16 @@ export const ntpLesson: Omit<Lesson, "number"> = {
     "round-trip time",
     "Cristian's algorithm",
   ],
+  terms: ["Drift", "Offset", "NTP", "Timestamp", "Round trip"],
   scenario: ntpSymmetricScenario,
   parameters: { offsetMs: 0 },
   model: { timing: "asynchronous" },
-  property: { id: "NTP2", name: "The estimated offset is exact" },
+  property: {
+    id: "NTP2",
+    name: "The estimated offset is exact",
+    violated: "The client's estimate differs from the true offset.",
+    holds: "The client's estimate equals the true offset.",
+  },
   picture: exchangePicture,
   handlers: {
     drift: {
@@ -193,4 +207,5 @@ export const ntpLesson: Omit<Lesson, "number"> = {
     },
   },
   runs: [drift, normal, offset, asymmetric, lookalike, bounded],
+  playground: ntpPlayground,
 };

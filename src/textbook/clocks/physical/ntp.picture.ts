@@ -1,10 +1,17 @@
-import type { EventLabel, Picture } from "../../../lesson/index.ts";
+import type { EventLabel, LessonProperty, Picture } from "../../../lesson/index.ts";
 import type { TraceEvent } from "../../../model/index.ts";
 import type { IntervalsView, Snapshot, StateView } from "../../../simulate/index.ts";
 import type { ClockEstimate } from "./clock-estimate.ts";
 import { numberText, timeOfDayText, wallClockAt } from "./clock-readings.setup.ts";
 import { clockTones, ntpViews } from "./ntp.views.ts";
 import type { TimeMessage } from "./time-server.ts";
+
+export const errorBound: LessonProperty = {
+  id: "NTP1",
+  name: "The error is at most half of the delay",
+  violated: "An estimate is off by more than half of the measured delay.",
+  holds: "The true offset lies within half of the delay from the estimate.",
+};
 
 const [server, client] = [0, 1];
 /** The client is drawn on the left, as in the textbook's figure. */
@@ -92,8 +99,9 @@ export const travelPicture: Picture = {
   legend: `${exchangePicture.legend} The client cannot see the travel times.`,
   event: (event, before) => {
     const label = timestampLabel(event);
-    const send = before.find(({ id }) => id === event.cause);
-    return label && event.kind === "deliver" ? { ...label, detail: `travelled ${event.at - send!.at} ms` } : label;
+    if (label === null || event.kind !== "deliver") return label;
+    const send = before.findLast(({ id }) => id === event.cause)!;
+    return { ...label, detail: `travelled ${numberText(event.at - send.at)} ms` };
   },
 };
 

@@ -1,6 +1,7 @@
 import { type AnyProperty, property } from "../../../check/index.ts";
 import { alsoChecking, at, calls, fires, injects, type Lesson, type LessonRun } from "../../../lesson/index.ts";
 import { twoClocksPicture, twoComputersPicture } from "./stopwatch.picture.ts";
+import { stopwatchPlayground } from "./stopwatch.playground.ts";
 import { stopwatchScenario } from "./stopwatch.scenario.ts";
 
 /** Stricter than the scenario's property, which allows a duration that is too long. No clock drifts in these runs. */
@@ -40,7 +41,7 @@ const normal: LessonRun = {
       part: "watch",
       title: "A computer has two clocks",
       caption:
-        "A program wants to time an upload, so it reads a clock when the [upload starts]. The time-of-day clock, or wall clock, shows [23:59:58.2]. The monotonic clock shows [5.2 s]: it only counts up from some arbitrary moment, such as the boot.",
+        "A program times an upload, so it reads a clock when the [upload starts]. The time-of-day clock, or wall clock, shows [23:59:58.2] in UTC. The monotonic clock shows [5.2 s]: it counts up from some arbitrary moment, such as the boot.",
       moves: [lateEvening, at(100), at(200, uploads("p0"))],
       handler: "start",
     },
@@ -65,7 +66,7 @@ const stepped: LessonRun = {
       part: "break",
       title: "The time-of-day clock can jump",
       caption:
-        "The same upload runs again. Meanwhile the time service NTP finds the time-of-day clock 1 s behind, so [NTP sets the clock] forward. The program counts the jump as work: it reports that the upload [took 1.3 s], instead of 0.3 s.",
+        "During the same upload, the time-of-day clock turns out to be 1 s behind, so [NTP sets the clock] forward. This is called stepping. The program counts the jump as work, and reports that the upload [took 1.3 s] instead of 0.3 s.",
       moves: [...earlyStart, at(300), at(400, injects({ kind: "clock-step", node: 0, byMs: 1_000 })), ends],
       handler: "end",
       verdict: "violated",
@@ -173,12 +174,19 @@ export const monotonicClocksLesson: Omit<Lesson, "number"> = {
     "clock step",
     "nanoTime",
   ],
+  terms: ["Time-of-day clock", "Monotonic clock", "UTC", "NTP", "Stepping", "Leap second"],
   scenario: alsoChecking(stopwatchScenario, durationIsTrue),
   parameters: { n: 1, clock: "time of day" },
-  property: { id: "true-duration", name: "Every measured duration is right" },
+  property: {
+    id: "true-duration",
+    name: "Every measured duration is right",
+    violated: "The program reported a duration that is not the time that really passed.",
+    holds: "The program reported the time that really passed.",
+  },
   handlers: {
     start: { file, anchor: "measure(s, io, name, milliseconds)", handles: ({ kind }) => kind === "call" },
     end: { file, anchor: "done(s, io, name)", handles: ({ kind }) => kind === "timer" },
   },
   runs: [normal, stepped, leaping, fixed, twoComputers],
+  playground: stopwatchPlayground,
 };

@@ -22,7 +22,8 @@ const taskText = ({ kind, name, data }: TraceEvent): string | null => {
 
 type Readings = { readonly [clock in ClockKind]: number };
 
-const readingsAt = (events: readonly TraceEvent[], atMs: number): Readings => {
+/** Both clocks of the first computer at some time. */
+export const readingsAt = (events: readonly TraceEvent[], atMs: number): Readings => {
   const boot = events.find(({ kind }) => kind === "boot")!;
   const past = events.filter(({ at }) => at <= atMs);
   return { wall: wallClockAt(past, 0, atMs), monotonic: boot.monotonic! + atMs - boot.at };
@@ -72,7 +73,9 @@ const staircase = ({ events, nowMs }: Snapshot, ticksMs: readonly number[]): Sta
       const { wall, monotonic } = readingsAt(events, ms);
       const tone = jumps.some((at) => at <= ms) ? ("amber" as const) : kindTones.wall;
       const name = readingOf("monotonic", monotonic).text;
-      return { name, text: readingOf("wall", wall).text, tone, share: (wall % barMs) / barMs };
+      const byMs = jumps.includes(ms) ? wall - readingsAt(events, ms - 1).wall - 1 : 0;
+      const jump = byMs === 0 ? "" : byMs < 0 ? " ◀ jump" : " jump ▶";
+      return { name, text: readingOf("wall", wall).text + jump, tone, share: (wall % barMs) / barMs };
     });
   return { kind: "bars", title: "The time of day at each monotonic reading", rows };
 };

@@ -1,0 +1,135 @@
+import { calls, type Deed, type Goal, injects, type Playground, type PlaygroundRun } from "../../../lesson/index.ts";
+import type { ClockKind } from "../../../model/index.ts";
+import type { Snapshot, StateView } from "../../../simulate/index.ts";
+import { readingsAt, twoClocksPicture } from "./stopwatch.picture.ts";
+import { kindTones, latestTaskOf, readingOf, secondsText, stopwatchViews } from "./stopwatch.views.ts";
+
+const uploadMs = 3_000;
+
+const isJump = ({ name }: Snapshot["events"][number]): boolean => name === "clock-step begin";
+
+/** How far each clock has moved since the latest upload started. A jump shows as a gap between the bars. */
+const raceView = ({ events, nowMs }: Snapshot): StateView => {
+  const [start, end] = latestTaskOf(events, 0);
+  const [from, to] = [start?.at ?? nowMs, end?.at ?? nowMs].map((ms) => readingsAt(events, ms));
+  const rows = (["wall", "monotonic"] as const).map((clock) => {
+    const ms = Math.round((to![clock] - from![clock]) / 100) * 100;
+    return {
+      name: clock === "wall" ? "time of day" : "monotonic",
+      text: secondsText(ms),
+      tone: ms < 0 ? ("bad" as const) : kindTones[clock],
+      share: Math.min(1, Math.abs(ms) / (2 * uploadMs)),
+    };
+  });
+  return { kind: "bars", title: "Time since the upload started, by each clock", rows };
+};
+
+const runOf = (used: ClockKind, jumpMs: number): PlaygroundRun => ({
+  parameters: { clock: used === "wall" ? "time of day" : "monotonic" },
+  picture: {
+    ...twoClocksPicture(used, []),
+    processes: [0, 0, 0],
+    views: (snapshot) => [raceView(snapshot), ...stopwatchViews(snapshot)],
+  },
+  requests: [
+    { text: "Start an upload", at: "program", move: calls("p0", "measure", "upload", uploadMs) },
+    {
+      text: "Set the clock forward",
+      at: "time-of-day clock",
+      move: injects({ kind: "clock-step", node: 0, byMs: jumpMs }),
+    },
+    {
+      text: "Set the clock back",
+      at: "time-of-day clock",
+      move: injects({ kind: "clock-step", node: 0, byMs: -jumpMs }),
+    },
+  ],
+  timers: [{ name: "done", text: "Finish now", at: ["program"] }],
+  bans: [
+    { verbs: ["crash"], reason: "This lesson is only about clocks." },
+    { verbs: ["time out"], reason: "An upload always takes 3 s." },
+  ],
+  msPerSecond: 500,
+  face: (lane, { events, nowMs }) => {
+    const clock = (["wall", undefined, "monotonic"] as const)[lane];
+    if (clock === undefined) return null;
+    const { text, tone } = readingOf(clock, Math.round(readingsAt(events, nowMs)[clock] / 100) * 100);
+    return { text: clock === "wall" ? text.slice(5) : text, tone };
+  },
+  opening: [{ kind: "wait", until: 20_000 }],
+});
+
+/** The reported duration of the latest upload, if it has ended, and how often the clock was set meanwhile. */
+const outcomeOf = ({ events }: Snapshot): { readonly ms: number; readonly jumps: number } | undefined => {
+  const [start, end] = latestTaskOf(events, 0);
+  if (end === undefined) return undefined;
+  const jumps = events.filter((event) => isJump(event) && event.id > start!.id && event.id < end.id).length;
+  return { ms: (end.data as [string, number])[1], jumps };
+};
+
+const coach = (snapshot: Snapshot): string => {
+  if (latestTaskOf(snapshot.events, 0).length === 0) return "Start an upload first. Pause if you need more time.";
+  return outcomeOf(snapshot)?.jumps === 0 ? "The clock was not set during that upload. Start another one." : "";
+};
+
+const uploads: Deed = { kind: "request", at: "program", says: "The program reads its clock, and starts the upload." };
+const sets = (way: "forward" | "back", says: string): readonly Deed[] => [
+  { kind: "wait", until: 800 },
+  { kind: "request", text: `Set the clock ${way}`, says },
+];
+
+const goals: readonly Goal[] = [
+  {
+    id: "too-long",
+    title: "A slow upload",
+    text: "An upload takes 3 s. Make the program report 5 s or more.",
+    hint: "Set the clock forward while the upload runs.",
+    moral: "The program counted the jump as time that had passed. A timeout on this clock would have fired too early.",
+    unlocks: ["jump"],
+    coach,
+    breaks: "true-duration",
+    reached: (snapshot) => (outcomeOf(snapshot)?.ms ?? 0) > 4_999,
+    solution: { settings: { jump: 2 }, deeds: [uploads, ...sets("forward", "NTP sets the clock 2 s forward.")] },
+  },
+  {
+    id: "negative",
+    title: "A negative duration",
+    text: "Make the program report that an upload took less than no time.",
+    hint: "During the upload, the clock must go back by more than the upload takes.",
+    moral:
+      "The clock went back by more than the upload took. A leap second does that to every task that spans the jump and takes less than a second.",
+    unlocks: ["jump"],
+    coach,
+    breaks: "true-duration",
+    reached: (snapshot) => (outcomeOf(snapshot)?.ms ?? 0) <= -1,
+    solution: { settings: { jump: 4 }, deeds: [uploads, ...sets("back", "NTP sets the clock 4 s back.")] },
+  },
+  {
+    id: "monotonic",
+    title: "Fool the other clock",
+    text: "Now the program reads the monotonic clock. Make it report a wrong duration.",
+    hint: "Watch both bars while you set the clock. Which one jumps?",
+    moral:
+      "Setting the time of day does not touch the monotonic clock. NTP may adjust its rate slightly, which is called slewing, but never makes it jump.",
+    settings: { clock: "monotonic clock" },
+    unlocks: ["jump"],
+    breaks: "true-duration",
+    isImpossible: true,
+    solution: {
+      settings: { jump: 4 },
+      deeds: [uploads, ...sets("back", "Only the time of day jumps."), { kind: "wait", until: "took" }],
+    },
+  },
+];
+
+export const stopwatchPlayground: Playground = {
+  caption:
+    "You are NTP. Start an upload, which takes 3 s, and set the time-of-day clock while it runs. The bars show how much time has passed by each clock.",
+  view: "diagram",
+  settings: [
+    { kind: "choice", name: "clock", text: "The program reads the", options: ["time-of-day clock", "monotonic clock"] },
+    { kind: "slider", name: "jump", text: "Each jump is", min: 1, max: 5, initial: 1, unit: "s" },
+  ],
+  run: ({ clock, jump }) => runOf(clock === "monotonic clock" ? "monotonic" : "wall", Number(jump) * 1_000),
+  goals,
+};
