@@ -1,6 +1,7 @@
 /* What a page needs to show a lesson. All of it is plain data. */
 import type { Cell, StateView, Tone } from "../simulate/index.ts";
 import type { Lesson, LessonPart, Question } from "./lesson.ts";
+import type { Drill } from "./practice.ts";
 import type { Verdict } from "./verdict.ts";
 
 interface Marked {
@@ -105,6 +106,8 @@ export interface Frame {
   readonly condition: string | undefined;
   readonly question: Question | undefined;
   readonly play?: Play;
+  /** The questions of a practice step. */
+  readonly drill?: Drill | undefined;
   readonly figure: Figure;
   readonly legend: string;
   readonly views: readonly StateView[];

@@ -9,6 +9,7 @@ import { makeMoves, type Progress, startOf } from "./make-moves.ts";
 import type { Move } from "./moves.ts";
 import type { Picture } from "./picture.ts";
 import { playGame } from "./play-game.ts";
+import { practiceMoves, practiceOf } from "./practice.ts";
 import { type PreparedRun, prepareRun, type RulesOfBug } from "./prepare-run.ts";
 import { stepIdsOf } from "./step-ids.ts";
 import { motionOf } from "./step-motion.ts";
@@ -85,6 +86,7 @@ const frameOf = (stage: Stage, step: LessonStep, before: Progress, after: Progre
     bug: run.bug,
     condition: run.condition ?? (run.bug === undefined ? undefined : "with a bug"),
     question: step.question,
+    drill: practiceOf(step)?.drill(after.run.snapshot),
     views: stage.views(after.run.snapshot),
     viewsBefore: stage.views(opening?.move.kind === "summary" ? opening.snapshot : before.run.snapshot),
     motion: motionOf(laidOut, stage.views),
@@ -141,7 +143,8 @@ const framesOf = (stage: Stage, chosen: readonly string[] = []): readonly Frame[
     inStep(stage.lesson, step, () => {
       const before = progress;
       if (step.game !== undefined) return gameFrameOf(stage, step, before, chosen);
-      progress = makeMoves(before, step.moves);
+      const practice = chosen.length > 0 ? practiceOf(step) : undefined;
+      progress = makeMoves(before, practice === undefined ? step.moves : practiceMoves(practice, chosen[0]));
       if (step === stage.run.steps.at(-1)) refuseUnusedDecisions(stage.run, progress);
       return frameOf(stage, step, before, progress);
     }),
@@ -159,10 +162,13 @@ export const performLesson = (lesson: Lesson, rulesOf: RulesOfBug): PerformedLes
   return { id, number, title, problem, rule, terms, frames };
 };
 
-/** The frame of the game in step `index`, after the student's choices. That step must have a game. */
+/**
+ * The frame of the game in step `index`, after the student's choices. In a practice step, the only choice is the seed
+ * of the diagram.
+ */
 export const performGame = (lesson: Lesson, rulesOf: RulesOfBug, index: number, chosen: readonly string[]): Frame => {
   const step = lesson.runs.flatMap(({ steps }) => steps)[index];
-  const run = lesson.runs.find(({ steps }) => step?.game !== undefined && steps.at(-1) === step);
+  const run = lesson.runs.find(({ steps }) => (step?.game ?? practiceOf(step)) !== undefined && steps.at(-1) === step);
   if (run === undefined)
     throw new UsageError(`step ${index + 1} of the lesson ${lesson.id} is not a game that ends a run`);
   return framesOf(stageOf(lesson, run, rulesOf), chosen).at(-1)!;

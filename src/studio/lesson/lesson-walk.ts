@@ -107,7 +107,7 @@ export class LessonWalk {
     const [at, before] = [this.at.value, this.player.value!.frame];
     try {
       const frame = await this.#engine.game(at, chosen);
-      const goesOn = chosen.length === before.play!.chosen.length + 1;
+      const goesOn = chosen.length - 1 === before.play?.chosen.length;
       this.#gameFigure = goesOn ? before.figure : undefined;
       if (at === this.at.value)
         this.player.value = new StepPlayer(frame, goesOn && frame.figure.rows > before.figure.rows);

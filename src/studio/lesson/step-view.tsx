@@ -11,6 +11,7 @@ import { pagePalette, SvgOf, useWidth, ViewsDrawing } from "./drawing-view.tsx";
 import { Icon } from "./icon.tsx";
 import type { WalkProps } from "./lesson-controls.tsx";
 import { PlayBox } from "./play-box.tsx";
+import { PracticeView } from "./practice-view.tsx";
 import { QuestionBox } from "./question-box.tsx";
 import type { StepPlayer } from "./step-player.ts";
 
@@ -135,6 +136,14 @@ export const StepView = (props: StepProps & { readonly rule: JSX.Element | false
   const { frame } = player;
   const { question, play } = frame;
   usePlayback(player);
+  if (frame.drill !== undefined)
+    return (
+      <>
+        <Caption frame={frame} terms={newTerms(walk.lesson, frame)} />
+        <PracticeView {...props} figure={frame.figure} drill={frame.drill} />
+        <small class="reading">{frame.legend}</small>
+      </>
+    );
   return (
     <>
       <Caption frame={frame} terms={newTerms(walk.lesson, frame)} />

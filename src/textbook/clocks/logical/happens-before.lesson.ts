@@ -1,14 +1,15 @@
 import { arrives, at, calls, injects, type Lesson, type LessonRun } from "../../../lesson/index.ts";
-import { counterPicture, relationPicture, timeOfDayPicture } from "./happens-before.picture.ts";
+import { clockCondition, counterPicture, relationPicture, timeOfDayPicture } from "./happens-before.picture.ts";
+import { happensBeforePlayground } from "./happens-before.playground.ts";
 import { happensBeforeScenario } from "./happens-before.scenario.ts";
 import { lamportScenario } from "./lamport.scenario.ts";
 import { moonScenario } from "./moon.scenario.ts";
+import { concurrentPairsPractice } from "./practice.lesson.ts";
 
 const asks = [at(10_000, calls("A", "local", "get hungry")), at(11_000, calls("A", "send", 1, "“Lunch?”"))];
 const bobReceives = at(12_000, arrives("A", "B"));
 const bobInvites = [at(13_000, calls("B", "send", 2, "“Join us!”")), at(14_000, arrives("B", "C"))];
 const bobIsBehind = at(1, injects({ kind: "clock-step", node: 1, byMs: -5_000 }));
-const clockCondition = { id: "LC1", name: "A cause has an earlier stamp than its effect" };
 
 const rules: LessonRun = {
   steps: [
@@ -16,7 +17,7 @@ const rules: LessonRun = {
       part: "watch",
       title: "Rule 1: events of one process are in order",
       caption:
-        "Alice has two events: a is [get hungry], and b is [send “Lunch?”]. One process does one thing after the other, so a may have influenced b. We say that a happened before b, and write a → b.",
+        "In this space-time diagram, Alice has two events: A1 is [get hungry], and A2 is [send “Lunch?”]. A process does one thing after the other, so A1 may have influenced A2. We say that A1 happened before A2, and write A1 → A2.",
       moves: asks,
       handler: "send",
     },
@@ -24,7 +25,7 @@ const rules: LessonRun = {
       part: "watch",
       title: "Rule 2: a send comes before its receipt",
       caption:
-        "A message cannot arrive before it is sent. So Alice's [^send “Lunch?”] happened before Bob's [receive “Lunch?”]: b → c. No clock is needed to know this.",
+        "A message cannot arrive before it is sent. So Alice's [^send “Lunch?”] happened before Bob's [receive “Lunch?”]: A2 → B1. No clock is needed to know this.",
       moves: [bobReceives],
       handler: "receive",
     },
@@ -32,22 +33,22 @@ const rules: LessonRun = {
       part: "watch",
       title: "Rule 3: the order follows chains",
       caption:
-        "Bob invites Carol. Now b → c → d → e, so [^send “Lunch?”] happened before [receive “Join us!”], though Alice never wrote to Carol. One event happened before another if a path leads from it to the other, down lines and along arrows.",
+        "Bob invites Carol. Now A2 → B1 → B2 → C1, so [^send “Lunch?”] happened before [receive “Join us!”], although Alice never wrote to Carol. The relation is transitive: it follows every path down the lines and along the arrows.",
       moves: bobInvites,
       handler: "receive",
       question: {
-        text: "A minute later Alice makes tea, event f. She has received nothing. Does e → f hold?",
+        text: "A minute later Alice makes tea, event A3. She has received nothing. Does C1 → A3 hold?",
         options: [
-          { text: "Yes", reply: "e is earlier in real time, but no path leads from Carol's line to Alice's." },
-          { text: "No", reply: "No arrow leads to Alice, so e cannot have influenced f.", isRight: true },
+          { text: "Yes", reply: "C1 is earlier in real time, but no path leads from Carol's line to Alice's." },
+          { text: "No", reply: "No arrow leads to Alice, so C1 cannot have influenced A3.", isRight: true },
         ],
       },
     },
     {
       part: "watch",
-      title: "No path either way: concurrent",
+      title: "Events that no path joins are concurrent",
       caption:
-        "No path leads from [^receive “Join us!”] to [make tea], or back. Such events are concurrent, written e || f. That does not mean “at the same time”: it means that neither could have influenced the other.",
+        "No path leads from [^receive “Join us!”] to [make tea], or back. They are concurrent, written C1 || A3: neither can have influenced the other, although they are a minute apart. Because it leaves such pairs unordered, happens-before is a partial order.",
       moves: [at(74_000, calls("A", "local", "make tea"))],
       handler: "local",
     },
@@ -99,7 +100,7 @@ const byCounters: LessonRun = {
       part: "fix",
       title: "Logical time follows the three rules",
       caption:
-        "Bob's clock is still behind, but no process reads a clock now. Each event gets a number above that of its process's last event, and a receipt also above that of its send. So [send “Lunch?”] sorts before [receive “Lunch?”]: this is a Lamport clock.",
+        "Now the processes count instead of reading clocks. Each event gets a higher number than the previous event of its process, and a receipt also a higher one than its send. So [send “Lunch?”] sorts before [receive “Lunch?”]. The next lesson builds this logical clock.",
       moves: [bobIsBehind, ...asks, bobReceives, ...bobInvites],
       handler: "receive",
       verdict: "holds",
@@ -114,15 +115,17 @@ export const happensBeforeLesson: Omit<Lesson, "number"> = {
   title: "Happens-before",
   problem:
     "The clocks of different computers disagree, so timestamps cannot be trusted to say which event came first. Which events can we put in order without any clock?",
-  rule: "a happened before b if a comes first in the same process, if a sends the message that b receives, or if a chain of such steps leads from a to b. If neither happened before the other, they are concurrent.",
+  rule: "Event X happened before event Y if X comes first in the same process, if X sends the message that Y receives, or if a chain of such steps leads from X to Y. If neither happened before the other, they are concurrent.",
   keywords: ["happened before", "causality", "causal order", "partial order", "concurrent events", "ordering events"],
+  terms: ["Happens-before", "Space-time diagram", "Concurrent", "Partial order", "Logical clock"],
   scenario: happensBeforeScenario,
-  property: { id: "HB1", name: "Happens-before is a strict partial order" },
+  property: { id: "HB1", name: "No two events happened before each other" },
   picture: relationPicture,
   handlers: {
     local: { file, anchor: "local(s, io, label)", handles: ({ kind, name }) => kind === "call" && name === "local" },
     send: { file, anchor: "send(s, io, to, message)", handles: ({ kind }) => kind === "send" },
     receive: { file, anchor: "deliver(s, io, from,", handles: ({ kind }) => kind === "deliver" },
   },
-  runs: [rules, byTimeOfDay, byCounters],
+  runs: [rules, byTimeOfDay, byCounters, concurrentPairsPractice],
+  playground: happensBeforePlayground,
 };

@@ -1,33 +1,25 @@
-import {
-  emptyComputation,
-  happened,
-  happenedBefore,
-  type StampedEvent,
-} from "../../../check/properties/happens-before.ts";
-import type { EventLabel, Picture } from "../../../lesson/index.ts";
+import { happenedBefore } from "../../../check/properties/happens-before.ts";
+import type { EventLabel, LessonProperty, Picture } from "../../../lesson/index.ts";
 import type { TraceEvent } from "../../../model/index.ts";
 import { type Cell, hueOf, type Snapshot, type StateView } from "../../../simulate/index.ts";
 import { timeOfDayText, wallClockAt } from "../physical/clock-readings.setup.ts";
+import { type CausalEvent, computationOf, namesOf, nextNameOf } from "./causal-paths.setup.ts";
 import type { LamportStamp } from "./lamport-clock.ts";
 import { people, stampedOf } from "./stamped-events.setup.ts";
 import type { Carried } from "./stamped-links.ts";
 
-const letterOf = (number: number): string => String.fromCharCode(97 + number);
-
-/** The events with their causal past, as the checker computes it. */
-const computationOf = (events: readonly TraceEvent[]): readonly StampedEvent<unknown>[] => {
-  const computation = emptyComputation<unknown>();
-  for (const { kind, id, node = 0, name = "", data, at } of events) {
-    if (kind !== "answer") continue;
-    const place = { event: id, node, incarnation: 0, at, monotonic: at, wall: at, path: "" };
-    happened(computation, { ...place, kind: "indication", name, args: data as readonly unknown[] });
-  }
-  return computation.events;
+export const clockCondition: LessonProperty = {
+  id: "LC1",
+  name: "A cause has an earlier stamp than its effect",
+  violated: "The log shows an effect before its cause.",
+  holds: "The log shows every cause before its effects.",
 };
+
+const logRowsMax = 8;
 
 const reasons = ["1: same process", "2: message", "3: chain", "concurrent"] as const;
 
-const reasonOf = (one: StampedEvent<unknown>, later: StampedEvent<unknown>): (typeof reasons)[number] => {
+const reasonOf = (one: CausalEvent, later: CausalEvent): (typeof reasons)[number] => {
   if (!happenedBefore(one, later)) return "concurrent";
   if (one.node === later.node) return "1: same process";
   return later.before.includes(one.number) ? "2: message" : "3: chain";
@@ -35,6 +27,7 @@ const reasonOf = (one: StampedEvent<unknown>, later: StampedEvent<unknown>): (ty
 
 const pairsView = ({ events }: Snapshot): StateView => {
   const all = computationOf(events);
+  const names = namesOf(all);
   const pairs = all.flatMap((one) =>
     all.slice(one.number + 1).map((later) => ({ one, later, reason: reasonOf(one, later) })),
   );
@@ -44,7 +37,7 @@ const pairsView = ({ events }: Snapshot): StateView => {
       .filter(({ reason }) => reason === name)
       .map(({ one, later }): Cell => {
         const [sign, tone] = name === "concurrent" ? (["||", "amber"] as const) : (["→", "good"] as const);
-        return { text: `${letterOf(one.number)} ${sign} ${letterOf(later.number)}`, tone };
+        return { text: `${names[one.number]} ${sign} ${names[later.number]}`, tone };
       }),
   }));
   // The story introduces one more rule with each person who joins, so show only the rules that it has introduced so
@@ -56,20 +49,20 @@ const pairsView = ({ events }: Snapshot): StateView => {
 const eventLabel = (event: TraceEvent, before: readonly TraceEvent[]): EventLabel | null => {
   const [own] = stampedOf([event]);
   if (own === undefined) return null;
-  return { text: own.text, tone: hueOf(own.node + 1), stamp: letterOf(stampedOf(before).length) };
+  return { text: own.text, tone: hueOf(own.node + 1), stamp: nextNameOf(own.node, stampedOf(before)) };
 };
 
-/** A chat whose events have letters, and no clocks. */
+/** A chat whose events have names, and no clocks. */
 export const relationPicture: Picture = {
   lanes: people,
-  legend: "Each dot is an event, named by a letter. a → b means “a happened before b”.",
+  legend: "Each dot is an event: B2 is the second event of Bob. A1 → A2 means “A1 happened before A2”.",
   message: ({ data, node }) => ({ text: (data as Carried<string, unknown>).message, tone: hueOf(node! + 1) }),
   event: eventLabel,
   views: (snapshot) => [pairsView(snapshot)],
 };
 
 const clockRole = (lane: number, { events, nowMs }: Snapshot): Cell => {
-  const behindMs = wallClockAt(events, 0, nowMs) - wallClockAt(events, lane, nowMs);
+  const behindMs = Math.round(wallClockAt(events, 0, nowMs) - wallClockAt(events, lane, nowMs));
   return behindMs === 0 ? { text: "clock is right" } : { text: `clock ${behindMs / 1_000} s behind`, tone: "amber" };
 };
 
@@ -80,7 +73,7 @@ const stampedPicture = <Stamp>(
   show: (stamp: Stamp) => string,
 ): Picture => ({
   ...relationPicture,
-  legend: `Each dot is an event, named by a letter. Its label ends with its ${name}.`,
+  legend: `Each dot is an event. Its label ends with its ${name}.`,
   role: clockRole,
   event: (event, before) => {
     const label = eventLabel(event, before);
@@ -91,11 +84,17 @@ const stampedPicture = <Stamp>(
       kind: "lists",
       title: `The chat's log, sorted by ${name}`,
       rows: stampedOf<Stamp>(events)
-        .map((one, number) => ({ ...one, number }))
+        .map((one, number, all) => ({ ...one, number, all }))
+        .slice(-logRowsMax)
         .toSorted((one, other) => rank(one.stamp) - rank(other.stamp))
-        .map(({ id, node, text, stamp, number }) => ({
+        .map(({ id, node, text, stamp, number, all }) => ({
           name: show(stamp),
-          items: [{ text: `${letterOf(number)}: ${text}`, tone: atFault.has(id) ? "bad" : hueOf(node + 1) }],
+          items: [
+            {
+              text: `${nextNameOf(node, all.slice(0, number))}: ${text}`,
+              tone: atFault.has(id) ? "bad" : hueOf(node + 1),
+            },
+          ],
         })),
     },
   ],

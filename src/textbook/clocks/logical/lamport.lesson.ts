@@ -1,29 +1,10 @@
-import { arrives, calls, type EventLabel, type Lesson, type LessonStep, type Picture } from "../../../lesson/index.ts";
-import type { TraceEvent } from "../../../model/index.ts";
-import { hueOf } from "../../../simulate/index.ts";
+import { arrives, calls, type Lesson, type LessonStep } from "../../../lesson/index.ts";
+import { lamportPicture } from "./lamport.picture.ts";
+import { lamportPlayground } from "./lamport.playground.ts";
 import { lamportScenario } from "./lamport.scenario.ts";
-import type { LamportStamp } from "./lamport-clock.ts";
-import { type Stamped, stampedOf } from "./stamped-events.setup.ts";
-import type { Carried } from "./stamped-links.ts";
+import { lamportStampsPractice } from "./practice.lesson.ts";
 
-const labelOf = ({ node, text, stamp, carried }: Stamped<LamportStamp>, before: readonly TraceEvent[]): EventLabel => {
-  const own = stampedOf<LamportStamp>(before).findLast((one) => one.node === node)?.stamp.time ?? 0;
-  const label = { text, tone: hueOf(node + 1), stamp: `${stamp.time}` };
-  if (carried === undefined) return label;
-  const isMerged = stamp.time === Math.max(own, carried.time) + 1;
-  return { ...label, detail: isMerged ? `max(${own}, ${carried.time}) + 1` : `${own} + 1` };
-};
-
-const picture: Picture = {
-  legend: "Each dot is an event, and the number in it is its stamp.",
-  message: ({ data, node }) => {
-    const { message, stamp } = data as Carried<string, LamportStamp>;
-    return { text: `${message} carries ${stamp.time}`, tone: hueOf(node! + 1) };
-  },
-  event: (event, before) => stampedOf<LamportStamp>([event]).map((one) => labelOf(one, before))[0] ?? null,
-};
-
-const localEvents = [calls("A", "local", "a1"), calls("B", "local", "b1"), calls("A", "local", "a2")];
+const localEvents = [calls("A", "local", "A1"), calls("B", "local", "B1"), calls("A", "local", "A2")];
 const firstSend = calls("A", "send", 1, "m1");
 const firstMessage = [...localEvents, firstSend, arrives("A", "B")];
 
@@ -32,7 +13,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "Each process counts its own events",
     caption:
-      "A counter starts at 0. At each event the process adds 1, and the result is the event's stamp. So [a1] gets 1 and [a2] gets 2. B counts separately: [b1] gets 1 too.",
+      "A Lamport clock is a logical clock: a counter that starts at 0. At each event the process adds 1, and the result is the event's timestamp, or stamp. So [A1] gets 1 and [A2] gets 2. B counts separately, so [B1] gets 1 too.",
     moves: localEvents,
     handler: "tick",
   },
@@ -63,11 +44,11 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A counter never goes back",
     caption:
-      "C has done nothing so far, so [m2 carries 1]. This time B's own counter is the larger one: [receive m2] gets 5. An event “happened before” another if you get from it to the other down lines and along arrows. On every such path the stamps grow.",
+      "C has done nothing so far, so [m2 carries 1]. This time B's own counter is the larger one, and [receive m2] gets 5. So if one event happened before another, it has the smaller stamp. This is called the clock condition.",
     moves: [calls("C", "send", 1, "m2"), arrives("C", "B")],
     handler: "receive",
     question: {
-      text: "“send m2” has stamp 1 and “a2” has stamp 2. Do the stamps show that “send m2” happened before “a2”?",
+      text: "“send m2” has stamp 1 and “A2” has stamp 2. Do the stamps show that “send m2” happened before “A2”?",
       options: [
         { text: "Yes", reply: "Look for a path of lines and arrows from one to the other. There is none." },
         { text: "No", reply: "No path of lines and arrows leads from one to the other.", isRight: true },
@@ -78,7 +59,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A smaller stamp does not mean “happened before”",
     caption:
-      "[^send m2] has a smaller stamp than [^a2], yet neither could have influenced the other: they are concurrent. A cause always has the smaller stamp, but a smaller stamp need not be a cause.",
+      "[^send m2] has a smaller stamp than [^A2], yet neither could have influenced the other: they are concurrent. A cause always has the smaller stamp, but a smaller stamp need not be a cause.",
     moves: [],
     handler: "receive",
     verdict: "holds",
@@ -92,11 +73,17 @@ export const lamportLesson: Omit<Lesson, "number"> = {
   title: "Lamport clocks",
   problem:
     "The clocks of different machines disagree, so a reply can seem older than its request. How can processes number their events so that a cause always comes before its effect?",
-  rule: "Add 1 at each event. At a receipt, first take the maximum of your counter and the message's stamp. Then a cause always has a smaller stamp than its effect; the converse is false.",
+  rule: "Add 1 at each event. At a receipt, first take the maximum of your counter and the message's stamp. Then a cause always has a smaller stamp than its effect. But an event with a smaller stamp may also be concurrent.",
   keywords: ["logical clock", "logical time", "Lamport timestamp", "clock condition", "ordering events"],
+  terms: ["Lamport clock", "Logical clock", "Timestamp", "Happened before", "Concurrent", "Total order"],
   scenario: lamportScenario,
-  property: { id: "LC1", name: "A cause has a smaller stamp than its effect" },
-  picture,
+  property: {
+    id: "LC1",
+    name: "A cause has a smaller stamp than its effect",
+    violated: "An effect got a stamp that is not larger than that of its cause.",
+    holds: "Every cause has a smaller stamp than its effects.",
+  },
+  picture: lamportPicture,
   handlers: {
     tick: { file, anchor: "tick: (time) =>", handles: ({ kind }) => kind === "call" },
     receive: { file, anchor: "receive: (own, theirs) =>", handles: ({ kind }) => kind === "deliver" },
@@ -140,12 +127,14 @@ export const lamportLesson: Omit<Lesson, "number"> = {
           part: "fix",
           title: "The maximum carries the order across the network",
           caption:
-            "With the maximum, [receive m1] gets 4 and sorts after [send m1]. Ties, as between [a1] and [b1], are broken by the name of the process, so all processes sort the events alike: a total order.",
+            "With the maximum, [receive m1] gets 4 and sorts after [send m1]. Ties, as between [A1] and [B1], are broken by the name of the process. All processes then sort the events in the same total order.",
           moves: firstMessage,
           handler: "receive",
           verdict: "holds",
         },
       ],
     },
+    lamportStampsPractice,
   ],
+  playground: lamportPlayground,
 };

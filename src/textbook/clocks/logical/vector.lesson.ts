@@ -1,5 +1,7 @@
 import { arrives, calls, type Lesson, type LessonStep } from "../../../lesson/index.ts";
+import { vectorPairsPractice, vectorStampsPractice } from "./practice.lesson.ts";
 import { vectorPicture } from "./vector.picture.ts";
+import { vectorPlayground } from "./vector.playground.ts";
 import { vectorScenario } from "./vector.scenario.ts";
 
 const firstTitle = calls("A", "local", "title “Cat”");
@@ -14,7 +16,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "A vector has one counter for each process",
     caption:
-      "Alice, Bob and Carol edit copies of one document. Each keeps three counters, one for each of them, and adds 1 to their own at every event. So Alice's first event is [title “Cat” [1,0,0]], and Bob's is [add photo [0,1,0]].",
+      "Alice, Bob and Carol edit copies of one document. Each keeps a vector clock, with one counter per person, and adds 1 to their own entry at every event. Alice's first event is [title “Cat” [1,0,0]], and Bob's is [add photo [0,1,0]].",
     moves: [firstTitle, photo],
     handler: "tick",
   },
@@ -44,15 +46,15 @@ const watch: readonly LessonStep[] = [
   },
   {
     part: "watch",
-    title: "Knowledge is passed on",
+    title: "A vector counts the events in the causal past",
     caption:
-      "Bob sends his copy to Carol, and [m2 carries [2,3,0]]. With [receive m2 [2,3,1]], Carol knows of 2 events of Alice, although Alice sent her nothing.",
+      "Bob sends his copy to Carol, and [m2 carries [2,3,0]]. With [receive m2 [2,3,1]], Carol knows of 2 events of Alice, although Alice sent her nothing. The events that a vector counts are its causal past.",
     moves: [sendSecond, receiveSecond],
     handler: "receive",
   },
   {
     part: "watch",
-    title: "Nowhere larger means happened before",
+    title: "If no entry is larger, the event happened before",
     caption:
       "Carol edits next: [title “Cats” [2,3,2]]. No entry of [^title “Cat” [1,0,0]] is larger than the same entry of Carol's, so Alice's edit happened before. Carol knew the old title, and hers can safely replace it.",
     moves: [secondTitle],
@@ -68,9 +70,9 @@ const watch: readonly LessonStep[] = [
   },
   {
     part: "watch",
-    title: "Each larger somewhere: concurrent",
+    title: "If each vector has a larger entry, the events are concurrent",
     caption:
-      "[title “Dog” [3,0,0]] is larger in Alice's entry, and [^title “Cats” [2,3,2]] in the other two. Neither author knew of the other's edit: the edits are concurrent (marked ||), a real conflict. A Lamport clock's single number cannot show this.",
+      "[title “Dog” [3,0,0]] is larger in Alice's entry, and [^title “Cats” [2,3,2]] in the other two. Neither author knew of the other's edit: the edits are concurrent (marked ||) and conflict. A Lamport clock's single number cannot show this.",
     moves: [calls("A", "local", "title “Dog”")],
     handler: "tick",
     verdict: "holds",
@@ -84,7 +86,7 @@ export const vectorClocksLesson: Omit<Lesson, "number"> = {
   title: "Vector clocks",
   problem:
     "Two people change the title of a shared document. Did one know of the other's edit, or are the edits concurrent and in conflict?",
-  rule: "Add 1 to your own entry at each event; at a receipt, first take the maximum of each entry. An event happened before another exactly if none of its entries is larger and one is smaller. If each vector is larger somewhere, the events are concurrent.",
+  rule: "Add 1 to your own entry at each event; at a receipt, first take the maximum of each entry. An event happened before another exactly if none of its entries is larger and one is smaller. If each vector is larger in some entry, the events are concurrent.",
   keywords: [
     "vector timestamp",
     "version vector",
@@ -93,8 +95,14 @@ export const vectorClocksLesson: Omit<Lesson, "number"> = {
     "concurrent events",
     "conflict detection",
   ],
+  terms: ["Vector clock", "Causal past", "Happened before", "Concurrent", "Conflict"],
   scenario: vectorScenario,
-  property: { id: "VC1", name: "Vectors are ordered exactly when their events are" },
+  property: {
+    id: "VC1",
+    name: "Vectors are ordered exactly when their events are",
+    violated: "One event happened before another, but their vectors do not show it.",
+    holds: "The vectors show exactly which events happened before which.",
+  },
   picture: vectorPicture,
   handlers: {
     tick: { file, anchor: "tick(s, { self })", handles: ({ kind }) => kind === "call" },
@@ -147,5 +155,8 @@ export const vectorClocksLesson: Omit<Lesson, "number"> = {
         },
       ],
     },
+    vectorStampsPractice,
+    vectorPairsPractice,
   ],
+  playground: vectorPlayground,
 };

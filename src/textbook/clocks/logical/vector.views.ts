@@ -59,7 +59,7 @@ export const comparisonViews = (
   const tone = isWrong ? "bad" : isBefore ? "good" : "amber";
   const conclusion = isBefore
     ? `No entry of ${one.text} is larger, so it happened before ${other.text}.`
-    : `Each is larger somewhere: ${isWrong ? "they look" : "they are"} concurrent.`;
+    : `Each vector has a larger entry, so ${isWrong ? "they look" : "they are"} concurrent.`;
   const rows = [
     rowOf(one.text, one.stamp, hueOf(one.node + 1)),
     { name: "is", cells: signs.map((text): Cell => ({ text, tone })) },

@@ -1,0 +1,48 @@
+/* Practice on fresh diagrams. Only the lessons of the course have it, because each diagram is run in the page's worker. */
+import { type Snapshot, UsageError } from "../simulate/index.ts";
+import type { LessonStep } from "./lesson.ts";
+import type { Move } from "./moves.ts";
+
+/** An event to stamp. `event` is its label in the figure, and `why` applies the rule to its numbers. */
+export interface StampTask {
+  readonly event: string;
+  readonly stamp: readonly number[];
+  readonly why: string;
+}
+
+/** Two events by their labels, and why they are concurrent or not. */
+export interface EventPair {
+  readonly events: readonly [string, string];
+  readonly isConcurrent: boolean;
+  readonly why: string;
+}
+
+/** The questions on one diagram, with the answers of its run. */
+export type Drill =
+  /** `fields` names each number of a stamp. */
+  | { readonly kind: "stamp"; readonly fields: readonly string[]; readonly tasks: readonly StampTask[] }
+  | { readonly kind: "pair"; readonly pairs: readonly EventPair[] };
+
+export interface Practice {
+  moves(seed: number): readonly Move[];
+  drill(snapshot: Snapshot): Drill;
+}
+
+/** A symbol keeps the practice out of the fields that a lecturer's lesson may have. */
+const practice: unique symbol = Symbol("practice");
+
+type PracticeStep = LessonStep & { readonly [practice]?: Practice };
+
+/** A step that shows the first diagram. It must be the only step of its run. */
+export const practiceStep = (step: Omit<LessonStep, "part" | "moves">, own: Practice): LessonStep => {
+  const made: PracticeStep = { ...step, part: "play", moves: own.moves(1), [practice]: own };
+  return made;
+};
+
+export const practiceOf = (step: PracticeStep | undefined): Practice | undefined => step?.[practice];
+
+/** The moves of another diagram. Throws `UsageError` unless the seed is a whole number. */
+export const practiceMoves = ({ moves }: Practice, seed: string | undefined): readonly Move[] => {
+  if (!/^\d{1,9}$/.test(seed ?? "")) throw new UsageError("the seed of a diagram must have one to nine digits");
+  return moves(Number(seed));
+};
