@@ -10,7 +10,8 @@ import {
   together,
 } from "../../lesson/index.ts";
 import { eventuallyPerfectDetectorScenario } from "./eventually-perfect-detector.scenario.ts";
-import { watchingPicture } from "./failure-detectors.picture.ts";
+import { accuracy, completeness, watchingPicture } from "./failure-detectors.picture.ts";
+import { failureDetectorsPlayground } from "./failure-detectors.playground.ts";
 import { perfectDetectorScenario } from "./perfect-detector.scenario.ts";
 
 const ping = (ms: number): Move => at(ms, arrives("p0", "p1", "request"));
@@ -29,9 +30,9 @@ const roundWithoutB = (ms: number): readonly Move[] => [at(ms, fires("p0", "time
 const watch: readonly LessonStep[] = [
   {
     part: "watch",
-    title: "Ask, and start a timer",
+    title: "A asks B for a sign of life",
     caption:
-      "In each round, A sends a [ping], and its [timer starts] to run for 30 ms. B answers with a [pong]. On this network a message takes at most 10 ms, so a live B always beats the timer.",
+      "A's failure detector works in rounds. It sends a [ping], and its [timer starts] with a timeout of 30 ms. B answers with a heartbeat, the [pong]. This network is synchronous: a message takes at most 10 ms, so a live B always answers in time.",
     moves: [...round(30), ping(40), pong(50)],
     handler: "reply",
   },
@@ -47,7 +48,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "With bounded delays, silence proves a crash",
     caption:
-      "The timer runs out without a pong, so A [declares B crashed], for good. A pong would have come within 20 ms. This detector is perfect: it reports every crash (completeness) and never a live process (accuracy).",
+      "The timer runs out without a pong, which would have come within 20 ms. So A [declares B crashed], for good. This is a perfect failure detector: it reports every crash (completeness), and never reports a live process (accuracy).",
     moves: roundWithoutB(90),
     handler: "timeout",
     verdict: "holds",
@@ -74,7 +75,7 @@ const mistake: readonly LessonStep[] = [
   },
   {
     part: "why",
-    title: "Slow looks the same as crashed",
+    title: "A slow process looks like a crashed one",
     caption:
       "A [declares B crashed], although B is alive. The [pong] comes 10 ms too late, and the report is final. A longer timeout only makes this rarer: without a known bound, a delay can exceed any timeout.",
     moves: [...round(60), pong(70)],
@@ -86,7 +87,7 @@ const mistake: readonly LessonStep[] = [
 const fix: readonly LessonStep[] = [
   {
     part: "fix",
-    title: "Only suspect, and keep asking",
+    title: "A only suspects B, and keeps asking",
     caption:
       "The same delay, with another detector. At 60 ms A only [suspects B], and sends the next [ping]. Then the late [pong] of the first round arrives, and so does that of this round. A looks at them when the timer runs out.",
     moves: [...slowPong, ...round(60), pong(70), ping(75), pong(82)],
@@ -128,9 +129,19 @@ export const failureDetectorsLesson: Omit<Lesson, "number"> = {
     "A process that crashes just falls silent. How can another process tell that it has crashed, and is not only slow?",
   rule: "A timeout proves a crash only if no message is lost and delays have a known bound. Otherwise it is a suspicion: if a reply still comes, take it back at the end of that round, and raise the timeout.",
   keywords: ["heartbeat", "timeout", "perfect", "eventually perfect", "false suspicion", "completeness", "accuracy"],
+  terms: [
+    "Failure detector",
+    "Timeout",
+    "Heartbeat",
+    "Synchronous",
+    "Perfect failure detector",
+    "Completeness",
+    "Suspect",
+    "Eventually perfect",
+  ],
   scenario: perfectDetectorScenario,
   parameters: { n: 2, f: 1, timeoutMs: 30 },
-  property: { id: "PFD2", name: "Only crashed processes are declared crashed" },
+  property: accuracy,
   picture: watchingPicture,
   handlers: {
     reply: { file, anchor: "deliver(s, io, from, heartbeat) {", handles: ({ kind }) => kind === "deliver" },
@@ -153,8 +164,9 @@ export const failureDetectorsLesson: Omit<Lesson, "number"> = {
       action: "Fix it: learn from mistakes",
       scenario: eventuallyPerfectDetectorScenario,
       parameters: { n: 2, stepMs: 30 },
-      property: { id: "EPFD1", name: "Every crashed process is eventually suspected" },
+      property: completeness,
       steps: fix,
     },
   ],
+  playground: failureDetectorsPlayground,
 };

@@ -1,7 +1,21 @@
-import type { EventLabel, MessageLabel, Picture } from "../../lesson/index.ts";
+import type { EventLabel, LessonProperty, MessageLabel, Picture } from "../../lesson/index.ts";
 import type { TraceEvent } from "../../model/index.ts";
 import type { BarsView, Cell, RunningTimer, Snapshot, StateView } from "../../simulate/index.ts";
 import { opinionOf } from "./detectors.views.ts";
+
+export const accuracy: LessonProperty = {
+  id: "PFD2",
+  name: "Only crashed processes are declared crashed",
+  violated: "A declared B crashed while B was alive.",
+  holds: "A declared B crashed only after B had crashed.",
+};
+
+export const completeness: LessonProperty = {
+  id: "EPFD1",
+  name: "Every crashed process is eventually suspected",
+  holds: "B has crashed, and A suspects it.",
+  pending: "B has crashed, but A has not noticed yet.",
+};
 
 const [watcher, watched] = [0, 1];
 
@@ -80,18 +94,20 @@ const eventLabel = (
   return { text: before.some(isRoundStart) ? "timer restarts" : "timer starts", tone: "amber" };
 };
 
-const views = (snapshot: Snapshot): readonly StateView[] => {
+export const beliefView = (snapshot: Snapshot): StateView => {
   const truth: Cell = snapshot.isUp(watched) ? { text: "alive", tone: "teal" } : { text: "crashed", tone: "purple" };
-  return [
-    { kind: "bars", title: "A's timer in each round, and what came", rows: rounds(snapshot) },
-    {
-      kind: "table",
-      title: "Is B alive?",
-      columns: ["A believes", "the truth"],
-      rows: [{ name: "B is", cells: [opinionOf(watcher, watched, snapshot), truth] }],
-    },
-  ];
+  return {
+    kind: "table",
+    title: "Is B alive?",
+    columns: ["A believes", "the truth"],
+    rows: [{ name: "B is", cells: [opinionOf(watcher, watched, snapshot), truth] }],
+  };
 };
+
+const views = (snapshot: Snapshot): readonly StateView[] => [
+  { kind: "bars", title: "A's timer in each round, and what came", rows: rounds(snapshot) },
+  beliefView(snapshot),
+];
 
 /** Draws how one process watches another. */
 export const watchingPicture: Picture = {

@@ -1,9 +1,10 @@
 import { arrives, calls, type Lesson, type LessonRun, type Move, together } from "../../lesson/index.ts";
-import { sequencerPicture, twoBranchesPicture } from "./bank.picture.ts";
+import { deposit, interest, sameOrder, sequencerPicture, twoBranchesPicture } from "./bank.picture.ts";
+import { totalOrderPlayground } from "./bank.playground.ts";
 import { bankScenario } from "./bank.scenario.ts";
 
-const depositAt = (process: string): Move => calls(process, "execute", { kind: "deposit", dollars: 500 });
-const interestAt = (process: string): Move => calls(process, "execute", { kind: "interest", percent: 10 });
+const depositAt = (process: string): Move => calls(process, "execute", deposit);
+const interestAt = (process: string): Move => calls(process, "execute", interest);
 
 /** Delivers the process's own broadcast with this sequence number, as opposed to a message that it relays. */
 const reaches = (from: string, receivers: readonly string[], sequence = 0): Move =>
@@ -21,9 +22,9 @@ const oneByOne = ([paris, rome]: readonly [string, string]): LessonRun => ({
     },
     {
       part: "watch",
-      title: "Same commands, same order, same state",
+      title: "The same commands in the same order give the same state",
       caption:
-        "Later Rome adds [interest], and both [apply +10%]. The replicas start equal, and a command's result depends only on the balance. So the same commands in the same order keep them equal: this is state machine replication.",
+        "Later Rome adds [interest], and both [apply +10%]. The commands are deterministic: their result depends only on the balance. So replicas that start equal, and apply the same commands in the same order, stay equal. This is state machine replication.",
       moves: [interestAt(rome), reaches(rome, [rome]), reaches(rome, [paris])],
       handler: "apply",
       verdict: "holds",
@@ -52,9 +53,9 @@ const atOnce = ([paris, rome]: readonly [string, string]): LessonRun => ({
     },
     {
       part: "why",
-      title: "Different orders, different balances",
+      title: "Different orders give different balances",
       caption:
-        "No message is lost, but the orders differ: Paris starts with [apply +$500], and Rome with [apply +10%]. So Paris ends at $1,650, and Rome at $1,600. Causal broadcast would allow this too, because neither command caused the other.",
+        "No message is lost, but Paris applies the deposit first ([apply +$500]), and Rome the interest ([apply +10%]). So Paris ends at $1,650, and Rome at $1,600. Causal broadcast would allow this too, because neither command caused the other.",
       moves: [
         together(reaches(paris, [paris]), reaches(rome, [rome])),
         together(reaches(paris, [rome]), reaches(rome, [paris])),
@@ -74,7 +75,7 @@ const sequenced = ([london, paris, rome]: readonly [string, string, string]): Le
       part: "fix",
       title: "All commands go to one sequencer",
       caption:
-        "Total order broadcast gives every replica the same order. A third replica, London, picks this order: it is the sequencer. Paris and Rome send it their commands, [+$500] and [+10%], and apply nothing yet.",
+        "Total order broadcast, or atomic broadcast, gives every replica the same order. A third replica, London, picks this order: it is the sequencer. Paris and Rome send it their commands, [+$500] and [+10%], and apply nothing yet.",
       moves: [together(depositAt(paris), interestAt(rome))],
       handler: "submit",
     },
@@ -107,9 +108,9 @@ const sequenced = ([london, paris, rome]: readonly [string, string, string]): Le
     },
     {
       part: "fix",
-      title: "One order, equal balances",
+      title: "One order gives equal balances",
       caption:
-        "When [#1: +$500] arrives, Rome can [apply +$500, +10%] in that order, and all replicas hold $1,650. The price: if the sequencer crashes, no new command gets a number. Paxos and Raft can replace it safely.",
+        "When [#1: +$500] arrives, Rome can [apply +$500, +10%] in that order, and all replicas hold $1,650. But the sequencer is a single point of failure: if it crashes, no new command gets a number. Replacing it safely needs consensus.",
       moves: [reaches(london, [rome])],
       handler: "order",
       verdict: "holds",
@@ -134,9 +135,18 @@ export const totalOrderLesson: Omit<Lesson, "number"> = {
     "SMR",
     "replicated state machine",
   ],
+  terms: [
+    "Replica",
+    "Deterministic",
+    "State machine replication",
+    "Total order broadcast",
+    "Sequencer",
+    "Single point of failure",
+    "Consensus",
+  ],
   scenario: bankScenario,
   parameters: { n: 2, order: "FIFO" },
-  property: { id: "RSM1", name: "All replicas apply the commands in the same order" },
+  property: sameOrder,
   picture: twoBranchesPicture,
   handlers: {
     apply: {
@@ -150,4 +160,5 @@ export const totalOrderLesson: Omit<Lesson, "number"> = {
     order: { file, anchor: "deliver(s, io, _sequencer, ordered)", handles: ({ kind }) => kind === "deliver" },
   },
   runs: [oneByOne(["p0", "p1"]), atOnce(["p0", "p1"]), sequenced(["p0", "p1", "p2"])],
+  playground: totalOrderPlayground,
 };

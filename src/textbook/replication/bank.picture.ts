@@ -1,4 +1,4 @@
-import type { EventLabel, Picture } from "../../lesson/index.ts";
+import type { EventLabel, LessonProperty, Picture } from "../../lesson/index.ts";
 import type { NodeId, TraceEvent } from "../../model/index.ts";
 import type { Sequenced } from "../broadcast/ordered/fifo-broadcast.ts";
 import type { Ordered, Submitted } from "../broadcast/ordered/sequencer-broadcast.ts";
@@ -6,7 +6,23 @@ import type { Relayed } from "../broadcast/reliable/eager-reliable-broadcast.ts"
 import type { AccountCommand } from "./account.setup.ts";
 import { accountViews, commandLabel, dollarsText, numberedLabel } from "./bank.views.ts";
 
+export const deposit: AccountCommand = { kind: "deposit", dollars: 500 };
+export const interest: AccountCommand = { kind: "interest", percent: 10 };
+
+export const sameOrder: LessonProperty = {
+  id: "RSM1",
+  name: "All replicas apply the commands in the same order",
+  violated: "Two branches applied the commands in different orders.",
+  holds: "All branches applied the commands in the same order.",
+};
+
 type Message = Submitted<AccountCommand> | Relayed<Sequenced<AccountCommand> | Ordered<AccountCommand>>;
+
+/** In the playground, broadcasts are not forwarded, so they lack the envelope that names their origin. */
+const sentOf = ({ node, data }: TraceEvent): Message => {
+  const isBare = "place" in Object(data) || ("sequence" in Object(data) && !("origin" in Object(data)));
+  return (isBare ? { origin: node, message: data } : data) as Message;
+};
 
 const labelOf = (sent: Message): ReturnType<typeof commandLabel> => {
   if (!("origin" in sent)) return commandLabel(sent.message);
@@ -15,8 +31,10 @@ const labelOf = (sent: Message): ReturnType<typeof commandLabel> => {
 
 const arrivalLabel = (sent: Message, effects: readonly TraceEvent[]): EventLabel => {
   const { tone } = labelOf(sent);
-  const numbered = effects.find(({ kind }) => kind === "send")?.data as Relayed<Ordered<AccountCommand>>;
-  if (!("origin" in sent)) return { text: `number it #${numbered.message.place + 1}`, tone };
+  if (!("origin" in sent)) {
+    const numbered = sentOf(effects.find(({ kind }) => kind === "send")!) as Relayed<Ordered<AccountCommand>>;
+    return { text: `number it #${numbered.message.place + 1}`, tone };
+  }
   const applied = effects.filter(({ kind, name }) => kind === "answer" && name === "applied");
   const results = applied.map(({ data }) => data as [AccountCommand, number]);
   if (results.length === 0) return { text: "hold back", tone };
@@ -35,7 +53,7 @@ const eventLabel = (
     return { text: command.kind, tone: commandLabel(command).tone };
   }
   if (kind !== "deliver") return null;
-  const sent = before.find((send) => send.id === cause)!.data as Message;
+  const sent = sentOf(before.findLast((send) => send.id === cause)!);
   return arrivalLabel(
     sent,
     after.filter((one) => one.cause === id),
@@ -46,8 +64,8 @@ const eventLabel = (
 const branchesPicture = (lanes: readonly string[], nodes: readonly NodeId[]): Picture => ({
   lanes,
   legend: "+$500 is a deposit, and +10% is interest. Copies that receivers forward are slower, and not drawn.",
-  message: ({ node, peer, data }) => {
-    const sent = data as Message;
+  message: (send) => {
+    const [{ node, peer }, sent] = [send, sentOf(send)];
     if ("origin" in sent && sent.origin !== node) return null;
     return { ...labelOf(sent), from: nodes.indexOf(node!), to: nodes.indexOf(peer!) };
   },
@@ -66,16 +84,16 @@ const branchesPicture = (lanes: readonly string[], nodes: readonly NodeId[]): Pi
 
 export const twoBranchesPicture: Picture = branchesPicture(["Paris", "Rome"], [0, 1]);
 
-const threeBranches = branchesPicture(["Paris", "London", "Rome"], [1, 0, 2]);
+export const threeBranchesPicture: Picture = branchesPicture(["Paris", "London", "Rome"], [1, 0, 2]);
 
 /**
  * The sequencer has the middle lane, so that its broadcasts cross no other lane. Its own results are not labelled,
  * because the labels would cover those broadcasts.
  */
 export const sequencerPicture: Picture = {
-  ...threeBranches,
-  legend: `${threeBranches.legend} London applies the commands too: see its balance.`,
+  ...threeBranchesPicture,
+  legend: `${threeBranchesPicture.legend} London applies the commands too: see its balance.`,
   event: (event, before, after) =>
-    event.node === 0 && event.peer === 0 ? null : threeBranches.event!(event, before, after),
+    event.node === 0 && event.peer === 0 ? null : threeBranchesPicture.event!(event, before, after),
   role: (lane) => (lane === 1 ? { text: "sequencer", tone: "amber" } : null),
 };

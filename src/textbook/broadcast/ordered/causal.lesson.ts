@@ -8,7 +8,8 @@ import {
   summary,
   together,
 } from "../../../lesson/index.ts";
-import { causalPicture, fifoPicture } from "./causal.picture.ts";
+import { causalPicture, causesFirst, fifoPicture, senderOrder } from "./causal.picture.ts";
+import { causalPlayground } from "./causal.playground.ts";
 import { waitingCausalScenario } from "./causal.scenario.ts";
 import { fifoScenario } from "./fifo.scenario.ts";
 
@@ -26,13 +27,13 @@ const reaches = (from: string, to: string, sequence = 0): Move =>
 const questionAndReply = [...says(alice, "“Lunch?”"), reaches(alice, bob), ...says(bob, "“Yes!”"), reaches(bob, alice)];
 
 const fifo: LessonRun = {
-  property: { id: "FRB5", name: "Each sender's messages are delivered in the order sent" },
+  property: senderOrder,
   steps: [
     {
       part: "watch",
       title: "Receiving is not yet delivering",
       caption:
-        "Bob broadcasts when to meet, [#1 “At 8”]: one copy goes to each member of the chat. Alice's phone receives it from the network, and then decides to [deliver “At 8”], which means to show it. The copy for Carol is slow.",
+        "Bob sends [#1 “At 8”] to every member of the chat: this is a broadcast. Alice's phone receives the message from the network. Then it decides to deliver it, which means to show it: [deliver “At 8”]. The copy for Carol is slow.",
       moves: [...says(bob, "“At 8”"), reaches(bob, alice)],
       handler: "fifo",
       question: {
@@ -48,7 +49,7 @@ const fifo: LessonRun = {
       part: "watch",
       title: "An early message waits in a queue",
       caption:
-        "FIFO (first in, first out) broadcast numbers each sender's messages. Carol receives [#2 “No, 9”] while #1 is missing. So she must [hold back “No, 9”]: it waits in her hold-back queue, unseen.",
+        "FIFO broadcast (first in, first out) gives each sender's messages sequence numbers. Carol receives [#2 “No, 9”] while #1 is missing. So she must [hold back “No, 9”]: it waits in her hold-back queue, unseen.",
       moves: [...says(bob, "“No, 9”"), reaches(bob, alice, 1), reaches(bob, carol, 1)],
       handler: "fifo",
     },
@@ -108,7 +109,7 @@ const causal: LessonRun = {
       part: "fix",
       title: "A message says what must come first",
       caption:
-        "In causal broadcast, each process counts the messages that it has delivered from Alice, Bob and Carol. A new message carries these counts. Bob had delivered 1 from Alice when he replied, so [“Yes!” needs [1,0,0]].",
+        "In causal broadcast, each process counts the messages that it has delivered from Alice, Bob and Carol. A new message carries these counts. Bob had delivered one message from Alice, so his reply is labelled [“Yes!” needs [1,0,0]].",
       moves: questionAndReply,
       handler: "stamp",
     },
@@ -116,7 +117,7 @@ const causal: LessonRun = {
       part: "fix",
       title: "The reply waits for its cause",
       caption:
-        "[“Yes!” needs [1,0,0]], but Carol's counts are still all 0. So one message of Alice is missing, and Carol must [hold back “Yes!”].",
+        "The reply, [“Yes!” needs [1,0,0]], reaches Carol first. She has delivered nothing, so her counts are all 0. One message of Alice is missing, and Carol must [hold back “Yes!”].",
       moves: [reaches(bob, carol)],
       handler: "causal",
     },
@@ -124,7 +125,7 @@ const causal: LessonRun = {
       part: "fix",
       title: "The question releases the reply",
       caption:
-        "[“Lunch?” needs [0,0,0]], so Carol can [deliver “Lunch?”] at once. Now she has 1 from Alice, and “Yes!” leaves the queue. Every member sees the question before the reply.",
+        "The question depends on nothing, so Carol can [deliver “Lunch?”] at once. Now her count for Alice is 1, and “Yes!” leaves the queue. Every member sees the question before the reply.",
       moves: [reaches(alice, carol)],
       handler: "causal",
       verdict: "holds",
@@ -133,7 +134,7 @@ const causal: LessonRun = {
       part: "fix",
       title: "Concurrent messages may come in any order",
       caption:
-        "Alice and Carol write without having seen each other's message: [“Pizza?” needs [1,1,0]] and [“Sushi?” needs [1,1,0]]. Neither waits for the other, so the two see different orders. Total order broadcast would give all the same order.",
+        "Alice and Carol write without having seen each other's message, so [“Pizza?” needs [1,1,0]] and [“Sushi?” needs [1,1,0]] are concurrent. Neither waits for the other, and the two see different orders. Total order broadcast would give everyone the same order.",
       moves: [
         summary("The forwarded copies arrive, and are ignored", drains()),
         together(calls(alice, "broadcast", "“Pizza?”"), calls(carol, "broadcast", "“Sushi?”")),
@@ -157,8 +158,18 @@ export const causalBroadcastLesson: Omit<Lesson, "number"> = {
     "In a group chat, each message goes to every member, and the network may reorder the copies. How can a phone avoid showing a reply before its question?",
   rule: "Hold a received message back until the messages that must precede it are delivered. FIFO broadcast waits for the same sender's earlier messages. Causal broadcast also waits for all that the sender had delivered.",
   keywords: ["causal order", "FIFO order", "hold-back queue", "receive and deliver", "message ordering", "multicast"],
+  terms: [
+    "Broadcast",
+    "Deliver",
+    "FIFO broadcast",
+    "Sequence number",
+    "Hold-back queue",
+    "Causal broadcast",
+    "Concurrent",
+    "Total order broadcast",
+  ],
   scenario: fifoScenario,
-  property: { id: "CRB5", name: "No message is delivered before its causes" },
+  property: causesFirst,
   picture: fifoPicture,
   handlers: {
     fifo: {
@@ -170,4 +181,5 @@ export const causalBroadcastLesson: Omit<Lesson, "number"> = {
     causal: { file: causalFile, anchor: "deliver(s, io, origin, stamped)", handles: ({ kind }) => kind === "deliver" },
   },
   runs: [fifo, twoSenders, causal],
+  playground: causalPlayground,
 };

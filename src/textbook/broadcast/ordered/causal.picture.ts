@@ -1,4 +1,4 @@
-import type { EventLabel, Picture } from "../../../lesson/index.ts";
+import type { EventLabel, LessonProperty, Picture } from "../../../lesson/index.ts";
 import type { TraceEvent } from "../../../model/index.ts";
 import type { Snapshot, StateView } from "../../../simulate/index.ts";
 import { people } from "../../clocks/logical/stamped-events.setup.ts";
@@ -7,9 +7,35 @@ import type { Sequenced } from "./fifo-broadcast.ts";
 import { causalViews, fifoViews, messageTone } from "./hold-back.views.ts";
 import type { Stamped } from "./waiting-causal-broadcast.ts";
 
-type Chat = Relayed<Sequenced<string> | Stamped<string>>;
+export const senderOrder: LessonProperty = {
+  id: "FRB5",
+  name: "Each sender's messages are delivered in the order sent",
+  violated: "A phone showed a message before an earlier one of the same sender.",
+  holds: "Every phone shows each sender's messages in the order in which they were sent.",
+};
 
-const textOf = ({ message }: Chat): string => ("body" in message ? message.body : message.message);
+export const causesFirst: LessonProperty = {
+  id: "CRB5",
+  name: "No message is delivered before its causes",
+  violated: "A phone showed a message before one that its sender had already seen.",
+  holds: "Every phone shows a message only after all that its sender had seen.",
+};
+
+type Body = string | Sequenced<string> | Stamped<string>;
+
+/** In the playground, messages are not forwarded, so they don't name their origin. */
+const chatOf = ({ node, data }: TraceEvent): Pick<Relayed<Body>, "origin" | "message"> =>
+  "origin" in Object(data) ? (data as Relayed<Body>) : { origin: node!, message: data as Body };
+
+const textOf = (message: Body): string =>
+  typeof message === "string" ? message : "body" in message ? message.body : message.message;
+
+const arrowTextOf = (message: Body): string => {
+  if (typeof message === "string") return message;
+  return "past" in message
+    ? `${message.body} needs [${message.past.join(",")}]`
+    : `#${message.sequence + 1} ${message.message}`;
+};
 
 const eventLabel = (
   event: TraceEvent,
@@ -18,7 +44,7 @@ const eventLabel = (
 ): EventLabel | null => {
   const { kind, node, peer, id, cause } = event;
   if (kind !== "deliver" || peer === node) return null;
-  const text = textOf(before.find((send) => send.id === cause)!.data as Chat);
+  const text = textOf(chatOf(before.findLast((send) => send.id === cause)!).message);
   const tone = messageTone(before, text);
   const [first, ...released] = after
     .filter((one) => one.kind === "answer" && one.cause === id)
@@ -30,14 +56,9 @@ const eventLabel = (
 const chatPicture = (legend: string, views: (snapshot: Snapshot) => readonly StateView[]): Picture => ({
   lanes: people,
   legend: `${legend} A sender delivers its own message too. Copies that receivers forward are slower, and not drawn.`,
-  message: ({ node, data }, before) => {
-    const chat = data as Chat;
-    if (chat.origin !== node) return null;
-    const [text, { message }] = [textOf(chat), chat];
-    return {
-      text: "past" in message ? `${text} needs [${message.past.join(",")}]` : `#${message.sequence + 1} ${text}`,
-      tone: messageTone(before, text),
-    };
+  message: (send, before) => {
+    const { origin, message } = chatOf(send);
+    return origin === send.node ? { text: arrowTextOf(message), tone: messageTone(before, textOf(message)) } : null;
   },
   event: eventLabel,
   views: (snapshot) => views({ ...snapshot, names: people }),

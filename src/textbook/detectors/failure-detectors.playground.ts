@@ -1,0 +1,183 @@
+import { type Parameters, properties } from "../../check/index.ts";
+import type { Deed, Goal, Picture, Playground, PlaygroundRun } from "../../lesson/index.ts";
+import { network, stack } from "../../model/index.ts";
+import type { AnyScenario, Snapshot, StateView } from "../../simulate/index.ts";
+import { opinionOf } from "./detectors.views.ts";
+import { excludeOnTimeout } from "./exclude-on-timeout.ts";
+import { accuracy, beliefView, completeness, watchingPicture } from "./failure-detectors.picture.ts";
+import { increasingTimeout } from "./increasing-timeout.ts";
+import { perfectDetectorScenario } from "./perfect-detector.scenario.ts";
+import { strongAccuracy, strongCompleteness } from "./properties.ts";
+import { watching } from "./watching.setup.ts";
+
+const [a, b] = [0, 1];
+const boundMs = 20;
+const [final, adaptive] = ["declares B crashed", "suspects B, and adapts"] as const;
+
+const scenarioOf = (isFinal: boolean, timeoutMs: number): AnyScenario => ({
+  ...perfectDetectorScenario,
+  setup: (...settings) => ({
+    ...perfectDetectorScenario.setup(...settings),
+    ...(isFinal
+      ? watching(2, stack(excludeOnTimeout({ timeoutMs }), { links: network() }))
+      : watching(2, stack(increasingTimeout({ stepMs: timeoutMs }), { links: network() }))),
+    properties: properties(strongCompleteness(completeness.id), strongAccuracy(accuracy.id)),
+  }),
+});
+
+/** The length and the rest of A's current round. */
+const roundOf = ({ timers, nowMs }: Snapshot): readonly [number, number] => {
+  const { setAtMs = nowMs, dueAtMs = nowMs } = timers.find(({ node }) => node === a) ?? {};
+  return [Math.round(dueAtMs - setAtMs), Math.max(0, Math.round(dueAtMs - nowMs))];
+};
+
+const hasPong = ({ state }: Snapshot): boolean => state<{ alive: readonly boolean[] }>(a, "").alive[b]!;
+
+const timerView = (snapshot: Snapshot): StateView => {
+  const [lengthMs, leftMs] = roundOf(snapshot);
+  const [name, tone] = hasPong(snapshot) ? (["has a pong", "teal"] as const) : (["no pong yet", "amber"] as const);
+  const text = `${leftMs} of ${lengthMs} ms left`;
+  return { kind: "bars", title: "A's timer", rows: [{ name, text, tone, share: leftMs / (lengthMs || 1) }] };
+};
+
+const picture: Picture = {
+  ...watchingPicture,
+  msPerRow: 16,
+  legend: "A's lane is amber while its timer runs without a pong. Not drawn: B watching A.",
+  message: ({ node, data }) => {
+    if (node === a) return data === "request" ? { text: "ping", tone: "blue" } : null;
+    return data === "reply" ? { text: "pong", tone: "teal" } : null;
+  },
+  role: (lane, snapshot) =>
+    lane === a ? { text: `timer: ${roundOf(snapshot)[0]} ms`, tone: hasPong(snapshot) ? "teal" : "amber" } : null,
+  views: (snapshot) => [beliefView(snapshot), timerView(snapshot)],
+};
+
+const runOf = ({ detector, timeout, delay, bound }: Parameters): PlaygroundRun => ({
+  scenario: scenarioOf(detector === final, Number(timeout)),
+  parameters: { delayMsMax: boundMs },
+  model: { timing: bound === true ? "synchronous" : "asynchronous" },
+  picture,
+  properties: detector === final ? [accuracy, completeness] : [completeness],
+  timers: [{ name: "timeout", text: "Time out now", at: ["A"] }],
+  bans: [
+    { verbs: ["crash"], at: ["A"], reason: "A is the one who watches, so it stays up." },
+    { verbs: ["time out"], reason: "A's timer runs at the right speed. You control only the network, and B." },
+  ],
+  delayMs: () => Number(delay),
+  msPerSecond: 14,
+  face: (lane, snapshot) => (lane === a ? { text: "B is", detail: opinionOf(a, b, snapshot).text } : null),
+  // The detector sends its first ping after one timeout.
+  opening: [{ kind: "wait", until: "timer starts" }],
+});
+
+const reportsOf = ({ events }: Snapshot, report: string): number =>
+  events.filter(({ kind, name, node }) => kind === "answer" && node === a && name === report).length;
+
+const mistake = (says: string): readonly Deed[] => [
+  { kind: "hold", message: "pong", says },
+  { kind: "wait", until: "suspects" },
+  { kind: "release", message: "pong", says: "The pong arrives after all, so A raises its timeout." },
+  { kind: "wait", until: "trusts" },
+];
+
+const goals: readonly Goal[] = [
+  {
+    id: "false-report",
+    title: "A false report",
+    text: "Delays have no bound. Make A declare B crashed while B is alive.",
+    hint: "Make the messages slower, or touch a pong and hold it back.",
+    moral:
+      "A saw a whole round of silence, exactly as after a crash. Without a bound on delays, you can do this to any timeout.",
+    settings: { bound: false },
+    unlocks: ["delay", "timeout"],
+    isPaused: true,
+    breaks: accuracy.id,
+    solution: { deeds: [{ kind: "hold", message: "pong", says: "B answers, but its pong is stuck in a queue." }] },
+  },
+  {
+    id: "best-timeout",
+    title: "The best timeout",
+    text: "Every message takes 20 ms. Choose the shortest timeout on the slider that never reports a live B. Then crash B, and wait for A's report.",
+    hint: "The timer must outlast the ping and the pong together.",
+    moral:
+      "The timeout must exceed the longest round trip, here 40 ms. A shorter one loses accuracy, and a longer one only delays the report.",
+    settings: { delay: 20, timeout: 95 },
+    unlocks: ["timeout"],
+    isPaused: true,
+    coach: (snapshot, { timeout }) => {
+      if (reportsOf(snapshot, "crash") === 0) return "";
+      if (Number(timeout) < 45) return "This timeout can end before a live B's pong arrives.";
+      return Number(timeout) > 45 ? "The report is right, but a shorter timeout would be safe too." : "";
+    },
+    reached: (snapshot, { timeout }) => timeout === 45 && reportsOf(snapshot, "crash") > 0,
+    solution: {
+      settings: { timeout: 45 },
+      deeds: [
+        { kind: "wait", until: "timer restarts", says: "With 45 ms, the pong is just in time." },
+        { kind: "crash", at: "B", says: "So a round without a pong proves a crash." },
+      ],
+    },
+  },
+  {
+    id: "within-the-bound",
+    title: "Within the bound",
+    text: "A message takes at most 20 ms, and the timeout is 45 ms. Make A declare B crashed while B is alive.",
+    hint: "Delay both the ping and the pong as far as the network allows.",
+    moral:
+      "A live B's pong always arrives within 40 ms. In a synchronous system with reliable links, this timeout is a perfect failure detector.",
+    unlocks: ["delay"],
+    isPaused: true,
+    breaks: accuracy.id,
+    isImpossible: true,
+    solution: {
+      deeds: [
+        { kind: "delay", message: "ping", says: "The ping takes the full 20 ms." },
+        { kind: "delay", message: "pong", says: "So does the pong, and 5 ms are still left." },
+        { kind: "wait", until: "timer restarts" },
+      ],
+    },
+  },
+  {
+    id: "teach-it",
+    title: "Teach it patience",
+    text: "Now A only suspects B, and adapts. Make its timeout grow from 25 ms to 75 ms.",
+    hint: "The timeout grows when a suspicion proves false. Hold the pongs back for a whole round, then let them go. Do that twice.",
+    moral:
+      "Each mistake adds 25 ms, so the next mistake needs a longer silence. If delays have any bound, the mistakes end. The price is that a real crash is noticed later.",
+    settings: { detector: adaptive, timeout: 25, bound: false },
+    unlocks: ["delay"],
+    isPaused: true,
+    coach: (snapshot) => {
+      if (!snapshot.isUp(b)) return "Suspecting a crashed B is no mistake, so A learns nothing from it.";
+      return reportsOf(snapshot, "restore") === 1 ? "The timeout is 50 ms now. Fool A once more." : "";
+    },
+    reached: (snapshot) => roundOf(snapshot)[0] >= 75,
+    solution: { deeds: [...mistake("A pong is late."), ...mistake("Now a pong must be later than 50 ms.")] },
+  },
+];
+
+export const failureDetectorsPlayground: Playground = {
+  caption:
+    "A pings B in every round. Set the timeout against the delays, hold messages back, or crash B. A short timeout makes mistakes, and a long one notices a crash late.",
+  view: "diagram",
+  isLive: true,
+  settings: [
+    { kind: "slider", name: "timeout", text: "Timeout", min: 15, max: 95, step: 10, initial: 45, unit: "ms" },
+    {
+      kind: "slider",
+      name: "delay",
+      text: "A message takes",
+      min: 5,
+      max: 50,
+      step: 5,
+      initial: 10,
+      unit: "ms",
+      isLive: true,
+    },
+    { kind: "rule", name: "bound", text: `No message takes more than ${boundMs} ms` },
+    { kind: "choice", name: "detector", text: "After a silent round, A", options: [final, adaptive] },
+  ],
+  run: runOf,
+  goals,
+};
