@@ -1,7 +1,7 @@
 import { computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import type { Frame } from "../../lesson/index.ts";
 import { viewsBetween } from "../../lesson/views-between.ts";
-import { prefersStill } from "./reduced-motion.ts";
+import { prefersStill } from "../page/reduced-motion.ts";
 
 /** Real milliseconds: before a step starts to move, for each of its rows, and at most for all of them. */
 const [leadMs, rowMs, stepMsMax] = [250, 850, 9000];

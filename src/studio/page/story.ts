@@ -1,8 +1,8 @@
 import { batch, computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import { fitted, spanOf } from "../diagram/viewport.ts";
 import { cutMs, cutStepMs, latestCutMs, startMs, storyRequest } from "../engine/story-request.ts";
+import { prefersStill } from "./reduced-motion.ts";
 import type { RunStore } from "./run-store.ts";
-import { prefersStill } from "./view.ts";
 
 /** The run continues for a moment after the decisive reply, so that the user can read the reply. */
 const lingerMs = 12;

@@ -18,9 +18,6 @@ export const whole: number = Number.POSITIVE_INFINITY;
 const columnWidth = { min: 34, usual: 62, max: 120, exampleMax: 200 } as const;
 const pixelsPerSecond = 150;
 
-/** Whether the user asked the system for less animation. */
-export const prefersStill = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
-
 /** How the user looks at a scene. */
 export class View {
   readonly scene: Signal<Scene | null> = signal(null);

@@ -10,7 +10,7 @@ import {
   sessionText,
 } from "../../lesson/playground/session-link.ts";
 import { progress } from "../course/progress.ts";
-import { prefersStill } from "../lesson/reduced-motion.ts";
+import { prefersStill } from "../page/reduced-motion.ts";
 import { type FetchClip, Playback } from "./playback.ts";
 
 /** The worker's side of a lesson's playground. */

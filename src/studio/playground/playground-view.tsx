@@ -1,7 +1,7 @@
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import { prefersStill } from "../lesson/reduced-motion.ts";
+import { prefersStill } from "../page/reduced-motion.ts";
 import { usePlayback } from "../page/use-playback.ts";
 import { GoalCard } from "./goal-card.tsx";
 import { LiveViews, Settings, Transit, Verdicts } from "./side-panels.tsx";

@@ -1,4 +1,0 @@
-const query = matchMedia("(prefers-reduced-motion: reduce)");
-
-/** Whether the user has asked the browser for less motion. */
-export const prefersStill = (): boolean => query.matches;
