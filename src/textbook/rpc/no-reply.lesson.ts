@@ -11,6 +11,7 @@ import {
   summary,
 } from "../../lesson/index.ts";
 import { client, silencePicture } from "./likes.picture.ts";
+import { noReplyPlayground, timeoutMeansNotStored } from "./no-reply.playground.ts";
 import { noReplyScenario } from "./no-reply.scenario.ts";
 
 const likes = (post: number) => calls(client, "like", post);
@@ -25,9 +26,9 @@ const firstLike = [likes(1), request, reply, request, stores];
 const watch: readonly LessonStep[] = [
   {
     part: "watch",
-    title: "Distributed means: no shared memory, only messages",
+    title: "The phone can't see what the server does",
     caption:
-      "The threads of a parallel program share one memory. Two machines don't. Ann [likes post 1] and the server [stores the like], but her phone can't see that: [reply 1] is still on its way.",
+      "The threads of a parallel program share one memory, but a client and a server share only messages. Ann [likes post 1], and the server [stores the like]. Her phone doesn't know that yet, because [reply 1] is still on its way.",
     moves: firstLike,
     handler: "work",
   },
@@ -53,7 +54,8 @@ const silences: readonly LessonStep[] = [
   {
     part: "break",
     title: "Cause 2: the network is only slow",
-    caption: "Nothing is lost or broken, but [request 3] is still on its way at the [timeout].",
+    caption:
+      "Ann [likes post 3]. This time nothing is lost or broken, but the network is congested. At the [timeout], [request 3] is still on its way.",
     moves: [likes(3), timeout],
     handler: "deadline",
     question: {
@@ -84,7 +86,7 @@ const silences: readonly LessonStep[] = [
     part: "break",
     title: "Cause 3: the reply is lost",
     caption:
-      "The server [stores the like] at once. After the [lost reply 4], the phone sees the same [timeout]. If it now told Ann “your like was not stored”, it would be wrong.",
+      "The server [stores the like] at once, but the network drops the answer: [lost reply 4]. The phone sees the same [timeout]. If it now told Ann “your like was not stored”, it would be wrong.",
     moves: [likes(4), request, stores, loses("server", client), timeout],
     handler: "deadline",
     verdict: "violated",
@@ -93,9 +95,10 @@ const silences: readonly LessonStep[] = [
     part: "break",
     title: "Cause 4: the server crashes",
     caption:
-      "The server [crashes], while the phone runs on to its [timeout]. This is a partial failure. If the machine of a parallel program crashes, all threads stop together, and none is left to wonder.",
+      "The server [crashes], while the phone keeps waiting until its [timeout]. This is a partial failure: one part of the system stops, and the rest keeps running. A program on one computer would have stopped as a whole.",
     moves: [likes(5), request, crashes("server"), timeout],
     handler: "deadline",
+    story: "This like was not stored, but likes 3 and 4 were, although they timed out too.",
     verdict: "violated",
   },
   {
@@ -104,6 +107,7 @@ const silences: readonly LessonStep[] = [
     caption:
       "Compare requests 2 to 5 in the table. Two likes were stored and two were not, yet the phone saw the same timeout each time. It can't even tell whether the server got [^request 5].",
     moves: [],
+    story: "The phone gave up on likes 3 and 4, but both were stored.",
     handler: "deadline",
     verdict: "violated",
   },
@@ -131,18 +135,13 @@ export const noReplyLesson: Omit<Lesson, "number"> = {
   title: "No reply and partial failure",
   problem: "A phone sends a request to a server, and no reply comes. Did the server carry it out or not?",
   rule: "A lost request, a lost reply, a slow network and a crashed server look the same to the client. A timeout means “unknown”, never “not done”.",
-  keywords: [
-    "partial failure",
-    "distributed versus parallel",
-    "timeout",
-    "introduction",
-    "key problems of distributed systems",
-    "what is a distributed system",
-  ],
+  keywords: ["partial failure", "distributed versus parallel", "timeout", "key problems of distributed systems"],
   scenario: noReplyScenario,
   parameters: { deadlineMs: 60, retryMs: 1_000 },
   model: unreliable,
-  property: { id: "no-answer-not-executed", name: "No request that times out is stored" },
+  terms: ["client", "server", "timeout", "partial failure", "retry"],
+  property: timeoutMeansNotStored,
+  playground: noReplyPlayground,
   picture: silencePicture,
   handlers: {
     work: {
@@ -173,14 +172,18 @@ export const noReplyLesson: Omit<Lesson, "number"> = {
       action: "Live with it: retry",
       scenario: alsoChecking(noReplyScenario, outcomeIsKnown),
       model: unreliable,
-      property: { id: "outcome-known", name: "The phone learns what became of its request" },
+      property: {
+        id: "outcome-known",
+        name: "The phone learns what became of its request",
+        holds: "The retry got a reply, so the phone knows that the like was stored.",
+      },
       parameters: { deadlineMs: 200, retryMs: 50 },
       steps: [
         {
           part: "fix",
           title: "Only a reply can end the doubt",
           caption:
-            "A timeout means “unknown”, so a good client doesn't guess. After the [lost reply 1], the phone [retries]. This server recognizes the request and only repeats [reply 1]. If no reply ever comes, the outcome stays unknown.",
+            "A timeout means “unknown”, so a good client doesn't guess. Here the first answer is dropped ([lost reply 1]), and the phone [retries]. This server recognizes the request, and only repeats [reply 1]. If no reply ever comes, the outcome stays unknown.",
           moves: [...firstLike, loses("server", client), fires(client, "calls.silence"), request, reply],
           handler: "retry",
           verdict: "holds",

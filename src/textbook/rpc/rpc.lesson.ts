@@ -1,7 +1,9 @@
 import { arrives, calls, crashes, fires, type Lesson, type LessonRun, loses, starts } from "../../lesson/index.ts";
+import { addRemoveScenario } from "./add-remove.scenario.ts";
 import { atLeastOnceScenario } from "./at-least-once.scenario.ts";
 import { exactlyOnceScenario } from "./exactly-once.scenario.ts";
-import { ann, client, retryPicture } from "./likes.picture.ts";
+import { ann, client, listPicture, retryPicture } from "./likes.picture.ts";
+import { rpcPlayground } from "./rpc.playground.ts";
 
 const like = calls(client, "like", 1);
 const request = arrives(client, "server");
@@ -17,7 +19,7 @@ const withCounter: readonly LessonRun[] = [
         part: "watch",
         title: "A remote call looks like a function call",
         caption:
-          "Ann's app [calls like()], but the function runs on the server: a remote procedure call (RPC). A library sends [request #1], the server [adds 1] to the post's likes, and the call [returns 12,301].",
+          "Ann's app [calls like()], but the function runs on the server. This is a remote procedure call (RPC). A stub on the phone turns the call into [request #1]. The server [adds 1] to the post's likes, and the call [returns 12,301].",
         moves: [like, request, reply],
         handler: "execute",
       },
@@ -30,7 +32,7 @@ const withCounter: readonly LessonRun[] = [
         part: "watch",
         title: "A retry repairs a lost request",
         caption:
-          "Start again from 12,300 likes. After the [lost request #1], no reply comes, and the phone [retries]. It does that until it has a reply, so the call runs at least once.",
+          "Start again from 12,300 likes. The network drops the first message ([lost request #1]), so the phone [retries] until it has a reply. This is called at-least-once semantics: a call that returns has run once, or more often.",
         moves: [like, loses(client, "server"), ...retry],
         handler: "retry",
         verdict: "holds",
@@ -90,12 +92,60 @@ const withSet: LessonRun = {
     },
     {
       part: "fix",
-      title: "Idempotent: twice has the same effect as once",
+      title: "An idempotent call can safely run twice in a row",
       caption:
-        "The server [adds Ann] again, which changes nothing: the call [returns 12,301]. Such an operation is idempotent, like “set x to 5” and unlike “add 1”. But if Ann is removed in between, a late retry adds her again.",
+        "The server [adds Ann] again, which changes nothing, and the call [returns 12,301]. An operation is idempotent if doing it twice in a row has the same effect as doing it once. “Set x to 5” is idempotent, but “add 1” is not.",
       moves: retry,
       handler: "set",
       verdict: "holds",
+    },
+  ],
+};
+
+const bob = "client 2";
+const bobCalls = (method: string, call: number) => [
+  calls(bob, method, call, "milk"),
+  arrives(bob, "server"),
+  arrives("server", bob),
+];
+
+const lateRetry: LessonRun = {
+  action: "Break it: another write comes between",
+  condition: "two clients",
+  scenario: addRemoveScenario,
+  parameters: { set: "elements only" },
+  picture: listPicture,
+  property: {
+    id: "removed-stays-removed",
+    name: "A removed item stays removed",
+    violated: "Bob removed the milk, but Ann's old request brought it back.",
+  },
+  steps: [
+    {
+      id: "write-between",
+      part: "break",
+      title: "Another client writes before the retry",
+      caption:
+        "Ann and Bob share a shopping list, which is a set too. The server [adds milk] for Ann, but its reply is lost. Bob buys the milk and [calls remove()], so the server [removes milk].",
+      moves: [calls(client, "add", 1, "milk"), ...replyLost, ...bobCalls("remove", 1)],
+      handler: "execute",
+      question: {
+        text: "Ann's phone now retries. What is on the list afterwards?",
+        options: [
+          { text: "Nothing", reply: "This server can't tell the retry from a new request." },
+          { text: "Milk", reply: "The set has no milk at the moment, so adding it has an effect.", isRight: true },
+        ],
+      },
+    },
+    {
+      id: "late-retry",
+      part: "why",
+      title: "A late retry undoes a later write",
+      caption:
+        "The phone [retries], and the server [adds milk] again. Bob [sees milk], and buys it a second time. Idempotence makes a repeat harmless only if no conflicting write comes between the two copies.",
+      moves: [...retry, ...bobCalls("has", 2)],
+      handler: "execute",
+      verdict: "violated",
     },
   ],
 };
@@ -110,7 +160,7 @@ const withTable: readonly LessonRun[] = [
         part: "fix",
         title: "Fix 2: save the reply under the request's id",
         caption:
-          "Not every operation is idempotent, so back to the counter. The server [adds 1] as before. But it also saves its reply in a table, under the id of [request #1].",
+          "The general fix is deduplication, and it works even for the counter. The server [adds 1] as before. But it also saves its reply in a table, under the id of [request #1].",
         moves: [like, ...replyLost],
         handler: "deduplicate",
       },
@@ -118,7 +168,7 @@ const withTable: readonly LessonRun[] = [
         part: "fix",
         title: "A known id gets the saved reply",
         caption:
-          "The retry is [request #1] again. The server [finds the id] in its table, executes nothing, and repeats the saved reply. A call that gets its reply has now taken effect exactly once.",
+          "The retry is [request #1] again. The server [finds the id] in its table, and only repeats the saved reply. The table gives at-most-once semantics, and retries give at-least-once. Together they give exactly-once: a call that returns has taken effect once.",
         moves: retryWithTable,
         handler: "deduplicate",
         verdict: "holds",
@@ -151,11 +201,18 @@ export const rpcLesson: Omit<Lesson, "number"> = {
   title: "RPC, retries and idempotence",
   problem:
     "A client that gets no reply must retry, or its request may never run. How can it retry without the server doing the work twice?",
-  rule: "Retries execute a call at least once, and possibly many times. If the server saves each reply under the request's id, atomically with the effect, a call takes effect at most once. Idempotence is not enough if another write comes in between: a late retry can undo it.",
+  rule: "Retrying until a reply comes gives at-least-once semantics. Saving each reply under its request's id, atomically with the effect, gives at-most-once. Both together give exactly-once for every call that returns. Idempotence alone is not enough: a late retry can undo another write.",
   keywords: ["remote procedure call", "idempotent", "at-least-once", "at-most-once", "exactly-once", "deduplication"],
   scenario: atLeastOnceScenario,
   parameters: { clients: 1 },
-  property: { id: "one-like-each", name: "One press adds at most one like" },
+  terms: ["RPC", "stub", "retry", "at-least-once", "idempotent", "deduplication", "at-most-once", "exactly-once"],
+  property: {
+    id: "one-like-each",
+    name: "One press adds at most one like",
+    violated: "Ann pressed once, but the post got two likes.",
+    holds: "Ann pressed once, and the post got one like.",
+  },
+  playground: rpcPlayground,
   picture: retryPicture,
   handlers: {
     execute: {
@@ -180,5 +237,5 @@ export const rpcLesson: Omit<Lesson, "number"> = {
       handles: ({ kind }) => kind === "recover",
     },
   },
-  runs: [...withCounter, withSet, ...withTable],
+  runs: [...withCounter, withSet, lateRetry, ...withTable],
 };
