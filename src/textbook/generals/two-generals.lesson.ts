@@ -9,6 +9,7 @@ import {
   together,
 } from "../../lesson/index.ts";
 import { inTurnPicture, proofPicture, repeatingPicture } from "./two-generals.picture.ts";
+import { attackTogether, twoGeneralsPlayground } from "./two-generals.playground.ts";
 import { twoGeneralsScenario } from "./two-generals.scenario.ts";
 
 const generals = ["general 1", "general 2"] as const;
@@ -62,7 +63,7 @@ const attempts: readonly LessonRun[] = [
         part: "break",
         title: "A new plan: wait for an acknowledgement",
         caption:
-          "General 2 attacks if he gets [attack at dawn], and he confirms it with an [ack]. General 1 now attacks only if that ack arrives.",
+          "General 2 attacks if he gets [attack at dawn], and he confirms it with an acknowledgement, or [ack]. General 1 now attacks only if that ack arrives.",
         moves: inTurn(1),
         handler: "decide",
         question: {
@@ -77,7 +78,8 @@ const attempts: readonly LessonRun[] = [
       {
         part: "break",
         title: "The ack only moves the risk to the other general",
-        caption: "After the [lost ack], general 1 [stays]. Now it is general 2 who [attacks] alone.",
+        caption:
+          "The enemy catches the second messenger: [lost ack]. General 1 can't tell whether his order arrived, so he [stays]. Now it is general 2 who [attacks] alone.",
         moves: [caught(1), sunset],
         handler: "decide",
         verdict: "violated",
@@ -117,12 +119,35 @@ const proof: readonly LessonRun[] = [
     steps: [
       {
         part: "why",
-        title: "The last sender never learns whether he got through",
+        title: "Proof, part 1: the last sender can't notice a loss",
         caption:
-          "Despite the [lost ack of ack], general 1 knows exactly the same: he sent 2 and received 1. So he [attacks] again, but general 2 [stays]. Every plan has such a last messenger.",
+          "The last messenger is caught: [lost ack of ack]. General 1 sees exactly what he saw before, so he [attacks] again, while general 2 [stays]. In every plan, the sender of the last messenger decides the same whether that messenger arrives or not.",
         moves: [...inTurn(2), caught(0), sunset],
         handler: "decide",
         verdict: "violated",
+      },
+    ],
+  },
+  {
+    action: "Repair the plan",
+    condition: "plan with 2 messengers",
+    parameters: { messengers: 2 },
+    steps: [
+      {
+        id: "useless-messenger",
+        part: "why",
+        title: "Proof, part 2: a safe plan doesn't need its last messenger",
+        caption:
+          "The sender attacks either way. So in a safe plan, the receiver must also attack either way. Then the last messenger changes nothing, and we can leave him out. That gives a safe plan with one messenger fewer, here ending with the [ack].",
+        moves: inTurn(2),
+        handler: "decide",
+        question: {
+          text: "The shorter plan has a last messenger too. How often can we repeat the argument?",
+          options: [
+            { text: "Until only the order is left", reply: "The order is then the last messenger, so it goes too." },
+            { text: "Until no messenger is left", reply: "It applies to any last messenger.", isRight: true },
+          ],
+        },
       },
     ],
   },
@@ -134,9 +159,9 @@ const proof: readonly LessonRun[] = [
     steps: [
       {
         part: "why",
-        title: "No plan works, however long it is",
+        title: "Proof, part 3: so no plan is safe",
         caption:
-          "In any useful plan, both attack if all arrive, and general 2 stays if none does. From row to row one more messenger is missing, and his sender can't notice it in time. So the generals can't switch together: in some row, one [attacks] alone.",
+          "In the end, both generals would attack without any messenger. But general 2 can't attack without an order, so the safe plan never existed. In every plan, some loss makes one general attack alone. In this one, general 2 [attacks] if only three arrive.",
         moves: [...inTurn(3), caught(1), sunset],
         handler: "decide",
         verdict: "violated",
@@ -163,7 +188,7 @@ const catching: Game = {
   },
   goal: "violated",
   won: "General 2 got the order, and attacks alone. No ack reached general 1, so he stays.",
-  lost: "The generals did the same. To win, at least one order must reach general 2, and no ack may reach general 1.",
+  lost: "Both generals did the same. Look at what each of them received, and try again.",
   solution: ["Catch him", "Let him pass", "Catch him", "Catch him"],
 };
 
@@ -172,11 +197,13 @@ export const twoGeneralsLesson: Omit<Lesson, "number"> = {
   title: "The two generals problem",
   problem:
     "Two generals must attack together or not at all, and any messenger between them may be caught. Is there a plan that attacks when all messengers arrive, and never leaves one attacking alone?",
-  rule: "The sender of the last message never knows whether it arrived. So if messages can be lost, no finite exchange guarantees that both parties act or neither does, unless they never act. Repeating only lowers the risk.",
+  rule: "The sender of the last message never knows whether it arrived, so the order never becomes common knowledge. If messages can be lost, no finite exchange guarantees that both parties act or neither does, unless their choice ignores the messages. Repeating only lowers the risk.",
   keywords: ["coordinated attack", "two armies", "common knowledge", "acknowledgement", "impossibility", "messengers"],
   scenario: twoGeneralsScenario,
   model: { network: "fair-loss" },
-  property: { id: "TG1", name: "Both attack, or neither does" },
+  terms: ["acknowledgement", "common knowledge"],
+  property: attackTogether,
+  playground: twoGeneralsPlayground,
   picture: inTurnPicture,
   handlers: {
     decide: {
@@ -197,7 +224,7 @@ export const twoGeneralsLesson: Omit<Lesson, "number"> = {
           part: "fix",
           title: "There is no fix, but the risk can be small",
           caption:
-            "General 1 sends [attack at dawn] three times, and attacks in any case. If each is caught with chance 1/10, independently, he is alone 1 time in 1,000. Real systems retry like this, and repair the rest later, as with a refund.",
+            "General 1 sends [attack at dawn] three times, and attacks in any case. If each messenger is caught independently with chance 1/10, he attacks alone once in 1,000 runs. Real systems retry like this, and repair rare mistakes later, for example with a refund.",
           moves: [caught(0), sunset, caught(0), sunset, passes(0), sunset],
           handler: "decide",
           verdict: "holds",

@@ -15,8 +15,8 @@ const pictureOf = (textOf: (round: number, sender: number) => string): Picture =
 });
 
 /** Draws an order and the acknowledgements that follow it. */
-export const inTurnPicture: Picture = pictureOf((round) =>
-  round === 0 ? "attack at dawn" : `${"ack of ".repeat(round - 1)}ack`,
+export const inTurnPicture: Picture = pictureOf(
+  (round) => ["attack at dawn", "ack", "ack of ack", "3rd ack"][round] ?? `${round}th ack`,
 );
 
 /** Draws generals who repeat their messages. */
