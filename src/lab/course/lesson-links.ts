@@ -10,7 +10,14 @@ export const lessonIdOf = (name: string): string => releasedOrder[Number(name) -
  * The released steps that have moved, as `"system-models/7": "links/1"`. A key hides any step that has its address
  * today, so a lesson must not use that number again.
  */
-const movedSteps: { readonly [released: string]: string } = {};
+const movedSteps: { readonly [released: string]: string } = {
+  "system-models/5": "links/1",
+  "system-models/6": "links/2",
+  "system-models/7": "links/3",
+  "system-models/8": "links/4",
+  "system-models/9": "links/5",
+  "system-models/10": "links/6",
+};
 
 /** The lesson and the step that a link opens today. */
 export const placeOf = (

@@ -99,7 +99,7 @@ describe.each(lessons)("the lesson $id", (lesson) => {
 it.each([
   ["rpc", /late retry can undo/],
   ["byzantine-generals", /Signatures .* only if delays have a known bound/],
-  ["system-models", /crash/],
+  ["links", /neither end crashes/],
   ["quorums", /if versions grow/],
   ["leader-election", /majority before it answers a read/],
   ["paxos", /on disk/],

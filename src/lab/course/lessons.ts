@@ -16,9 +16,13 @@ import { splitBrainLesson } from "../../textbook/consensus/raft/split-brain.less
 import { consensusLesson } from "../../textbook/consensus/voting/consensus.lesson.ts";
 import { eventualConsistencyLesson } from "../../textbook/convergence/eventual-consistency.lesson.ts";
 import { failureDetectorsLesson } from "../../textbook/detectors/failure-detectors.lesson.ts";
+import { fallaciesLesson } from "../../textbook/fallacies/fallacies.lesson.ts";
 import { twoGeneralsLesson } from "../../textbook/generals/two-generals.lesson.ts";
+import { latencyLesson } from "../../textbook/links/latency.lesson.ts";
+import { linksLesson } from "../../textbook/links/network/links.lesson.ts";
 import { systemModelsLesson } from "../../textbook/links/network/system-models.lesson.ts";
 import { membershipLesson } from "../../textbook/membership/membership.lesson.ts";
+import { whyDistributeLesson } from "../../textbook/models/why-distribute.lesson.ts";
 import { linearizabilityLesson } from "../../textbook/registers/linearizability.lesson.ts";
 import { quorumsLesson } from "../../textbook/registers/quorums.lesson.ts";
 import { totalOrderLesson } from "../../textbook/replication/bank.lesson.ts";
@@ -43,13 +47,13 @@ const unnumbered: readonly LessonChapter<Omit<Lesson, "number">>[] = [
     id: "networks",
     title: "Computers that talk",
     summary: "Once a program spans two computers, a part of it can fail while the rest keeps running.",
-    lessons: [noReplyLesson, rpcLesson],
+    lessons: [whyDistributeLesson, latencyLesson, fallaciesLesson, noReplyLesson, rpcLesson],
   },
   {
     id: "models",
     title: "What can go wrong",
     summary: "Messengers get caught and generals lie, so every algorithm must say which faults it survives.",
-    lessons: [twoGeneralsLesson, byzantineGeneralsLesson, systemModelsLesson],
+    lessons: [twoGeneralsLesson, byzantineGeneralsLesson, systemModelsLesson, linksLesson],
   },
   {
     id: "time",

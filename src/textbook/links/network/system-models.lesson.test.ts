@@ -1,17 +1,21 @@
 import { expect, it } from "vitest";
 import { arrives, at, fires, performLesson, starts } from "../../../lesson/index.ts";
 import { prepare } from "../../../simulate/index.ts";
+import { linksLesson } from "./links.lesson.ts";
 import { calmMs, systemModelsLesson } from "./system-models.lesson.ts";
 import { eventuallySynchronousScenario } from "./timing.scenario.ts";
 
-const numbered = { ...systemModelsLesson, number: 1 };
-const figures = performLesson(numbered, () => ({})).frames.map(({ figure }) => figure);
+const numbered = { ...linksLesson, number: 1 };
+const figuresOf = (lesson: typeof linksLesson) =>
+  performLesson({ ...lesson, number: 1 }, () => ({})).frames.map(({ figure }) => figure);
 
 it("draws delays of 5 and 30 ms to scale, on either side of the bound of 10 ms", () => {
-  const rows = figures.slice(0, 2).map(({ arrows, points }) => ({
-    arrival: arrows[0]!.endRow,
-    bound: points.find(({ text }) => text === "10 ms are over")!.row,
-  }));
+  const rows = figuresOf(systemModelsLesson)
+    .slice(0, 2)
+    .map(({ arrows, points }) => ({
+      arrival: arrows[0]!.endRow,
+      bound: points.find(({ text }) => text === "10 ms are over")!.row,
+    }));
   expect(rows).toEqual([
     { arrival: 1, bound: 2 },
     { arrival: 6, bound: 2 },
@@ -19,7 +23,11 @@ it("draws delays of 5 and 30 ms to scale, on either side of the bound of 10 ms",
 });
 
 it("does not call a message dropped that the logged link delivers after its write", () => {
-  expect(figures.at(-1)!.points.filter(({ text }) => text === "drops the copy")).toHaveLength(1);
+  expect(
+    figuresOf(linksLesson)
+      .at(-1)!
+      .points.filter(({ text }) => text === "drops the copy"),
+  ).toHaveLength(1);
 });
 
 it("draws the time from which the bound holds where the scenario has it", () => {
@@ -27,7 +35,7 @@ it("draws the time from which the bound holds where the scenario has it", () => 
 });
 
 it("a copy that arrives at the moment of a restart is not taken for a replay of the log", () => {
-  const run = systemModelsLesson.runs.find(({ condition }) => condition === "crash-recovery nodes")!;
+  const run = linksLesson.runs.find(({ condition }) => condition === "crash-recovery nodes")!;
   const [first] = run.steps;
   const moves = [
     ...first!.moves.slice(0, -1),

@@ -1,6 +1,5 @@
-import { type AnyProperty, property } from "../../../check/index.ts";
 import {
-  alsoChecking,
+  allArrive,
   arrives,
   at,
   calls,
@@ -12,53 +11,38 @@ import {
   starts,
 } from "../../../lesson/index.ts";
 import type { SystemModel } from "../../../model/index.ts";
-import { loggedLinkScenario } from "../logged-link.scenario.ts";
-import { perfectLinkScenario } from "../perfect-link.scenario.ts";
-import { noDuplication, reliableDelivery } from "../properties.ts";
-import { stubbornLinkScenario } from "./lossy-link.scenario.ts";
-import { diskPicture, linkPicture, timingPicture } from "./system-models.picture.ts";
+import { assumptionsScenario, partialFailureScenario } from "../../models/roll-call.scenario.ts";
+import { modelPicture, rollCallPicture, timingPicture } from "./system-models.picture.ts";
+import { reportsOnlyCrashed, systemModelsPlayground } from "./system-models.playground.ts";
 import { eventuallySynchronousScenario, synchronousScenario } from "./timing.scenario.ts";
 
 const ideal: SystemModel = { network: "reliable", nodes: "crash-stop", timing: "synchronous" };
 const slow: SystemModel = { ...ideal, timing: "asynchronous" };
 const calming: SystemModel = { ...ideal, timing: "eventually-synchronous" };
 const lossy: SystemModel = { ...slow, network: "fair-loss" };
-const restarting: SystemModel = { ...lossy, nodes: "crash-recovery" };
-
-const bare = (model: SystemModel) => ({ model, picture: linkPicture(model, false) });
-const numbering = (model: SystemModel) => ({ model, picture: linkPicture(model, true), parameters: { n: 2 } });
+const restarting: SystemModel = { ...ideal, nodes: "crash-recovery" };
 
 /** From this time on, the partially synchronous scenario keeps its bound. */
 export const calmMs: number = 300;
 
 const pays = at(10, calls("p0", "send", 1, "pay $10"));
 const arrival = (ms: number) => at(ms, arrives("p0", "p1"));
-const resends = (ms: number, timer = "stubborn.retransmit") => [at(ms, fires("p0", timer)), arrival(ms + 5)];
-const restart = [at(30, crashes("p1")), at(40, starts("p1"))];
 
-const arrivesEventually = { id: "PL1", name: "Every message is delivered" };
-const once = { id: "PL2", name: "No message is delivered twice" };
+const arrivesEventually = {
+  id: "PL1",
+  name: "Every message is delivered",
+  violated: "The payment was lost, and Ann does not know it.",
+};
 
-const onceAsNew = { id: "new-only-once", name: "No message is delivered as new twice" };
-const twice = noDuplication(onceAsNew.id);
-
-/**
- * No duplication, even across restarts. Deliveries in the step of a restart don't count, because they only replay the
- * process's log.
- */
-const newOnlyOnce: AnyProperty = property<{ readonly inner: unknown; isRestarting: boolean }>({
-  id: onceAsNew.id,
-  kind: "safety",
-  text: "No message is delivered more than once, except by the replay of a log.",
-  init: (site) => ({ inner: twice.init(site), isRestarting: false }),
-  on(s, event, report) {
-    s.isRestarting ||= event.kind === "recover";
-    if (!s.isRestarting) twice.on?.(s.inner as never, event, report);
-  },
-  inspect(s) {
-    s.isRestarting = false;
-  },
+const rollCallIn = (model: SystemModel) => ({
+  scenario: assumptionsScenario,
+  model,
+  picture: rollCallPicture(model),
+  property: reportsOnlyCrashed,
 });
+const pings = [at(10, calls("p0", "ask", 1)), at(17, allArrive())];
+const timeout = at(31, fires("p0", "timeout"));
+const bobAnswers = at(24, arrives("p1", "p0"));
 
 const models: readonly LessonRun[] = [
   {
@@ -67,9 +51,9 @@ const models: readonly LessonRun[] = [
     steps: [
       {
         part: "watch",
-        title: "A model says what may go wrong, in three parts",
+        title: "A system model says what may go wrong",
         caption:
-          "This run assumes the best of the network, the nodes and the timing: see the table. Its timing is synchronous: delays have a known bound, here 10 ms. So [pay $10] must arrive before the [10 ms are over].",
+          "A system model has three parts: the network, the nodes and the timing. This run assumes the best of each, as the table shows. Its timing is synchronous: delays have a known bound, here 10 ms. So [pay $10] must arrive before the [10 ms are over].",
         moves: [pays, arrival(15), at(20)],
         handler: "network",
       },
@@ -83,9 +67,9 @@ const models: readonly LessonRun[] = [
     steps: [
       {
         part: "watch",
-        title: "Asynchronous timing: delays have no bound",
+        title: "In an asynchronous system, delays have no bound",
         caption:
-          "The [10 ms are over], and [pay $10] is still on its way. The bank [delivers] it after 30 ms, and it could have taken a day. In this model, waiting never shows that no message was sent.",
+          "Now the timing is asynchronous. The [10 ms are over], and [pay $10] is still on its way. The bank [delivers] it after 30 ms, but it could have taken a day. In this model, silence never proves that a node has crashed.",
         moves: [pays, at(20), arrival(40)],
         handler: "network",
       },
@@ -99,9 +83,9 @@ const models: readonly LessonRun[] = [
     steps: [
       {
         part: "watch",
-        title: "Partial synchrony: the bound holds eventually",
+        title: "Under partial synchrony, the bound holds eventually",
         caption:
-          "Real networks lie in between. At first there is no bound, and [pay $10] is late. At some time that no node knows, the [network calms down]. From then on every message is in time, like [pay $20].",
+          "Real networks lie in between, which is called partial synchrony. At first there is no bound, and [pay $10] is late. At some time that no node knows, the [network calms down]. From then on, every message is in time, like [pay $20].",
         moves: [
           at(calmMs - 25, calls("p0", "send", 1, "pay $10")),
           at(calmMs - 15),
@@ -116,15 +100,32 @@ const models: readonly LessonRun[] = [
     ],
   },
   {
-    ...bare(lossy),
+    ...rollCallIn(ideal),
+    action: "Next: an algorithm for the best model",
+    steps: [
+      {
+        id: "roll-call",
+        part: "watch",
+        title: "Strong assumptions make algorithms easy",
+        caption:
+          "Back to the best model. Its nodes are crash-stop: Cat [crashes], and stays down. Ann [calls the roll] with a [ping], and waits for one round trip. Every running node's [pong] must have arrived by then, so she rightly [reports Cat down].",
+        moves: [at(5, crashes("p2")), ...pings, at(25, allArrive()), timeout],
+        handler: "timeout",
+        verdict: "holds",
+      },
+    ],
+  },
+  {
+    model: lossy,
+    picture: modelPicture(lossy),
     action: "Break it: lose messages",
     condition: "fair-loss network",
     steps: [
       {
         part: "break",
-        title: "Network: a fair-loss link may lose messages",
+        title: "A fair-loss link may lose messages",
         caption:
-          "Ann [sends] once, and the bank gets nothing. A fair-loss link may drop any message, but not all copies of one that is sent forever.",
+          "Now weaken the network. Ann [sends] a payment, and the bank gets nothing. A fair-loss link may drop any message, but not all copies of one that is sent forever. An arbitrary link is worse still: it may also forge messages.",
         moves: [pays, loses("p0", "p1")],
         handler: "network",
         verdict: "violated",
@@ -141,125 +142,92 @@ const models: readonly LessonRun[] = [
   },
 ];
 
-const stubborn: LessonRun = {
-  ...bare(lossy),
-  action: "Try: resend forever",
-  scenario: alsoChecking(stubbornLinkScenario, reliableDelivery("PL1"), noDuplication("PL2")),
-  parameters: { n: 2 },
-  condition: "stubborn link",
-  property: once,
-  steps: [
-    {
-      part: "break",
-      title: "A stubborn link resends forever",
-      caption:
-        "The first copy is lost, but Ann's link [resends] the message again and again. Some copy must get through a fair-loss link, and the bank [delivers] it. The loss is repaired.",
-      moves: [pays, loses("p0", "p1"), ...resends(60, "retransmit")],
-      handler: "resend",
-      verdict: "holds",
-      property: arrivesEventually,
-    },
-    {
-      part: "why",
-      title: "But every copy that arrives is delivered",
-      caption:
-        "Ann's link doesn't know that a copy has arrived, so it [resends] again. The bank [delivers] this one too. Ann sent one payment, and pays twice.",
-      moves: resends(110, "retransmit"),
-      handler: "resend",
-      verdict: "violated",
-    },
-  ],
-};
-
-const fixes: readonly LessonRun[] = [
+const outsideTheModel: readonly LessonRun[] = [
   {
-    ...numbering(lossy),
-    action: "Fix it: number the messages",
-    scenario: perfectLinkScenario,
-    property: once,
-    steps: [
-      {
-        part: "fix",
-        title: "A perfect link resends, and drops duplicates",
-        caption:
-          "Each message gets a number: [#0 pay $10]. The bank [delivers] it, keeps the number in memory, and next time [drops the copy]. So a fair-loss link becomes a perfect, or reliable, one: exactly one delivery.",
-        moves: [pays, loses("p0", "p1"), ...resends(60), ...resends(110)],
-        handler: "filter",
-        verdict: "holds",
-      },
-    ],
-  },
-  {
-    ...numbering(restarting),
-    action: "Next: let nodes restart",
+    ...rollCallIn(restarting),
+    action: "Break it: let nodes restart",
     condition: "crash-recovery nodes",
-    scenario: alsoChecking(perfectLinkScenario, newOnlyOnce),
-    property: onceAsNew,
     steps: [
       {
-        part: "fix",
-        title: "Nodes: under crash-recovery, memory is lost",
+        id: "restart",
+        part: "break",
+        title: "Under crash-recovery, a node may come back",
         caption:
-          "Under crash-stop, a crashed node stays down. Under crash-recovery it may restart, with its disk but without its memory. The bank [delivers] the payment, [crashes] and [restarts].",
-        moves: [pays, arrival(15), ...restart],
-        handler: "filter",
-        question: {
-          text: "Ann's link is still resending. What does the bank do with the next copy?",
-          options: [
-            {
-              text: "It delivers it",
-              reply: "The number #0 was only in memory, so the copy looks new.",
-              isRight: true,
-            },
-            { text: "It drops it", reply: "To drop it, the bank would have to remember #0." },
-          ],
-        },
-      },
-      {
-        part: "fix",
-        title: "An algorithm is correct only in its model",
-        caption:
-          "The bank has forgotten #0, so it [delivers] the payment again. The code of the perfect link is unchanged, but it assumes crash-stop.",
-        moves: resends(60),
-        handler: "filter",
+          "Now weaken the nodes. Under crash-recovery, a node may restart with its disk, but without its memory. Cat misses the [ping] and [restarts], yet Ann [reports Cat down]. A Byzantine node is worse still: it may even lie.",
+        moves: [at(5, crashes("p2")), ...pings, at(21, starts("p2")), bobAnswers, timeout],
+        handler: "timeout",
         verdict: "violated",
       },
     ],
   },
   {
-    ...numbering(restarting),
-    action: "Fix it: keep a log on disk",
-    picture: diskPicture(restarting),
-    scenario: alsoChecking(loggedLinkScenario, newOnlyOnce),
-    property: onceAsNew,
+    ...rollCallIn(slow),
+    action: "Break it: delay a message",
+    condition: "asynchronous timing",
     steps: [
       {
-        part: "fix",
-        title: "A harsher model needs a stronger algorithm",
+        id: "late-pong",
+        part: "break",
+        title: "Without a bound, a slow node looks crashed",
         caption:
-          "A logged link [writes #0] to disk, and then [delivers]. After the crash the bank [reads #0] and [replays its log], so it [drops the copy]. A replay only rebuilds the lost memory: the payment is not delivered as new.",
-        moves: [pays, arrival(15), ...restart, ...resends(110)],
-        handler: "log",
+          "Now weaken only the timing. No node crashes, and no message is lost. Bob's [pong] has arrived, but Cat's is still on its way, and Ann's timeout is about to end.",
+        moves: [...pings, bobAnswers],
+        handler: "network",
+        question: {
+          text: "Which timeout would make the roll call correct in this model?",
+          options: [
+            { text: "Ten times as long", reply: "That makes mistakes rarer, but a pong may take longer still." },
+            { text: "None", reply: "Whatever Ann chooses, the model allows a slower pong.", isRight: true },
+          ],
+        },
+      },
+      {
+        id: "outside-the-model",
+        part: "why",
+        title: "An algorithm is correct only within its model",
+        caption:
+          "Ann [reports Cat down], and then Cat's [pong] arrives. The code has not changed, and it has no bug. It was written for a synchronous system, and this system is not one.",
+        moves: [timeout, at(38, arrives("p2", "p0"))],
+        handler: "timeout",
+        verdict: "violated",
+      },
+    ],
+  },
+  {
+    scenario: partialFailureScenario,
+    picture: rollCallPicture(slow, true),
+    property: {
+      id: "TERM",
+      name: "The roll call ends",
+      holds: "Ann heard from a majority, and made no claim about Cat.",
+    },
+    action: "Fix it: assume less, and promise less",
+    steps: [
+      {
+        id: "majority",
+        part: "fix",
+        title: "A weaker model needs a different algorithm",
+        caption:
+          "This roll call has no timeout. With Bob's [pong], two of three nodes are present, so Ann [goes on without Cat]. She doesn't claim that Cat is down. This works with any delays, as long as a majority keeps running.",
+        moves: [...pings, bobAnswers],
+        handler: "majority",
         verdict: "holds",
       },
     ],
   },
 ];
 
-const folder = "src/textbook/links";
-const isArrival = ({ kind }: { readonly kind: string }): boolean => kind === "deliver";
+const rollCallFile = "src/textbook/models/roll-call.ts";
 
 export const systemModelsLesson: Omit<Lesson, "number"> = {
   id: "system-models",
-  title: "System models and links",
+  title: "System models",
   problem:
-    "No algorithm survives every failure, so each must state what it assumes. What are the usual assumptions, and how do you get a reliable link from one that loses messages?",
-  rule: "A model states what the network, the nodes and the timing may do, and an algorithm is correct only within its model. Resending makes a fair-loss link stubborn; dropping duplicates makes it perfect, as long as no node forgets them in a crash.",
+    "No algorithm survives every failure, so each must state what it assumes. What are the usual assumptions, and what happens if one of them is false?",
+  rule: "A system model states what the network may do (reliable, fair-loss, arbitrary), how nodes may fail (crash-stop, crash-recovery, Byzantine), and how long things may take (synchronous, partially synchronous, asynchronous). An algorithm's guarantees hold only while its model does.",
   keywords: [
     "fair-loss link",
-    "stubborn link",
-    "perfect link",
-    "reliable link",
+    "arbitrary link",
     "crash-stop",
     "crash-recovery",
     "synchronous",
@@ -268,20 +236,27 @@ export const systemModelsLesson: Omit<Lesson, "number"> = {
     "failure model",
   ],
   scenario: synchronousScenario,
+  terms: [
+    "system model",
+    "synchronous",
+    "asynchronous",
+    "partial synchrony",
+    "crash-stop",
+    "crash-recovery",
+    "Byzantine",
+    "fair-loss link",
+    "arbitrary link",
+  ],
   property: arrivesEventually,
+  playground: systemModelsPlayground,
   handlers: {
     network: {
       file: "src/simulate/network/simulated-network.ts",
       anchor: "transmit(node: SimulatedNode",
       handles: ({ kind }) => kind === "send",
     },
-    resend: {
-      file: `${folder}/stubborn-link.ts`,
-      anchor: "retransmit(s, io) {",
-      handles: ({ kind }) => kind === "timer",
-    },
-    filter: { file: `${folder}/perfect-link.ts`, anchor: "deliver(s, io, from,", handles: isArrival },
-    log: { file: `${folder}/logged-link.ts`, anchor: "deliver(s, io, from,", handles: isArrival },
+    timeout: { file: rollCallFile, anchor: "timeout(s, io) {", handles: ({ kind }) => kind === "timer" },
+    majority: { file: rollCallFile, anchor: "deliver(s, io, from,", handles: ({ kind }) => kind === "deliver" },
   },
-  runs: [...models, stubborn, ...fixes],
+  runs: [...models, ...outsideTheModel],
 };

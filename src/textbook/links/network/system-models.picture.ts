@@ -30,7 +30,8 @@ const meanings: { readonly [choice: string]: string } = {
   asynchronous: "no bound",
 };
 
-const modelView = (model: SystemModel, explains: boolean): TableView => ({
+/** The usual choices for each part of a system model, with those of `model` marked. */
+const modelView = (model: SystemModel): TableView => ({
   kind: "table",
   title: "The model of this run (✔)",
   columns: ["least goes wrong", "", "most goes wrong"],
@@ -38,8 +39,8 @@ const modelView = (model: SystemModel, explains: boolean): TableView => ({
     name: part,
     cells: all.map((choice): Cell => {
       const text = usualNames[choice] ?? choice;
-      const meaning = explains && { detail: meanings[choice]! };
-      return choice === model[part] ? { text: `✔ ${text}`, tone: "teal", ...meaning } : { text, ...meaning };
+      const detail = meanings[choice]!;
+      return choice === model[part] ? { text: `✔ ${text}`, tone: "teal", detail } : { text, detail };
     }),
   })),
 });
@@ -51,7 +52,11 @@ const applications = ({ events }: Snapshot): StateView => {
     events
       .filter((one, at) => one.kind === kind && !(kind === "answer" && isReplay(events.slice(0, at))))
       .map(contentOf)
-      .map((text, at, all) => ({ text, tone: all.indexOf(text) < at ? "bad" : kind === "call" ? "blue" : "purple" }));
+      .map(
+        (text, at, all) =>
+          ({ text, tone: all.indexOf(text) < at ? "bad" : kind === "call" ? "blue" : "purple" }) as const,
+      )
+      .slice(-4);
   return {
     kind: "lists",
     title: "What the applications see",
@@ -63,7 +68,7 @@ const applications = ({ events }: Snapshot): StateView => {
 };
 
 /** The sequence numbers by which the bank recognizes a duplicate. A logged link keeps them on disk. */
-const remembered = ({ state, entries }: Snapshot): StateView => {
+const remembered = ({ state, entries, isUp }: Snapshot): StateView => {
   const { delivered } = state<{ readonly delivered: readonly NumberSet[] | ReadonlySet<string> }>(1, "");
   const count = "size" in delivered ? delivered.size : delivered[0]!.next;
   const numbers = (length: number) => Array.from({ length }, (_, at): Cell => ({ text: `#${at}`, tone: "blue" }));
@@ -71,7 +76,7 @@ const remembered = ({ state, entries }: Snapshot): StateView => {
     kind: "lists",
     title: "The numbers that the bank knows",
     rows: [
-      { name: "in memory", items: numbers(count) },
+      { name: "in memory", items: numbers(isUp(1) ? count : 0) },
       { name: "on disk", items: numbers(entries(1, "", "delivered").length) },
     ],
   };
@@ -93,8 +98,8 @@ const eventLabel = (
   return { text: "delivers", tone: "purple" };
 };
 
-/** Draws one payment on a link beside the model of the run. `filters` says that the link drops duplicates by number. */
-export const linkPicture = (model: SystemModel, filters: boolean): Picture => ({
+/** Draws one payment on a link. `filters` says that the link drops duplicates by number. */
+export const linkPicture = (filters: boolean): Picture => ({
   lanes,
   legend: "“delivers”: the link hands a message to the bank's application.",
   message: ({ data }) => {
@@ -103,12 +108,18 @@ export const linkPicture = (model: SystemModel, filters: boolean): Picture => ({
     return { text: filters ? `#${sequence} ${message}` : message, tone: "blue" };
   },
   event: eventLabel,
-  views: (snapshot) => [modelView(model, !filters), applications(snapshot), ...(filters ? [remembered(snapshot)] : [])],
+  views: (snapshot) => [applications(snapshot), ...(filters ? [remembered(snapshot)] : [])],
+});
+
+/** Draws one payment on a bare link, beside the model of the run. */
+export const modelPicture = (model: SystemModel): Picture => ({
+  ...linkPicture(false),
+  views: (snapshot) => [modelView(model), applications(snapshot)],
 });
 
 /** Like `linkPicture`, with the bank's disk on a lane of its own. */
-export const diskPicture = (model: SystemModel): Picture => ({
-  ...linkPicture(model, true),
+export const diskPicture: Picture = {
+  ...linkPicture(true),
   lanes: [...lanes, "bank's disk"],
   event: (event, before, after) => {
     const label = eventLabel(event, before, after);
@@ -118,7 +129,7 @@ export const diskPicture = (model: SystemModel): Picture => ({
     const text = `${isReplay(before) ? "reads" : "writes"} #${sequence}`;
     return { ...label!, beside: [{ text, tone: "blue", lane: lanes.length }] };
   },
-});
+};
 
 const boundMs = 10;
 
@@ -127,7 +138,7 @@ const sinceSendMs = (events: readonly TraceEvent[], nowMs: number): number =>
 
 /** Draws delays to scale, beside the bound of the synchronous model. `calmMs` is when the bound starts to hold. */
 export const timingPicture = (model: SystemModel, calmMs?: number): Picture => ({
-  ...linkPicture(model, false),
+  ...modelPicture(model),
   legend: `Time is to scale. Green: the first ${boundMs} ms after a send. “delivers”: the link hands a message to the bank's application.`,
   msPerRow: 5,
   time: (ms) => `${ms} ms`,
@@ -141,4 +152,27 @@ export const timingPicture = (model: SystemModel, calmMs?: number): Picture => (
     const label = eventLabel(event, before, after);
     return event.kind === "answer" ? { ...label!, detail: `after ${sinceSendMs(before, event.at)} ms` } : label;
   },
+});
+
+/** The processes of a roll call. The first one asks. */
+const callers: readonly string[] = ["Ann", "Bob", "Cat"];
+
+/** Draws a roll call beside the model of the run. `isMajority` says that it ends with a majority, not a timeout. */
+export const rollCallPicture = (model: SystemModel, isMajority = false): Picture => ({
+  lanes: callers,
+  legend: "A ping asks “are you there?”, and a pong answers “yes”.",
+  message: ({ data }) => {
+    const { kind } = data as { readonly kind: string };
+    return { text: kind, tone: kind === "ping" ? "blue" : "teal" };
+  },
+  event: ({ kind, name, data }) => {
+    if (kind === "call") return { text: "calls the roll", tone: "blue" };
+    if (kind !== "answer" || name !== "present") return null;
+    const [, present] = data as readonly [number, readonly number[]];
+    const missing = callers.filter((_, node) => !present.includes(node));
+    if (missing.length === 0) return { text: "finds everyone", tone: "good" };
+    const text = isMajority ? `goes on without ${missing[0]}` : `reports ${missing.join(" and ")} down`;
+    return { text, tone: "purple" };
+  },
+  views: () => [modelView(model)],
 });

@@ -1,0 +1,159 @@
+import { calls, type Deed, type Goal, type Playground } from "../../lesson/index.ts";
+import type { Snapshot } from "../../simulate/index.ts";
+import { cityOf, faceOf, lastQuestionOf, worldPicture } from "./shop.picture.ts";
+import { budgetMs } from "./shop.setup.ts";
+import { initialPrice } from "./shop.ts";
+
+/** One way within a city, and from Frankfurt to Sydney. */
+export const nearMs = 10;
+export const farMs = 83;
+
+export const isAnswered = {
+  id: "TERM",
+  name: "Every question gets an answer",
+} as const;
+
+export const isFresh = {
+  id: "FRESH",
+  name: "After a change is done, no customer sees the old price",
+  violated: "Ann's change was done, but a later question still got the old price.",
+  holds: "Bob saw the new price.",
+} as const;
+
+const whyBusy =
+  (...names: readonly string[]) =>
+  (snapshot: Snapshot): string => {
+    const isBusy = (name: string) =>
+      snapshot.state<{ readonly pending: unknown }>(snapshot.names.indexOf(name), "").pending !== null;
+    const busy = names.find(isBusy);
+    return busy === undefined ? "" : `${busy} is still waiting for an answer.`;
+  };
+
+const nextPrice = ({ events }: Snapshot): number =>
+  initialPrice + 1 + events.filter(({ kind, name }) => kind === "call" && name === "raise").length;
+
+const isAnsweredAfterCrash = (snapshot: Snapshot): boolean => {
+  const crash = snapshot.events.find(({ kind, node }) => kind === "crash" && node === 1);
+  const question = lastQuestionOf(0, snapshot);
+  return crash !== undefined && question?.answer !== undefined && question.asked.id > crash.id;
+};
+
+const isQuick = (name: string, snapshot: Snapshot): boolean => {
+  const question = lastQuestionOf(snapshot.names.indexOf(name), snapshot);
+  return question?.answer !== undefined && question.tookMs <= budgetMs;
+};
+
+const press = (text: string, says: string): Deed => ({ kind: "request", text, says });
+const staleTask = "Let Ann raise the price. When she is done, let Bob ask, and make him see the old price.";
+
+const goals: readonly Goal[] = [
+  {
+    id: "survive",
+    title: "Survive a crash",
+    text: "Crash server 1. Then let Ann ask, and get her an answer. You may choose the number of servers.",
+    hint: "Move the slider to two servers. Touch server 1 to crash it, press “Ann asks”, and wait for her timeout.",
+    moral:
+      "Ann waited longer than usual, but she got her answer. A second server turned an outage into a delay: that is fault tolerance.",
+    unlocks: ["servers"],
+    reached: isAnsweredAfterCrash,
+    coach: ({ isUp }, { servers }) => {
+      if (isUp(1)) return "Touch server 1 to see what you can do to it.";
+      return servers === 1 || !isUp(2) ? "No server is left to answer. Choose two, and crash only one." : "";
+    },
+    solution: {
+      settings: { servers: 2 },
+      deeds: [
+        { kind: "crash", at: "server 1", says: "There are two servers, and we crash the first." },
+        press("Ann asks", "Ann gets no answer from server 1, so she tries server 2."),
+      ],
+    },
+  },
+  {
+    id: "beat-light",
+    title: "Fast from afar",
+    text: `There is one server, in Frankfurt. Get Bob, in Sydney, an answer within ${budgetMs} ms.`,
+    hint: "How long do the question and the answer travel, even if the server has nothing else to do?",
+    moral: `Light in a fibre needs ${farMs} ms each way, so even an infinitely fast server would be too slow. Only a server near Bob can help.`,
+    reached: (snapshot) => isQuick("Bob", snapshot),
+    isImpossible: true,
+    solution: {
+      deeds: [press("Bob asks", "Nothing goes wrong, and the server is idle."), { kind: "wait", until: "sees" }],
+    },
+  },
+  {
+    id: "old-price",
+    title: "The old price",
+    text: `There are two servers, and server 1 confirms a change at once. ${staleTask}`,
+    hint: "Touch the copy that travels to server 2, and hold it back or drop it.",
+    moral:
+      "Bob's answer came from a server that did not have the change yet. As soon as there are two copies, they can disagree.",
+    settings: { servers: 2, waits: false },
+    breaks: "FRESH",
+    solution: {
+      deeds: [
+        press("Ann raises the price", "Ann raises the price, but we hold the copy back."),
+        { kind: "hold", message: "copy" },
+        { kind: "wait", until: "is done" },
+        press("Bob asks", "Ann is done. Bob asks server 2, which still has the old price."),
+      ],
+    },
+  },
+  {
+    id: "stuck",
+    title: "The price of waiting",
+    text: "Now a change is confirmed only when both servers have it. Crash a server. Then let Ann raise the price, and get her change done.",
+    hint: "Whose “ok” does the remaining server wait for?",
+    moral:
+      "The remaining server waits forever for the other's “ok”. Waiting prevents old prices, but one crash now blocks every change. Later lessons solve this with three servers and majorities.",
+    settings: { servers: 2 },
+    reached: ({ events }) => {
+      const crash = events.findIndex(({ kind }) => kind === "crash");
+      const raise = events.findIndex(({ kind, name }, at) => at > crash && kind === "call" && name === "raise");
+      return (
+        crash >= 0 && raise >= 0 && events.slice(raise).some(({ kind, name }) => kind === "answer" && name === "raised")
+      );
+    },
+    isImpossible: true,
+    solution: {
+      deeds: [
+        { kind: "crash", at: "server 2", says: "Server 2 crashes." },
+        press("Ann raises the price", "Server 1 sends its copy, and waits for an “ok” that never comes."),
+        { kind: "wait", until: "times out" },
+      ],
+    },
+  },
+];
+
+export const whyDistributePlayground: Playground = {
+  caption:
+    "Now it is your shop. Ann and server 1 are in Frankfurt, and Bob and server 2 in Sydney. Press a button to make a request. Touch a server to crash it, or a message to lose it.",
+  settings: [
+    { kind: "slider", name: "servers", text: "Servers", min: 1, max: 2, initial: 1 },
+    { kind: "rule", name: "waits", text: "Confirm a change only when every server has it" },
+  ],
+  run: ({ servers, waits }) => ({
+    parameters: { servers: Number(servers), waits: waits === true },
+    picture: worldPicture,
+    properties: [isAnswered, isFresh],
+    delayMs: (from, to) => (cityOf(from) === cityOf(to) ? nearMs : farMs),
+    msPerSecond: 35,
+    face: faceOf,
+    clients: ["Ann", "Bob"],
+    requests: [
+      { text: "Ann asks", at: "Ann", move: calls("Ann", "ask"), whyNot: whyBusy("Ann") },
+      { text: "Bob asks", at: "Bob", move: calls("Bob", "ask"), whyNot: whyBusy("Bob") },
+      {
+        text: "Ann raises the price",
+        at: "Ann",
+        move: (snapshot) => calls("Ann", "raise", nextPrice(snapshot)),
+        whyNot: whyBusy("Ann"),
+      },
+    ],
+    timers: [{ name: "timeout", text: "Time out now" }],
+    bans: [
+      { verbs: ["crash"], at: ["Ann", "Bob"], reason: "In this lesson, only servers crash." },
+      { verbs: ["deliver"], reason: "No message can travel faster than light." },
+    ],
+  }),
+  goals,
+};
