@@ -32,12 +32,9 @@ export const playAtRandom = (
   let clip = playClip(venue, session, 0, true);
   let wasReached = false;
   for (let turn = 0; turn < turns && clip.limit === ""; turn++) {
-    const { lanes, messages } = clip.beats.at(-1)!;
-    // The action comes a microsecond after the clip, when a message may just have arrived.
-    const arriving = clip.flights.filter(({ path }) => path.at(-1)!.atUs === clip.untilUs + 1).map(({ id }) => id);
-    const offers = [...lanes, ...messages.filter(({ id }) => !arriving.includes(id))].flatMap((one) =>
-      one.offers.filter(({ whyNot }) => whyNot === ""),
-    );
+    // An event at the very time of the action may withdraw an offer that the last clip ended with.
+    const { lanes, messages } = playClip(venue, session, clip.untilUs + 1, true).beats.at(-1)!;
+    const offers = [...lanes, ...messages].flatMap((one) => one.offers.filter(({ whyNot }) => whyNot === ""));
     // Requests are preferred, because most runs stand still without them.
     const verb = pick([...new Set(offers.map((offer) => offer.verb)), "request", "request", "deliver", "wait", "wait"]);
     const offer = pick(offers.filter((one) => turn === 0 || one.verb === verb)) as (typeof offers)[number] | undefined;
