@@ -41,7 +41,7 @@ const votesView = (traitors: readonly NodeId[], snapshot: Snapshot): TableView =
 
 const pictureOf = (n: number, traitors: readonly NodeId[]): Picture => ({
   lanes: names.slice(0, n),
-  legend: `You speak for the red generals. A missing message counts as “retreat”, and so does a tie. Not drawn: reports to a traitor${n > fullyDrawnMax ? ", and reports of loyal lieutenants" : ""}.`,
+  legend: `You speak for the red generals. “2 : 1” is two votes to attack and one to retreat. A missing message counts as “retreat”, and so does a tie. Not drawn: reports to a traitor${n > fullyDrawnMax ? ", and reports of loyal lieutenants" : ""}.`,
   message: ({ node = 0, peer = 0, data }) => {
     const { value } = data as Oral<string>;
     if (node === commander) return { text: value, tone: toneOf(value) };
@@ -76,7 +76,7 @@ const goals: readonly Goal[] = [
   {
     id: "two-orders",
     title: "Give two orders",
-    text: "You are the commander, and your lieutenants don't compare notes. Make one attack and the other retreat.",
+    text: "You are the commander, and your lieutenants don't report to each other. Make one attack and the other retreat.",
     hint: "Touch one of your two messages, and change it. Then press Play.",
     moral:
       "A lieutenant who only listens to the commander can't notice that the other heard something else. That is why they report to each other.",
@@ -148,7 +148,7 @@ const goals: readonly Goal[] = [
 
 export const byzantineGeneralsPlayground: Playground = {
   caption:
-    "You are the traitor: touch one of your messages to change it or drop it. In round 1 the commander sends his order, and in round 2 the lieutenants report it. The ring around a lieutenant shows the time left in the round.",
+    "You are the traitor: touch one of your messages to change it or drop it. In round 1 the commander sends his order, and in round 2 the lieutenants report it. A lieutenant shows its votes for and against an attack, and the time left in the round.",
   settings: [
     { kind: "slider", name: "generals", text: "Generals", min: 3, max: names.length, initial: 4 },
     { kind: "slider", name: "traitors", text: "Traitors", min: 1, max: 2, initial: 1 },
@@ -177,7 +177,7 @@ export const byzantineGeneralsPlayground: Playground = {
         if (traitors.includes(node)) return null;
         const heard = [...snapshot.names.keys()].flatMap((from) => heardBy(node, from, snapshot) ?? []);
         const [attack, retreat] = orders.map((order) => heard.filter((one) => one === order).length);
-        return { text: `${attack} attack`, detail: `${retreat} retreat` };
+        return { text: `${attack} : ${retreat}` };
       },
       delayMs: () => 10,
       msPerSecond: 3,

@@ -171,16 +171,7 @@ export const paxosLesson: Omit<Lesson, "number"> = {
   problem:
     "Several machines must agree on one value, although messages get lost and several of them may propose at once. How can a latecomer be kept from overturning a value that is already chosen?",
   rule: "A value is chosen once a majority accepts it in one ballot. Acceptors keep promises and votes on disk, and refuse ballots below their promise. A proposer takes a ballot number of its own, gets promises from a majority, and proposes the reported value of the highest ballot, or else its own. Rival proposers can delay a choice, but never change it.",
-  keywords: [
-    "consensus",
-    "making decisions",
-    "single-decree Paxos",
-    "synod",
-    "proposer",
-    "acceptor",
-    "ballot",
-    "prepare promise accept",
-  ],
+  keywords: ["consensus", "single-decree Paxos", "synod", "proposer", "acceptor", "ballot", "prepare promise accept"],
   terms: [
     "consensus",
     "proposer",

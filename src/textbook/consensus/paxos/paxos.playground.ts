@@ -87,7 +87,8 @@ const goals: readonly Goal[] = [
     settings: { usesDisk: false },
     coach: (snapshot) => {
       const [chosen, other] = chosenValues(snapshot);
-      if (chosen === undefined || other !== undefined) return "";
+      if (chosen === undefined) return "First get one value chosen.";
+      if (other !== undefined) return "";
       const holders = acceptorIds.filter((node) => voteOf(node, snapshot) !== null).length;
       return holders > 1
         ? `The value ${chosen} is chosen, and ${holders} acceptors remember it. Touch one to crash it.`

@@ -4,7 +4,7 @@ import type { Snapshot } from "../../../simulate/index.ts";
 import { toneOf, values, voteOf, voterOf, votingPicture } from "./consensus.picture.ts";
 import { serversOf } from "./voting.setup.ts";
 
-const proposes = (at: string, value: string): Deed => ({ kind: "request", at, text: `Propose ${value}` });
+const proposes = (at: string, value: string): Deed => ({ kind: "request", at, text: `${at}: propose ${value}` });
 const delivers = (from: string, to: string): Deed => ({ kind: "deliver", from, to });
 
 const runningIn = ({ names, isUp }: Snapshot): readonly NodeId[] => [...names.keys()].filter(isUp);
@@ -20,7 +20,7 @@ const goals: readonly Goal[] = [
     id: "disagree",
     title: "Break safety",
     text: "There are four servers, and two votes are enough. Make two servers decide different values.",
-    hint: "Pause. Let s1 propose cat, and s4 dog. Deliver each vote to a different neighbour first.",
+    hint: "Let s1 propose cat, and s4 dog. Deliver each vote to a different neighbour first.",
     moral:
       "Two groups of two among four servers need not share a server, so each group could decide alone. Agreement is a safety property: no later event can repair this run.",
     settings: { n: 4, quorum: 2 },
@@ -59,7 +59,7 @@ const goals: readonly Goal[] = [
       const running = runningIn(snapshot).length;
       if (running < Number(quorum)) return `A decision needs ${quorum} votes, but there can be at most ${running}.`;
       return new Set(votesIn(snapshot)).size > 1
-        ? "The votes are split. Undo, and propose one value."
+        ? "The votes are split. Undo, and let only one server propose."
         : "Now propose a value.";
     },
     reached: (snapshot, { n, quorum }) => 2 * Number(quorum) > Number(n) && haveAllDecided(snapshot),
@@ -136,14 +136,15 @@ export const consensusPlayground: Playground = {
       { id: "C2", name: "Validity: only proposed values are decided" },
       { id: "C1", name: "Termination: every running proposer decides" },
     ],
-    requests: serversOf(Number(n)).flatMap((at, node) =>
-      values.map((value) => ({
-        text: `Propose ${value}`,
+    requests: serversOf(Number(n)).map((at, node) => {
+      const value = 2 * node < Number(n) ? "cat" : "dog";
+      return {
+        text: `${at}: propose ${value}`,
         at,
         move: calls(at, "propose", value),
-        whyNot: (snapshot: Snapshot) => (voteOf(node, snapshot) === null ? "" : `${at} has already voted.`),
-      })),
-    ),
+        whyNot: (snapshot) => (voteOf(node, snapshot) === null ? "" : `${at} has already voted.`),
+      };
+    }),
     face: (node, snapshot) => {
       const vote = voteOf(node, snapshot);
       if (vote === null) return null;
