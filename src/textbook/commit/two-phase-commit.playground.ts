@@ -1,7 +1,9 @@
 import { calls, type Deed, type Goal, type Playground, together } from "../../lesson/index.ts";
-import type { Snapshot } from "../../simulate/index.ts";
+import type { Cell, Snapshot } from "../../simulate/index.ts";
+import type { Decision } from "./transaction.ts";
 import { balanceOf, banks, phaseOf, twoPhaseCommitPicture } from "./two-phase-commit.picture.ts";
 import { cooperativeTerminationScenario, twoPhaseCommitScenario } from "./two-phase-commit.scenario.ts";
+import { commitTones } from "./two-phase-commit.views.ts";
 
 const [coordinator, A, B] = ["coordinator", "bank A", "bank B"];
 const [onlyCoordinator, alsoBank] = ["only the coordinator", "the other bank too"];
@@ -17,8 +19,14 @@ const inDoubt = (snapshot: Snapshot): number =>
 const wasAskedInVain = ({ events }: Snapshot): boolean =>
   events.some(({ kind, data }) => kind === "deliver" && Object(data).kind === "undecided");
 
+const decisionOf = ({ events }: Snapshot): Cell => {
+  const decided = events.findLast(({ kind, name, node }) => kind === "answer" && name === "decide" && node === 0);
+  const decision = (decided?.data as readonly [number, Decision] | undefined)?.[1];
+  return decision === undefined ? { text: "?" } : { text: decision, tone: commitTones[decision] };
+};
+
 const whyNoTransfer = (snapshot: Snapshot): string => {
-  if (hasBegun(snapshot)) return "There is one transfer in each run. Start again for another.";
+  if (hasBegun(snapshot)) return "There is one transfer in each run. Reset it for another.";
   return banks.every((node) => snapshot.isUp(node)) ? "" : "A bank is down. Restart it first.";
 };
 
@@ -26,7 +34,7 @@ const coach = (snapshot: Snapshot): string => {
   if (!hasBegun(snapshot)) return "Start with “Transfer $100”. Touch a process to crash it, or to fire its timeout.";
   const [first, second] = phasesOf(snapshot);
   return first === second && (first === "commit" || first === "abort")
-    ? "Both banks have reached the same outcome. Undo, or start again."
+    ? "Both banks have reached the same outcome. Undo, or reset."
     : "";
 };
 
@@ -60,11 +68,11 @@ const goals: readonly Goal[] = [
   },
   {
     id: "block-both",
-    title: "Nobody knows",
+    title: "Block both banks",
     text: "Now a bank in doubt also asks the other bank. Leave both in doubt with the coordinator down, and make one answer the other with “don't know”.",
     hint: "Crash the coordinator while both votes travel. Then fire a bank's timeout twice: it asks the coordinator first, and the other bank next.",
     moral:
-      "Both banks know that both voted yes, and still can't decide. The coordinator may have saved a commit, or it may have timed out and aborted.",
+      "Even a bank that knows that both voted yes can't decide. The coordinator may have saved a commit, or it may have timed out and aborted.",
     settings: { asks: alsoBank },
     blocks: "NBAC1",
     reached: (snapshot) => !snapshot.isUp(0) && inDoubt(snapshot) === 2 && wasAskedInVain(snapshot),
@@ -163,7 +171,7 @@ export const twoPhaseCommitPlayground: Playground = {
       { name: "each[1].wait", text: "Stop waiting for prepare", at: [A, B], isManual: true },
       { name: "each[1].doubt", text: "Time out in doubt", at: [A, B], isManual: true },
     ],
-    face: (lane, snapshot) => (lane === 0 ? null : balanceOf(lane, snapshot)),
+    face: (lane, snapshot) => (lane === 0 ? decisionOf(snapshot) : balanceOf(lane, snapshot)),
   }),
   goals,
 };

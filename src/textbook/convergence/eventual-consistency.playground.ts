@@ -89,13 +89,13 @@ const goals: readonly Goal[] = [
     text: "A partition separates the replicas. Give each a like before any message gets through. Then make both show all likes.",
     hint: "After the two likes, touch Oslo and reconnect it. Then let each replica send its state.",
     moral:
-      "Both replicas answered without waiting, and for a while both were wrong. One message in each direction repaired that, however many were lost before.",
+      "Both replicas answered without waiting, and for a while each lacked a like. One message in each direction repaired that, however many were lost before.",
     opening: [{ kind: "cut off", at: "Oslo" }],
     reached: (snapshot) =>
       wereConcurrent(snapshot) && cities.every((_, node) => shownAt(node, snapshot) === likesIn(snapshot).length),
     coach: (snapshot) =>
       !wereConcurrent(snapshot) && snapshot.events.some(({ kind }) => kind === "deliver")
-        ? "A message got through before each replica had a like. Start again."
+        ? "A message got through before each replica had a like. Undo, or reset."
         : coach(snapshot),
     solution: { deeds: [...bothLike, { kind: "reconnect", at: "Oslo" }, ...thereAndBack] },
   },

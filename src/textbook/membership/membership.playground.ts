@@ -28,7 +28,7 @@ const isCleared = (snapshot: Snapshot): boolean =>
 
 const cellOf = ([, status, incarnation]: Belief): Cell => ({
   text: status,
-  detail: `#${incarnation}`,
+  detail: `Cem #${incarnation}`,
   tone: statusTones[status],
 });
 
@@ -95,7 +95,7 @@ const goals: readonly Goal[] = [
     id: "refute",
     title: "A false suspicion",
     text: "Get Cem suspected while he is running. Then let him refute it, so that all list him as alive again before any member is declared dead.",
-    hint: "Cut Cem off, and reconnect him as soon as one circle says “suspect”.",
+    hint: "Cut Cem off, and reconnect him as soon as one circle says “suspect”. Meanwhile he suspects the others, and they must refute that too.",
     moral:
       "Cem learned of the suspicion and raised his incarnation number. The higher number beat the rumor everywhere, in whatever order the two arrived.",
     unlocks: ["suspicion"],
@@ -103,8 +103,10 @@ const goals: readonly Goal[] = [
     reached: isCleared,
     coach: (snapshot) => {
       if (snapshot.events.some(({ name }) => name === "dead"))
-        return "Too late: a member was declared dead. Start again.";
-      return wasListed("suspect", snapshot) ? "Cem is suspected. Now he must hear of it." : "Keep the pings from Cem.";
+        return "Too late: a member was declared dead. Undo, or reset.";
+      return wasListed("suspect", snapshot)
+        ? "Cem is suspected. Now he must hear of it."
+        : "Stop the pings from reaching Cem.";
     },
     solution: { deeds: [...cutOffUntil("suspect"), reconnects("Cem hears the rumor, and answers with “alive #1”.")] },
   },
@@ -150,7 +152,7 @@ export const membershipPlayground: Playground = {
   isLive: true,
   settings: [
     { kind: "slider", name: "n", text: "Members", min: 5, max: members.length, initial: 6 },
-    { kind: "slider", name: "suspicion", text: "A suspicion lasts", min: 1, max: 8, initial: 5, unit: "periods" },
+    { kind: "slider", name: "suspicion", text: "Periods to refute", min: 1, max: 8, initial: 5 },
     { kind: "rule", name: "raises", text: "Refute with a higher number", bug: "no-incarnation" },
   ],
   run: ({ n, suspicion }) => ({

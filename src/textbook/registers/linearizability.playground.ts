@@ -77,7 +77,7 @@ const run: PlaygroundRun = {
       whyNot: (snapshot) =>
         ofKind(snapshot, "write").length < places.length
           ? whyBusy("Alice")(snapshot)
-          : "Alice has run out of places. Start again.",
+          : "Alice has run out of places. Reset the run.",
     },
     ...["Bob", "Carol"].map((at) => ({ text: `${at} reads`, at, move: calls(at, "read"), whyNot: whyBusy(at) })),
   ],

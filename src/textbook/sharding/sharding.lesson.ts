@@ -21,7 +21,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "Each server stores only a part of the keys",
     caption:
-      "Twelve keys are split into three shards, one for each server. This is sharding. To find a key, the client divides its hash by the number of servers: [47 mod 3 = 2]. Remainder 2 means server C, which [has 47].",
+      "Twelve keys are split into three shards, one for each server. This is sharding. To find a key, the client takes its hash modulo the number of servers: [47 mod 3 = 2]. Remainder 2 means server C, which [has 47].",
     moves: looksUp(47),
     handler: "lookUp",
   },

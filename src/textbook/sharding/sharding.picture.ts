@@ -18,21 +18,17 @@ export const toneOfKey = (key: number, positions: Positions): Tone => hueOf(plac
 
 const ringView = (positions: readonly number[], servers: number): StateView => {
   const sorted = positions.slice(0, servers).toSorted((one, other) => one - other);
-  return {
-    kind: "intervals",
-    title: "The ring, cut open: after 99 comes 0",
-    axis: "hash",
-    rows: [
-      {
-        name: "owner",
-        intervals: sorted.map((position, at) => {
-          const server = positions.indexOf(position);
-          const text = `${serverNames[server]} at ${position}`;
-          return { text, tone: hueOf(server + 1), from: sorted[at - 1] ?? -1, to: position };
-        }),
-      },
-    ],
-  };
+  const rows = sorted.map((position, at) => {
+    const [server, first] = [positions.indexOf(position), (sorted[at - 1] ?? -1) + 1];
+    const name = `${serverNames[server]} at ${position}`;
+    return {
+      name,
+      text: `hashes ${first} to ${position}`,
+      tone: hueOf(server + 1),
+      share: (position - first + 1) / 100,
+    };
+  });
+  return { kind: "bars", title: "Each server's arc of the ring", rows };
 };
 
 const loadView = (snapshot: Snapshot, names: readonly string[]): readonly StateView[] => {

@@ -24,6 +24,7 @@ const goals: readonly Goal[] = [
       "The key is still there, but the client now computes another server for it. A new placement needs rebalancing.",
     settings: { rebalances: false },
     breaks: "FOUND",
+    coach: ({ events }) => (hasGrown(events) ? "Now get a key." : "Start with “Add server D”."),
     solution: { deeds: [adds("With four servers, 47 belongs to D. But it is still stored at C."), gets(47)] },
   },
   {
@@ -101,7 +102,7 @@ export const shardingPlayground: Playground = {
         lane === 0 ? null : { text: `${keysAt(lane - 1, snapshot).length}`, detail: "keys", tone: hueOf(lane) },
       strip: (lane, snapshot) =>
         lane === 0
-          ? []
+          ? [{ text: `n=${hasGrown(snapshot.events) ? 4 : 3}` }]
           : keysAt(lane - 1, snapshot).map((key) => ({ text: `${key}`, tone: toneOfKey(key, positions) })),
     };
   },
