@@ -60,7 +60,7 @@ export const ViewsDrawing = ({
   const drawing = width > 0 ? drawViews(views, viewsBefore, width / scale, pagePalette) : undefined;
   const style = { "--least": `${(drawing?.height ?? 0) * shrinkMax}px` };
   return (
-    <div ref={element} class="drawing" role="img" aria-label={viewsWords(views)} style={style}>
+    <div ref={element} class="drawing" role="img" aria-label={viewsWords(views) || "No state yet"} style={style}>
       {drawing !== undefined && <SvgOf drawing={drawing} />}
     </div>
   );
