@@ -12,6 +12,7 @@ import { watching } from "./watching.setup.ts";
 
 const [a, b] = [0, 1];
 const boundMs = 20;
+const [unbounded, bounded] = ["have no bound", `never exceed ${boundMs} ms`] as const;
 const [final, adaptive] = ["declares B crashed", "suspects B, and adapts"] as const;
 
 const scenarioOf = (isFinal: boolean, timeoutMs: number): AnyScenario => ({
@@ -56,7 +57,7 @@ const picture: Picture = {
 const runOf = ({ detector, timeout, delay, bound }: Parameters): PlaygroundRun => ({
   scenario: scenarioOf(detector === final, Number(timeout)),
   parameters: { delayMsMax: boundMs },
-  model: { timing: bound === true ? "synchronous" : "asynchronous" },
+  model: { timing: bound === bounded ? "synchronous" : "asynchronous" },
   picture,
   properties: detector === final ? [accuracy, completeness] : [completeness],
   timers: [{ name: "timeout", text: "Time out now", at: ["A"] }],
@@ -89,7 +90,6 @@ const goals: readonly Goal[] = [
     hint: "Make the messages slower, or touch a pong and hold it back.",
     moral:
       "A saw a whole round of silence, exactly as after a crash. Without a bound on delays, you can do this to any timeout.",
-    settings: { bound: false },
     unlocks: ["delay", "timeout"],
     isPaused: true,
     breaks: accuracy.id,
@@ -102,7 +102,7 @@ const goals: readonly Goal[] = [
     hint: "The timer must outlast the ping and the pong together.",
     moral:
       "The timeout must exceed the longest round trip, here 40 ms. A shorter one loses accuracy, and a longer one only delays the report.",
-    settings: { delay: 20, timeout: 95 },
+    settings: { delay: 20, timeout: 95, bound: bounded },
     unlocks: ["timeout"],
     isPaused: true,
     coach: (snapshot, { timeout }) => {
@@ -126,6 +126,7 @@ const goals: readonly Goal[] = [
     hint: "Delay both the ping and the pong as far as the network allows.",
     moral:
       "A live B's pong always arrives within 40 ms. In a synchronous system with reliable links, this timeout is a perfect failure detector.",
+    settings: { bound: bounded },
     unlocks: ["delay"],
     isPaused: true,
     breaks: accuracy.id,
@@ -139,13 +140,13 @@ const goals: readonly Goal[] = [
     },
   },
   {
-    id: "teach-it",
-    title: "Teach it patience",
+    id: "adapt",
+    title: "Make it adapt",
     text: "Now A only suspects B, and adapts. Make its timeout grow from 25 ms to 75 ms.",
     hint: "The timeout grows when a suspicion proves false. Hold the pongs back for a whole round, then let them go. Do that twice.",
     moral:
       "Each mistake adds 25 ms, so the next mistake needs a longer silence. If delays have any bound, the mistakes end. The price is that a real crash is noticed later.",
-    settings: { detector: adaptive, timeout: 25, bound: false },
+    settings: { detector: adaptive, timeout: 25 },
     unlocks: ["delay"],
     isPaused: true,
     coach: (snapshot) => {
@@ -175,7 +176,7 @@ export const failureDetectorsPlayground: Playground = {
       unit: "ms",
       isLive: true,
     },
-    { kind: "rule", name: "bound", text: `No message takes more than ${boundMs} ms` },
+    { kind: "choice", name: "bound", text: "Delays", options: [unbounded, bounded] },
     { kind: "choice", name: "detector", text: "After a silent round, A", options: [final, adaptive] },
   ],
   run: runOf,

@@ -145,7 +145,7 @@ export const happensBeforePlayground: Playground = {
   view: "diagram",
   settings: [
     { kind: "choice", name: "order", text: "Order events by", options: ["happens-before", "time of day"] },
-    { kind: "slider", name: "behind", text: "Bob's clock is behind by", min: 0, max: 5, initial: 5, unit: "s" },
+    { kind: "slider", name: "behind", text: "Bob's time of day lags by", min: 0, max: 5, initial: 5, unit: "s" },
   ],
   run: ({ order, behind }) => runOf(order === "time of day" ? Number(behind) * 1_000 : undefined),
   goals,
