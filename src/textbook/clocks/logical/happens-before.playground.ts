@@ -132,7 +132,9 @@ const goals: readonly Goal[] = [
       deeds: [
         sends("Alice", "Bob", "A path starts at A1."),
         receipt,
-        sends("Bob", "Alice", "It returns to Alice, but to a new event, A2."),
+        sends("Bob", "Carol", "It leads around the circle."),
+        receipt,
+        sends("Carol", "Alice", "It returns to Alice, but to a new event, A2."),
         receipt,
       ],
     },

@@ -145,7 +145,19 @@ const goals: readonly Goal[] = [
     unlocks: ["request", "reply", "offset"],
     breaks: "NTP1",
     isImpossible: true,
-    solution: { settings: { request: 100, reply: 5 }, deeds: asks("Almost all of the delay is on one way.") },
+    solution: {
+      settings: { request: 100, reply: 5 },
+      deeds: [
+        { kind: "request", at: "client", says: "The request is slow, and gets slower still." },
+        { kind: "delay", message: "request" },
+        {
+          kind: "deliver",
+          message: "reply",
+          says: "The reply takes almost no time. The error comes close to the bound, but stays below it.",
+        },
+        { kind: "wait", until: "t4" },
+      ],
+    },
   },
   {
     id: "drift",

@@ -117,7 +117,12 @@ const goals: readonly Goal[] = [
     isImpossible: true,
     solution: {
       settings: { jump: 4 },
-      deeds: [uploads, ...sets("back", "Only the time of day jumps."), { kind: "wait", until: "took" }],
+      deeds: [
+        uploads,
+        ...sets("back", "Only the time of day jumps."),
+        ...sets("forward", "A jump forward does not reach the monotonic clock either."),
+        { kind: "wait", until: "took" },
+      ],
     },
   },
 ];
