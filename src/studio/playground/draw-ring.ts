@@ -15,6 +15,8 @@ export interface StageFrame {
   readonly beat: Beat;
   readonly nowUs: number;
   readonly travellers: readonly Traveller[];
+  /** Whether a violation has happened by now. A clip already names the events at fault before that. */
+  readonly isViolated: boolean;
   /** The id of the message whose menu is open. */
   readonly selected: number | undefined;
 }

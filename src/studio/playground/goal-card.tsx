@@ -1,6 +1,7 @@
 import { useComputed, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import type { ShownGoal } from "../../lesson/playground/clip.ts";
+import { attemptMovesMin } from "../../lesson/playground/session-link.ts";
 import { progress } from "../course/progress.ts";
 import { Button } from "../page/controls.tsx";
 import type { Standing } from "./playground-store.ts";
@@ -56,16 +57,13 @@ const Outcome = ({
   );
 };
 
-/** The moves that count as an attempt. */
-const movesMin = 3;
-
 /** Every goal has the button for the impossible ones, so that it gives nothing away. */
 const Task = ({ store, goal }: PlayProps & { readonly goal: ShownGoal }): JSX.Element => {
   const help = useSignal("");
   const coaching = useComputed(() => store.playback.beat.value?.coaching ?? "");
-  const hasTried = store.playback.session.value.actions.length >= movesMin;
+  const hasTried = store.playback.session.value.actions.length >= attemptMovesMin;
   const doubt = (): void => {
-    if (!hasTried) help.value = `Try it first, with at least ${movesMin} moves.`;
+    if (!hasTried) help.value = `Try it first, with at least ${attemptMovesMin} moves.`;
     else if (goal.isImpossible) store.seeThrough();
     else help.value = `It can be done. ${goal.hint}`;
   };

@@ -14,7 +14,7 @@ const rowsInView = 10;
 const freshRows = 4;
 
 /** The figure as it is at a row: later marks are missing, and messages that end later are still in transit. */
-const figureAt = (figure: Figure, row: number): Figure => ({
+const figureAt = (figure: Figure, row: number, isJudged: boolean): Figure => ({
   ...figure,
   arrows: figure.arrows
     .filter(({ sentRow }) => sentRow <= row)
@@ -26,7 +26,7 @@ const figureAt = (figure: Figure, row: number): Figure => ({
     })),
   points: figure.points
     .filter((one) => one.row <= row)
-    .map((one) => ({ ...one, isCurrent: one.row > row - freshRows })),
+    .map((one) => ({ ...one, isCurrent: one.row > row - freshRows, isAtFault: one.isAtFault && isJudged })),
 });
 
 export class LiveDiagram {
@@ -35,7 +35,7 @@ export class LiveDiagram {
   draw(frame: StageFrame, room: Room, motion: StageMotion): StageDrawing {
     const { clip, nowUs, travellers } = frame;
     const row = clip.moments.findLast(({ atUs }) => atUs <= nowUs)?.row ?? -1;
-    const scene = this.#sceneOf(clip, row, room);
+    const scene = this.#sceneOf(frame, row, room);
     const { grid, segments } = scene;
     const topRow = motion.topRow(scene.topRow);
     const placed = travellers.flatMap((one) => {
@@ -58,10 +58,10 @@ export class LiveDiagram {
   }
 
   /** Placing labels takes milliseconds, so it is done only when a mark has changed. */
-  #sceneOf(clip: Clip, row: number, room: Room): Scene {
-    const key = `${row} ${room.width} ${room.height}`;
+  #sceneOf({ clip, isViolated }: StageFrame, row: number, room: Room): Scene {
+    const key = `${row} ${isViolated} ${room.width} ${room.height}`;
     if (this.#laidOut?.clip === clip && this.#laidOut.key === key) return this.#laidOut.scene;
-    const figure = figureAt(clip.figure, row);
+    const figure = figureAt(clip.figure, row, isViolated);
     const grid = gridOf([figure], room, rowsInView);
     const lowest = Math.max(row + 2, ...figure.arrows.map(({ endRow }) => endRow));
     const wanted = Math.min(row - 1, lowest + 1 - grid.rowsInView);

@@ -111,7 +111,15 @@ export const Stage = ({
     return <div ref={element} class="stage" style={{ height: `${height}px` }} />;
   motion.frame(performance.now(), playback.jumps, prefersStill());
   const travellers = motion.travellers(clip, nowUs);
-  const frame = { clip, beat, nowUs, travellers, selected: subject?.kind === "message" ? subject.target : undefined };
+  const isViolated = playback.judgement.value?.properties.some(({ outcome }) => outcome === "violated") === true;
+  const frame = {
+    clip,
+    beat,
+    nowUs,
+    travellers,
+    isViolated,
+    selected: subject?.kind === "message" ? subject.target : undefined,
+  };
   const room = { width: width / scale, height };
   const drawing = store.view.value === "ring" ? drawRing(frame, room) : diagram.draw(frame, room, motion);
   const placeOf = ({ x, y }: Spot) => ({ left: percent(x / drawing.width), top: percent(y / drawing.height) });
