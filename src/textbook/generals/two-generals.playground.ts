@@ -84,7 +84,9 @@ const goals: readonly Goal[] = [
     solution: {
       settings: { messengers: 6 },
       deeds: [
-        catches("5th ack", "Five messengers arrive, and we catch the sixth."),
+        { kind: "deliver", message: "attack", says: "We let five messengers through." },
+        { kind: "deliver", message: "ack" },
+        catches("5th ack", "We wait for the sixth, and catch only him."),
         { kind: "wait", until: "stays", says: "General 1 still lacks the ack that he waits for." },
       ],
     },

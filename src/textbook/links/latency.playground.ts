@@ -77,7 +77,15 @@ const goals: readonly Goal[] = [
     unlocks: ["bandwidth", "windowSize"],
     ...within(80),
     isImpossible: true,
-    solution: { settings: { bandwidth: 400 }, deeds: sends("Even at the highest bandwidth, it takes 80 + 15 ms.") },
+    solution: {
+      settings: { bandwidth: 400 },
+      deeds: [
+        { kind: "request", says: "Even at the highest bandwidth, the first packet needs more than 80 ms." },
+        { kind: "delay", message: "5:", says: "A real network can only add to that, as these two delays do." },
+        { kind: "delay", message: "6:" },
+        { kind: "wait", until: "delivers" },
+      ],
+    },
   },
   {
     id: "scramble",

@@ -77,7 +77,14 @@ const goals: readonly Goal[] = [
     reached: (snapshot) => isQuick("Bob", snapshot),
     isImpossible: true,
     solution: {
-      deeds: [press("Bob asks", "Nothing goes wrong, and the server is idle."), { kind: "wait", until: "sees" }],
+      deeds: [
+        press("Bob asks", "Nothing goes wrong, and the server is idle."),
+        { kind: "wait", until: 20 },
+        { kind: "time out", at: "Bob", says: "Asking again doesn't help: every message has the same long way." },
+        { kind: "wait", until: 20 },
+        { kind: "time out", at: "Bob" },
+        { kind: "wait", until: "sees" },
+      ],
     },
   },
   {
@@ -118,7 +125,9 @@ const goals: readonly Goal[] = [
       deeds: [
         { kind: "crash", at: "server 2", says: "Server 2 crashes." },
         press("Ann raises the price", "Server 1 sends its copy, and waits for an “ok” that never comes."),
-        { kind: "wait", until: "times out" },
+        { kind: "wait", until: 100 },
+        { kind: "time out", at: "Ann", says: "Ann tries server 2, but it is down." },
+        { kind: "wait", until: 90 },
       ],
     },
   },
