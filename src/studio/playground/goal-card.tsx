@@ -61,7 +61,9 @@ const Outcome = ({
 const Task = ({ store, goal }: PlayProps & { readonly goal: ShownGoal }): JSX.Element => {
   const help = useSignal("");
   const coaching = useComputed(() => store.playback.beat.value?.coaching ?? "");
-  const hasTried = store.playback.session.value.actions.length >= attemptMovesMin;
+  // Moves and changed settings count alike, also those before a reset.
+  const earlier = store.history.value.filter(({ session }) => session.goal === goal.id).length;
+  const hasTried = Math.max(earlier, store.playback.session.value.actions.length) >= attemptMovesMin;
   const doubt = (): void => {
     if (!hasTried) help.value = `Try it first, with at least ${attemptMovesMin} moves.`;
     else if (goal.isImpossible) store.seeThrough();
