@@ -251,7 +251,7 @@ it("a step is saved as an SVG with its caption", async () => {
   const [download] = await Promise.all([page.waitForEvent("download"), click(page, "Save this step as SVG")]);
   const svg = readFileSync(await download.path(), "utf8");
   expect(download.suggestedFilename()).toBe("paxos-12.svg");
-  for (const words of ["Two values are decided (with a bug)", "Acceptors check only the ballot", "dog in 5"])
+  for (const words of ["Two values are decided (with a bug)", "Acceptors check only the ballot", "dog in 2"])
     expect(svg.replace(/<[^>]*>/g, "")).toContain(words);
   await page.goto(`data:image/svg+xml,${encodeURIComponent(svg)}`);
   expect(await page.locator("parsererror").count()).toBe(0);

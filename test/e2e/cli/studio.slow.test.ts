@@ -158,7 +158,7 @@ describe("quorate studio --lessons", () => {
       "a default playground that can't start",
       changed(
         "runs: [",
-        'picture: { views: () => (new Error().stack.includes("beatOf") ? null.length : []) }, runs: [',
+        'picture: { role: () => (new Error().stack.includes("laneStateOf") ? null.length : null) }, runs: [',
       ),
       /without a playground\..*the code of the lesson throws/,
     ],
