@@ -36,6 +36,7 @@ export interface DrivenRun {
 }
 
 const restart = "Undo a move, or start again.";
+const tooLong = `This run is as long as a playground allows. ${restart}`;
 
 /** Runs the opening, and then lets a player act until the watcher ends the run or a limit is reached. */
 export const driveRun = (arena: Arena, player: Player, watcher: Watcher): DrivenRun => {
@@ -54,7 +55,7 @@ export const driveRun = (arena: Arena, player: Player, watcher: Watcher): Driven
     const { agenda, traffic } = run;
     events.push(...chronicle.read());
     if (traffic.open.length > flightsMax) limit = `More than ${flightsMax} messages are on their way. ${restart}`;
-    if (run.events.length > eventsMax) limit = `This run is as long as a playground allows. ${restart}`;
+    if (run.events.length > eventsMax) limit = tooLong;
     if (limit !== "" || run.violations.some(({ property }) => property === thrownId)) return undefined;
     if (agenda.dueUs <= agenda.now) return agenda.now;
     if (run.startUs === undefined && opening.play(run, chronicle)) return agenda.now;
@@ -77,7 +78,7 @@ export const driveRun = (arena: Arena, player: Player, watcher: Watcher): Driven
   if (thrown !== undefined && thrown !== violations[0])
     limit = `After the violation, the protocol reached a state that its code was not written for. ${restart}`;
   else if (thrown !== undefined) limit = `The protocol's code failed: ${thrown.clause}. ${restart}`;
-  else if (ended === "budget") limit = `This run is as long as a playground allows. ${restart}`;
+  else if (ended === "budget") limit = tooLong;
   if (run.startUs === undefined) throw opening.stuck(chronicle);
   return { run, chronicle, startUs: run.startUs, limit };
 };

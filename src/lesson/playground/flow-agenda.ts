@@ -1,5 +1,5 @@
 import type { NodeId, TimerBox } from "../../model/index.ts";
-import type { Agenda, Item, TimerItem } from "../../simulate/engine/agenda.ts";
+import { type Agenda, expiryOf, type Item, isCurrentExpiry, type TimerItem } from "../../simulate/engine/agenda.ts";
 
 /** An item that has not happened yet. Its time may be changed, and is infinite if it waits for the student. */
 export interface Pending {
@@ -60,13 +60,11 @@ export class FlowAgenda implements Agenda {
   }
 
   arm(time: number, _until: number, node: NodeId, incarnation: number, box: TimerBox): void {
-    box.generation++;
-    box.due = time;
-    this.push(time, { kind: "timer", node, incarnation, box, generation: box.generation });
+    this.push(time, expiryOf(time, node, incarnation, box));
   }
 
-  isDue({ box, generation }: TimerItem): boolean {
-    return box.armed && box.generation === generation;
+  isDue(timer: TimerItem): boolean {
+    return isCurrentExpiry(timer);
   }
 
   pop(): Item | undefined {

@@ -1,7 +1,7 @@
 import { UsageError } from "../../simulate/index.ts";
 import type { Judgement } from "./clip.ts";
 import type { LiveRun } from "./live-run.ts";
-import { isHeld } from "./traffic.ts";
+import { isWaiting } from "./traffic.ts";
 
 /** Why the protocol need not make progress. */
 const excuseOf = ({ arena, snapshot }: LiveRun): string | undefined => {
@@ -39,9 +39,7 @@ export const judgeRun = (run: LiveRun): Judgement => {
   const isReached =
     goal !== undefined &&
     (goal.breaks === undefined ? !shown.some(({ id }) => isViolated(id)) : isViolated(goal.breaks)) &&
-    (goal.blocks === undefined ||
-      (pending.includes(goal.blocks) &&
-        !run.traffic.open.some((flight) => flight.pending === undefined || isHeld(flight)))) &&
+    (goal.blocks === undefined || (pending.includes(goal.blocks) && !run.traffic.open.some(isWaiting))) &&
     (goal.isAtRest !== true || (run.traffic.open.length === 0 && !Number.isFinite(run.agenda.dueUs))) &&
     (goal.reached?.(run.snapshot, run.arena.values) ?? true);
   return { properties, isReached };

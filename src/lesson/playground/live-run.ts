@@ -3,7 +3,7 @@
  * use one is decided in offers.ts.
  */
 import type { NodeId, TraceEvent } from "../../model/index.ts";
-import type { Item } from "../../simulate/engine/agenda.ts";
+import { timerNameOf } from "../../simulate/engine/agenda.ts";
 import { runInputOf } from "../../simulate/engine/run.ts";
 import { type Controls, controlsOf, Simulation } from "../../simulate/engine/simulation.ts";
 import { type Fault, microseconds, type Snapshot, UsageError } from "../../simulate/index.ts";
@@ -19,9 +19,6 @@ import { type LiveFlight, messageOf, Traffic } from "./traffic.ts";
 export const eventsMax = 20_000;
 
 type Partition = Extract<Fault, { readonly kind: "partition" }>;
-
-const timerNameOf = ({ box: { instance, name } }: Item & { readonly kind: "timer" }): string =>
-  instance.path === "" ? name : `${instance.path}.${name}`;
 
 export class LiveRun {
   readonly arena: Arena;
@@ -70,7 +67,7 @@ export class LiveRun {
   /** The running timer that is due first among those with a name. */
   timerOf(node: NodeId, name: string): Pending | undefined {
     return this.agenda.items
-      .filter(({ item }) => item.kind === "timer" && item.node === node && timerNameOf(item) === name)
+      .filter(({ item }) => item.kind === "timer" && item.node === node && timerNameOf(item.box) === name)
       .toSorted((one, other) => one.dueUs - other.dueUs)[0];
   }
 
@@ -141,7 +138,7 @@ export class LiveRun {
     if (item.kind === "message") return this.traffic.scheduled(pending);
     const { timers = [] } = this.arena.run;
     const isManual =
-      item.kind === "timer" && timers.some(({ name, isManual }) => isManual && name === timerNameOf(item));
+      item.kind === "timer" && timers.some(({ name, isManual }) => isManual && name === timerNameOf(item.box));
     // The student's faults have no window that ends.
     const waits = isManual || item.kind === "heal" || pending.dueUs >= neverMs * microseconds;
     pending.dueUs = waits ? Number.POSITIVE_INFINITY : Math.ceil(pending.dueUs);

@@ -12,7 +12,7 @@ import { judgeRun } from "./judge-run.ts";
 import type { LiveRun } from "./live-run.ts";
 import { type Choice, laneChoices, messageChoices, timersAt } from "./offers.ts";
 import { Replayer } from "./players.ts";
-import { isHeld } from "./traffic.ts";
+import { isHeld, isWaiting } from "./traffic.ts";
 
 /** A clip costs as much as the run before it, so the clips of a long run are longer. */
 const instantsMaxOf = ({ events }: LiveRun): number => 16 + events.length / 250;
@@ -73,7 +73,7 @@ const beatOf = (run: LiveRun): Beat => {
             : flight.isDelayed
               ? "delayed"
               : "",
-      isWaiting: flight.pending === undefined || isHeld(flight),
+      isWaiting: isWaiting(flight),
       detail: flight.detail,
       offers: messageChoices(run, flight, snapshot).map(offerOf),
     })),

@@ -24,6 +24,9 @@ const wallShare = 0.42;
 
 export const isHeld = ({ pending }: LiveFlight): boolean => pending?.dueUs === Number.POSITIVE_INFINITY;
 
+/** Whether the student or a partition holds a message back. */
+export const isWaiting = (flight: LiveFlight): boolean => flight.pending === undefined || isHeld(flight);
+
 export const messageOf = ({ pending }: LiveFlight): Message => pending!.item as Message;
 
 /** Gives each drawn message its time of arrival, and records its way. */

@@ -11,6 +11,18 @@ export interface TimerItem {
   readonly generation: number;
 }
 
+/** Sets a timer, and returns its expiry. An earlier expiry may stay on the agenda, but is no longer current. */
+export const expiryOf = (time: number, node: NodeId, incarnation: number, box: TimerBox): TimerItem => {
+  box.generation++;
+  box.due = time;
+  return { kind: "timer", node, incarnation, box, generation: box.generation };
+};
+
+export const isCurrentExpiry = ({ box, generation }: TimerItem): boolean => box.armed && box.generation === generation;
+
+/** The name of a timer, prefixed with the path of its module: `log.election`. */
+export const timerNameOf = ({ instance: { path }, name }: TimerBox): string => (path === "" ? name : `${path}.${name}`);
+
 /** A disk sync completes. */
 export interface SyncItem {
   readonly kind: "sync";

@@ -1,5 +1,5 @@
 import { equal, type NodeId, type TimerBox } from "../../model/index.ts";
-import type { Agenda, Item, TimerItem } from "../engine/agenda.ts";
+import { type Agenda, expiryOf, type Item, isCurrentExpiry, type TimerItem, timerNameOf } from "../engine/agenda.ts";
 import { microseconds } from "../engine/virtual-time.ts";
 import type { Call } from "../scenario/scenario.ts";
 import type { SavedStep } from "./saved-step.ts";
@@ -29,11 +29,8 @@ const stepOf = (item: Item, ms: number, names: StepNames): SavedStep => {
         message: item.body,
         ...(item.keys === null ? {} : { keys: item.keys }),
       };
-    case "timer": {
-      const { instance, name, args } = item.box;
-      const timer = instance.path === "" ? name : `${instance.path}.${name}`;
-      return { ms, step: "timer", process: nameOf(item.node), timer, args };
-    }
+    case "timer":
+      return { ms, step: "timer", process: nameOf(item.node), timer: timerNameOf(item.box), args: item.box.args };
     case "call": {
       const { request, args } = item.running.script.calls[item.next]!;
       return { ms, step: "call", process: nameOf(item.running.node), request, args };
@@ -184,13 +181,11 @@ export class ScriptedAgenda implements Agenda {
   }
 
   arm(time: number, _until: number, node: NodeId, incarnation: number, box: TimerBox): void {
-    box.generation++;
-    box.due = time;
-    this.push(time, { kind: "timer", node, incarnation, box, generation: box.generation });
+    this.push(time, expiryOf(time, node, incarnation, box));
   }
 
-  isDue({ box, generation }: TimerItem): boolean {
-    return box.armed && box.generation === generation;
+  isDue(timer: TimerItem): boolean {
+    return isCurrentExpiry(timer);
   }
 
   pop(): Item | undefined {
