@@ -1,7 +1,7 @@
 import type { Cases } from "../cases.ts";
 
 export const cases: Cases = {
-  solutions: ["fast-reads.ts", "two-phases.ts"],
+  solutions: ["fast-reads.ts", "two-phases.ts", "quorum-calls.ts"],
   styles: [
     {
       name: "remembers every message that it has received",

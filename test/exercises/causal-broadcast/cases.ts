@@ -1,7 +1,7 @@
 import type { Cases } from "../cases.ts";
 
 export const cases: Cases = {
-  solutions: ["waiting.ts", "whole-past.ts"],
+  solutions: ["waiting.ts", "whole-past.ts", "parents.ts"],
   mistakes: [
     {
       name: "orders only the messages of one sender",

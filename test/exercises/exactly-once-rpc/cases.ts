@@ -1,7 +1,7 @@
 import type { Cases } from "../cases.ts";
 
 export const cases: Cases = {
-  solutions: ["call-log.ts", "last-reply.ts"],
+  solutions: ["call-log.ts", "last-reply.ts", "durable-counter.ts"],
   styles: [
     {
       name: "sends its replies in batches",

@@ -1,7 +1,7 @@
 import type { Cases } from "../cases.ts";
 
 export const cases: Cases = {
-  solutions: ["classic.ts", "layered.ts"],
+  solutions: ["classic.ts", "layered.ts", "refusals.ts"],
   styles: [
     {
       name: "waits for a timer before its first ballot",

@@ -1,7 +1,7 @@
 import type { Cases } from "../cases.ts";
 
 export const cases: Cases = {
-  solutions: ["figure-2.ts", "whole-log.ts"],
+  solutions: ["figure-2.ts", "whole-log.ts", "ticks.ts"],
   styles: [
     {
       name: "counts the ticks of a 10 ms timer",

@@ -1,7 +1,7 @@
 import type { Cases } from "../cases.ts";
 
 export const cases: Cases = {
-  solutions: ["eager.ts", "layered.ts"],
+  solutions: ["eager.ts", "layered.ts", "watermarks.ts"],
   styles: [
     {
       name: "tests its state with instanceof",

@@ -1,7 +1,7 @@
 import type { Cases } from "../cases.ts";
 
 export const cases: Cases = {
-  solutions: ["polling.ts", "pushing.ts"],
+  solutions: ["polling.ts", "pushing.ts", "presumed-abort.ts"],
   styles: [
     {
       name: "waits five seconds for the votes",

@@ -1,7 +1,7 @@
 import type { Cases } from "../cases.ts";
 
 export const cases: Cases = {
-  solutions: ["counters.ts", "histories.ts"],
+  solutions: ["counters.ts", "histories.ts", "sparse.ts"],
   mistakes: [
     {
       name: "does not count a delivery",
