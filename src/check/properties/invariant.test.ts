@@ -27,8 +27,19 @@ it("a violated invariant quotes its text", () => {
   expect(verdictOn(early)).toMatchObject({ verdict: "violated", clause: expect.stringContaining("stay below 3") });
 });
 
-it("an invariant with a misspelt path is undecided", () => {
-  expect(verdictOn(invariant("I", "", () => true, "lnks")).verdict).toBe("unknown");
+it("an invariant with a misspelt path is undecided, and lists the paths", () => {
+  expect(verdictOn(invariant("I", "", () => true, "lnks"))).toMatchObject({
+    verdict: "unknown",
+    clause: expect.stringMatching(/no process has a module at the path "lnks".*: "" \(the top\)/),
+  });
+});
+
+it("an invariant that throws names the line of the user's code", () => {
+  const thrown = Object.assign(new Error("boom"), { stack: "Error: boom\n    at holds (/home/ann/mine.ts:12:3)" });
+  const throwing = invariant("I", "", () => {
+    throw thrown;
+  });
+  expect(() => verdictOn(throwing)).toThrow("property I throws: boom (mine.ts:12)");
 });
 
 it("an invariant that returns nothing is an error", () => {

@@ -4,7 +4,7 @@ import { type AnyProperty, property } from "./property.ts";
 /**
  * A state invariant, checked after every step. `holds` gets the state of the module at `path` (default: the top of the
  * stack) in each process that is up and not Byzantine, and the ids of these processes in the same order. If no process
- * has such a module, the verdict is unknown.
+ * has such a module, the verdict is unknown, and lists the paths that exist.
  */
 export const invariant = <State>(
   id: string,
@@ -16,6 +16,7 @@ export const invariant = <State>(
     id,
     kind: "safety",
     text,
+    port: path,
     init: ({ nodes }) => ({ processes: nodes.length }),
     inspect({ processes }, look, report) {
       const all = Array.from({ length: processes }, (_, node) => node);

@@ -1,3 +1,4 @@
+import { neverCheckedClause } from "../../simulate/scenario/never-checked.ts";
 import { type FairComponent, type FairGraph, fairComponents } from "./fair-cycles.ts";
 import { fairTour, type Tour } from "./fair-tour.ts";
 import type { LassoGraph } from "./lasso-graph.ts";
@@ -139,7 +140,7 @@ export const lostWithSenderText = "messages that are lost because their sender c
 const provenIn = (searched: LivenessSearch): LivenessFinding => {
   const { exploration, search, property } = searched;
   const exercised = exploration.monitor.exercised(0);
-  if (exercised === 0) return undecided(searched, "never checked: its premise did not occur");
+  if (exercised === 0) return undecided(searched, neverCheckedClause(exploration.prepared, property.id));
   const { id, kind, text } = property;
   const { distinct } = search;
   const strength = { by: "exhaustive", states: distinct } as const;

@@ -9,8 +9,7 @@ import type {
   ViewChange,
 } from "../../check/index.ts";
 import { clone, freeze, type NodeId } from "../../model/index.ts";
-import { isError } from "../../model/plain/realm.ts";
-import { PropertyError } from "../../simulate/index.ts";
+import { propertyErrorOf } from "../../simulate/engine/recorder.ts";
 import type { Atoms } from "../states/atoms.ts";
 import { PairTable } from "../states/pair-table.ts";
 import { rankAt, ranked } from "./event-ranks.ts";
@@ -389,10 +388,7 @@ export class Monitor {
     try {
       return ask();
     } catch (thrown) {
-      throw new PropertyError(
-        `property ${this.#monitored[at]!.property.id} throws: ${isError(thrown) ? thrown.message : String(thrown)}`,
-        { cause: thrown },
-      );
+      throw propertyErrorOf(this.#monitored[at]!.property, thrown);
     }
   }
 }

@@ -2,6 +2,7 @@ import type { AnyProperty, PropertyKind, Verdict } from "../../check/index.ts";
 import { thrownId } from "../../check/properties/thrown-id.ts";
 import { untriedExhaustively } from "../../simulate/campaign/untried-faults.ts";
 import type { Prepared } from "../../simulate/index.ts";
+import { neverCheckedClause } from "../../simulate/scenario/never-checked.ts";
 import { type Exploration, safetyOf } from "../exploration.ts";
 import { unknownVerdict } from "../liveness/liveness-finding.ts";
 import type { ResolvedOptions } from "../resolve-options.ts";
@@ -63,7 +64,7 @@ const verdictOn = (
   const untried = untriedIn(prepared, resolved);
   if (untried !== null) return unknown(untried);
   const strength = { by: "exhaustive", states } as const;
-  if (exercised === 0) return { ...unknown("never checked: its premise did not occur"), strength };
+  if (exercised === 0) return { ...unknown(neverCheckedClause(prepared, id)), strength };
   return { property: id, kind, text, verdict: "holds", strength, exercised };
 };
 

@@ -1,4 +1,3 @@
-import type { AnyProperty } from "../../check/index.ts";
 import { isObject } from "../../model/arguments/check-argument.ts";
 import { type Module, type Nothing, stack } from "../../model/index.ts";
 import { isError } from "../../model/plain/realm.ts";
@@ -48,29 +47,12 @@ const checkFaults = (prepared: Prepared, kinds: ExerciseTest["faults"] = []): vo
     throw new UsageError(`the setup allows no ${absent}; ${remedies[absent]}, or leave "${absent}" out of the test`);
 };
 
-const propertyFields: { readonly [Name in keyof AnyProperty]-?: true } = {
-  ...{ id: true, name: true, kind: true, text: true, port: true, lasting: true, auxiliary: true, refutedBy: true },
-  ...{ init: true, on: true, canonical: true, inspect: true, view: true, pending: true, end: true },
-};
-
-/** A teacher's file is not type-checked, and a property with a misspelt check would pass every hand-in. */
-const checkProperty = (property: AnyProperty): void => {
-  const unknown = Object.keys(property).find((name) => !Object.hasOwn(propertyFields, name));
-  if (unknown !== undefined)
-    throw new UsageError(
-      `property ${property.id} has no field "${unknown}"; the fields are ${Object.keys(propertyFields).join(", ")}`,
-    );
-  if (!["safety", "liveness"].includes(property.kind))
-    throw new UsageError(`the kind of property ${property.id} must be "safety" or "liveness"`);
-};
-
 const checkSetup = (exercise: Exercise, { name, processes, faults }: ExerciseTest): void => {
   const prepared = prepare(handInScenario(exercise, idleHandIn(exercise)), { test: name });
   const { length } = prepared.setup.processes;
   if (length !== processes)
     throw new UsageError(`it has ${processes} processes, but the setup creates ${length}; use test.processes there`);
   if (prepared.setup.properties.length === 0) throw new UsageError("the setup has no properties");
-  for (const property of prepared.setup.properties) checkProperty(property);
   checkFaults(prepared, faults);
   // This draws a workload and a variant.
   runOnce(prepared, { kind: "seed", seed: 1, edits: [] }, { eventsMax: 0 });

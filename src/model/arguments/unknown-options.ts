@@ -41,14 +41,17 @@ const remedyFor = (name: string, names: readonly string[], path: string): string
   return remedy;
 };
 
-const warn = (call: string, path: string, name: string, known: object): void => {
+/** The remedies for options that are valid elsewhere, by name. */
+export type Remedies = ReadonlyMap<string, string>;
+
+const warn = (call: string, path: string, name: string, known: object, remedy: string | undefined): void => {
   const names = Object.keys(known);
   // Warn once for each mistake. Nested options are passed on from function to function, so one mistake would show up
   // under several calls. They are therefore identified by their list of known names instead of by the call.
   const key = `${path === "" ? call : names}: ${name}`;
   if (warned.has(key) || warned.size >= warningsMax) return;
   warned.add(key);
-  const message = `${call}: the unknown option ${JSON.stringify(path + name)} is ignored. ${remedyFor(name, names, path)}`;
+  const message = `${call}: the unknown option ${JSON.stringify(path + name)} is ignored. ${remedy ?? remedyFor(name, names, path)}`;
   // A warning changes no state of a protocol, so runs stay deterministic.
   if (typeof process !== "undefined") process.emitWarning?.(message, { code: "QUORATE_UNKNOWN_OPTION" });
 };
@@ -57,13 +60,19 @@ const warn = (call: string, path: string, name: string, known: object): void => 
  * Emits a process warning for each unknown option, once for each call and name. It does not throw, since programs that
  * pass such an option must keep running. `known` is a `KnownOptions`.
  */
-export const warnOfUnknownOptions = (call: string, options: unknown, known: object, path = ""): void => {
+export const warnOfUnknownOptions = (
+  call: string,
+  options: unknown,
+  known: object,
+  path = "",
+  remedies?: Remedies,
+): void => {
   if (typeof options !== "object" || options === null || Array.isArray(options) || ArrayBuffer.isView(options)) return;
   for (const name in options) {
     const entry = (known as Record<string, object | true>)[name]!;
     const nested = isExpected(entry) ? ((entry as { readonly options?: object }).options ?? true) : entry;
     if (nested === true) continue;
-    if (!Object.hasOwn(known, name)) warn(call, path, name.slice(0, nameLengthMax), known);
+    if (!Object.hasOwn(known, name)) warn(call, path, name.slice(0, nameLengthMax), known, remedies?.get(name));
     else warnOfUnknownOptions(call, (options as Record<string, unknown>)[name], nested, `${path}${name}.`);
   }
 };

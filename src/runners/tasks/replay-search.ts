@@ -21,6 +21,7 @@ import {
   withFaults,
 } from "../../simulate/index.ts";
 import { withoutUnfairVerdicts } from "../../simulate/scenario/fairness.ts";
+import { neverCheckedClause } from "../../simulate/scenario/never-checked.ts";
 import { withViolation, writeTrace } from "../../trace/index.ts";
 import { usage } from "../cli-error.ts";
 import type { ReplayTask, SearchNote } from "../workers/search-task.ts";
@@ -81,7 +82,7 @@ const verdictsOf = (prepared: Prepared, result: RunResult, text: string): Verdic
     const verdict = whole && exercised > 0 ? "holds" : "unknown";
     const clause =
       exercised === 0
-        ? { clause: "never checked: its premise did not occur" }
+        ? { clause: neverCheckedClause(prepared, id) }
         : overdue === undefined
           ? {}
           : overdue.clause.startsWith(tooHard)

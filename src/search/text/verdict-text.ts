@@ -1,5 +1,6 @@
 import type { Outcome, Strength, Verdict } from "../../check/index.ts";
 import { counted } from "../../model/text/numbers.ts";
+import { noPremiseClause } from "../../simulate/scenario/never-checked.ts";
 import { propertyTitle } from "./property-title.ts";
 import { type Style, type Terminal, wrapText } from "./terminal-text.ts";
 
@@ -43,7 +44,7 @@ const indent = 4;
  */
 const verdictText = (verdict: Verdict, terminal: Terminal, common: ReadonlySet<string>, isMinimal: boolean): string => {
   const { paint, width } = terminal;
-  const { verdict: outcome, exercised, strength, clause, notTried, adversaryIn } = verdict;
+  const { verdict: outcome, strength, clause, notTried, adversaryIn } = verdict;
   const title = propertyTitle(verdict);
   const line = wrapText(`${title}: ${checkedText(verdict, isMinimal)}`, width - indent).replaceAll(
     "\n",
@@ -52,7 +53,7 @@ const verdictText = (verdict: Verdict, terminal: Terminal, common: ReadonlySet<s
   const head = line.startsWith(title) ? paint(title, "bold") + line.slice(title.length) : line;
   // A violation in a story has no diagram here, so show the clause, which names the command that draws it.
   const isUndrawn = verdict.story !== undefined;
-  const isUndecided = outcome === "unknown" && (exercised > 0 || strength.by === "budget");
+  const isUndecided = outcome === "unknown" && (clause !== noPremiseClause || strength.by === "budget");
   const isExplained = (isUndrawn || isUndecided) && clause !== undefined;
   const notes = [
     ...(isExplained ? [clause] : []),

@@ -4,6 +4,7 @@ import { eventLimitText } from "../engine/liveness.ts";
 import { tooHard } from "../engine/recorder.ts";
 import { declaredFaults } from "../faults/declared-faults.ts";
 import { replayString } from "../replay/replay-string.ts";
+import { neverCheckedClause } from "../scenario/never-checked.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import type { CampaignTotals } from "./campaign-totals.ts";
 import { type Enumeration, faultsTriedBy } from "./exhaustive-runs.ts";
@@ -18,16 +19,18 @@ export const implicitProperties = (
   totals.violatingRuns.has(thrownId) ? [{ id: thrownId, kind: "safety", text: "No handler throws." }] : [];
 
 const unknownClause = (
-  exercised: number,
-  overdue: { readonly runs: number; readonly clause: string } | undefined,
-  unjudged: boolean,
+  id: string,
+  prepared: Prepared,
+  totals: CampaignTotals,
   enumeration: Enumeration | null,
 ): { readonly clause?: string } => {
-  if (exercised === 0 && unjudged)
+  const exercised = totals.exercised.get(id) ?? 0;
+  const overdue = totals.overdue.get(id);
+  if (exercised === 0 && totals.unjudged.has(id))
     return {
       clause: "never checked: every run in which its premise occurred ended early or had more than f failed processes",
     };
-  if (exercised === 0) return { clause: "never checked: its premise did not occur" };
+  if (exercised === 0) return { clause: neverCheckedClause(prepared, id) };
   if (overdue === undefined)
     return enumeration === null
       ? { clause: `some runs ${eventLimitText} before they finished` }
@@ -84,7 +87,7 @@ export const verdictOn = (
     return {
       ...common,
       verdict: "unknown",
-      ...unknownClause(exercised, overdue, totals.unjudged.has(id), enumeration),
+      ...unknownClause(id, prepared, totals, enumeration),
     };
   const clause =
     enumeration === null

@@ -39,10 +39,15 @@ export const isChangeAfterSending = (clause: string): boolean => clause.endsWith
 
 const changeAfterSending = "what was sent, written or indicated must not change; modify a copy instead";
 
-/** Describes an exception from a handler, with the line of user code that threw it. */
-export const thrownText = (thrown: unknown): string => {
+/** The message of an exception, with the line of user code that threw it. */
+export const messageWithLine = (thrown: unknown): string => {
   if (!isError(thrown)) return String(thrown);
   const place = sourceLineOf(thrown.stack ?? "");
-  const text = place === "" ? thrown.message : `${thrown.message} (${place})`;
+  return place === "" ? thrown.message : `${thrown.message} (${place})`;
+};
+
+/** Describes an exception from a handler. */
+export const thrownText = (thrown: unknown): string => {
+  const text = messageWithLine(thrown);
   return isTypeError(thrown) && frozenChange.test(thrown.message) ? `${text}: ${changeAfterSending}` : text;
 };

@@ -19,8 +19,8 @@ import {
   type TraceEvent,
   type TraceKind,
 } from "../../model/index.ts";
-import { isError } from "../../model/plain/realm.ts";
 import { BodyHash } from "./body-hash.ts";
+import { messageWithLine } from "./exception-text.ts";
 
 /** A property violation and the events that caused it. */
 export interface Violation {
@@ -60,10 +60,9 @@ export class PropertyError extends Error {
   override readonly name: string = "PropertyError";
 }
 
-const propertyErrorOf = ({ property }: Monitor, thrown: unknown): PropertyError =>
-  new PropertyError(`property ${property.id} throws: ${isError(thrown) ? thrown.message : String(thrown)}`, {
-    cause: thrown,
-  });
+/** Wraps what a property threw. */
+export const propertyErrorOf = ({ id }: Pick<Property, "id">, thrown: unknown): PropertyError =>
+  new PropertyError(`property ${id} throws: ${messageWithLine(thrown)}`, { cause: thrown });
 
 const textHashes = new Map<string, number>();
 const cachedHash = (text: string): number => {
@@ -314,7 +313,7 @@ export class Recorder {
       try {
         monitor.property.inspect?.(monitor.state, look, this.#report);
       } catch (thrown) {
-        throw propertyErrorOf(monitor, thrown);
+        throw propertyErrorOf(monitor.property, thrown);
       } finally {
         this.#current = null;
       }
@@ -408,7 +407,7 @@ export class Recorder {
     try {
       monitor.property.on(monitor.state, event, this.#report);
     } catch (thrown) {
-      throw propertyErrorOf(monitor, thrown);
+      throw propertyErrorOf(monitor.property, thrown);
     } finally {
       this.#current = null;
     }
@@ -420,7 +419,7 @@ export class Recorder {
     try {
       action();
     } catch (thrown) {
-      throw propertyErrorOf(monitor, thrown);
+      throw propertyErrorOf(monitor.property, thrown);
     } finally {
       this.#current = null;
     }

@@ -1,4 +1,5 @@
-import type { KnownOptions } from "../../model/arguments/unknown-options.ts";
+import type { AnyProperty } from "../../check/index.ts";
+import type { KnownOptions, Remedies } from "../../model/arguments/unknown-options.ts";
 import type { SystemModel } from "../../model/index.ts";
 import type { ScenarioDefinition, Setup } from "./scenario.ts";
 import { dialNames } from "./settings.ts";
@@ -49,3 +50,32 @@ export const setupFields: KnownOptions<Setup> = {
   // `setupErrors` rejects unknown fields of the fault budget.
   faults: true,
 };
+
+const remediesFor = (fields: object, remedy: string): Remedies =>
+  new Map(Object.keys(fields).map((name) => [name, remedy]));
+
+/** For a field of the scenario that its `setup` returns. */
+export const belongsInScenario: Remedies = remediesFor(scenarioFields, "Move it into scenario({ … }), beside `setup`.");
+
+/** For a field of the setup that is given to the scenario. */
+export const belongsInSetup: Remedies = remediesFor(setupFields, "Move it into the object that `setup` returns.");
+
+/** The fields of a property, each with the type of its value. */
+export const propertyFields: { readonly [Name in keyof AnyProperty]-?: "string" | "boolean" | "function" | "object" } =
+  {
+    id: "string",
+    name: "string",
+    kind: "string",
+    text: "string",
+    port: "string",
+    init: "function",
+    on: "function",
+    canonical: "function",
+    inspect: "function",
+    view: "object",
+    pending: "function",
+    lasting: "boolean",
+    auxiliary: "boolean",
+    refutedBy: "string",
+    end: "function",
+  };

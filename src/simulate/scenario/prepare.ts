@@ -5,7 +5,14 @@ import { networkModels, nodeModels, timingModels } from "../../model/index.ts";
 import { templateError } from "../../trace/index.ts";
 import { livenessTimeoutMsDefault } from "../engine/liveness.ts";
 import { withTraitorDefaults } from "../faults/traitors/traitor-defaults.ts";
-import { modelFields, scenarioFields, setupFields } from "./known-fields.ts";
+import {
+  belongsInScenario,
+  belongsInSetup,
+  modelFields,
+  propertyFields,
+  scenarioFields,
+  setupFields,
+} from "./known-fields.ts";
 import type { AnyScenario, ParameterDefinition, Scenario, Setup } from "./scenario.ts";
 import { type Dials, dialDefinitions, dialsOf } from "./settings.ts";
 import { UsageError } from "./usage-error.ts";
@@ -22,6 +29,8 @@ export interface Prepared {
   /** Id of the mutant whose rules are applied, if any. */
   readonly mutant?: string | undefined;
 }
+
+const knownOfProperty = Object.fromEntries(Object.keys(propertyFields).map((name) => [name, true]));
 
 type NumericDefinition = Extract<ParameterDefinition, { readonly min: number }>;
 
@@ -98,7 +107,7 @@ export const prepare = (
 ): Prepared => {
   const definition = scenario as unknown as Scenario;
   const { rules = {}, mutant } = options;
-  warnOfUnknownOptions("scenario", definition, scenarioFields);
+  warnOfUnknownOptions("scenario", definition, scenarioFields, "", belongsInSetup);
   warnOfUnknownOptions("prepare", change, modelFields, "model.");
   warnOfUnknownOptions("prepare", options, { rules: true, mutant: true });
   const model: SystemModel = { ...definition.model, ...change };
@@ -120,7 +129,8 @@ export const prepare = (
   const setup = definition.setup(values as never, model, rules, dialsSet);
   const [error] = setupErrors(setup);
   if (error !== undefined) throw new UsageError(`scenario ${definition.id}: ${error}`);
-  warnOfUnknownOptions("setup", setup, setupFields);
+  warnOfUnknownOptions("setup", setup, setupFields, "", belongsInScenario);
+  for (const one of setup.properties) warnOfUnknownOptions(`property ${one.id}`, one, knownOfProperty);
   const dials = dialsOf(setup.dials, dialsSet);
   if (dials.delayMsMin > dials.delayMsMax)
     throw new UsageError(`delayMsMin (${dials.delayMsMin}) is above delayMsMax (${dials.delayMsMax})`);

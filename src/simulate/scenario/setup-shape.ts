@@ -1,4 +1,5 @@
 import { isObject } from "../../model/arguments/check-argument.ts";
+import { propertyErrors } from "./property-shape.ts";
 import type { Script, Setup } from "./scenario.ts";
 
 /*
@@ -17,16 +18,6 @@ const processErrors = (processes: unknown): readonly string[] => {
       `process ${at} needs a stack created by stack() or network()`,
     ),
   ]);
-};
-
-const propertyErrors = (properties: unknown): readonly string[] => {
-  if (!Array.isArray(properties)) return ["`properties` of its setup must be a list"];
-  return properties.flatMap((property: unknown, at) => {
-    const name = isObject(property) && typeof property["id"] === "string" ? property["id"] : `number ${at}`;
-    const isComplete =
-      isObject(property) && typeof property["id"] === "string" && typeof property["init"] === "function";
-    return errorIf(!isComplete, `property ${name} must be made by property({ id, kind, text, init, … })`);
-  });
 };
 
 /** Names the first item of an optional list that doesn't have the `form`. */
