@@ -36,4 +36,4 @@ export {
 // Moves without a lesson: a scripted run in a test.
 
 export { type Lie, lies } from "../lesson/lies.ts";
-export { type MovesResult, type RunMovesOptions, runMoves } from "../lesson/run-moves.ts";
+export { type MovesResult, type RunMovesOptions, runMoves } from "../search/run-moves.ts";

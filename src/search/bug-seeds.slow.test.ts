@@ -4,7 +4,7 @@ import { findScenario } from "../lab/index.ts";
 import { prepare, runOnce, searchedSource } from "../simulate/index.ts";
 import { bugSeeds } from "./bug-seeds.ts";
 
-// If a scenario changes, run `npm run known-seeds`, and copy the new seed from test/conformance/known-seeds.json.
+// If a scenario changes, run `npm run known-seeds`, and move the new seed from test/conformance/known-seeds.json.
 it.each(Object.entries(bugSeeds))("%s shows with seed %i", (id, seed) => {
   const { scenario, parameters, model, rules, violates } = knownBugs().find((bug) => bug.id === id)!;
   const prepared = prepare(findScenario(scenario)!, parameters, model, { rules });

@@ -40,6 +40,15 @@ describe("the default search on Zyzzyva", () => {
     for (const twin of [1, 2]) expect(diagram).toMatch(new RegExp(`twin ${twin}: \\w+`));
   });
 
+  it("names the twin of each timeout of a traitor", () => {
+    const trace = result.trace!;
+    const traitor = trace.events.find(({ name }) => name === "byzantine begin")!.node;
+    const timeouts = trace.events.filter(({ kind, node }) => kind === "timer" && node === traitor);
+    expect(timeouts.filter(({ twin }) => twin === undefined)).toEqual([]);
+    const run = { trace, slice, clause: violation.clause, events: violation.events };
+    expect(drawViolation(run, { width: 120, colour: false, ascii: true })).toMatch(/twin [12]: timeout/);
+  });
+
   it("can be saved as steps", () => {
     expect(runSaved(zyzzyva, writeSavedRun(saveRun(prepared, source, "A")))).toMatchObject([{ property: "A" }]);
   });

@@ -47,6 +47,19 @@ describe("a paper's counterexample as moves", () => {
     ]);
   });
 
+  it("draws the run as a counterexample, with one row for each lie", () => {
+    const text = runMoves(zyzzyva, attack).diagram({ width: 120 });
+    expect(text.match(/ {2}lie: /g)).toHaveLength(attack.filter(({ kind }) => kind === "lie").length);
+    expect(text).toMatch(/^!.*indication/m);
+    expect(text).toMatch(/│ +↳ \w/);
+    expect(text).not.toMatch(/request lie|until \d/);
+  });
+
+  it("draws a run without a violation", () => {
+    const text = runMoves(zyzzyva, [lies("r0", "r1", order("x"))]).diagram();
+    expect(text).toMatch(/lie: order[^!]*↳/);
+  });
+
   it("makes the repaired Zyzzyva decide y everywhere", () => {
     const { violations, trace } = runMoves(zyzzyva, attack, { parameters: { repaired: true } });
     expect(violations).toEqual([]);

@@ -1,13 +1,16 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { bugSeeds } from "../../src/search/bug-seeds.ts";
 import { type Prepared, type RunSource, runOnce, searchedSource } from "../../src/simulate/index.ts";
 
 const file = fileURLToPath(new URL("known-seeds.json", import.meta.url));
 /** `npm run known-seeds` sets this to the file in which the searches record their seeds. */
 const collected = process.env["QUORATE_COLLECT_SEEDS"];
 
-const seeds = (collected === undefined && existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {}) as {
-  readonly [key: string]: number;
+/** The product ships the seeds of a few rare bugs. The file has one of these only if the shipped seed is outdated. */
+const seeds: { readonly [key: string]: number } = {
+  ...bugSeeds,
+  ...(collected === undefined && existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {}),
 };
 
 export const knownSeed = (key: string): number | undefined => seeds[key];

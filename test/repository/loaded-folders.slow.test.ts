@@ -22,7 +22,8 @@ const allowed: Record<string, string[]> = {
   "./trace": ["model", "trace"],
   "./simulate": tools,
   "./explore": [...tools, "explore"],
-  "./lesson": [...tools, "lesson"],
+  // `runMoves` draws its run as a search does.
+  "./lesson": [...tools, "lesson", "search"],
   // PBFT's deprecated option `bug` needs its faulty replicas.
   "./protocols": [...machines, "textbook", "verification/pbft"],
   "./machines": machines,

@@ -58,6 +58,8 @@ export interface TraceEvent {
   readonly data?: unknown;
   /** For a send: the message's round, such as `view 2`, if the scenario declares `roundOf`. */
   readonly round?: string | undefined;
+  /** For a send or a timeout of a traitor that runs as twins: the twin, 1 or 2. */
+  readonly twin?: number | undefined;
   /** The random decision made here, and its number of alternatives. */
   readonly decision?: { readonly name: string; readonly value: number; readonly alternatives: number } | undefined;
   /** Hash of the node's state after the event, where the host computes it. */

@@ -4,16 +4,9 @@ import type { Property } from "../../check/index.ts";
 import type { ExploredRun } from "../../explore/index.ts";
 import type { EventId, Trace } from "../../model/index.ts";
 import type { Violation } from "../../simulate/engine/recorder.ts";
-import type { AfterStep, ProcessContents } from "../../simulate/engine/run-input.ts";
-import { microseconds } from "../../simulate/engine/virtual-time.ts";
-import {
-  type Counterexample,
-  type Prepared,
-  type RunningTimer,
-  type RunOptions,
-  type RunSource,
-  runOnce,
-} from "../../simulate/index.ts";
+import type { AfterStep, RunResult } from "../../simulate/engine/run-input.ts";
+import { type Counterexample, type Prepared, type RunOptions, type RunSource, runOnce } from "../../simulate/index.ts";
+import { timersOf } from "../../simulate/replay/snapshot-taker.ts";
 import { type Drawing, drawViolation, type RunToDraw } from "../draw-violation.ts";
 import { linksOf } from "./link-layers.ts";
 import { pendingRequest } from "./pending-request.ts";
@@ -22,8 +15,7 @@ import { StateLog } from "./state-log.ts";
 const propertyOf = ({ setup }: Prepared, property: string) => setup.properties.find(({ id }) => id === property);
 
 /** A simulated run with its violation. */
-export interface SimulatedRun {
-  readonly source: RunSource;
+interface TracedRun {
   readonly trace: Trace;
   readonly slice: ReadonlySet<EventId>;
   readonly violation: Violation;
@@ -33,33 +25,20 @@ export interface SimulatedRun {
  * The last event that matters. A check of the whole history finds a wrong answer only when the run has ended, but
  * nothing after that answer can have caused it.
  */
-const lastOf = (prepared: Prepared, { trace, violation }: SimulatedRun): EventId => {
+const lastOf = (prepared: Prepared, { trace, violation }: TracedRun): EventId => {
   const marked = Math.max(...violation.events);
   const isAnswer = trace.events.some(({ id, kind }) => id === marked && kind === "answer");
   return isAnswer && propertyOf(prepared, violation.property)?.end !== undefined ? marked : violation.event;
 };
 
-const timersOf = (node: number, { instances }: ProcessContents, { events }: Trace): readonly RunningTimer[] =>
-  instances.flatMap(({ path, timers }) =>
-    [...timers.values()]
-      .filter(({ armed }) => armed)
-      .map(({ name, args, event, due }) => ({
-        node,
-        name: path === "" ? name : `${path}.${name}`,
-        args,
-        setAtMs: events[event]?.at ?? 0,
-        dueAtMs: due / microseconds,
-      })),
-  );
-
-/** Repeats a run to collect its states. `options` are those of the run, and `beat` is called after each step. */
-export const observeSimulated = (
+/** Collects the states of a run, which `repeat` runs again with a trace. `beat` is called after each step. */
+export const observeRepeated = (
   prepared: Prepared,
-  run: SimulatedRun,
-  { laws, cover, eventsMax }: RunOptions = {},
+  run: TracedRun,
+  repeat: (afterStep: AfterStep) => RunResult,
   beat: () => void = () => undefined,
 ): RunToDraw => {
-  const { source, trace, slice, violation } = run;
+  const { trace, slice, violation } = run;
   const property = propertyOf(prepared, violation.property) as Property | undefined;
   const { kind, port } = property ?? {};
   const last = lastOf(prepared, run);
@@ -67,19 +46,11 @@ export const observeSimulated = (
   const afterStep: AfterStep = (event, node, contents) => {
     beat();
     const modules = contents.instances.flatMap(({ path, state, dropped }) => (dropped ? [] : [[path, state] as const]));
-    states.record(event, node, { states: modules, disk: contents.disk }, timersOf(node, contents, trace));
+    states.record(event, node, { states: modules, disk: contents.disk }, timersOf(node, contents, trace.events));
   };
-  const again = runOnce(prepared, source, {
-    ...(laws && { laws }),
-    ...(cover && { cover }),
-    ...(eventsMax !== undefined && { eventsMax }),
-    trace: true,
-    stopAtViolation: violation.property === "" ? true : violation.property,
-    whenOwed: () => "broken",
-    afterStep,
-  });
+  const again = repeat(afterStep);
   // A protocol that is not deterministic runs differently now, and its states would belong to other rows.
-  const isSame = trace.events.every(({ id, at }, index) => id > last || again.trace!.events[index]?.at === at);
+  const isSame = trace.events.every(({ id, at }) => id > last || again.trace!.events[id]?.at === at);
   const { clause, events } = violation;
   return {
     trace,
@@ -93,6 +64,27 @@ export const observeSimulated = (
     beat,
     ...(isSame && { states, views: prepared.scenario.views }),
   };
+};
+
+/** Repeats a run from its source to collect its states. `options` are those of the run. */
+export const observeSimulated = (
+  prepared: Prepared,
+  run: TracedRun & { readonly source: RunSource },
+  { laws, cover, eventsMax }: RunOptions = {},
+  beat?: () => void,
+): RunToDraw => {
+  const { property } = run.violation;
+  const repeat = (afterStep: AfterStep): RunResult =>
+    runOnce(prepared, run.source, {
+      ...(laws && { laws }),
+      ...(cover && { cover }),
+      ...(eventsMax !== undefined && { eventsMax }),
+      trace: true,
+      stopAtViolation: property === "" ? true : property,
+      whenOwed: () => "broken",
+      afterStep,
+    });
+  return observeRepeated(prepared, run, repeat, beat);
 };
 
 /** Draws a shrunk run with its states. */

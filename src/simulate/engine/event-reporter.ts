@@ -15,6 +15,7 @@ interface Details {
   readonly name?: string;
   readonly data?: unknown;
   readonly round?: string;
+  readonly twin?: number;
 }
 
 /** Reports the events of simulated nodes to the recorder, adding the virtual time and the node's clock readings. */
@@ -24,7 +25,7 @@ export class EventReporter {
   readonly #channels: ChannelTable;
   readonly #roundOf: Setup["roundOf"];
   /** The messages that twins have produced in the latest such step, and that are not sent yet. */
-  #ofTwins: { readonly message: Message; readonly name: string; readonly cause: number }[] = [];
+  #ofTwins: { readonly message: Message; readonly twin: number; readonly cause: number }[] = [];
 
   constructor(recorder: Recorder, agenda: Agenda, channels: ChannelTable, roundOf?: Setup["roundOf"]) {
     this.#roundOf = roundOf;
@@ -62,23 +63,23 @@ export class EventReporter {
     const at = this.#ofTwins.findIndex(
       (one) => one.cause === cause && one.message.to === to && one.message.body === body,
     );
-    const name = at < 0 ? undefined : this.#ofTwins.splice(at, 1)[0]!.name;
+    const twin = at < 0 ? undefined : this.#ofTwins.splice(at, 1)[0]!.twin;
     const details = {
       peer: to,
       path: this.pathOf(message),
       data: body,
       ...(round && { round }),
-      ...(name && { name }),
+      ...(twin && { twin }),
     };
     this.trace("send", id, node, cause, details);
     return id;
   }
 
   /** Names the coming send of a twin's message in the trace. A message that the traitor alters gets no name. */
-  nameSend(message: Message, name: string, cause: number): void {
+  nameSend(message: Message, twin: number, cause: number): void {
     if (!this.isTracing) return;
     if (this.#ofTwins[0]?.cause !== cause) this.#ofTwins = [];
-    this.#ofTwins.push({ message, name, cause });
+    this.#ofTwins.push({ message, twin, cause });
   }
 
   /** Adds a note to the trace. Unlike `note`, it is never hashed. */

@@ -264,8 +264,8 @@ export class Recorder {
     this.#decision = undefined;
   }
 
-  /** Adds the latest decision, and optionally the state changes, to an event in the trace. */
-  explain(event: number, more: Pick<TraceEvent, "changes" | "stateHash"> = {}): void {
+  /** Adds the latest decision, and optionally further fields, to an event in the trace. */
+  explain(event: number, more: Pick<TraceEvent, "changes" | "stateHash" | "twin"> = {}): void {
     const kept = this.trace?.[event];
     if (this.trace === null || kept === undefined) return;
     this.trace[event] = { ...kept, ...(this.#decision === undefined ? {} : { decision: this.#decision }), ...more };

@@ -5,6 +5,28 @@ import type { RunningTimer, Snapshot } from "../scenario/state-views.ts";
 
 const lifeEvents: ReadonlySet<TraceEvent["kind"]> = new Set(["boot", "recover", "crash"]);
 
+/** In a whole trace, an event's id is its index. */
+const timeOf = (event: EventId, events: readonly TraceEvent[]): number =>
+  (events[event]?.id === event ? events[event] : events.findLast(({ id }) => id <= event))?.at ?? 0;
+
+/** The timers that are set in a process. */
+export const timersOf = (
+  node: NodeId,
+  process: ProcessContents | undefined,
+  events: readonly TraceEvent[],
+): readonly RunningTimer[] =>
+  (process?.instances ?? []).flatMap(({ path, timers }) =>
+    [...timers.values()]
+      .filter(({ armed }) => armed)
+      .map(({ name, args, event, due }) => ({
+        node,
+        name: path === "" ? name : `${path}.${name}`,
+        args,
+        setAtMs: timeOf(event, events),
+        dueAtMs: due / microseconds,
+      })),
+  );
+
 /** Listens to the steps of a run. It copies nothing, so a snapshot is valid only until the next step. */
 export class SnapshotTaker {
   readonly #processes = new Map<NodeId, ProcessContents>();
@@ -32,26 +54,12 @@ export class SnapshotTaker {
       nowMs,
       events,
       atFault: new Set(atFault),
-      timers: [...names.keys()].filter(isUp).flatMap((node) => this.#timersOf(node, events)),
+      timers: [...names.keys()].filter(isUp).flatMap((node) => timersOf(node, this.#processes.get(node), events)),
       isUp,
       state: (node, module) => this.#processes.get(node)?.instances.find(({ path }) => path === module)?.state as never,
       record: (node, module, name) => diskOf(node, module)?.records.get(name) as never,
       entries: (node, module, name) => (diskOf(node, module)?.logs.get(name)?.entries ?? []) as never,
       firstIndex: (node, module, name) => diskOf(node, module)?.logs.get(name)?.first ?? 0,
     };
-  }
-
-  #timersOf(node: NodeId, events: readonly TraceEvent[]): readonly RunningTimer[] {
-    return (this.#processes.get(node)?.instances ?? []).flatMap(({ path, timers }) =>
-      [...timers.values()]
-        .filter(({ armed }) => armed)
-        .map(({ name, args, event, due }) => ({
-          node,
-          name: path === "" ? name : `${path}.${name}`,
-          args,
-          setAtMs: events.findLast(({ id }) => id <= event)?.at ?? 0,
-          dueAtMs: due / microseconds,
-        })),
-    );
   }
 }

@@ -1,11 +1,12 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { talking } from "../../../test/support/talk.ts";
+import { property } from "../../check/index.ts";
 import { prepare } from "./prepare.ts";
 
 const model = { network: "reliable", nodes: "crash-stop", timing: "asynchronous" } as const;
 const check = (): null => null;
 const prepareWith = (fields: object, setup: object = {}) =>
-  prepare(talking(model, [], setup, [{ id: "M", kind: "safety", text: "", init: () => ({}), ...fields }]));
+  prepare(talking(model, [], setup, [property({ id: "M", kind: "safety", text: "", init: () => ({}), ...fields })]));
 const spyOnWarnings = () => vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
 
 afterEach(() => void vi.restoreAllMocks());

@@ -217,6 +217,7 @@ const readersOf = (nodeIds: ReadonlySet<NodeId>): Readers => {
     name: string,
     data: plain,
     round: string,
+    twin: count,
     decision,
     stateHash: wholeNumber,
     changes: listOf(change),
@@ -284,6 +285,7 @@ export const toEventRecord = (event: TraceEvent): JsonRecord => {
     name: event.name,
     data: event.data === undefined ? undefined : toJson(event.data, `${place}: data`),
     round: event.round,
+    twin: event.twin,
     decision: event.decision && {
       name: event.decision.name,
       value: event.decision.value,

@@ -31,12 +31,11 @@ export const isLie = (event: TraceEvent, view: TraceView): boolean => {
   return known.get(view.events)!.has((view.sendOf(event) ?? event).id);
 };
 
-/** The simulator names a send after the twin that it came from. */
 const twinPrefix = (event: TraceEvent, view: TraceView): string => {
-  const { kind, name = "" } = view.sendOf(event) ?? event;
-  return kind === "send" && /^twin \d$/.test(name) ? `${name}: ` : "";
+  const { twin } = view.sendOf(event) ?? event;
+  return twin === undefined ? "" : `twin ${twin}: `;
 };
 
-/** The text of an event, with a prefix if it is a lie or the message of a twin. */
+/** The text of an event, with a prefix if it is a lie, or a message or timeout of a twin. */
 export const textWithLie = (event: TraceEvent, view: TraceView, limit: number): string =>
   `${isLie(event, view) ? "lie: " : twinPrefix(event, view)}${eventText(event, view, limit)}`;

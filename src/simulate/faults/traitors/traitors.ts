@@ -74,16 +74,17 @@ export class Traitors {
   }
 
   #corrupt(node: SimulatedNode): void {
-    const { nodes, input, workload, rounds, reporter } = this.#world;
+    const { nodes, input, workload, rounds, reporter, recorder } = this.#world;
     const { choices } = input;
     const { id: self, behaviour } = node;
     if (behaviour === "twins") {
       const calls = workload.scripts.flatMap(({ script }) => script.calls);
       const note = (text: string): void => reporter.note(node, this.#world.cause, "", text, []);
       const remark: TwinsSite["remark"] = (text, data) => reporter.remark(node, this.#world.cause, text, data);
-      const nameSend: TwinsSite["nameSend"] = (message, name) => reporter.nameSend(message, name, this.#world.cause);
+      const nameSend: TwinsSite["nameSend"] = (message, twin) => reporter.nameSend(message, twin, this.#world.cause);
+      const nameTimeout = (twin: number): void => recorder.explain(this.#world.cause, { twin });
       node.replaceMachine(
-        (copy, emit) => new Twins({ self, choices, calls, emit, rounds, note, remark, nameSend }, copy),
+        (copy, emit) => new Twins({ self, choices, calls, emit, rounds, note, remark, nameSend, nameTimeout }, copy),
       );
     }
     // If faults are drawn for each round, the rounds decide when twins fabricate.

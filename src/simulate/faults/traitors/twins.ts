@@ -30,9 +30,10 @@ export interface TwinsSite {
   /** If the run draws its faults for each round, they decide the connections. */
   readonly rounds: RoundFaults | null;
   readonly note: (text: string) => void;
-  /** These two only add to the trace, and leave the hash of the run alone. */
+  /** These three only add to the trace, and leave the hash of the run alone. */
   readonly remark: (text: string, data: readonly unknown[]) => void;
-  readonly nameSend: (message: Message, name: string) => void;
+  readonly nameSend: (message: Message, twin: number) => void;
+  readonly nameTimeout: (twin: number) => void;
 }
 
 /**
@@ -91,7 +92,10 @@ export class Twins implements Machine {
   }
 
   fire(box: TimerBox): void {
-    this.#ownerOf(box.instance)?.fire(box);
+    const owner = this.#ownerOf(box.instance);
+    if (owner === undefined) return;
+    this.#site.nameTimeout(this.#twins.indexOf(owner) + 1);
+    owner.fire(box);
   }
 
   durable(instance: Instance, name: string, args: readonly unknown[]): void {
@@ -141,7 +145,7 @@ export class Twins implements Machine {
     if (output.kind === "answer" && twin === 1) return;
     if (output.kind === "message" && output.to === this.#site.self) this.#senders.set(output, this.#twins[twin]);
     else if (output.kind === "message" && !this.#sends(twin, output)) return;
-    if (output.kind === "message") this.#site.nameSend(output, `twin ${twin + 1}`);
+    if (output.kind === "message") this.#site.nameSend(output, twin + 1);
     this.#site.emit(output);
   }
 }

@@ -1,12 +1,15 @@
 import type { Parameters } from "../check/index.ts";
+import { idOf, isImpossibleMove, onTheirWay } from "../lesson/input-steps.ts";
+import { type Lie, lieRequest, signedByTraitors, withLiars } from "../lesson/lies.ts";
+import { makeMoves, type Progress, startOf } from "../lesson/make-moves.ts";
+import { arrives, calls, injects, type Move, summary } from "../lesson/moves.ts";
 import { warnOfUnknownOptions } from "../model/arguments/unknown-options.ts";
 import { equal, type SystemModel, type Trace } from "../model/index.ts";
 import { traitorsMaxOf } from "../simulate/faults/fault-plan.ts";
 import { type AnyScenario, prepare, UsageError, type Violation } from "../simulate/index.ts";
-import { idOf, isImpossibleMove, onTheirWay } from "./input-steps.ts";
-import { type Lie, lieRequest, signedByTraitors, withLiars } from "./lies.ts";
-import { makeMoves, type Progress, startOf } from "./make-moves.ts";
-import { arrives, calls, injects, type Move, summary } from "./moves.ts";
+import type { DiagramOptions } from "../trace/index.ts";
+import { drawScripted, withoutEndlessTimes } from "./draw-scripted.ts";
+import { widthDefault } from "./text/terminal-text.ts";
 
 /** Options of `runMoves`. */
 export interface RunMovesOptions {
@@ -22,8 +25,10 @@ export interface RunMovesOptions {
 export interface MovesResult {
   /** The violations of safety properties. A script may end anywhere, so liveness is not checked. */
   readonly violations: readonly Violation[];
-  /** The whole run, for `drawDiagram` or `writeTrace`. */
+  /** The whole run, for `writeTrace`. */
   readonly trace: Trace;
+  /** Draws the whole run as `quorate run` draws a counterexample, and marks the first violation. */
+  diagram(options?: Pick<DiagramOptions, "width" | "ascii" | "colour">): string;
 }
 
 const afterLie = (before: Progress, lie: Lie, traitors: readonly number[]): Progress => {
@@ -79,7 +84,17 @@ export const runMoves = (
         throw new UsageError(`move ${at + 1}: ${thrown.message}`);
     }
   }
-  const { violations, trace } = progress.run.result;
+  const { result } = progress.run;
   const isLiveness = (id: string): boolean => properties.some((one) => one.id === id && one.kind === "liveness");
-  return { violations: violations.filter(({ property }) => !isLiveness(property)), trace: trace! };
+  const violations = result.violations.filter(({ property }) => !isLiveness(property));
+  const trace = withoutEndlessTimes(result.trace!);
+  return {
+    violations,
+    trace,
+    diagram(drawing = {}) {
+      warnOfUnknownOptions("diagram", drawing, { width: true, ascii: true, colour: true });
+      const { width = widthDefault, ascii = false, colour = false } = drawing;
+      return drawScripted(progress, trace, violations[0], { width, ascii, colour });
+    },
+  };
 };

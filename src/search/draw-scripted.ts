@@ -1,0 +1,48 @@
+import { neverMs } from "../lesson/input-steps.ts";
+import { lieRequest } from "../lesson/lies.ts";
+import type { Progress } from "../lesson/make-moves.ts";
+import { isObject } from "../model/arguments/check-argument.ts";
+import type { EventId, Trace, TraceEvent } from "../model/index.ts";
+import type { AfterStep } from "../simulate/engine/run-input.ts";
+import type { Violation } from "../simulate/index.ts";
+import { runSteps } from "../simulate/replay/scripted-run.ts";
+import { isTreason } from "../trace/view/lies.ts";
+import { type Drawing, drawViolation, rowsShownOfOne } from "./draw-violation.ts";
+import { observeRepeated } from "./explain/observe-run.ts";
+
+const withoutEnd = (event: TraceEvent): TraceEvent => {
+  if ((event.kind !== "fault" && event.kind !== "pause") || !isObject(event.data)) return event;
+  const { until, ...data } = event.data;
+  return until === neverMs ? { ...event, data } : event;
+};
+
+/** A fault that the script doesn't end has no end time to show. */
+export const withoutEndlessTimes = ({ header, events }: Trace): Trace => ({ header, events: events.map(withoutEnd) });
+
+/**
+ * A script makes a traitor lie by a request. Diagrams recognize a lie by the lack of any request for it, so this removes
+ * that request, and the arguments of the requests that it caused in the traitor's stack.
+ */
+const withBareLies = ({ header, events }: Trace): Trace => {
+  const traitors = new Set(events.filter(isTreason).map(({ node }) => node));
+  const isLieCall = ({ kind, name, node }: TraceEvent) => kind === "call" && name === lieRequest && traitors.has(node);
+  const calls = new Set<EventId | undefined>(events.filter(isLieCall).map(({ id }) => id));
+  const bare = (event: TraceEvent): TraceEvent =>
+    calls.has(event.cause) ? { ...event, cause: undefined, ...(event.kind === "request" && { data: [] }) } : event;
+  return { header, events: events.filter(({ id }) => !calls.has(id)).map(bare) };
+};
+
+/** Draws a scripted run to its end. Its author chose every step, so all of them count as causes. */
+export const drawScripted = (
+  { prepared, run: { script } }: Progress,
+  whole: Trace,
+  first: Violation | undefined,
+  drawing: Drawing,
+): string => {
+  const trace = withBareLies(whole);
+  const violation = { property: "", clause: "", events: [], ...first, event: trace.events.at(-1)!.id };
+  const slice = new Set(trace.events.map(({ id }) => id));
+  const repeat = (afterStep: AfterStep) =>
+    runSteps(prepared, script, true, { trace: true, stopAtViolation: false, afterStep }).result;
+  return drawViolation(observeRepeated(prepared, { trace, slice, violation }, repeat), drawing, rowsShownOfOne);
+};
