@@ -18,7 +18,7 @@ it.each([
   [{ on: check, Inspect: check }, 'write "inspect"'],
   [{ on: check, prot: "links" }, 'write "port"'],
   [{ kind: "liveness", pending: check, lastng: true }, 'write "lasting"'],
-  [{ kind: "liveness", on: check, waiting: check }, "without a function `pending`"],
+  [{ kind: "liveness", on: check, waiting: check }, '"waiting" is never called; name it pending'],
   [{ kind: "livenes", pending: check }, 'must be "safety" or "liveness"'],
   [{ kind: undefined, pending: check }, 'must be "safety" or "liveness"'],
   [{ onEvent: check }, '"onEvent" is never called'],
@@ -36,6 +36,10 @@ it.each([
   const warnings = spyOnWarnings();
   prepareWith(fields);
   expect(warnings.mock.calls[0]![0]).toContain(`property M: the unknown option "${name}"`);
+});
+
+it("accepts a liveness property that reports a missed deadline itself", () => {
+  expect(prepareWith({ kind: "liveness", on: check }).setup.properties).toHaveLength(1);
 });
 
 it("says where `views` belongs if the setup returns it", () => {

@@ -36,10 +36,10 @@ const checkError = (property: Fields): string | undefined => {
   // Without `pending`, a property that omits its kind works as a safety property.
   if (kind !== "safety" && kind !== "liveness" && (kind ?? pending) !== undefined)
     return 'has no valid kind: it must be "safety" or "liveness"';
-  if (kind === "liveness" && (pending ?? end) === undefined)
-    return "is a liveness property without a function `pending`; add one that says what it still waits for";
   const uncalled = customFieldsOf(property).find((name) => typeof property[name] === "function");
-  if (uncalled !== undefined && (on ?? inspect ?? view ?? pending ?? end) === undefined)
+  if (uncalled === undefined || (pending ?? end) !== undefined) return undefined;
+  if (kind === "liveness") return `waits for nothing, because "${uncalled}" is never called; name it pending`;
+  if ((on ?? inspect ?? view) === undefined)
     return `checks nothing, because "${uncalled}" is never called; name it on, inspect, pending or end`;
   return undefined;
 };
