@@ -24,6 +24,7 @@ await testCrossed(
   {
     "has a short first timeout": [firstTimeout(20, 60)],
     "has a long first timeout": [firstTimeout(1_000, 2_000)],
+    "has a very long first timeout": [firstTimeout(3_000, 5_000)],
     "sends pings": pings,
     "sends pings and has slow timeouts": [...timeouts("{ from: 600, to: 1200 }", 200), ...pings],
     "starts an election at once and retransmits its requests": [

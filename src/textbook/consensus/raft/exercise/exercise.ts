@@ -19,13 +19,13 @@ import { atDrawnScale, stretched } from "../../../exercise-timing.setup.ts";
 import { letterOf, minorityOf, peers, unguessable } from "../../../exercise-workloads.setup.ts";
 import { withClient } from "./client.ts";
 import { figure8, figure8RetryMs } from "./figure-8.ts";
-import { inEitherOrder, phasesRetryMs } from "./phases.ts";
+import { delayed, inEitherOrder, phasesRetryMs } from "./phases.ts";
 import { electionSafety, progress, stateMachineSafety, validity } from "./properties.ts";
 import { secondReign } from "./second-reign.ts";
 import { idleServers, stableLeader } from "./stable-leader.ts";
 import { staleRefusal } from "./stale-refusal.ts";
 import { starter, task } from "./texts.ts";
-import { timeScalesOf } from "./time-scales.ts";
+import { startDelayMsOf, timeScalesOf } from "./time-scales.ts";
 
 const retryMsUsual = 250;
 
@@ -107,21 +107,23 @@ const setupOf = (protocol: AnyBound, test: ExerciseTest): Setup => {
   return atDrawnScale(scales, (scale) => setupAt(protocol, test, scale, Math.min(...scales)));
 };
 
-/** A test whose only faults are planned. Its clients retry after `retryMs`. */
+/** A test whose only faults are planned. Its clients retry after `retryMs`. `schedule` is in the task's times. */
 const plannedTest = (
   test: Pick<ExerciseTest, "name" | "text" | "points" | "processes"> & { readonly runs: number },
   retryMs: number,
-  schedule: NonNullable<Setup["swarm"]>,
+  schedule: (draw: Draw, startDelayMs: number) => Variant,
 ): ExerciseTest<"protocol"> => ({
   ...test,
   stage: "faults",
-  setup: (usual, { protocol }) =>
-    atDrawnScale(timeScalesOf(protocol, test.processes), (scale) => ({
+  setup: (usual, { protocol }) => {
+    const scales = timeScalesOf(protocol, test.processes);
+    return atDrawnScale(scales, (scale) => ({
       ...usual,
       dials: { knobs: "as set" },
       processes: peers(test.processes, withClient(protocol, Math.ceil(retryMs * scale))),
-      swarm: stretched({ ...usual, swarm: schedule }, scale).swarm!,
-    })),
+      swarm: stretched({ ...usual, swarm: (draw) => schedule(draw, startDelayMsOf(scales) / scale) }, scale).swarm!,
+    }));
+  },
 });
 
 export const raftExercise: Exercise<"protocol"> = defineExercise({
@@ -178,7 +180,7 @@ export const raftExercise: Exercise<"protocol"> = defineExercise({
           runs: 300,
         },
         phasesRetryMs,
-        (draw) => inEitherOrder(staleRefusal, 3, draw),
+        (draw, startDelayMs) => inEitherOrder(delayed(staleRefusal, startDelayMs), 3, draw),
       ),
       plannedTest(
         {

@@ -40,6 +40,23 @@ export const requestsAt = (draw: Draw, node: NodeId, timesMs: readonly number[])
   })),
 });
 
+/** Begins a schedule later. Until then, all servers are connected and get no request. */
+export const delayed = (variant: Variant, delayMs: number): Variant => {
+  const { plan = [], windowMs, workload } = variant;
+  return {
+    ...variant,
+    windowMs: windowMs! + delayMs,
+    plan: plan.map((fault) =>
+      fault.kind === "partition" ? { ...fault, at: fault.at + delayMs, until: fault.until + delayMs } : fault,
+    ),
+    workload: (draw) =>
+      workload!(draw).map((script) => ({
+        ...script,
+        calls: script.calls.map((call, at) => (at === 0 ? { ...call, afterMs: call.afterMs! + delayMs } : call)),
+      })),
+  };
+};
+
 /**
  * In half of the runs, the servers take the roles of a schedule in reverse order. With fixed timeouts, either the first
  * or the last server tends to win elections.

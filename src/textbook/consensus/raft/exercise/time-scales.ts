@@ -65,3 +65,10 @@ export const timeScalesOf = (protocol: AnyBound, servers: number): readonly [num
   const start = scaleOf(samples.map(({ startMs }) => startMs));
   return [failover, failover, Math.max(failover, start), 1];
 };
+
+/**
+ * How long a schedule should wait for the first election, given the result of `timeScalesOf`. It is 0 unless the first
+ * timeout is much longer than the later ones, so that no single scale fits both.
+ */
+export const startDelayMsOf = ([failover, , start = failover]: readonly [number, ...number[]]): number =>
+  start > 1.5 * failover ? 1.5 * start * suggestedElectionMs : 0;
