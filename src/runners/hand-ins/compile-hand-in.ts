@@ -6,7 +6,7 @@ import type { HandInExports } from "../../lab/exercises/hand-in.ts";
 import { evaluateHandIn, importRule, type TopLevel } from "../../lab/exercises/toolkit.ts";
 import { isError } from "../../model/plain/realm.ts";
 import { withEsbuild } from "../user-files/esbuild-service.ts";
-import { handInText } from "./hand-in-text.ts";
+import { handInScript, handInText } from "./hand-in-text.ts";
 
 /** A hand-in that is ready to run. */
 export interface CompiledHandIn {
@@ -18,9 +18,6 @@ export interface CompiledHandIn {
    */
   readonly locate: (thrown: unknown) => unknown;
 }
-
-/** The name of the compiled code in stack traces. */
-const scriptName = "compiled-hand-in";
 
 const oneFile = (path: string): Plugin => ({
   name: "one-file",
@@ -74,7 +71,7 @@ const locator = (payload: string, file: string): CompiledHandIn["locate"] => {
   };
   return (thrown) => {
     if (isError(thrown) && typeof thrown.stack === "string")
-      Reflect.set(thrown, "stack", thrown.stack.replace(new RegExp(`${scriptName}:(\\d+):(\\d+)`, "g"), place));
+      Reflect.set(thrown, "stack", thrown.stack.replace(new RegExp(`${handInScript}:(\\d+):(\\d+)`, "g"), place));
     return thrown;
   };
 };
@@ -88,6 +85,6 @@ export const compileHandIn = async (
   const { code, map } = await bundleHandIn(path, names, '"use strict";');
   // The source map is inline, because the debugger that finds the line of an endless loop reads no other kind.
   const mapped = `${code}\n//# sourceMappingURL=data:application/json;base64,${Buffer.from(map).toString("base64")}`;
-  const topLevel = vm.runInContext(mapped, realm, { filename: scriptName }) as TopLevel;
+  const topLevel = vm.runInContext(mapped, realm, { filename: handInScript }) as TopLevel;
   return { evaluate: () => evaluateHandIn(topLevel), locate: locator(map, basename(path)) };
 };

@@ -1,6 +1,9 @@
 import { readFileSync } from "node:fs";
 import { shownEncoding } from "../../host/files/text-encoding.ts";
 
+/** The name of a compiled hand-in in stack traces. */
+export const handInScript = "compiled-hand-in";
+
 /** A larger file is not treated as a hand-in. */
 export const handInBytesMax = 1_000_000;
 

@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { expect, it, onTestFinished } from "vitest";
+import { handInScript } from "../hand-ins/hand-in-text.ts";
 import { whereItLoops } from "./where-it-loops.ts";
 
 const started = async (code: string): Promise<Worker> => {
@@ -18,4 +19,10 @@ it("the line comes from the given worker, and other workers keep running", async
   expect([await whereItLoops(one.threadId), await whereItLoops(other.threadId)]).toEqual(["one.ts:1", "other.ts:1"]);
   idle.postMessage("awake");
   expect(await once(idle, "message")).toEqual(["awake"]);
+});
+
+it("the line is in a hand-in, and not in the code that it calls", async () => {
+  const inner = "(function () { for (;;); })\n//# sourceURL=file:///elsewhere/output.js";
+  const worker = await started(`(0, eval)(${JSON.stringify(inner)})();\n//# sourceURL=${handInScript}`);
+  expect(await whereItLoops(worker.threadId)).toBe(`${handInScript}:1`);
 });

@@ -1,6 +1,8 @@
 import { Session } from "node:inspector";
 import { SourceMap, type SourceMapPayload } from "node:module";
 import { sourceLineOf } from "../../simulate/index.ts";
+import { builtFile } from "../built-files.ts";
+import { handInScript } from "../hand-ins/hand-in-text.ts";
 
 /** Milliseconds that a worker gets to report its position. */
 const answerMsMax = 3_000;
@@ -25,11 +27,19 @@ const inline = /^data:application\/json[^,]*;base64,/;
 const traceLine = ({ location }: Frame, scripts: ReadonlyMap<string, Script>): string => {
   const { lineNumber, columnNumber, scriptId } = location;
   const { url = "", sourceMapURL = "" } = scripts.get(scriptId) ?? {};
+  // `sourceLineOf` knows this package by a path from a stack trace, which may be spelt differently from the URL.
+  if (url.startsWith(builtFile("").href)) return "";
   if (!inline.test(sourceMapURL)) return `at (${url}:${lineNumber + 1}:1)`;
   const payload = Buffer.from(sourceMapURL.replace(inline, ""), "base64").toString();
   const entry = new SourceMap(JSON.parse(payload) as SourceMapPayload).findEntry(lineNumber, columnNumber);
   if (!("originalLine" in entry)) return "";
   return `at (${decodeURIComponent(entry.originalSource)}:${entry.originalLine + 1}:1)`;
+};
+
+/** If a hand-in is on the stack, the loop is in the student's code, whatever that code has called. */
+const placeOf = (frames: readonly Frame[], scripts: ReadonlyMap<string, Script>): string => {
+  const ofHandIn = frames.filter(({ location }) => scripts.get(location.scriptId)?.url === handInScript);
+  return sourceLineOf((ofHandIn.length > 0 ? ofHandIn : frames).map((frame) => traceLine(frame, scripts)).join("\n"));
 };
 
 /**
@@ -58,7 +68,7 @@ export const whereItLoops = async (threadId: number): Promise<string | undefined
         const said = JSON.parse(message) as Said;
         if (said.method === "Debugger.scriptParsed") scripts.set(said.params.scriptId, said.params);
         if (said.method !== "Debugger.paused") return;
-        const place = sourceLineOf(said.params.callFrames.map((frame) => traceLine(frame, scripts)).join("\n"));
+        const place = placeOf(said.params.callFrames, scripts);
         // A worker can't be ended while the debugger pauses it.
         tell(sessionId, "Debugger.disable");
         if (place !== "") resolve(place);
