@@ -2,6 +2,7 @@ import { activity } from "../../model/index.ts";
 import { isReferenceId, type ReferenceModel, referenceOf } from "../../search/reference-models.ts";
 import { CliError, failureOf } from "../cli-error.ts";
 import { exitFault, exitUsage } from "../exit-code.ts";
+import { exerciseError } from "../hand-ins/exercise-error.ts";
 import { searchCell } from "../tasks/cell-search.ts";
 import { searchPacked, searchStates } from "../tasks/explore-search.ts";
 import { keepGlobals } from "../tasks/forbidden-globals.ts";
@@ -10,16 +11,24 @@ import { searchMutant } from "../tasks/mutant-search.ts";
 import { searchReplay } from "../tasks/replay-search.ts";
 import { searchAhead, searchRuns } from "../tasks/run-search.ts";
 import { describeScenario } from "../tasks/scenario-description.ts";
-import { type ExploreTask, pulseActivity, type SearchAnswer, type SearchTask } from "./search-task.ts";
+import {
+  type ExploreTask,
+  pulseActivity,
+  type ScenarioReference,
+  type SearchAnswer,
+  type SearchTask,
+} from "./search-task.ts";
 import { serveTasks, type TaskSite } from "./worker-task.ts";
 
 /**
  * Attributes an error outside a handler (in the setup, the workload or a property) to the author, if the scenario is in
  * a user's file.
  */
-const inTheFile = (loaded: Loaded, thrown: unknown): unknown => {
+const inTheFile = (loaded: Loaded, reference: ScenarioReference, thrown: unknown): unknown => {
   const failure = failureOf(thrown);
   if (loaded.file === undefined) return thrown;
+  const ofExercise = reference.kind === "file" ? exerciseError(thrown, loaded.file, reference.exercise) : undefined;
+  if (ofExercise !== undefined) return ofExercise;
   // Internally a file is identified by its hash. Messages show its path.
   if (failure.exitCode !== exitFault)
     return new CliError(failure.exitCode, failure.message.replaceAll(loaded.replayId, loaded.file));
@@ -52,7 +61,7 @@ const search = async (task: SearchTask, { pulse, note }: TaskSite): Promise<unkn
     if (task.kind === "describe") return describeScenario(loaded, task.set);
     return searchCell(loaded, task, pulse, note);
   } catch (thrown) {
-    throw inTheFile(loaded, thrown);
+    throw inTheFile(loaded, task.scenario, thrown);
   }
 };
 
