@@ -101,14 +101,14 @@ const withOneTurn = (steps: readonly Step[], focus: Focus, { kind, loop }: RunTo
 const endingOf = (
   { trace, events, states, views, port = "" }: RunToDraw,
   named: Named,
-  { width, ascii }: Drawing,
+  { width, ascii, showsAllChanges = false }: Drawing,
 ): string[] => {
   if (states === undefined) return [];
   if (!states.isComplete) return [wrapText("The run is too long to collect the states of its last steps.", width)];
   const { transliterate } = ascii ? asciiGlyphs : unicodeGlyphs;
   const snapshot = states.snapshot(events);
   const context = { ...trace.header, wall: snapshot.events.at(-1)?.wall };
-  const ending = { log: states, snapshot, named, port, context, width, transliterate };
+  const ending = { log: states, snapshot, named, port, context, width, transliterate, showsAllChanges };
   try {
     const declared = (views?.(snapshot) ?? []).flatMap((view) => viewLines(view, width, transliterate));
     return declared.length > 0 ? [...declared, ...finalDiskLines(ending)] : [...finalStateLines(ending)];
@@ -143,7 +143,7 @@ const rowsOf = (
   const itemsOf = (step: Step) =>
     ranked(step.changes).map(({ text, source }) => ({
       text,
-      isKept: source === "disk" || /\[.* signed by /.test(text),
+      isKept: drawing.showsAllChanges === true || source === "disk" || /\[.* signed by /.test(text),
     }));
   const changes = new Map(shown.map((step) => [step.event.id, itemsOf(step)]));
   return drawAnnotated(
@@ -179,7 +179,7 @@ export const drawViolation = (run: RunToDraw, drawing: Drawing, rowsMax: number 
   const { transliterate } = drawing.ascii ? asciiGlyphs : unicodeGlyphs;
   const wrapped = (text: string, indent: string): string => wrapText(transliterate(text), drawing.width, indent);
   const selfMessages = [...inputs.folded].filter((id) => id <= last).length;
-  const legend = remarksOf(choice, focus, isLink, selfMessages, states?.showsViews === true);
+  const legend = remarksOf(choice, focus, isLink, selfMessages, states?.showsViews === true, drawing.showsAllChanges);
   const shown = steps.filter((step) => choice.shown.has(step));
   const remarks = [...cutValuesOf(named, [stripColours(rows), ending, ...legend].join("\n"), shown, view), ...legend];
   const comparison = states?.isComplete === true ? comparisonOf(clause, states, named, view) : [];
@@ -200,6 +200,8 @@ export interface Drawing {
   readonly width: number;
   readonly colour: boolean;
   readonly ascii: boolean;
+  /** Rows and the final state list all that has changed, however many lines that takes. */
+  readonly showsAllChanges?: boolean;
 }
 
 /** A violation with its diagram. */

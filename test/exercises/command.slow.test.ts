@@ -6,7 +6,7 @@ import { exercises } from "../../src/lab/exercises/index.ts";
 import { parseReplay } from "../../src/simulate/index.ts";
 import { reliableBroadcastExercise } from "../../src/textbook/broadcast/reliable/exercise/exercise.ts";
 import { vectorClocksExercise } from "../../src/textbook/clocks/logical/exercise/exercise.ts";
-import { isOneSentence, quorate, quorateHere, scratchFolder } from "../e2e/cli/command.ts";
+import { isOneSentence, quorate, quorateHere, scratchFolder, startQuorate } from "../e2e/cli/command.ts";
 import { replaced, solutionText, writeHandIn } from "./cases.ts";
 import { testCases } from "./grading.ts";
 import { cases } from "./vector-clocks/cases.ts";
@@ -72,11 +72,18 @@ it("grades each file of a class alone, and keeps names as text", () => {
   const { status, stdout } = quorate(["exercise", "check", ...Object.keys(files), ...options], { cwd });
   expect(status).toBe(1);
   expect(stdout).toContain("3 hand-ins: 0 passed, 3 failed, 0 undecided.");
+  expect(stdout).toContain("other.ts: 0 of 20 points in the test basic\n");
   const lineOfThrow = solution.split("\n").findIndex((line) => line.includes("clock[self]!++;")) + 1;
   expect(parse(readFileSync(join(cwd, "grades.csv")), { columns: true })).toMatchObject([
     { file: "'=cmd().ts", result: "failed", faults: "not run", reason: expect.stringContaining("cannot be loaded") },
     { file: "Doe, Jane & co.ts", reason: expect.stringContaining(`a "quote" (Doe, Jane & co.ts:${lineOfThrow})`) },
-    { file: "other.ts", "stages passed": "0", score: "0", reason: expect.stringContaining("not vector-clocks") },
+    {
+      file: "other.ts",
+      exercise: "vector-clocks",
+      "stages passed": "0",
+      score: "0",
+      reason: expect.stringContaining("not vector-clocks"),
+    },
   ]);
   const xml = readFileSync(join(cwd, "grades.xml"), "utf8");
   expect(xml).toContain('<testsuite name="Doe, Jane &amp; co.ts" tests="5" failures="1" errors="4">');
@@ -154,4 +161,40 @@ it("names the faults that a planned test leaves out only once", () => {
   const file = writeHandIn(folder, "paxos.ts", solutionText("paxos", "classic.ts"));
   const { handIns } = JSON.parse(quorate(["exercise", "check", file, "--test", "reused-ballot", "--json"]).stdout);
   expect(handIns[0].tests[0].notTried).toMatch(/^faults that were never injected: [^;]+$/);
+});
+
+it("leaves a test undecided if a teacher's code throws, but fails a hand-in that throws", () => {
+  const cwd = join(folder, "throwing");
+  const own = `import { defineExercise, findExercise, property, stack } from "quorate";
+    const usual = findExercise("reliable-broadcast");
+    const on = (s, { kind }) => kind === "indication" && s.absent();
+    const workload = (draw) => (draw.chance("bug", 0.2) ? [] : null.x);
+    const client = { name: "client", source: "", init: () => ({}), start: (s) => s.absent(), upon: { request: {} } };
+    const wrapped = (process) => ({ ...process, stack: stack(client, { below: process.stack }) });
+    const properties = [property({ id: "P", kind: "safety", text: "P.", init: () => ({}), on })];
+    const test = (name, change) => ({ ...usual.tests[0], name, setup: (setup) => ({ ...setup, ...change(setup) }) });
+    export default defineExercise({ ...usual, tests: [
+      test("property", () => ({ properties })),
+      test("workload", () => ({ workload })),
+      test("client", ({ processes }) => ({ processes: processes.map(wrapped) })),
+    ] });`;
+  const solution = solutionText("reliable-broadcast", "eager.ts");
+  writeHandIn(cwd, "own.ts", own);
+  writeHandIn(cwd, "eager.ts", solution);
+  writeHandIn(cwd, "init.ts", replaced(solution, [["init: () => (", "init: () => null.x ?? ("]]));
+  const args = ["exercise", "check", "eager.ts", "init.ts", "--exercise", "own.ts", "--json"];
+  const { stdout, stderr } = quorate(args, { cwd });
+  expect(stderr).toBe("");
+  const tests = [3, 4, 5].map((line) => ({
+    result: "undecided",
+    summary: expect.stringContaining(`(own.ts:${line})`),
+  }));
+  expect(JSON.parse(stdout).handIns).toMatchObject([{ result: "undecided", tests }, { result: "failed" }]);
+});
+
+it("exits with 130 after Ctrl-C, and says that scores are missing", async () => {
+  const files = ["ann.ts", "bob.ts"].map((name) => writeHandIn(folder, name, solutionText("raft", "figure-2.ts")));
+  const { child, finished } = startQuorate(["exercise", "check", ...files]);
+  child.stdout!.once("data", () => child.kill("SIGINT"));
+  expect(await finished).toMatchObject({ status: 130, stdout: expect.stringContaining("Interrupted: 2 of 2 scores") });
 });

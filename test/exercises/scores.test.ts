@@ -34,7 +34,9 @@ it("counts no stage after one that failed", () => {
 });
 
 it("appends the seed and the score to the columns of the CSV file", () => {
-  expect(gradesCsv([failing("figure-8")], 7)).toMatch(/"reason","seed","score"\r\n.*"not run","","",7,94\r\n$/);
+  expect(gradesCsv([failing("figure-8")], 7, undefined)).toMatch(
+    /"reason","seed","score"\r\n.*"not run","","",7,94\r\n$/,
+  );
 });
 
 it.each([

@@ -3,6 +3,7 @@ import { isObject } from "../../model/arguments/check-argument.ts";
 import type { AnyBound } from "../../model/index.ts";
 import { type AnyScenario, choice, type Setup, scenario, UsageError } from "../../simulate/index.ts";
 import { type Exercise, type ExerciseTest, noRandomFaults, stages } from "../../textbook/exercise.setup.ts";
+import { noteHandIn } from "./graders-modules.ts";
 
 /** What a hand-in exports. */
 export interface HandInExports {
@@ -73,6 +74,7 @@ export const selectedTest = ({ name, tests }: Exercise, { test = byStage, stage 
 export const handInScenario = (exercise: Exercise, exports: HandInExports): AnyScenario => {
   const { name, title, model, roles, labels, tests } = exercise;
   const stacks = Object.fromEntries(roles.map((role) => [role, stackOf(exports, role)]));
+  Object.values(stacks).forEach(noteHandIn);
   const stage = tests.some((test) => test.stage === "faults") ? "faults" : "no-faults";
   return scenario({
     id: `exercise/${name}`,

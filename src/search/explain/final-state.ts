@@ -26,6 +26,8 @@ export interface Ending {
   readonly port: string;
   readonly context: LabelContext;
   readonly width: number;
+  /** No variable is left out for lack of room. */
+  readonly showsAllChanges: boolean;
   readonly transliterate: (text: string) => string;
 }
 
@@ -112,7 +114,7 @@ export const finalStateLines = (ending: Ending): readonly string[] => {
   const showsDisks = hasRecovery(snapshot) || all.some(({ kind }) => kind !== "field");
   return linesOf(ending, "State at the end:", (node) => {
     if (!named.processes.includes(node) && !log.variablesOf(node).some(({ hasChanged }) => hasChanged)) return [];
-    const fields = fieldTexts(ending, node, changed).map((text) => ({ text, isKept: false }));
+    const fields = fieldTexts(ending, node, changed).map((text) => ({ text, isKept: ending.showsAllChanges }));
     return [...fields, ...(showsDisks ? diskItems(ending, node) : [])];
   });
 };

@@ -11,6 +11,7 @@ import { type Drawing, drawViolation, type RunToDraw } from "../draw-violation.t
 import { linksOf } from "./link-layers.ts";
 import { pendingRequest } from "./pending-request.ts";
 import { StateLog } from "./state-log.ts";
+import { withoutGrader } from "./without-grader.ts";
 
 const propertyOf = ({ setup }: Prepared, property: string) => setup.properties.find(({ id }) => id === property);
 
@@ -43,10 +44,16 @@ export const observeRepeated = (
   const { kind, port } = property ?? {};
   const last = lastOf(prepared, run);
   const states = new StateLog(trace, linksOf(trace, port), last, violation.events, prepared.scenario.views);
+  const shown = withoutGrader(prepared.setup);
   const afterStep: AfterStep = (event, node, contents) => {
     beat();
     const modules = contents.instances.flatMap(({ path, state, dropped }) => (dropped ? [] : [[path, state] as const]));
-    states.record(event, node, { states: modules, disk: contents.disk }, timersOf(node, contents, trace.events));
+    states.record(
+      event,
+      node,
+      shown(node, { states: modules, disk: contents.disk }),
+      timersOf(node, contents, trace.events),
+    );
   };
   const again = repeat(afterStep);
   // A protocol that is not deterministic runs differently now, and its states would belong to other rows.
@@ -105,7 +112,8 @@ export const observeExplored = (prepared: Prepared, run: ExploredRun): RunToDraw
   const { trace, slice, clause, faulty, loop } = run;
   const { port } = propertyOf(prepared, run.property) ?? {};
   const states = new StateLog(trace, linksOf(trace, port), Number.POSITIVE_INFINITY, faulty, prepared.scenario.views);
-  for (const step of run.states ?? []) states.record(step.event, step.node, step);
+  const shown = withoutGrader(prepared.setup);
+  for (const step of run.states ?? []) states.record(step.event, step.node, shown(step.node, step));
   const declared = prepared.scenario.views;
   // An exhaustive search has no clock, so it can't tell how far a timer has run.
   const views: RunToDraw["views"] =

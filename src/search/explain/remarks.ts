@@ -20,14 +20,14 @@ const twinsText = ({ events, nameOf }: TraceView): readonly string[] =>
     .filter(({ name, data }) => name === "byzantine begin" && (data as { behaviour?: string })?.behaviour === "twins")
     .map(({ node }) => `Twins: ${nameOf(node!)} runs as two correct copies, and each talks to some of the others.`);
 
-const legendOf = (shown: ReadonlySet<Step>, { header }: TraceView): readonly string[] => {
+const legendOf = (shown: ReadonlySet<Step>, { header }: TraceView, showsAllChanges: boolean): readonly string[] => {
   if (![...shown].some(({ changes }) => changes.length > 0)) return [];
   const [first] = header.nodes;
   const hasIds = [...shown].some(({ changes }) =>
     changes.some(({ text, source }) => source !== "view" && /\[\d|[+-]= \d/.test(text)),
   );
   return [
-    "↳ is what a step changed in its process; (+2): at least two more in memory.",
+    `↳ is what a step changed in its process${showsAllChanges ? "" : "; (+2): at least two more in memory"}.`,
     ...(hasIds && first?.name.endsWith("0") === false ? [`In data, ${first.name} is process 0.`] : []),
   ];
 };
@@ -114,6 +114,7 @@ export const remarksOf = (
   isLink: IsLink,
   selfMessages: number,
   showsViews: boolean,
+  showsAllChanges = false,
 ): readonly string[] => {
   const { view } = focus;
   const tally = (steps: readonly Step[], why: string): readonly string[] => {
@@ -127,7 +128,7 @@ export const remarksOf = (
     ...(focus.pending === undefined ? [] : ["! marks the request whose obligation stays pending."]),
     ...unsyncedText(shown, view),
     ...inFullText(shown, focus),
-    ...legendOf(shown, view),
+    ...legendOf(shown, view, showsAllChanges),
     ...twinsText(view),
     ...(selfMessages === 0
       ? []

@@ -14,7 +14,7 @@ import { CUT_OFFSET, splitIntoStrips } from "../svg/svg-strips.ts";
 import { displayWidth, truncate, wrap } from "../text/text-line.ts";
 import { oneLine } from "../view/event-text.ts";
 import { captionLines, type NarratedTrace, narratedPart } from "../view/narration.ts";
-import { summaryOf } from "../view/run-summary.ts";
+import { fitsSlide, summaryOf } from "../view/run-summary.ts";
 import { sentenceOf } from "../view/violation-focus.ts";
 
 /** Wide enough for the legend. */
@@ -147,6 +147,7 @@ const headings = (
 const selectScene = (
   trace: Trace,
   options: SvgOptions,
+  fitsLabels: boolean,
 ): { readonly scene: Scene; readonly title: string; readonly subtitle: string; readonly isSummary?: boolean } => {
   const { scenario, seed, violation } = trace.header;
   const { narration } = trace as NarratedTrace;
@@ -162,7 +163,7 @@ const selectScene = (
   const isChosen = Object.values(options).some((option) => option !== undefined && option !== false);
   if (!isChosen) {
     const { title, subtitle, marked, trace: part } = summaryOf(trace);
-    const scene = sceneOf(part, { marked, only: new Set(part.events.map(({ id }) => id)) });
+    const scene = sceneOf(part, { marked, only: new Set(part.events.map(({ id }) => id)) }, fitsLabels);
     return { scene, title, subtitle, isSummary: true };
   }
   const marked = options.marked ?? new Set(violation?.events);
@@ -173,18 +174,18 @@ const selectScene = (
     : { scene, title: sentenceOf(violation.clause), subtitle: `${violation.property} is violated · ${run}` };
 };
 
-/**
- * Exports a trace as an SVG document. If the trace has a violation, its description is the title. The colours follow
- * the viewer's light or dark preference, and default to light.
- */
-export const exportSvg = (trace: Trace, options: SvgOptions = {}): string => {
-  const { scene, title, subtitle, isSummary = false } = selectScene(trace, options);
+const svgOf = (trace: Trace, options: SvgOptions, pageWidth?: number): string => {
+  const { scene, title, subtitle, isSummary = false } = selectScene(trace, options, pageWidth !== undefined);
   const { layout, drawn, count } = scene;
   const left = count > drawn.length ? `the first ${drawn.length} of ${count} events` : "";
   const whole = { width: layout.end + 24, height: layout.height, margin: layout.marginLeft - 8 };
   const content = layersOf(scene);
   const strips = isSummary
-    ? splitIntoStrips(content, laneNames(scene), { ...whole, cutPositions: cutPositions(scene) })
+    ? splitIntoStrips(content, laneNames(scene), {
+        ...whole,
+        cutPositions: cutPositions(scene),
+        stripWidthMax: pageWidth,
+      })
     : { ...whole, parts: content };
   const width = Math.ceil(Math.max(strips.width, WIDTH_MIN));
   const head = headings(title, [subtitle, left].filter((part) => part !== "").join(" · "), width);
@@ -212,3 +213,16 @@ export const exportSvg = (trace: Trace, options: SvgOptions = {}): string => {
   const about = { xmlns: "http://www.w3.org/2000/svg", class: "quorate", ...size, role: "img", ...font };
   return `${markupOf(shape("svg", about, ...parts.flatMap((part) => ["\n", part]), "\n"))}\n`;
 };
+
+/**
+ * Exports a trace as an SVG document. If the trace has a violation, its description is the title. The colours follow
+ * the viewer's light or dark preference, and default to light.
+ */
+export const exportSvg = (trace: Trace, options: SvgOptions = {}): string => svgOf(trace, options);
+
+/**
+ * The run's summary for a web page: arrows are as long as their labels, and strips are about `width` pixels wide.
+ * Undefined for a long summary, which would fill many screens.
+ */
+export const svgForPage = (trace: Trace, width: number): string | undefined =>
+  fitsSlide(summaryOf(trace).trace) ? svgOf(trace, {}, width) : undefined;

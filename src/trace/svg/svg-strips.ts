@@ -23,15 +23,17 @@ export interface StripOptions {
   readonly height: number;
   readonly margin: number;
   readonly cutPositions: readonly number[];
+  /** Default: the width for a slide. */
+  readonly stripWidthMax?: number | undefined;
 }
 
 /** Splits a diagram into strips of roughly equal width, and repeats the lane names in each. */
 export const splitIntoStrips = (
   content: readonly Shape[],
   names: readonly Shape[],
-  { width, height, margin, cutPositions }: StripOptions,
+  { width, height, margin, cutPositions, stripWidthMax = STRIP_WIDTH }: StripOptions,
 ): Strips => {
-  const count = Math.ceil((width - margin) / (STRIP_WIDTH - margin));
+  const count = Math.ceil((width - margin) / (stripWidthMax - margin));
   if (count <= 1) return { width, height, parts: content };
   const stripWidth = (width - margin) / count;
   const cuts = Array.from({ length: count - 1 }, (_, at) => {

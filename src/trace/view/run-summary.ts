@@ -22,7 +22,8 @@ const runOf = ({ header }: Trace): string => `${header.scenario}, seed ${header.
 
 const joined = (...parts: readonly string[]): string => parts.filter((part) => part !== "").join(" · ");
 
-const lengthOf = ({ events }: Trace): number => events.filter(({ kind }) => kind !== "send").length;
+export const fitsSlide = ({ events }: Trace): boolean =>
+  events.filter(({ kind }) => kind !== "send").length <= EVENTS_PER_SLIDE;
 
 /**
  * Selects the causal past of the first responses. The number of responses is halved until the excerpt fits or only one
@@ -33,7 +34,7 @@ const summaryOfResponses = (trace: Trace): RunSummary => {
   for (let count = answers.length; ; count = Math.ceil(count / 2)) {
     const only = count === 0 ? undefined : causalSlice(trace, answers.slice(0, count));
     const { trace: short, omitted } = condense(trace, { only });
-    if (count > 1 && lengthOf(short) > EVENTS_PER_SLIDE) continue;
+    if (count > 1 && !fitsSlide(short)) continue;
     const upTo = count < answers.length ? `events that led to the first ${count} of ${answers.length} responses` : "";
     return { trace: short, marked: new Set(), title: runOf(trace), subtitle: joined(upTo, omitted) };
   }

@@ -19,10 +19,10 @@ import { drawingOf, print, printJson, terminalOf } from "../../../terminal/termi
 import { feedbackNames } from "./feedback-names.ts";
 import { feedbackPage } from "./feedback-page.ts";
 import { type Entry, findHandIn } from "./find-hand-in.ts";
-import { type Grade, outcomeOfGrade } from "./grade.ts";
+import { type Grade, outcomeOfGrade, wasInterrupted } from "./grade.ts";
 import { type GradingSite, gradeFile } from "./grade-file.ts";
 import { gradeCases, gradesCsv, gradesJson } from "./grade-formats.ts";
-import { classText, closingText, fileText, testText } from "./grade-text.ts";
+import { classText, closingText, fileText, interruptedText, testText } from "./grade-text.ts";
 
 /** Options of `quorate exercise check`. */
 export interface CheckFlags {
@@ -138,10 +138,11 @@ export const check = async (patterns: readonly string[], flags: CheckFlags): Pro
   };
   say(terminal.paint(`Grading ${counted(files.length, "hand-in")} with seed ${flags.seed}`, "dim"));
   const grades = await gradeAll(entries, site, flags.workers, (grade) =>
-    say(isSingle ? closingText(grade, grading, terminal) : fileText(grade, terminal)),
+    say(isSingle ? closingText(grade, grading, terminal) : fileText(grade, grading, terminal)),
   ).finally(() => interrupt.dispose());
   if (!isSingle) say(classText(grades, grading));
-  if (flags.csv !== undefined) writeOutputFile(flags.csv, gradesCsv(grades, flags.seed));
+  if (grades.some(wasInterrupted)) say(interruptedText(grades, terminal));
+  if (flags.csv !== undefined) writeOutputFile(flags.csv, gradesCsv(grades, flags.seed, wanted));
   if (flags.junit !== undefined) writeJunit(flags.junit, gradeCases(grades));
   for (const [at, page] of pages.entries()) writeOutputFile(page, feedbackPage(grades[at]!, grading));
   if (pages.length > 0) say(`Wrote ${counted(pages.length, "feedback page")} to ${flags.feedback}.`);

@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from "node:util";
 import { escaped } from "../../../../trace/svg/markup.ts";
 import { type Grade, resultWord, type TestGrade } from "./grade.ts";
 import { blockedText, scoreText } from "./grade-text.ts";
-import { type Grading, seedDefault } from "./grading.ts";
+import { type Grading, pagePixels, seedDefault } from "./grading.ts";
 import { handInWords } from "./test-failure.ts";
 
 /** The page shows text that students wrote. Even if some of it escaped as markup, it could not run or load anything. */
@@ -11,7 +11,7 @@ const policy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
 
 const style = `
 :root { color-scheme: light dark; --line: #8885; }
-body { font: 16px/1.5 system-ui, sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem; }
+body { font: 16px/1.5 system-ui, sans-serif; max-width: ${pagePixels}px; margin: 2rem auto; padding: 0 1rem; }
 h1, p, td:nth-child(2) { overflow-wrap: anywhere; }
 h1 { font-size: 1.5rem; margin-bottom: 0; }
 h2 { font-size: 1.2rem; margin-top: 2.5rem; }
@@ -26,6 +26,7 @@ small { display: block; opacity: .75; }
 pre { font: 13px/1.25 ui-monospace, "DejaVu Sans Mono", Consolas, monospace; overflow-x: auto; padding: .75rem;
   border: 1px solid var(--line); }
 pre.command { white-space: pre-wrap; word-break: break-all; max-height: 8rem; user-select: all; }
+pre mark { background: #ef444433; color: inherit; font-weight: 700; }
 img { max-width: 100%; }
 summary { cursor: pointer; }`;
 
@@ -52,6 +53,9 @@ const table = (tests: readonly TestGrade[]): string => {
 const image = (svg: string, summary: string): string =>
   `<img alt="Diagram of the run: ${text(summary)}" src="data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}">`;
 
+/** Highlights the rows of the violation, which begin with `!`. */
+const rows = (diagram: string): string => `<pre>${text(diagram).replace(/^!.*/gm, "<mark>$&</mark>")}</pre>`;
+
 const command = (title: string, words: readonly (string | number)[]): string =>
   `<details><summary>${title}</summary><pre class="command">${text(["npx quorate", ...words].join(" "))}</pre></details>`;
 
@@ -62,8 +66,8 @@ const failure = ({ test, result }: TestGrade, words: readonly string[], seed: nu
   return [
     `<h2 id="${text(test.name)}">The test ${text(test.name)} failed</h2>`,
     `<p>${text(summary)}</p>`,
+    diagram === undefined ? "" : rows(diagram),
     svg === undefined ? "" : image(svg, summary),
-    diagram === undefined ? "" : `<pre>${text(diagram)}</pre>`,
     command("Run this test again", ["exercise check", ...words, ...seeded, "--test", test.name]),
     replay === undefined ? "" : command("Open this run in the studio", ["studio", replay, ...words]),
   ].join("\n");

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from "node:util";
-import { stages } from "../../../../textbook/exercise.setup.ts";
+import { type Exercise, stages } from "../../../../textbook/exercise.setup.ts";
 import type { TestCase } from "../../../terminal/junit.ts";
 import {
   decidingResult,
@@ -18,12 +18,12 @@ import {
 /** Spreadsheets compute a cell that begins like a formula, even a quoted one. An apostrophe makes it text. */
 const cell = (text: string): string => `"${text.replace(/^(?=\s*[=+\-@]|[\t\r])/, "'").replaceAll('"', '""')}"`;
 
-/** One row for each file. */
-export const gradesCsv = (grades: readonly Grade[], seed: number): string => {
+/** One row for each file. A file that is not a valid hand-in gets the exercise that it should have solved. */
+export const gradesCsv = (grades: readonly Grade[], seed: number, wanted: Exercise | undefined): string => {
   const head = ["file", "exercise", "result", "stages passed", ...stages, "property", "reason", "seed", "score"];
   const rows = grades.map((grade) => {
     const { property = "", summary = "" } = decidingResult(grade) ?? {};
-    const texts = [grade.file, grade.exercise?.name ?? "", resultWords[outcomeOfGrade(grade)]];
+    const texts = [grade.file, (grade.exercise ?? wanted)?.name ?? "", resultWords[outcomeOfGrade(grade)]];
     const more = [...stagesOf(grade).map(resultWord), property, summary];
     return [...texts.map(cell), stagesPassed(grade), ...more.map(cell), seed, scoreOf(grade)];
   });

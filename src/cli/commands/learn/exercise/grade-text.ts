@@ -13,6 +13,7 @@ import {
   scoreOf,
   stagesPassed,
   type TestGrade,
+  wasInterrupted,
 } from "./grade.ts";
 import { type Grading, seedDefault } from "./grading.ts";
 import { handInWords } from "./test-failure.ts";
@@ -88,14 +89,21 @@ export const closingText = (grade: Grade, grading: Omit<Grading, "file">, termin
 };
 
 /** The grade of one file, when several files are graded. */
-export const fileText = (grade: Grade, terminal: Terminal): string => {
+export const fileText = (grade: Grade, { test: only }: Pick<Grading, "test">, terminal: Terminal): string => {
   const { paint, width } = terminal;
   const name = paint(escapeControls(grade.file).replaceAll("\n", "\\n"), "bold");
-  const head = `  ${markOf(outcomeOfGrade(grade), terminal)} ${name}: ${scoreText(grade)}, ${stagesText(grade)}`;
+  const scope = only === undefined ? `, ${stagesText(grade)}` : ` in the test ${only}`;
+  const head = `  ${markOf(outcomeOfGrade(grade), terminal)} ${name}: ${scoreText(grade)}${scope}`;
   const deciding = decidingResult(grade);
   if (deciding === undefined) return head;
   const test = deciding.test === undefined ? "" : `Test ${deciding.test}: ${resultWord(deciding)}. `;
   return `${head}\n${wrapText(test + deciding.summary, width, indent)}`;
+};
+
+/** A hand-in that has failed a test counts as failed, so only this says that its score may be too low. */
+export const interruptedText = (grades: readonly Grade[], { width }: Terminal): string => {
+  const { length } = grades.filter(wasInterrupted);
+  return wrapText(`Interrupted: ${length} of ${counted(grades.length, "score")} may be too low. Grade again.`, width);
 };
 
 /** The totals of a class. */

@@ -82,6 +82,12 @@ export const scoreMaxOf = ({ tests }: Grade): number => pointsOf(tests.map(({ te
 
 const resultsOf = (tests: readonly TestGrade[]): readonly TestResult[] => tests.flatMap(({ result }) => result ?? []);
 
+/** The summary of a test that Ctrl-C ended. */
+export const interrupted = "interrupted";
+
+export const wasInterrupted = ({ tests, refusal }: Grade): boolean =>
+  [refusal, ...resultsOf(tests)].some((result) => result?.summary === interrupted);
+
 const firstWorst = <R extends Result>(results: readonly R[]): R | undefined => {
   const outcome = worst(results.map((result) => result.outcome));
   return outcome === "holds" ? undefined : results.find((result) => result.outcome === outcome);

@@ -4,6 +4,10 @@ import type { TestResult } from "./grade.ts";
 /** The seed of the runs that students see. */
 export const seedDefault = 1;
 
+/** The width of a feedback page, and how its text diagrams are drawn. */
+export const pagePixels = 1_200;
+export const pageDrawing: Drawing = { width: 140, colour: false, ascii: false, showsAllChanges: true };
+
 /** A hand-in, and how to grade it. Plain data, for the grader's process. */
 export interface Grading {
   readonly file: string;

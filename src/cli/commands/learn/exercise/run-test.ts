@@ -7,19 +7,20 @@ import { CliError, failureOf } from "../../../../runners/cli-error.ts";
 import { codeVersion } from "../../../../runners/code-version.ts";
 import { exitInterrupted } from "../../../../runners/exit-code.ts";
 import { lostExploration } from "../../../../runners/workers/lost-exploration.ts";
-import type { ExploreTask, RunTask } from "../../../../runners/workers/search-task.ts";
+import type { ExploreTask, ReplayTask, RunTask } from "../../../../runners/workers/search-task.ts";
 import type { WorkerPool } from "../../../../runners/workers/worker-pool.ts";
 import { type ExploreReport, hashUnknown, type RunReport } from "../../../../search/reports.ts";
 import { propertyTitle } from "../../../../search/text/property-title.ts";
 import { eventLimitText } from "../../../../simulate/engine/liveness.ts";
 import { eventsMaxDefault } from "../../../../simulate/engine/run.ts";
+import { parseReplay } from "../../../../simulate/index.ts";
 import { type ExerciseTest, runsOf } from "../../../../textbook/exercise.setup.ts";
 import { readTrace } from "../../../../trace/index.ts";
 import { search } from "../../../search/search.ts";
 import { searchAll } from "../../../search/search-all.ts";
-import { type Grading, type Judged, leftOut, seedDefault } from "./grading.ts";
+import { type Grading, type Judged, leftOut, pageDrawing, seedDefault } from "./grading.ts";
 import { budgetResult } from "./message-budget.ts";
-import { commandFor, failureIn } from "./test-failure.ts";
+import { commandFor, failureIn, pageDiagram } from "./test-failure.ts";
 
 /** One test of one hand-in. */
 interface Trial {
@@ -231,8 +232,7 @@ const processResult = async (trial: Trial): Promise<Judged> => {
   });
 };
 
-/** Runs one test. Throws CliError if the hand-in does not load, or makes the search end abnormally. */
-export const runTest = (trial: Trial): Promise<Judged> =>
+const resultOf = (trial: Trial): Promise<Judged> =>
   ({
     "no-faults": randomResult,
     faults: randomResult,
@@ -240,3 +240,19 @@ export const runTest = (trial: Trial): Promise<Judged> =>
     budget: messageResult,
     processes: processResult,
   })[trial.test.stage](trial);
+
+/** Replays a counterexample to draw it for a feedback page, which has more room than a terminal. */
+const redrawn = async (result: Judged, trial: Trial): Promise<Judged> => {
+  const { replay: text, diagram, property } = result;
+  if (text === undefined || diagram === undefined) return result;
+  const { file, stepSeconds } = trial.grading;
+  const replay = parseReplay(text);
+  const task: ReplayTask = { ...commonTask(trial), kind: "replay", text, replay, drawing: pageDrawing, trace: false };
+  // The grade is settled. If the replay fails, the page keeps the terminal's diagram.
+  const again = await search(task, stepSeconds, file, trial.pool).catch(() => undefined);
+  const violation = again?.report.violations.find((one) => one.property === property);
+  return { ...result, diagram: pageDiagram(violation, file) ?? diagram };
+};
+
+/** Runs one test. Throws CliError if the hand-in does not load, or makes the search end abnormally. */
+export const runTest = async (trial: Trial): Promise<Judged> => redrawn(await resultOf(trial), trial);

@@ -1,14 +1,17 @@
 import { thrownId } from "../../../../check/properties/thrown-id.ts";
 import { shellWord } from "../../../../host/shell-word.ts";
+import { exerciseErrorText, namesExercise } from "../../../../runners/hand-ins/exercise-error.ts";
 import { handInText } from "../../../../runners/hand-ins/hand-in-text.ts";
 import { isModulePath } from "../../../../runners/user-files/module-path.ts";
+import type { DrawnViolation } from "../../../../search/draw-violation.ts";
 import type { RunReport } from "../../../../search/reports.ts";
 import { propertyTitle } from "../../../../search/text/property-title.ts";
 import { violationText } from "../../../../search/text/report-text.ts";
 import { painter, wrapText } from "../../../../search/text/terminal-text.ts";
 import type { ExerciseTest } from "../../../../textbook/exercise.setup.ts";
-import { exportSvg, readTrace } from "../../../../trace/index.ts";
-import type { Grading, Judged } from "./grading.ts";
+import { svgForPage } from "../../../../trace/export/export-svg.ts";
+import { readTrace } from "../../../../trace/index.ts";
+import { type Grading, type Judged, pageDrawing, pagePixels } from "./grading.ts";
 
 /** The quoted words that name a hand-in in a command. */
 export const handInWords = ({ file, exercise }: Pick<Grading, "file" | "exercise">): readonly string[] =>
@@ -37,6 +40,10 @@ const variableHint = (file: string, width: number): string => {
 
 const paragraphs = (...parts: readonly string[]): string => parts.filter((part) => part !== "").join("\n\n");
 
+/** A counterexample as the text on a feedback page. */
+export const pageDiagram = (violation: DrawnViolation | undefined, file: string): string | undefined =>
+  violation?.diagram ? paragraphs(violation.diagram.trimEnd(), variableHint(file, pageDrawing.width)) : undefined;
+
 /** Reports the first violation, if any. `again` is the command that repeats a search which yields no replay string. */
 export const failureIn = (
   { verdicts, violations, trace }: Pick<RunReport, "verdicts" | "violations" | "trace">,
@@ -48,6 +55,8 @@ export const failureIn = (
   const verdict = violated.find(({ property }) => property === violations[0]?.property) ?? violated[0];
   if (verdict === undefined) return undefined;
   const { property, clause = "", replay } = verdict;
+  if (property === thrownId && namesExercise(clause, file, grading.exercise))
+    return { outcome: "unknown", summary: exerciseErrorText(clause) };
   const violation = violations.find((one) => one.property === property);
   const terminal = { ...drawing, paint: painter(drawing.colour) };
   const drawn = violation && violationText({ ...violation, unshrunkReplay: undefined }, terminal, handInWords(grading));
@@ -62,8 +71,8 @@ export const failureIn = (
     violation,
     advice,
     ...(drawsImages && {
-      diagram: violation?.diagram ? paragraphs(violation.diagram.trimEnd(), hint) : undefined,
-      svg: trace && exportSvg(readTrace(trace)),
+      diagram: pageDiagram(violation, file),
+      svg: trace && svgForPage(readTrace(trace), pagePixels),
     }),
   };
 };
