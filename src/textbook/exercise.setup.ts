@@ -13,7 +13,14 @@ export const testFaults = ["loss", "partitions", "crashes"] as const;
 export type Variant = ReturnType<NonNullable<Setup["swarm"]>>;
 
 /** A budget that leaves only the faults of the `plan`. */
-export const noRandomFaults: FaultBudget = { crashes: 0, partitions: 0, pauses: 0, slowNodes: 0, slowDisks: 0 };
+export const noRandomFaults: FaultBudget = {
+  crashes: 0,
+  partitions: 0,
+  pauses: 0,
+  slowNodes: 0,
+  slowDisks: 0,
+  traitors: 0,
+};
 
 /** One named test of an exercise. */
 export interface ExerciseTest<Role extends string = string> {

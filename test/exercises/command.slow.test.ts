@@ -196,5 +196,5 @@ it("exits with 130 after Ctrl-C, and says that scores are missing", async () => 
   const files = ["ann.ts", "bob.ts"].map((name) => writeHandIn(folder, name, solutionText("raft", "figure-2.ts")));
   const { child, finished } = startQuorate(["exercise", "check", ...files]);
   child.stdout!.once("data", () => child.kill("SIGINT"));
-  expect(await finished).toMatchObject({ status: 130, stdout: expect.stringContaining("Interrupted: 2 of 2 scores") });
+  expect(await finished).toMatchObject({ status: 130, stdout: expect.stringContaining("Undecided: 2 of 2 scores") });
 });

@@ -22,10 +22,10 @@ const partitionsDefault = 3;
 /** Leaves only some kinds of fault, in plain runs. */
 const withOnly = ({ swarm: _, ...setup }: Setup, kinds: NonNullable<ExerciseTest["faults"]>): Setup => {
   const { crashes: _none, ...calm } = noRandomFaults;
-  const { crashes, downMsMax, candidates, forms, partitions = partitionsDefault } = setup.faults ?? {};
+  const { crashes, downMsMax, restarts, candidates, forms, partitions = partitionsDefault } = setup.faults ?? {};
   const wanted = {
     candidates,
-    ...(kinds.includes("crashes") ? { crashes, downMsMax } : { crashes: 0 }),
+    ...(kinds.includes("crashes") ? { crashes, downMsMax, restarts } : { crashes: 0 }),
     ...(kinds.includes("partitions") && { partitions, forms }),
   };
   return {

@@ -30,8 +30,6 @@ export const exerciseError = (thrown: unknown, handIn: string, exercise = ""): C
   return new CliError(exitUnknown, exerciseErrorText(`${message} (${place || basename(exercise)})`));
 };
 
-/** Whether the report of a handler that throws or loops names a line of a teacher's exercise, such as of its client. */
+/** Whether the report of a handler that throws or loops names a line of a teacher's code, such as of its client. */
 export const namesExercise = (clause: string, handIn: string, exercise = ""): boolean =>
-  isModulePath(exercise) &&
-  nameOf(exercise) !== nameOf(handIn) &&
-  ["(", "loops forever at "].some((before) => clause.includes(`${before}${nameOf(exercise)}:`));
+  isModulePath(exercise) && /\.[cm]?[jt]s:\d+(?:\)| \()/.test(clause) && !clause.includes(`${nameOf(handIn)}:`);

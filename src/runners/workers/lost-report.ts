@@ -32,7 +32,7 @@ export const lossError = (lost: WorkerLostError, scenario: ScenarioReference, st
   if (lost.reason === "silent" || lost.reason === "stalled")
     return new CliError(
       code,
-      `${name} did not load within ${stepSeconds} s: does it wait or loop while it is imported?`,
+      `${name} did not load within ${stepSeconds} s: ${lost.place === undefined ? "does it wait or loop while it is imported?" : `does it loop at ${lost.place}?`}`,
     );
   if (lost.reason === "memory")
     return new CliError(code, `${name} needs more than ${heapMegabytesMax} MB: use fewer processes, calls or runs.`);

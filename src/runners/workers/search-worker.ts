@@ -18,6 +18,7 @@ import {
   type SearchAnswer,
   type SearchTask,
 } from "./search-task.ts";
+import { pulseBeat } from "./worker-pool.ts";
 import { serveTasks, type TaskSite } from "./worker-task.ts";
 
 /**
@@ -40,6 +41,7 @@ const referenceIn = ({ scenario, set }: ExploreTask): ReferenceModel | undefined
 
 const search = async (task: SearchTask, { pulse, note }: TaskSite): Promise<unknown> => {
   activity.word = pulse.subarray(pulseActivity);
+  activity.beat = () => void Atomics.add(pulse, pulseBeat, 1);
   if (task.kind === "mutant") return searchMutant(task, pulse);
   const reference = task.kind === "explore" ? referenceIn(task) : undefined;
   if (task.kind === "explore" && reference?.kind === "packed") return searchPacked(reference, task, pulse);

@@ -5,8 +5,8 @@ import { isError, isTypeError } from "../../model/plain/realm.ts";
  */
 const frozenChange = /object is not extensible|read only property|Cannot delete property|Cannot redefine|is frozen:/;
 
-/** Captures the file and the line of a stack frame. */
-const frame = /(?:\(|at )((?:file:\/\/)?[^()]+):(\d+):\d+\)?$/;
+/** Captures the file and the line of a stack frame. The path may have parentheses, as in `raft (1).ts`. */
+const frame = /^\s*at (?:[^(]*\((?=.*\)$)|(?:async )?(?!.*\)$))(?!eval at )(.+):(\d+):\d+\)?$/;
 
 const framesIn = (trace: string): readonly (readonly [file: string, line: string])[] =>
   trace.split("\n").flatMap((line) => {

@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { worst } from "../../../../check/index.ts";
 import { quoteBack } from "../../../../model/text/nearest.ts";
 import { counted } from "../../../../model/text/numbers.ts";
@@ -19,10 +19,10 @@ import { drawingOf, print, printJson, terminalOf } from "../../../terminal/termi
 import { feedbackNames } from "./feedback-names.ts";
 import { feedbackPage } from "./feedback-page.ts";
 import { type Entry, findHandIn } from "./find-hand-in.ts";
-import { type Grade, outcomeOfGrade, wasInterrupted } from "./grade.ts";
+import { type Grade, outcomeOfGrade } from "./grade.ts";
 import { type GradingSite, gradeFile } from "./grade-file.ts";
 import { gradeCases, gradesCsv, gradesJson } from "./grade-formats.ts";
-import { classText, closingText, fileText, interruptedText, testText } from "./grade-text.ts";
+import { cautionText, classText, closingText, fileText, testText } from "./grade-text.ts";
 
 /** Options of `quorate exercise check`. */
 export interface CheckFlags {
@@ -63,7 +63,11 @@ const checkTest = (name: string, exercises: readonly Exercise[]): void => {
 };
 
 /** Creates the folder before grading starts, and returns the path of each file's page. */
-const preparePages = (folder: string, files: readonly string[]): readonly string[] => {
+const preparePages = (folder: string, files: readonly string[], wanted: Exercise | undefined): readonly string[] => {
+  // If the user types `--feedback class/*`, the shell makes the first student's folder the value of the option.
+  const isBesideFiles = files.some((file) => dirname(resolve(file)) === dirname(resolve(folder)));
+  if (isBesideFiles && findHandIn(folder, wanted).kind === "hand-in")
+    throw usage(`${folder} is a hand-in, and would not be graded: name a folder for the pages after --feedback.`);
   try {
     mkdirSync(folder, { recursive: true });
   } catch (thrown) {
@@ -119,7 +123,7 @@ export const check = async (patterns: readonly string[], flags: CheckFlags): Pro
   const entries = files.map((file) => findHandIn(file, wanted));
   const exercises = wanted ? [wanted] : entries.flatMap((entry) => (entry.kind === "hand-in" ? entry.exercise : []));
   if (flags.test !== undefined) checkTest(flags.test, exercises);
-  const pages = flags.feedback === undefined ? [] : preparePages(flags.feedback, files);
+  const pages = flags.feedback === undefined ? [] : preparePages(flags.feedback, files, wanted);
   const terminal = terminalOf();
   const say = flags.json === true ? () => {} : print;
   const isSingle = files.length === 1;
@@ -141,7 +145,8 @@ export const check = async (patterns: readonly string[], flags: CheckFlags): Pro
     say(isSingle ? closingText(grade, grading, terminal) : fileText(grade, grading, terminal)),
   ).finally(() => interrupt.dispose());
   if (!isSingle) say(classText(grades, grading));
-  if (grades.some(wasInterrupted)) say(interruptedText(grades, terminal));
+  const caution = cautionText(grades, grading, terminal);
+  if (caution !== "") say(caution);
   if (flags.csv !== undefined) writeOutputFile(flags.csv, gradesCsv(grades, flags.seed, wanted));
   if (flags.junit !== undefined) writeJunit(flags.junit, gradeCases(grades));
   for (const [at, page] of pages.entries()) writeOutputFile(page, feedbackPage(grades[at]!, grading));

@@ -59,11 +59,16 @@ const sourcesIn = (top: string): readonly string[] | undefined => {
   return sources.sort();
 };
 
+/** Students get the teacher's file, which has the line of a hand-in within the text of its starting file. */
+const definesExercise = /\bdefineExercise\s*[(<]/;
+
 const entryOfFolder = (folder: string, wanted: Exercise | undefined): Entry => {
   const sources = sourcesIn(folder);
   if (sources === undefined)
     return undecided(folder, `${folder} has too many files to search: name the hand-in itself`);
-  const found = sources.filter((source) => entryOfFile(source, source, wanted).kind === "hand-in");
+  const found = sources.filter(
+    (source) => entryOfFile(source, source, wanted).kind === "hand-in" && !definesExercise.test(handInText(source)),
+  );
   if (found.length === 0)
     return refused(
       folder,

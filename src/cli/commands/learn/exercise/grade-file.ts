@@ -3,7 +3,7 @@ import { builtFile } from "../../../../runners/built-files.ts";
 import { endText, type ProcessEnd, SupervisedProcess } from "../../../../runners/processes/supervised-process.ts";
 import type { Exercise, ExerciseTest } from "../../../../textbook/exercise.setup.ts";
 import type { Entry } from "./find-hand-in.ts";
-import { type Grade, interrupted, scoreTests, type TestGrade, type TestResult } from "./grade.ts";
+import { type Grade, scoreTests, type TestGrade, type TestResult } from "./grade.ts";
 import { type Grading, type Judged, leftOut } from "./grading.ts";
 import { chosenTests } from "./run-tests.ts";
 
@@ -22,6 +22,8 @@ export interface GradingSite {
 }
 
 const outOfMemory = /out of memory|invalid (?:size|array length|table size)/i;
+
+const interrupted = "interrupted";
 
 /** Why the grader's process ended in the middle of a test. */
 const lossOf = ({ stage }: ExerciseTest, end: ProcessEnd, ranOutOfMemory: boolean, stopped?: string): Judged => {

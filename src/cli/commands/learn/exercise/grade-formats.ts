@@ -14,6 +14,7 @@ import {
   stagesPassed,
   stageTitles,
 } from "./grade.ts";
+import { reasonText } from "./grade-text.ts";
 
 /** Spreadsheets compute a cell that begins like a formula, even a quoted one. An apostrophe makes it text. */
 const cell = (text: string): string => `"${text.replace(/^(?=\s*[=+\-@]|[\t\r])/, "'").replaceAll('"', '""')}"`;
@@ -22,9 +23,9 @@ const cell = (text: string): string => `"${text.replace(/^(?=\s*[=+\-@]|[\t\r])/
 export const gradesCsv = (grades: readonly Grade[], seed: number, wanted: Exercise | undefined): string => {
   const head = ["file", "exercise", "result", "stages passed", ...stages, "property", "reason", "seed", "score"];
   const rows = grades.map((grade) => {
-    const { property = "", summary = "" } = decidingResult(grade) ?? {};
+    const { property = "" } = decidingResult(grade) ?? {};
     const texts = [grade.file, (grade.exercise ?? wanted)?.name ?? "", resultWords[outcomeOfGrade(grade)]];
-    const more = [...stagesOf(grade).map(resultWord), property, summary];
+    const more = [...stagesOf(grade).map(resultWord), property, reasonText(grade)];
     return [...texts.map(cell), stagesPassed(grade), ...more.map(cell), seed, scoreOf(grade)];
   });
   return [head.map(cell), ...rows].map((row) => `${row.join(",")}\r\n`).join("");

@@ -13,7 +13,8 @@ import {
   scoreOf,
   stagesPassed,
   type TestGrade,
-  wasInterrupted,
+  uncheckedProperties,
+  undecidedResult,
 } from "./grade.ts";
 import { type Grading, seedDefault } from "./grading.ts";
 import { handInWords } from "./test-failure.ts";
@@ -88,6 +89,13 @@ export const closingText = (grade: Grade, grading: Omit<Grading, "file">, termin
   return `${rows}\n${parts.filter((part) => part !== "").join("\n\n")}`;
 };
 
+/** Why a file lost points. A file that failed one test counts as failed, so this also names an undecided test. */
+export const reasonText = (grade: Grade): string => {
+  const [deciding, undecided] = [decidingResult(grade), undecidedResult(grade)];
+  if (undecided === undefined || deciding?.outcome !== "violated") return deciding?.summary ?? "";
+  return `${deciding.summary}. The score may be too low, because the test ${undecided.test} is undecided: ${undecided.summary}`;
+};
+
 /** The grade of one file, when several files are graded. */
 export const fileText = (grade: Grade, { test: only }: Pick<Grading, "test">, terminal: Terminal): string => {
   const { paint, width } = terminal;
@@ -97,13 +105,22 @@ export const fileText = (grade: Grade, { test: only }: Pick<Grading, "test">, te
   const deciding = decidingResult(grade);
   if (deciding === undefined) return head;
   const test = deciding.test === undefined ? "" : `Test ${deciding.test}: ${resultWord(deciding)}. `;
-  return `${head}\n${wrapText(test + deciding.summary, width, indent)}`;
+  return `${head}\n${wrapText(test + reasonText(grade), width, indent)}`;
 };
 
-/** A hand-in that has failed a test counts as failed, so only this says that its score may be too low. */
-export const interruptedText = (grades: readonly Grade[], { width }: Terminal): string => {
-  const { length } = grades.filter(wasInterrupted);
-  return wrapText(`Interrupted: ${length} of ${counted(grades.length, "score")} may be too low. Grade again.`, width);
+/** What a teacher must know before using the scores. Empty if there is nothing. */
+export const cautionText = (grades: readonly Grade[], { test }: Pick<Grading, "test">, { width }: Terminal): string => {
+  const { length } = grades.filter((grade) => undecidedResult(grade) !== undefined);
+  const unchecked = test === undefined ? new Set(grades.flatMap(uncheckedProperties)) : [];
+  return [
+    ...(length === 0 ? [] : [`Undecided: ${length} of ${counted(grades.length, "score")} may be too low.`]),
+    ...[...unchecked].map(
+      (title) =>
+        `Warning: a hand-in passed, but no random run had a case of ${title}. Does the property observe the right names?`,
+    ),
+  ]
+    .map((line) => wrapText(line, width))
+    .join("\n");
 };
 
 /** The totals of a class. */

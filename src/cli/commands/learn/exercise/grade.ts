@@ -29,6 +29,8 @@ export interface TestResult extends Result {
   readonly test: string;
   /** The random runs of a test that passed. */
   readonly runs?: number;
+  /** How many cases of each property those runs have checked. */
+  readonly cases?: readonly (readonly [title: string, count: number])[];
   /** The parts of `counterexample`, for a terminal, which may shorten the replay string. */
   readonly violation?: DrawnViolation | undefined;
   readonly advice?: string;
@@ -82,11 +84,16 @@ export const scoreMaxOf = ({ tests }: Grade): number => pointsOf(tests.map(({ te
 
 const resultsOf = (tests: readonly TestGrade[]): readonly TestResult[] => tests.flatMap(({ result }) => result ?? []);
 
-/** The summary of a test that Ctrl-C ended. */
-export const interrupted = "interrupted";
+/** The first undecided result that may have cost points, as after Ctrl-C or at the time limit. */
+export const undecidedResult = ({ tests, refusal }: Grade): (Result & Partial<TestResult>) | undefined =>
+  [refusal, ...resultsOf(tests.filter(({ test }) => test.points > 0))].find((one) => one?.outcome === "unknown");
 
-export const wasInterrupted = ({ tests, refusal }: Grade): boolean =>
-  [refusal, ...resultsOf(tests)].some((result) => result?.summary === interrupted);
+/** The titles of the properties for which no random run of a hand-in that passed had a case. */
+export const uncheckedProperties = (grade: Grade): readonly string[] => {
+  const all = outcomeOfGrade(grade) === "holds" ? resultsOf(grade.tests).flatMap(({ cases = [] }) => cases) : [];
+  const checked = new Set(all.flatMap(([title, count]) => (count > 0 ? title : [])));
+  return [...new Set(all.map(([title]) => title))].filter((title) => !checked.has(title));
+};
 
 const firstWorst = <R extends Result>(results: readonly R[]): R | undefined => {
   const outcome = worst(results.map((result) => result.outcome));

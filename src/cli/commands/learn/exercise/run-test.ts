@@ -159,7 +159,8 @@ const randomResult = async (trial: Trial): Promise<Judged> => {
   const report = await searchSeeds(trial, runTask(trial), trial.pool);
   const { runs, verdicts } = report;
   const summary = `no violation in ${counted(runs, "random run")}`;
-  return (await notPassed(report, trial)) ?? { ...passed(summary, notesOf(verdicts)), runs };
+  const cases = verdicts.map((verdict) => [propertyTitle(verdict), verdict.exercised] as const);
+  return (await notPassed(report, trial)) ?? { ...passed(summary, notesOf(verdicts)), runs, cases };
 };
 
 /** Extra timeouts for a solution that does nothing until a timer fires: one for each of two competing processes. */

@@ -28,7 +28,7 @@ interface Client extends Port {
 interface ClientSpec {
   provides: Client;
   uses: { raft: ReplicatedLog; clients: Links<{ readonly kind: "request"; readonly text: string }> };
-  state: { pending: string | null; submitted: number };
+  state: { pending: string | null; submitted: number; early?: string };
   timers: { retry: [] };
 }
 
@@ -40,12 +40,16 @@ export const textOf = (command: unknown): string | undefined =>
 const submit = (s: ClientSpec["state"], io: IO<ClientSpec>, text: string): void =>
   io.raft.submit(`${text}@${io.self}.${++s.submitted}`);
 
-const client = (retryMs: number): Module<ClientSpec> => {
+const client = (retryMs: number, awaitsLeader: boolean): Module<ClientSpec> => {
+  const receive = (s: ClientSpec["state"], io: IO<ClientSpec>, text: string): void => {
+    if (awaitsLeader) s.early = text;
+    submit(s, io, text);
+  };
   const offer = (s: ClientSpec["state"], io: IO<ClientSpec>): void => {
     if (s.pending === null) return;
     for (const server of io.nodes)
       if (server !== io.self) io.clients.send(server, { kind: "request", text: s.pending });
-    submit(s, io, s.pending);
+    receive(s, io, s.pending);
     io.timers.retry.set(retryMs);
   };
   return {
@@ -60,7 +64,10 @@ const client = (retryMs: number): Module<ClientSpec> => {
         },
       },
       raft: {
-        elected: (_s, io, term) => io.up.elected(term),
+        elected(s, io, term) {
+          io.up.elected(term);
+          if (s.early !== undefined) submit(s, io, s.early);
+        },
         apply(s, io, command) {
           io.up.apply(command);
           if (s.pending === null || textOf(command) !== s.pending) return;
@@ -69,12 +76,15 @@ const client = (retryMs: number): Module<ClientSpec> => {
           io.timers.retry.cancel();
         },
       },
-      clients: { deliver: (s, io, _from, { text }) => submit(s, io, text) },
+      clients: { deliver: (s, io, _from, { text }) => receive(s, io, text) },
       timer: { retry: offer },
     },
   };
 };
 
-/** A server whose client submits each request to all servers, again and again, until this server has applied it. */
-export const withClient = (raft: AnyBound, retryMs: number): AnyBound =>
-  stack(client(retryMs), { raft: raft as Bound<ReplicatedLog>, clients: network("exercise-clients") });
+/**
+ * A server whose client submits each request to all servers, again and again, until this server has applied it. With
+ * `awaitsLeader`, a new leader gets the last request at once, so that no heartbeats are spent on waiting for a retry.
+ */
+export const withClient = (raft: AnyBound, retryMs: number, awaitsLeader = false): AnyBound =>
+  stack(client(retryMs, awaitsLeader), { raft: raft as Bound<ReplicatedLog>, clients: network("exercise-clients") });

@@ -76,11 +76,18 @@ const variantOf = (
 
 const setupAt = (protocol: AnyBound, test: ExerciseTest, scale: number, diskScale = 1): Setup => {
   const { stage, processes } = test;
-  const servers = (retryMs: number) => peers(processes, withClient(protocol, Math.ceil(retryMs * scale)));
+  const servers = (retryMs: number) =>
+    peers(processes, withClient(protocol, Math.ceil(retryMs * scale), stage === "budget"));
   const setup: Setup = {
     processes: servers(retryMsUsual),
     workload: workloadOf(test, stage === "budget" ? 1 : 300),
-    properties: [electionSafety, stateMachineSafety, validity, progress, stableLeader(test.name === "stable-leader")],
+    properties: [
+      electionSafety,
+      stateMachineSafety,
+      validity,
+      progress,
+      stableLeader(test.setup === stableLeaderTest.setup),
+    ],
     bounds: { dormant: ["retry"] },
     f: minorityOf(processes),
     faults: { crashes: 4, partitions: 3 },
@@ -125,6 +132,18 @@ const plannedTest = (
     }));
   },
 });
+
+const stableLeaderTest: ExerciseTest<"protocol"> = plannedTest(
+  {
+    name: "stable-leader",
+    text: "Nothing fails, and no request comes for a long time.",
+    points: 4,
+    processes: 3,
+    runs: 20,
+  },
+  retryMsUsual,
+  () => idleServers,
+);
 
 export const raftExercise: Exercise<"protocol"> = defineExercise({
   name: "raft",
@@ -182,17 +201,7 @@ export const raftExercise: Exercise<"protocol"> = defineExercise({
         phasesRetryMs,
         (draw, startDelayMs) => inEitherOrder(delayed(staleRefusal, startDelayMs), 3, draw),
       ),
-      plannedTest(
-        {
-          name: "stable-leader",
-          text: "Nothing fails, and no request comes for a long time.",
-          points: 4,
-          processes: 3,
-          runs: 20,
-        },
-        retryMsUsual,
-        () => idleServers,
-      ),
+      stableLeaderTest,
       exhaustiveTest("one request", {
         points: 6,
         processes: 2,
