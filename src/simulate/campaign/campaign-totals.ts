@@ -32,6 +32,8 @@ export class CampaignTotals {
   hash = 0;
   events = 0;
   deliveries = 0;
+  /** Whether `roundOf` found a round in a message of any run. */
+  hasRounds = false;
   windowMs = { min: 0, max: 0 };
   /** Number of disk writes by each process. */
   readonly writes: number[] = [];
@@ -58,6 +60,7 @@ export class CampaignTotals {
     this.runs++;
     this.events += result.events;
     this.deliveries += result.deliveries;
+    this.hasRounds ||= result.hasRounds === true;
     for (const [node, count] of result.writes.entries()) this.writes[node] = (this.writes[node] ?? 0) + count;
     if (result.ended === "budget") this.truncatedRuns++;
     for (const [id, count] of result.exercised) {

@@ -23,17 +23,14 @@ export const untriedFaults = (prepared: Prepared, totals: CampaignTotals): reado
     return totals.deliveries > 0 || !messageFaults.has(fault);
   });
 
-/** By this many runs, a campaign has met a faulty round if its protocol has rounds. */
-const runsToMeetRounds = 50;
-
 /** Says why a random search drew no faults per round. Returns null if it did, or if they don't apply. */
-export const untriedRounds = (prepared: Prepared, { runs, faultCounts }: CampaignTotals): string | null => {
+export const untriedRounds = (prepared: Prepared, { hasRounds, faultCounts }: CampaignTotals): string | null => {
   const { setup, model, scenario } = prepared;
   const { roundOf } = setup;
   if (roundOf === undefined && model.nodes === "byzantine" && scenario.model.nodes === "byzantine")
     return 'faults per round, which attack view changes. In the setup, name the field that has a message\'s round, as in roundOf: "view", or write roundOf: null if there are no rounds';
   if (!searchesByRound(prepared) || faultCounts.has(faultyRound)) return null;
-  if (runs < runsToMeetRounds) return "faults per round, which need more runs and a correct roundOf";
+  if (hasRounds) return "faults per round, which need more runs";
   return typeof roundOf === "string"
     ? `faults per round, because no message has a number in a field "${roundOf}". Correct roundOf in the setup`
     : "faults per round, because roundOf returned no number for any message, or threw. Correct it in the setup";

@@ -20,6 +20,8 @@ interface Details {
 
 /** Reports the events of simulated nodes to the recorder, adding the virtual time and the node's clock readings. */
 export class EventReporter {
+  /** Whether `roundOf` has found a round in any message so far. */
+  hasRounds = false;
   readonly #recorder: Recorder;
   readonly #agenda: Agenda;
   readonly #channels: ChannelTable;
@@ -58,6 +60,7 @@ export class EventReporter {
   send(node: SimulatedNode, message: Message, cause: number): number {
     const { from, to, channel, keys, body } = message;
     const id = this.#recorder.send(from, this.#agenda.now, to ^ (channel << 16), keys, body);
+    this.hasRounds ||= roundNameOf(body, this.#roundOf) !== undefined;
     if (!this.isTracing) return id;
     const round = roundNameOf(body, this.#roundOf);
     const at = this.#ofTwins.findIndex(

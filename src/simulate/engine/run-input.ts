@@ -91,6 +91,8 @@ export interface RunResult {
   readonly hash: number;
   readonly events: number;
   readonly deliveries: number;
+  /** True if the setup's `roundOf` found a round in a message. */
+  readonly hasRounds?: boolean;
   /** Number of disk writes by each process. Exhaustive runs do not count them. */
   readonly writes: readonly number[];
   /** Virtual milliseconds. */

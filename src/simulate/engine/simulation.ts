@@ -212,6 +212,7 @@ export class Simulation {
       hash: recorder.hash,
       events: recorder.events,
       deliveries: this.#inputs.deliveries,
+      ...(this.#world.reporter.hasRounds && { hasRounds: true }),
       writes: this.#nodes.map(({ syncs }) => syncs),
       durationMs: agenda.now / microseconds,
       windowMs: (this.#faults.healedAtUs ?? deadlineUs(input.setup, 0)) / microseconds,

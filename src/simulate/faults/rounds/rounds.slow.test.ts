@@ -76,9 +76,9 @@ describe("faults per round", () => {
 
   it.each([
     ["no declaration", {}, 12, /^faults per round.*roundOf: "view".*roundOf: null/],
-    ["a misspelt field", { roundOf: "veiw" }, 50, /no message has a number in a field "veiw"/],
-    ["a short search", { roundOf: "veiw" }, 20, /need more runs and a correct roundOf/],
-    ["a function that finds nothing", { roundOf: () => undefined }, 50, /roundOf returned no number/],
+    ["a misspelt field", { roundOf: "veiw" }, 8, /no message has a number in a field "veiw"/],
+    ["a short search", { roundOf: "view" }, 8, /need more runs$/],
+    ["a function that finds nothing", { roundOf: () => undefined }, 8, /roundOf returned no number/],
     ["a protocol without rounds", { roundOf: null }, 12, /^$/],
   ])("are named in a verdict that still holds, or not, for %s", (_case, change, runs, note) => {
     const [verdict] = runCampaign(preparedWith(change), { runs }).verdicts;
