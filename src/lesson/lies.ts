@@ -1,7 +1,7 @@
 import { type Blueprint, blueprintOf } from "../model/contract/stack.ts";
 import { type AnyBound, describe, type Links, type NodeId, type TraceEvent } from "../model/index.ts";
 import { Knowledge } from "../simulate/faults/traitors/knowledge.ts";
-import { mapSignatures } from "../simulate/faults/traitors/message-parts.ts";
+import { isRecord, mapSignatures, placesOf } from "../simulate/faults/traitors/message-parts.ts";
 import { type Prepared, type Process, UsageError } from "../simulate/index.ts";
 import { impossibleMove } from "./input-steps.ts";
 
@@ -57,6 +57,18 @@ export const withLiars = (prepared: Prepared, all: readonly Lie[]): Prepared => 
   return { ...prepared, setup: { ...fixed, processes: setup.processes.map(corrupt) } };
 };
 
+/** Every receiver would reject such a signature, so the run would pass without playing its attack. */
+const refuseUnknownSigners = (message: unknown, names: readonly string[]): void => {
+  for (const { value } of placesOf(message).flat()) {
+    if (!isRecord(value) || Object.keys(value).sort().join() !== "body,signer") continue;
+    const { signer } = value;
+    if (typeof signer !== "number" || names[signer] === undefined)
+      throw new UsageError(
+        `the signer ${describe(signer, 40)} is not the id of a process: write a number from 0 (${names[0]}) to ${names.length - 1} (${names.at(-1)})`,
+      );
+  }
+};
+
 /** Fills in the signatures of a lie. Traitors have only their own keys, and the signatures that they have received. */
 export const signedByTraitors = (
   message: unknown,
@@ -64,6 +76,7 @@ export const signedByTraitors = (
   events: readonly TraceEvent[],
   names: readonly string[],
 ): unknown => {
+  refuseUnknownSigners(message, names);
   const knowledge = new Knowledge(traitors);
   for (const { kind, node, data } of events)
     if (kind === "deliver" && traitors.includes(node!)) knowledge.learn({ channel: 0, keys: null, body: data });
@@ -71,7 +84,7 @@ export const signedByTraitors = (
     const signed = knowledge.sign(signer, body);
     if (signed !== undefined) return signed;
     throw impossibleMove(
-      `no traitor has the signature of ${names[signer] ?? signer} on ${describe(body, 100)}. Deliver a message with it to a traitor first, and write the fields in the same order`,
+      `no traitor has the signature of ${names[signer]} on ${describe(body, 100)}. Deliver a message with it to a traitor first, and write the fields in the same order`,
     );
   });
 };

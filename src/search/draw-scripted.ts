@@ -6,9 +6,21 @@ import type { EventId, Trace, TraceEvent } from "../model/index.ts";
 import type { AfterStep } from "../simulate/engine/run-input.ts";
 import type { Violation } from "../simulate/index.ts";
 import { runSteps } from "../simulate/replay/scripted-run.ts";
+import { asciiGlyphs, unicodeGlyphs } from "../trace/text/diagram-glyphs.ts";
+import { truncate } from "../trace/text/text-line.ts";
+import { oneLine } from "../trace/view/event-text.ts";
 import { isTreason } from "../trace/view/lies.ts";
 import { type Drawing, drawViolation, rowsShownOfOne } from "./draw-violation.ts";
 import { observeRepeated } from "./explain/observe-run.ts";
+import { wrapText } from "./text/terminal-text.ts";
+
+/** A move that was not possible. */
+export interface Skip {
+  readonly move: number;
+  readonly reason: string;
+  /** The millisecond of the last move before it. */
+  readonly afterMs: number;
+}
 
 const withoutEnd = (event: TraceEvent): TraceEvent => {
   if ((event.kind !== "fault" && event.kind !== "pause") || !isObject(event.data)) return event;
@@ -32,11 +44,30 @@ const withBareLies = ({ header, events }: Trace): Trace => {
   return { header, events: events.filter(({ id }) => !calls.has(id)).map(bare) };
 };
 
+/** A row in the place of each skipped move. Event ids are integers, so a fraction puts it between two events. */
+const skipNotes = (skips: readonly Skip[], { events }: Trace): readonly TraceEvent[] =>
+  skips.map(({ move, afterMs }) => {
+    const id = events.findLast(({ at }) => at < afterMs + 1)?.id ?? -1;
+    return { id: id + 0.1 - 0.1 / (move + 1), kind: "note", at: afterMs, name: `move ${move} skipped` };
+  });
+
+/** A reason may list many messages. The result of the run has it in full. */
+const reasonWidth = 200;
+
+const skipsText = (skips: readonly Skip[], { width, ascii }: Drawing): string => {
+  const { transliterate } = ascii ? asciiGlyphs : unicodeGlyphs;
+  const lines = skips.map(({ move, reason }) =>
+    transliterate(`Move ${move}: ${truncate(oneLine(reason), reasonWidth)}`),
+  );
+  return lines.length === 0 ? "" : `\nSkipped:\n${lines.map((line) => `${wrapText(line, width, "  ")}\n`).join("")}`;
+};
+
 /** Draws a scripted run to its end. Its author chose every step, so all of them count as causes. */
 export const drawScripted = (
   { prepared, run: { script } }: Progress,
   whole: Trace,
   first: Violation | undefined,
+  skips: readonly Skip[],
   drawing: Drawing,
 ): string => {
   const trace = withBareLies(whole);
@@ -44,5 +75,6 @@ export const drawScripted = (
   const slice = new Set(trace.events.map(({ id }) => id));
   const repeat = (afterStep: AfterStep) =>
     runSteps(prepared, script, true, { trace: true, stopAtViolation: false, afterStep }).result;
-  return drawViolation(observeRepeated(prepared, { trace, slice, violation }, repeat), drawing, rowsShownOfOne);
+  const run = { ...observeRepeated(prepared, { trace, slice, violation }, repeat), notes: skipNotes(skips, trace) };
+  return drawViolation(run, drawing, rowsShownOfOne) + skipsText(skips, drawing);
 };

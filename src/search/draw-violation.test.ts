@@ -141,6 +141,14 @@ it("a twin's own messages are no lies, and a fabricated one is", () => {
   expect(text).toContain("Twins: ann runs as two correct copies");
 });
 
+it("marks a lie in a run without requests, and explains no mark that the rows lack", () => {
+  const build = new TraceBuilder(["ann", "bob"]);
+  build.add("fault", 0, { name: "byzantine begin", data: { kind: "byzantine", behaviour: "arbitrary" } });
+  build.add("deliver", 1, { peer: 0, data: "no", cause: build.add("send", 0, { peer: 1, data: "no" }) });
+  expect(drawnWhole(build)).toContain('lie: "no"');
+  expect(drawn(scenarioOf(), drawing)).toContain("↳ is what a step changed in its process.");
+});
+
 const drawnWhole = (build: TraceBuilder): string => {
   const trace = build.trace();
   return drawViolation({ trace, slice: new Set(trace.events.map(({ id }) => id)), clause: "", events: [] }, drawing);

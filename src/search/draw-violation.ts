@@ -47,6 +47,8 @@ export interface RunToDraw {
   readonly port?: string | undefined;
   /** The last event to draw. Default: the last of the trace. */
   readonly last?: EventId;
+  /** Further rows of text, placed by their ids. */
+  readonly notes?: readonly TraceEvent[];
   readonly states?: StateLog;
   /** Reports progress, so that drawing a long run is not taken for a step that does not end. */
   readonly beat?: () => void;
@@ -174,14 +176,15 @@ export const drawViolation = (run: RunToDraw, drawing: Drawing, rowsMax: number 
   const { steps, focus, notes } = withOneTurn(all, whole, run);
   const choice = chooseSteps(steps, focus);
   const pointers = annotated.trace.events.filter(({ id }) => annotated.notes.includes(id));
-  const rows = rowsOf(steps, choice, [...pointers, ...notes], focus, port, drawing);
+  const rows = rowsOf(steps, choice, [...pointers, ...notes, ...(run.notes ?? [])], focus, port, drawing);
   const ending = endingOf(run, named, drawing).join("\n");
   const { transliterate } = drawing.ascii ? asciiGlyphs : unicodeGlyphs;
   const wrapped = (text: string, indent: string): string => wrapText(transliterate(text), drawing.width, indent);
   const selfMessages = [...inputs.folded].filter((id) => id <= last).length;
-  const legend = remarksOf(choice, focus, isLink, selfMessages, states?.showsViews === true, drawing.showsAllChanges);
+  const drawn = `${stripColours(rows)}\n${ending}`;
+  const legend = remarksOf(choice, focus, isLink, selfMessages, states?.showsViews === true, drawn);
   const shown = steps.filter((step) => choice.shown.has(step));
-  const remarks = [...cutValuesOf(named, [stripColours(rows), ending, ...legend].join("\n"), shown, view), ...legend];
+  const remarks = [...cutValuesOf(named, [drawn, ...legend].join("\n"), shown, view), ...legend];
   const comparison = states?.isComplete === true ? comparisonOf(clause, states, named, view) : [];
   const parts = [
     rows,

@@ -3,12 +3,13 @@ import { idOf, isImpossibleMove, onTheirWay } from "../lesson/input-steps.ts";
 import { type Lie, lieRequest, signedByTraitors, withLiars } from "../lesson/lies.ts";
 import { makeMoves, type Progress, startOf } from "../lesson/make-moves.ts";
 import { arrives, calls, injects, type Move, summary } from "../lesson/moves.ts";
+import { isObject } from "../model/arguments/check-argument.ts";
 import { warnOfUnknownOptions } from "../model/arguments/unknown-options.ts";
-import { equal, type SystemModel, type Trace } from "../model/index.ts";
+import { describe, equal, type SystemModel, type Trace } from "../model/index.ts";
 import { traitorsMaxOf } from "../simulate/faults/fault-plan.ts";
 import { type AnyScenario, prepare, UsageError, type Violation } from "../simulate/index.ts";
 import type { DiagramOptions } from "../trace/index.ts";
-import { drawScripted, withoutEndlessTimes } from "./draw-scripted.ts";
+import { drawScripted, type Skip, withoutEndlessTimes } from "./draw-scripted.ts";
 import { widthDefault } from "./text/terminal-text.ts";
 
 /** Options of `runMoves`. */
@@ -17,7 +18,10 @@ export interface RunMovesOptions {
   readonly parameters?: Parameters;
   /** Changes to the scenario's system model. */
   readonly model?: Partial<SystemModel>;
-  /** Skips the moves that are not possible, as when a repair prevents a message. Default: such a move throws. */
+  /**
+   * Skips the moves that are not possible, as when a repair prevents a message, and lists them in `skipped`. Default:
+   * such a move throws.
+   */
   readonly skips?: boolean;
 }
 
@@ -25,11 +29,34 @@ export interface RunMovesOptions {
 export interface MovesResult {
   /** The violations of safety properties. A script may end anywhere, so liveness is not checked. */
   readonly violations: readonly Violation[];
+  /** The moves that `skips` left out, counted from 1. Assert them, because a misspelt move is skipped too. */
+  readonly skipped: readonly { readonly move: number; readonly reason: string }[];
   /** The whole run, for `writeTrace`. */
   readonly trace: Trace;
   /** Draws the whole run as `quorate run` draws a counterexample, and marks the first violation. */
   diagram(options?: Pick<DiagramOptions, "width" | "ascii" | "colour">): string;
 }
+
+const moveKinds: { readonly [Kind in (Move | Lie)["kind"]]: true } = {
+  inputs: true,
+  loss: true,
+  decisions: true,
+  drain: true,
+  summary: true,
+  lie: true,
+};
+
+/** Throws if a value is not a move. `name` says where it is in the script. */
+const refuseMalformed = (move: Move | Lie, name: string): void => {
+  if (Array.isArray(move)) throw new UsageError(`${name} is a list: spread it with ... into the moves around it`);
+  if (!isObject(move) || !Object.hasOwn(moveKinds, move.kind))
+    throw new UsageError(`${name} is ${describe(move, 60)}: call a function such as arrives or lies to make a move`);
+  if (move.kind !== "summary") return;
+  for (const [at, part] of (move.moves as readonly (Move | Lie)[]).entries()) {
+    refuseMalformed(part, `part ${at + 1} of ${name}`);
+    if (part.kind === "lie") throw new UsageError(`part ${at + 1} of ${name} is a lie: put it outside the summary`);
+  }
+};
 
 const afterLie = (before: Progress, lie: Lie, traitors: readonly number[]): Progress => {
   const { from, to, port } = lie;
@@ -64,6 +91,8 @@ export const runMoves = (
   options: RunMovesOptions = {},
 ): MovesResult => {
   warnOfUnknownOptions("runMoves", options, { parameters: true, model: true, skips: true });
+  if (!Array.isArray(moves as unknown)) throw new UsageError("runMoves takes a list of moves as its second argument");
+  for (const [at, move] of moves.entries()) refuseMalformed(move, `move ${at + 1}`);
   const prepared = prepare(scenario, options.parameters, options.model);
   const { processes, properties, f, faults } = prepared.setup;
   const names = processes.map(({ name }) => name);
@@ -75,6 +104,7 @@ export const runMoves = (
   // An `arbitrary` traitor follows its protocol until a decision says otherwise, and this run has no such decision.
   const treason = traitors.map((node) => injects({ kind: "byzantine", node, behaviour: "arbitrary" }));
   let progress = makeMoves(startOf(withLiars(prepared, allLies), []), treason);
+  const skips: Skip[] = [];
   for (const [at, move] of moves.entries()) {
     try {
       progress = afterMove(progress, move, traitors);
@@ -82,6 +112,7 @@ export const runMoves = (
       if (!(thrown instanceof UsageError)) throw thrown;
       if (options.skips !== true || !isImpossibleMove(thrown))
         throw new UsageError(`move ${at + 1}: ${thrown.message}`);
+      skips.push({ move: at + 1, reason: thrown.message, afterMs: progress.run.snapshot.nowMs });
     }
   }
   const { result } = progress.run;
@@ -90,11 +121,12 @@ export const runMoves = (
   const trace = withoutEndlessTimes(result.trace!);
   return {
     violations,
+    skipped: skips.map(({ move, reason }) => ({ move, reason })),
     trace,
     diagram(drawing = {}) {
       warnOfUnknownOptions("diagram", drawing, { width: true, ascii: true, colour: true });
       const { width = widthDefault, ascii = false, colour = false } = drawing;
-      return drawScripted(progress, trace, violations[0], { width, ascii, colour });
+      return drawScripted(progress, trace, violations[0], skips, { width, ascii, colour });
     },
   };
 };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { allArrive, arrives, calls, drains, fires, lies, runMoves } from "../../src/entries/lesson.ts";
+import { allArrive, arrives, calls, drains, fires, lies, runMoves, summary } from "../../src/entries/lesson.ts";
 import { zyzzyva } from "./protocols/zyzzyva.ts";
 
 const correct = ["r1", "r2", "r3"];
@@ -77,7 +77,24 @@ describe("a paper's counterexample as moves", () => {
   it("names an impossible move, or skips it on request", () => {
     const moves = [calls("r1", "propose", "z"), arrives("r1", "r2")];
     expect(() => runMoves(zyzzyva, moves)).toThrow(/^move 2: no message from r1 to r2/);
-    expect(runMoves(zyzzyva, moves, { skips: true }).violations).toEqual([]);
+    const { skipped, diagram } = runMoves(zyzzyva, [...moves, lies("r0", "r1", order("x"))], { skips: true });
+    expect(skipped).toEqual([{ move: 2, reason: expect.stringMatching(/^no message from r1 to r2/) }]);
+    expect(diagram()).toMatch(/propose.*move 2 skipped.*lie: order.*Skipped:\n {2}Move 2: no message from r1/s);
+  });
+
+  it.each(["r0", 4, 0.5])("does not skip a lie whose signer is %s", (signer) => {
+    const lie = lies("r0", "r2", report(3, null, [{ signer, body: {} }]));
+    expect(() => runMoves(zyzzyva, [lie], { skips: true })).toThrow(/^move 1: the signer .* from 0 \(r0\) to 3/);
+  });
+
+  it.each([
+    [nextView, "move 2 is a list: spread it"],
+    [undefined, "move 2 is undefined"],
+    [order("x"), "call a function such as arrives"],
+    [summary("", nextView as never), "part 1 of move 2 is a list"],
+    [summary("", lies("r0", "r1", order("x")) as never), "part 1 of move 2 is a lie"],
+  ])("names malformed move %#", (move, error) => {
+    expect(() => runMoves(zyzzyva, [attack[0]!, move as never], { skips: true })).toThrow(error);
   });
 
   it("refuses more traitors than f", () => {

@@ -29,12 +29,23 @@ const oldWidthMax = 20;
 const partsMax = 12;
 
 /** A value as diagrams show it. Its `name` tells whether numbers in it are processes. */
-export const valueText = (value: unknown, name: string, context: LabelContext, width: number = valueWidth): string => {
+export const valueText = (
+  value: unknown,
+  name: string,
+  context: LabelContext,
+  width: number = valueWidth,
+  declaredWidth?: number,
+): string => {
   const textIn = (room: number): string =>
-    writeLabel(context, room, (writer) => {
-      const [text, signer] = [writer.value(value, formatOf(name, value)), signerOf(value)];
-      return signer === undefined ? text : `${text} signed by ${writer.value(signer, "process")}`;
-    });
+    writeLabel(
+      context,
+      room,
+      (writer) => {
+        const [text, signer] = [writer.value(value, formatOf(name, value)), signerOf(value)];
+        return signer === undefined ? text : `${text} signed by ${writer.value(signer, "process")}`;
+      },
+      declaredWidth,
+    );
   const text = textIn(width);
   // What a certificate's signers have signed is worth more room.
   return oneLine(/\[\d+ signed/.test(text) ? textIn(Math.max(width, certificateWidth)) : text);

@@ -21,7 +21,9 @@ const logText = ({ first, entries }: LogImage, name: string, context: LabelConte
 };
 
 export const variableText = ({ kind, name, value }: Variable, context: LabelContext): string =>
-  kind === "log" ? logText(value as LogImage, name, context) : valueText(value, name, context, variableWidth);
+  kind === "log"
+    ? logText(value as LogImage, name, context)
+    : valueText(value, name, context, variableWidth, variableWidth);
 
 /** The records and logs among the variables of a process, each with `verb` between its name and its value. */
 export const diskTexts = (variables: readonly Variable[], verb: string, context: LabelContext): readonly string[] => {

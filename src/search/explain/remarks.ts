@@ -20,14 +20,15 @@ const twinsText = ({ events, nameOf }: TraceView): readonly string[] =>
     .filter(({ name, data }) => name === "byzantine begin" && (data as { behaviour?: string })?.behaviour === "twins")
     .map(({ node }) => `Twins: ${nameOf(node!)} runs as two correct copies, and each talks to some of the others.`);
 
-const legendOf = (shown: ReadonlySet<Step>, { header }: TraceView, showsAllChanges: boolean): readonly string[] => {
+const legendOf = (shown: ReadonlySet<Step>, { header }: TraceView, drawn: string): readonly string[] => {
   if (![...shown].some(({ changes }) => changes.length > 0)) return [];
   const [first] = header.nodes;
+  const [mark, count] = /\(\+(\d+)\)$/m.exec(drawn) ?? [];
   const hasIds = [...shown].some(({ changes }) =>
     changes.some(({ text, source }) => source !== "view" && /\[\d|[+-]= \d/.test(text)),
   );
   return [
-    `↳ is what a step changed in its process${showsAllChanges ? "" : "; (+2): at least two more in memory"}.`,
+    `↳ is what a step changed in its process${mark === undefined ? "" : `; ${mark}: at least ${count} more in memory`}.`,
     ...(hasIds && first?.name.endsWith("0") === false ? [`In data, ${first.name} is process 0.`] : []),
   ];
 };
@@ -107,14 +108,17 @@ const inFullText = (shown: ReadonlySet<Step>, { view, marked }: Focus): readonly
     .map(({ event, whole }) => `In full, at ${numberText(event.at)} ms: ${truncate(whole, inFullWidth)}`);
 };
 
-/** @param selfMessages The number of messages that are folded into the steps that sent them. */
+/**
+ * @param selfMessages The number of messages that are folded into the steps that sent them.
+ * @param drawn The text of the rows and of the final state.
+ */
 export const remarksOf = (
   { shown, idle, crowdedOut }: Choice,
   focus: Focus,
   isLink: IsLink,
   selfMessages: number,
   showsViews: boolean,
-  showsAllChanges = false,
+  drawn: string,
 ): readonly string[] => {
   const { view } = focus;
   const tally = (steps: readonly Step[], why: string): readonly string[] => {
@@ -128,7 +132,7 @@ export const remarksOf = (
     ...(focus.pending === undefined ? [] : ["! marks the request whose obligation stays pending."]),
     ...unsyncedText(shown, view),
     ...inFullText(shown, focus),
-    ...legendOf(shown, view, showsAllChanges),
+    ...legendOf(shown, view, drawn),
     ...twinsText(view),
     ...(selfMessages === 0
       ? []

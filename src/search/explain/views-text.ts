@@ -101,8 +101,9 @@ export const viewLines = (
   if (all.length === 0) return [];
   const rows = [...all.slice(0, rowsMax), ...(all.length > rowsMax ? [[`and ${all.length - rowsMax} more rows`]] : [])];
   const ellipsis = transliterate("…");
+  const axis = view.kind === "intervals" && view.axis !== undefined ? ` (numbers give the ${view.axis})` : "";
   return [
-    ...wrap(printable(`${view.title}, at the end:`), width, linesOfRowMax, ellipsis),
+    ...wrap(printable(`${view.title}, at the end${axis}:`), width, linesOfRowMax, ellipsis),
     ...aligned(
       rows.map((row) => row.map(printable)),
       width,

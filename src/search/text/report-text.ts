@@ -81,9 +81,13 @@ export const violationText = (violation: DrawnViolation, terminal: Terminal, fil
 
 /** What a scenario's `swarm` chose for the run. Choices that are switched off are left out. */
 const settingsText = ({ drawn = [] }: DrawnViolation, { width, paint }: Terminal): string => {
-  const chosen = drawn.flatMap(([name, value]) =>
-    value === false ? [] : value === true ? name : `${name} = ${describe(value)}`,
-  );
+  const chosen = [...new Set(drawn.map(([name]) => name))].flatMap((name) => {
+    const values = drawn.filter(([one]) => one === name).map(([, value]) => value);
+    if (values.every((value) => value === false)) return [];
+    if (values.length > 1)
+      return `${name} = ${values.map((value) => describe(value)).join(", ")} (${values.length} draws)`;
+    return values[0] === true ? name : `${name} = ${describe(values[0])}`;
+  });
   return chosen.length === 0
     ? ""
     : paint(

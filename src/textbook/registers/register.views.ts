@@ -94,6 +94,7 @@ export const intervalsView = (
 ): IntervalsView => ({
   kind: "intervals",
   title: `${all.length > shownMax ? `The last ${shownMax} operations` : "Operations"}, from call to return`,
+  axis: "order",
   rows: snapshot.names.map((name, node) => ({
     name,
     intervals: all

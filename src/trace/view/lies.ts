@@ -7,18 +7,20 @@ export const isTreason = ({ kind, name, node }: TraceEvent): boolean =>
   kind === "fault" && name === "byzantine begin" && node !== undefined;
 
 /**
- * Finds the lies: the messages that traitors sent although their protocol did not request it. The result is empty if
- * the trace does not record the requests between layers.
+ * Finds the lies: the messages that traitors sent although their protocol did not request it. If the trace has no
+ * requests between layers, the lies are the sends without a cause, such as those that an exhaustive search injects.
  */
 export const liesOf = ({ events }: TraceView): ReadonlySet<EventId> => {
   const lies = new Set<EventId>();
   const traitors = new Set<NodeId | undefined>(events.filter(isTreason).map(({ node }) => node));
-  if (traitors.size === 0 || !events.some(({ kind }) => kind === "request")) return lies;
+  if (traitors.size === 0) return lies;
+  const hasRequests = events.some(({ kind }) => kind === "request");
   const requested = new Set<number>();
-  for (const { id, kind, node, peer, data } of events) {
+  for (const { id, kind, node, peer, data, cause } of events) {
     if (!traitors.has(node)) continue;
     if (kind === "request" && Array.isArray(data)) requested.add(hashPlain(0, [node, data[0], data[1]]));
-    if (kind === "send" && !requested.has(hashPlain(0, [node, peer, data]))) lies.add(id);
+    if (kind !== "send") continue;
+    if (hasRequests ? !requested.has(hashPlain(0, [node, peer, data])) : cause === undefined) lies.add(id);
   }
   return lies;
 };

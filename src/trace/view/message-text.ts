@@ -205,15 +205,20 @@ export const inParentheses = (texts: readonly string[]): string => {
 
 /**
  * Writes a label with at most `limit` characters for each value. The whole label should fit into `limit` too, and a
- * label that the scenario declares should also fit into `LABEL_WIDTH`. If it is too long, it is written again with
+ * label that the scenario declares should also fit into `declaredWidth`. If it is too long, it is written again with
  * fewer items in its lists.
  */
-export const writeLabel = (context: LabelContext, limit: number, write: (writer: LabelWriter) => string): string => {
+export const writeLabel = (
+  context: LabelContext,
+  limit: number,
+  write: (writer: LabelWriter) => string,
+  declaredWidth: number = LABEL_WIDTH,
+): string => {
   let shortest: string | undefined;
   for (const itemsMax of ITEMS_SHOWN) {
     const writer = new LabelWriter(context, Math.max(1, limit), itemsMax);
     const text = write(writer);
-    const width = writer.isDeclared ? Math.min(limit, LABEL_WIDTH) : limit;
+    const width = writer.isDeclared ? Math.min(limit, declaredWidth) : limit;
     if (!writer.hasList || (text.length <= width && !text.includes("…"))) return text;
     if (shortest === undefined || text.length < shortest.length) shortest = text;
   }
