@@ -98,10 +98,13 @@ export class Adversary {
   /** Learns a message that a Byzantine node or the network observed. */
   sees({ channel, keys, body }: Word): void {
     const key = `${channel}/${keyOf(body)}`;
-    if (this.#known.has(key) || this.#messages.length > 256) return;
+    const isFull = this.#messages.length > 256;
+    if (this.#known.has(key) || (isFull && this.#vocabularySize === 0)) return;
     this.#known.add(key);
-    this.#learnValues(body, "");
+    // The entries of a vocabulary of any size need their signatures.
     this.#learnSignatures(body);
+    if (isFull) return;
+    this.#learnValues(body, "");
     if (this.#vocabularySize === 0) this.#messages.push({ channel, keys, body });
   }
 

@@ -14,15 +14,17 @@ const pathsOf = (stack: Blueprint, path: string, withLinks: boolean): readonly s
   return [path, ...below];
 };
 
+/** If no stack has a module at `path`, says so and lists the paths that exist. Otherwise returns null. */
+export const unknownPathText = ({ setup }: Prepared, path: string, withLinks: boolean): string | null => {
+  const paths = new Set(["", ...setup.processes.flatMap(({ stack }) => pathsOf(blueprintOf(stack), "", withLinks))]);
+  if (paths.has(path.replace(/\[\d+\]/g, "[]"))) return null;
+  const known = [...paths].map((one) => (one === "" ? '"" (the top)' : `"${one}"`)).join(", ");
+  return `no process has a module at the path "${path}". Use one of these paths: ${known}`;
+};
+
 /** Why a property had no case to check. If its path is misspelt, this lists the paths that exist. */
-export const neverCheckedClause = ({ setup }: Prepared, id: string): string => {
-  const { port = "", on } = setup.properties.find((one) => one.id === id) ?? {};
-  const observesEvents = on !== undefined;
-  const paths = new Set([
-    "",
-    ...setup.processes.flatMap(({ stack }) => pathsOf(blueprintOf(stack), "", observesEvents)),
-  ]);
-  if (paths.has(port.replace(/\[\d+\]/g, "[]"))) return noPremiseClause;
-  const known = [...paths].map((path) => (path === "" ? '"" (the top)' : `"${path}"`)).join(", ");
-  return `never checked: no process has a module at the path "${port}". Use one of these paths: ${known}`;
+export const neverCheckedClause = (prepared: Prepared, id: string): string => {
+  const { port = "", on } = prepared.setup.properties.find((one) => one.id === id) ?? {};
+  const unknownPath = unknownPathText(prepared, port, on !== undefined);
+  return unknownPath === null ? noPremiseClause : `never checked: ${unknownPath}`;
 };

@@ -4,6 +4,7 @@ import { allBehaviours, allPartitionForms, faultKinds } from "../faults/fault-pl
 import type { ParameterDefinition, Setup } from "./scenario.ts";
 import { dialDefinitions } from "./settings.ts";
 import { shapeErrors } from "./setup-shape.ts";
+import { vocabularyErrors } from "./vocabulary-errors.ts";
 
 /** The fields of a fault budget, for detecting misspellings in files that were not type-checked. */
 const budgetNames: { readonly [K in keyof Required<FaultBudget>]: true } = {
@@ -100,6 +101,7 @@ export const setupErrors = (setup: Setup): readonly string[] => {
     ...settingErrors(dials),
     ...budgetErrors(faults),
     ...planErrors(plan),
+    ...vocabularyErrors(setup),
     ...named
       .filter((node) => processes[node] === undefined)
       .map((node) => `a fault names process ${node}, but the highest id is ${processes.length - 1}`),

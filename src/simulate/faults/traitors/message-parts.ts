@@ -24,6 +24,10 @@ export const isRecord = (value: unknown): value is Fields => isObject(value) && 
 export const isSigned = (value: unknown): value is Signed<unknown> & Fields =>
   isRecord(value) && "signer" in value && "body" in value && "proof" in value;
 
+/** Whether a value is a signed part as a user writes it: `{ signer, body }`, without a proof. */
+export const isUnsigned = (value: unknown): value is Fields =>
+  isRecord(value) && Object.keys(value).sort().join() === "body,signer";
+
 /** A list of the same type as `list`, with other items. */
 export const withItems = (list: Iterable<unknown>, items: readonly unknown[]): unknown => {
   if (isSet(list)) return new Set(items);
@@ -60,8 +64,7 @@ export const mapChildren = (parent: Part, replace: (child: Part) => unknown): un
  */
 export const mapSignatures = (message: unknown, sign: (signer: NodeId, body: unknown) => unknown): unknown => {
   const mapped = mapChildren(rootOf(message), ({ value }) => mapSignatures(value, sign));
-  const isUnsigned = isRecord(mapped) && Object.keys(mapped).sort().join() === "body,signer";
-  return isUnsigned && typeof mapped["signer"] === "number" ? sign(mapped["signer"], mapped["body"]) : mapped;
+  return isUnsigned(mapped) && typeof mapped["signer"] === "number" ? sign(mapped["signer"], mapped["body"]) : mapped;
 };
 
 /**
