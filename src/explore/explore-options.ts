@@ -33,7 +33,10 @@ export interface ExploreOptions {
   readonly order?: "breadth-first" | "depth-first" | "few interruptions first";
   /** Default: `multiset` for reliable links, else `set`, which covers loss, duplication and reordering. */
   readonly network?: NetworkKind;
-  /** Crashes in one run. Default: the scenario's, else its `f`, else 1. In a Byzantine model, 0. */
+  /**
+   * Crashes in one run. Default: the scenario's, else its `f`, else 1. In a Byzantine model: 0 without `restarts`, and
+   * with it the scenario's, else 1.
+   */
   readonly crashesMax?: number;
   /**
    * Explicit message losses in one run. Default: 1 on an ordered network that is lossy, else 0. An unordered network

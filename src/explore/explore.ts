@@ -11,7 +11,8 @@ import { boundsOf } from "./results/describe-bounds.ts";
 import type { ExploreResult } from "./results/explore-result.ts";
 import { type Finding, Findings } from "./results/findings.ts";
 import { type Growth, growthOf } from "./results/growth.ts";
-import { asUnknown, untriedIn, verdictsOf } from "./results/verdicts.ts";
+import { untriedIn } from "./results/omissions.ts";
+import { qualified, verdictsOf } from "./results/verdicts.ts";
 import { Search } from "./search/search.ts";
 import type { SearchInput } from "./search/search-input.ts";
 import { addInitialStates, inputOf, resetMonitor } from "./search/search-setup.ts";
@@ -177,8 +178,8 @@ const livenessOf = (
     if (property.kind !== "liveness") continue;
     part += share;
     const { verdict, run } = decideLiveness(prepared, until(part, options), property);
-    const untried = untriedIn(prepared, resolveOptions(prepared, options));
-    verdicts[at] = verdict.verdict === "holds" && untried !== null ? asUnknown(verdict, untried) : verdict;
+    const clause = untriedIn(prepared, resolveOptions(prepared, options));
+    verdicts[at] = verdict.verdict === "holds" && clause !== null ? qualified(verdict, { clause }) : verdict;
     if (run !== undefined) counterexamples.set(property.id, run);
   }
 };

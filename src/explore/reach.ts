@@ -2,11 +2,14 @@ import type { Inspection, Parameters } from "../check/index.ts";
 import { thrownId } from "../check/properties/thrown-id.ts";
 import type { SystemModel } from "../model/index.ts";
 import { type Goal, type Prepared, UsageError } from "../simulate/index.ts";
+import { unknownPathText } from "../simulate/scenario/never-checked.ts";
 import { createExploration, type Exploration, safetyOf } from "./exploration.ts";
 import type { ExploreOptions } from "./explore-options.ts";
+import type { Omissions } from "./faults/vocabulary-coverage.ts";
 import { counterexampleOf, type ExploredRun, runOf } from "./results/counterexample.ts";
 import { boundsOf } from "./results/describe-bounds.ts";
 import { describeState } from "./results/describe-state.ts";
+import { omissionsOf } from "./results/omissions.ts";
 import { Search } from "./search/search.ts";
 import { addInitialStates, inputOf } from "./search/search-setup.ts";
 import type { Cut } from "./search/search-status.ts";
@@ -47,6 +50,10 @@ export interface ReachResult {
   readonly parameters: Parameters;
   /** `reached`: `run` leads to the last goal. `violated`: `run` violates a property. `no`: the goal is unreachable. */
   readonly outcome: "reached" | "violated" | "no" | "unknown";
+  /** If the outcome is `unknown`: why a single search proves nothing, or which path a goal misspells. */
+  readonly clause?: string;
+  /** If the outcome is `no`: the entries of the vocabulary that played no part. */
+  readonly notTried?: string;
   readonly stages: readonly StageReport[];
   /** The run to the last goal or to the violation. */
   readonly run: ExploredRun | null;
@@ -114,10 +121,26 @@ const goalOf = ({ setup, scenario }: Prepared, id: string): Goal => {
   throw new UsageError(`scenario ${scenario.id} has no goal "${id}"; ${there}`);
 };
 
+/** The same inspection, which also adds every path that it is asked for to `paths`. */
+const notingPaths = (look: Inspection, paths: Set<string>): Inspection => {
+  const noted = (path: string): string => {
+    paths.add(path);
+    return path;
+  };
+  return {
+    ...look,
+    state: (node, path) => look.state(node, noted(path)),
+    record: (node, path, name) => look.record(node, noted(path), name),
+    log: (node, path, name) => look.log(node, noted(path), name),
+  };
+};
+
 /** One search, from the start states to a goal or to a violation. */
 class Stage {
   readonly search: Search;
   readonly arrivals: GoalStates | null;
+  /** The paths of modules that the goal has read. */
+  readonly paths = new Set<string>();
   violated: Violated | null = null;
   readonly #departures: readonly StartState[];
   /** The start states, by state number. */
@@ -133,7 +156,7 @@ class Stage {
     const input = inputOf(exploration, options);
     const { nodes } = input;
     const inspect = (record: Int32Array): Inspection =>
-      input.inspect(Array.from(record.subarray(atNodes, atNodes + nodes)));
+      notingPaths(input.inspect(Array.from(record.subarray(atNodes, atNodes + nodes))), this.paths);
     this.arrivals = goal === null ? null : new GoalStates(goal, inspect, arrivalsMax);
     this.#departures = departures;
     this.search = new Search({
@@ -259,18 +282,26 @@ class StagedSearch {
   }
 
   /** Reports a missed goal, with the initial state and the last state examined to help the user see why. */
-  #missed({ search }: Stage, origins: readonly InitialState[]): ReachResult {
+  #missed({ search, paths }: Stage, origins: readonly InitialState[]): ReachResult {
     const [first] = origins;
     const record = search.lastRecord();
     const nodes = this.#exploration.steps.nodes.length;
     const items = record === null ? [] : Array.from(record.subarray(atNodes + nodes + 1));
     const locals = record === null ? [] : Array.from(record.subarray(atNodes, atNodes + nodes));
     const avoids = this.#goals[0]?.avoids !== undefined;
-    const whole = search.cut === null && this.#reports.length === 1 && !this.#beyond && !avoids;
-    return this.#result(whole ? "no" : "unknown", {
+    const isSingle = this.#reports.length === 1 && !this.#beyond && !avoids;
+    const omissions = this.#misspelling(paths) ?? (isSingle ? omissionsOf(this.#exploration, search.cut) : {});
+    return this.#result(isSingle && omissions.clause === undefined ? "no" : "unknown", {
+      ...omissions,
       start: first === undefined ? [] : describeState(this.#exploration, first.locals, first.messages),
       frontier: describeState(this.#exploration, locals, items),
     });
+  }
+
+  #misspelling(paths: ReadonlySet<string>): Omissions | null {
+    const { prepared } = this.#exploration;
+    const [clause] = [...paths].flatMap((path) => unknownPathText(prepared, String(path), false) ?? []);
+    return clause === undefined ? null : { clause };
   }
 
   #result(outcome: ReachResult["outcome"], found: Partial<ReachResult>): ReachResult {

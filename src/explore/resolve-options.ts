@@ -1,5 +1,5 @@
 import type { NodeId } from "../model/index.ts";
-import { traitorsMaxOf } from "../simulate/faults/fault-plan.ts";
+import { crashesRecover, traitorsMaxOf } from "../simulate/faults/fault-plan.ts";
 import { type PartitionForm, type Prepared, UsageError } from "../simulate/index.ts";
 import type { ExploreOptions } from "./explore-options.ts";
 import type { NetworkKind } from "./steps/network-draft.ts";
@@ -71,8 +71,11 @@ const traitorsOf = ({ setup, model, scenario }: Prepared, { traitors }: ExploreO
  */
 const crashesDefault = 1;
 
-const crashesOf = ({ setup, model }: Prepared, { crashesMax }: ExploreOptions): number =>
-  crashesMax ?? (model.nodes === "byzantine" ? 0 : (setup.faults?.crashes ?? setup.f ?? crashesDefault));
+const crashesOf = ({ setup: { faults, f }, model }: Prepared, { crashesMax }: ExploreOptions): number => {
+  if (crashesMax !== undefined) return crashesMax;
+  if (model.nodes !== "byzantine") return faults?.crashes ?? f ?? crashesDefault;
+  return crashesRecover(model, faults) ? (faults?.crashes ?? crashesDefault) : 0;
+};
 
 /**
  * Fills in the defaults from the scenario's model. Throws UsageError if the options or the scenario are not supported.
@@ -84,7 +87,7 @@ export const resolveOptions = (prepared: Prepared, options: ExploreOptions): Res
     throw new UsageError(`scenario ${scenario.id} has faults at fixed times, but exhaustive search has no clock`);
   const network = options.network ?? (model.network === "reliable" ? "multiset" : "set");
   const crashesMax = crashesOf(prepared, options);
-  const recovers = model.nodes === "crash-recovery";
+  const recovers = crashesRecover(model, setup.faults);
   return {
     order: options.order ?? "breadth-first",
     network,

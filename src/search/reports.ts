@@ -111,7 +111,9 @@ export interface ExploreReport {
   readonly verdicts: readonly Verdict[];
   readonly violations: readonly DrawnViolation[];
   /** The result of a search for goals. */
-  readonly reach?: Pick<ReachResult, "outcome" | "stages" | "prunes" | "start" | "frontier"> | undefined;
+  readonly reach?:
+    | Pick<ReachResult, "outcome" | "clause" | "notTried" | "stages" | "prunes" | "start" | "frontier">
+    | undefined;
   /** How often the protocol's own code ran; absent for a plain set of actions. */
   readonly calls?: number | undefined;
   /** Memory of the tables. */

@@ -10,10 +10,19 @@ import {
   type SystemModel,
   stack,
 } from "../../model/index.ts";
-import { type Prepared, prepare, runCampaign, type Script, type Setup, scenario } from "../../simulate/index.ts";
+import {
+  type Goal,
+  type Prepared,
+  prepare,
+  runCampaign,
+  type Script,
+  type Setup,
+  scenario,
+} from "../../simulate/index.ts";
 import { drawDiagram } from "../../trace/index.ts";
 import { explore } from "../explore.ts";
 import type { ExploreOptions } from "../explore-options.ts";
+import { reach } from "../reach.ts";
 import { smallProtocol } from "../test-support/small-protocols.ts";
 import { partitionsOf } from "./partitions.ts";
 
@@ -209,6 +218,15 @@ describe("traitors", () => {
   });
 });
 
+const neverAt = (path: string): Goal => ({ id: "never", text: "never", reached: (look) => look.state(1, path) === 0 });
+
+it("a goal that reads an unknown path is undecided, not unreachable", () => {
+  const missed = (path: string) =>
+    reach(prepared(teller, 2, [], says("yes"), {}, { goals: [neverAt(path)] }), { stages: ["never"] });
+  expect(missed("").outcome).toBe("no");
+  expect(missed("teller")).toMatchObject({ outcome: "unknown", clause: expect.stringContaining('"" (the top)') });
+});
+
 describe("a fault that was not tried", () => {
   const vocabulary = [{ body: "yes" }];
   const byzantine = { nodes: "byzantine" } as const;
@@ -221,10 +239,15 @@ describe("a fault that was not tried", () => {
     ["crashes were not tried", byzantine, { ...traitor, faults: { ...traitor.faults, restarts: true } }],
     ["forgers only replayed messages", { network: "arbitrary" }, { faults: noCrash }],
     ["never injected: failed write", { nodes: "crash-recovery" }, { faults: { ...noCrash, fullDisks: 1 } }],
-  ] as const)("leaves both exhaustive searches undecided: %s", (why, model, setup) => {
-    const what = prepared(teller, 2, [agree], says("yes"), model, setup);
+  ] as const)("leaves goals and both exhaustive searches undecided: %s", (why, model, setup) => {
+    const what = prepared(teller, 2, [agree], says("yes"), model, { ...setup, goals: [neverAt("")] });
+    const bounds = { crashesMax: 0 };
+    expect(reach(what, { ...bounds, stages: ["never"] })).toMatchObject({
+      outcome: "unknown",
+      clause: expect.stringContaining(why),
+    });
     const byRuns = runCampaign(what, { exhaustive: true });
-    for (const { verdicts } of [byRuns, explore(what)])
+    for (const { verdicts } of [byRuns, explore(what, bounds)])
       expect(verdicts).toMatchObject([{ verdict: "unknown", clause: expect.stringContaining(why) }]);
   });
 

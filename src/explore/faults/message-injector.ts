@@ -43,11 +43,19 @@ export class MessageInjector {
   readonly #words: readonly Word[];
   /** Whether the injectable messages depend on the messages that were seen. */
   readonly learn: boolean;
+  /** By entry of the vocabulary: the messages that were made of it so far. */
+  readonly byEntry: readonly Set<number>[];
+  /** By word: the index of its entry. */
+  readonly #entries: readonly number[];
   readonly #injections = new Map<string, readonly Injection[]>();
 
   constructor(input: InjectorInput) {
     this.#in = input;
-    this.#words = wordsOf(input.setup, input.channels);
+    const { setup, channels } = input;
+    const words = (setup.vocabulary ?? []).map((entry) => wordsOf({ ...setup, vocabulary: [entry] }, channels));
+    this.#words = words.flat();
+    this.#entries = words.flatMap((ofEntry, at) => ofEntry.map(() => at));
+    this.byEntry = words.map(() => new Set());
     this.learn = this.#words.length === 0 || this.#words.some(({ body }) => holdsProof(body));
   }
 
@@ -81,10 +89,11 @@ export class MessageInjector {
     const { words } = adversary;
     const honest = setup.processes.map((_, node) => node).filter((node) => !traitors.includes(node));
     const inject = (sender: NodeId, to: NodeId, isForged: boolean): readonly Injection[] =>
-      words.map(({ channel, keys, body }) => ({
-        message: local.messageOf({ from: sender, to, channel, keys, body }),
-        isForged,
-      }));
+      words.map(({ channel, keys, body }, at) => {
+        const message = local.messageOf({ from: sender, to, channel, keys, body });
+        if (at < this.#entries.length) this.byEntry[this.#entries[at]!]!.add(message);
+        return { message, isForged };
+      });
     const fromTraitors = traitors.flatMap((traitor) => honest.flatMap((to) => inject(traitor, to, false)));
     const forged = forges
       ? honest.flatMap((to) =>

@@ -2,6 +2,8 @@ import type { AnyProperty } from "../../check/index.ts";
 import type { Prepared } from "../../simulate/index.ts";
 import { createExploration, type Exploration } from "../exploration.ts";
 import type { ExploreOptions } from "../explore-options.ts";
+import { vocabularyOmissions } from "../faults/vocabulary-coverage.ts";
+import { qualified } from "../results/verdicts.ts";
 import { LassoGraph } from "./lasso-graph.ts";
 import { decideByLassos } from "./lassos.ts";
 import { type LivenessFinding, undecided, unknownVerdict } from "./liveness-finding.ts";
@@ -78,5 +80,7 @@ const decideOnGraph = (prepared: Prepared, options: ExploreOptions, property: An
   if (local.refusal !== null) return undecided(searched, local.refusal);
   if (monitor.readsTime(0)) return undecided(searched, readsTimeText);
   if (cut !== null) return undecided(searched, `the search is incomplete, and liveness needs every state: ${cut}`);
-  return decideByLassos(searched, lasso, options.expired);
+  const found = decideByLassos(searched, lasso, options.expired);
+  if (found.verdict.verdict !== "holds") return found;
+  return { ...found, verdict: qualified(found.verdict, vocabularyOmissions(exploration)) };
 };

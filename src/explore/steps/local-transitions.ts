@@ -125,6 +125,7 @@ export class LocalTransitions {
   calls = 0;
   /** By local state: 0 if it accepts messages, else `isDown` or `isBusy`. */
   readonly #acceptance = new IntBuffer();
+  readonly #effective = new Set<number>();
   readonly #memo = new PairTable();
   readonly #views = new Map<number, readonly number[]>();
   readonly #options: StepOptions;
@@ -177,6 +178,11 @@ export class LocalTransitions {
     return this.classifiedRow(state, event) >> classBits;
   }
 
+  /** Whether an event has done anything in some known row. */
+  hadEffect(event: number): boolean {
+    return this.#effective.has(event);
+  }
+
   /** The row if it is already in the table, else -1. */
   knownRow(state: number, event: number): number {
     const known = this.#memo.get(state, event);
@@ -220,7 +226,9 @@ export class LocalTransitions {
     this.rowState.push(state);
     this.rowEvent.push(event);
     for (const outcome of found) this.#keep(state, outcome);
-    const classified = (row << classBits) | this.#classOf(state, found);
+    const rowClass = this.#classOf(state, found);
+    if (rowClass !== noOpRow && found.length > 0) this.#effective.add(event);
+    const classified = (row << classBits) | rowClass;
     // Offset by one row, because a `PairTable` cannot store 0.
     this.#memo.set(state, event, classified + (1 << classBits));
     return classified;

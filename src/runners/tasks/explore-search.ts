@@ -289,7 +289,7 @@ const searchPictures = (
     distinct,
     generated,
     depth: result.stages.reduce((sum, { depth }) => sum + depth, 0),
-    complete: outcome === "no",
+    complete: outcome === "no" || (result.clause !== undefined && result.stages.length === 1 && last?.cut === null),
     cut: outcome === "no" ? null : (last?.cut ?? null),
     open: last?.open ?? 0,
     growing: [],

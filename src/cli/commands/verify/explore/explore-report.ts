@@ -85,7 +85,7 @@ const reachSentences: { readonly [outcome in NonNullable<ExploreReport["reach"]>
  * state.
  */
 const reachOf = (reach: NonNullable<ExploreReport["reach"]>, { paint, width }: Terminal): string => {
-  const { outcome, stages, prunes, start, frontier } = reach;
+  const { outcome, clause, notTried, stages, prunes, start, frontier } = reach;
   const list = (title: string, lines: readonly string[]): readonly string[] =>
     lines.length === 0
       ? []
@@ -98,7 +98,11 @@ const reachOf = (reach: NonNullable<ExploreReport["reach"]>, { paint, width }: T
     outcome === "reached" || outcome === "violated"
       ? []
       : [...list("Pruned:", prunes), ...list("Initial states:", start), ...list("The last state visited:", frontier)];
-  return [paint(reachSentences[outcome], "bold"), ...list("Stages:", lines), ...missed].join("\n");
+  const notes = [
+    ...(clause === undefined ? [] : [`Undecided: ${clause}`]),
+    ...(notTried === undefined ? [] : [`Not tried: ${notTried}`]),
+  ].map((note) => wrapText(note, width, "  "));
+  return [paint(reachSentences[outcome], "bold"), ...notes, ...list("Stages:", lines), ...missed].join("\n");
 };
 
 /** The report as text. */
@@ -157,18 +161,22 @@ export const exploreJson = (report: ExploreReport): object => {
       : {
           goal: {
             outcome: reach.outcome,
+            clause: reach.clause,
+            notTried: reach.notTried,
             stages: reach.stages,
             prunes: reach.prunes,
             start: reach.start,
             frontier: reach.frontier,
           },
         }),
-    verdicts: report.verdicts.map(({ property, kind, verdict, strength, exercised }) => ({
+    verdicts: report.verdicts.map(({ property, kind, verdict, strength, exercised, clause, notTried }) => ({
       property,
       kind,
       verdict,
       strength,
       exercised,
+      clause,
+      notTried,
     })),
   };
 };

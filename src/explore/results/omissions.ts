@@ -1,0 +1,52 @@
+import { untriedExhaustively } from "../../simulate/campaign/untried-faults.ts";
+import type { Prepared } from "../../simulate/index.ts";
+import type { Exploration } from "../exploration.ts";
+import { type Omissions, vocabularyOmissions } from "../faults/vocabulary-coverage.ts";
+import type { ResolvedOptions } from "../resolve-options.ts";
+import type { Cut } from "../search/search-status.ts";
+
+/**
+ * Clock faults always count as tried. They cannot affect a search, which rejects protocols that read a clock and lets
+ * timers fire at any time.
+ */
+const clockFaults = ["clock-step", "clock-drift", "leap-second"];
+
+/** Names a fault that the scenario allows but the search did not inject, or null. */
+export const untriedIn = (prepared: Prepared, resolved: ResolvedOptions): string | null => {
+  const { traitors, liesMax, forgeriesMax, crashesMax, lossesMax, partitionsMax, network, recovers } = resolved;
+  const loses = network !== "ordered" || lossesMax + partitionsMax > 0;
+  const tried = [
+    ...clockFaults,
+    // Duplication always counts as tried. The `network` option decides whether messages are duplicated, and the result
+    // already lists that option among its bounds.
+    "duplicate",
+    ...(loses ? ["loss", "severed", "queue full", "deaf for good"] : []),
+    ...(crashesMax > 0 ? ["crash", ...(recovers ? ["recovery"] : [])] : []),
+    ...(traitors > 0 && liesMax !== 0 ? ["byzantine"] : []),
+    ...(forgeriesMax > 0 ? ["forgery"] : []),
+  ];
+  return untriedExhaustively(prepared, new Set(tried));
+};
+
+const cutText: { readonly [cut in Cut]: string } = {
+  depth: "depth limit",
+  states: "state limit",
+  memory: "memory limit",
+  time: "time limit",
+  violation: "it stopped at a violation",
+  refusal: "the protocol needs something that exhaustive search does not support",
+  asymmetry: "the processes are not interchangeable",
+  goal: "it stopped at its goal",
+};
+
+/** What a finished search left out. Safety verdicts and unreachable goals must both pass this check. */
+export const omissionsOf = (exploration: Exploration, cut: Cut | null): Omissions => {
+  const { prepared, resolved, workloads, local } = exploration;
+  if (cut === "refusal") return { clause: local.refusal ?? cutText.refusal };
+  const gaps = [
+    ...(cut === null ? [] : [`the search is incomplete: ${cutText[cut]}`]),
+    ...(workloads.leftOut === undefined ? [] : [`not every workload was tried: ${workloads.leftOut}`]),
+  ];
+  const clause = gaps.length > 0 ? gaps.join("; ") : untriedIn(prepared, resolved);
+  return clause === null ? vocabularyOmissions(exploration) : { clause };
+};
