@@ -4,6 +4,7 @@ import { deadlineUs, extensionFactor, livenessPollUs, prospectOf } from "../../s
 import type { Owed } from "../../simulate/engine/recorder.ts";
 import { type RunResult, traceHeaderOf } from "../../simulate/engine/run-input.ts";
 import { microseconds } from "../../simulate/engine/virtual-time.ts";
+import { roundNameOf } from "../../simulate/faults/rounds/message-round.ts";
 import { UsageError } from "../../simulate/index.ts";
 import { Relay, type RelayOptions } from "./relay.ts";
 import { TraceJudge } from "./trace-judge.ts";
@@ -195,6 +196,9 @@ class ProcessRun {
       hash: 0,
       events: recorder.events,
       deliveries: this.#deliveries,
+      hasRounds: recorder.trace!.some(
+        ({ kind, data }) => kind === "send" && roundNameOf(data, world.input.setup.roundOf) !== undefined,
+      ),
       writes: world.nodes.map(({ syncs }) => syncs),
       durationMs: this.#judgedUs / microseconds,
       windowMs: deadlineUs(world.input.setup, 0) / microseconds,
