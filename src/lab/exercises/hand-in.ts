@@ -2,8 +2,8 @@ import type { Parameters } from "../../check/index.ts";
 import { isObject } from "../../model/arguments/check-argument.ts";
 import type { AnyBound } from "../../model/index.ts";
 import { type AnyScenario, choice, type Setup, scenario, UsageError } from "../../simulate/index.ts";
+import { noteHandIn } from "../../simulate/scenario/graders-modules.ts";
 import { type Exercise, type ExerciseTest, noRandomFaults, stages } from "../../textbook/exercise.setup.ts";
-import { noteHandIn } from "./graders-modules.ts";
 
 /** What a hand-in exports. */
 export interface HandInExports {

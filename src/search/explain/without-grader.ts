@@ -1,6 +1,6 @@
-import { gradersModules } from "../../lab/exercises/graders-modules.ts";
 import type { NodeId } from "../../model/index.ts";
 import type { Setup } from "../../simulate/index.ts";
+import { gradersModules } from "../../simulate/scenario/graders-modules.ts";
 import type { Contents } from "./process-image.ts";
 
 /** Leaves out the variables of an exercise's own modules, which students would look for in their code. */
