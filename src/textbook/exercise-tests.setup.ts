@@ -67,6 +67,31 @@ export const sizeTest = (name: string, size: Size): ExerciseTest => ({
   ...size,
 });
 
+/** Repeats each process's calls. The number of the round keeps their texts distinct. */
+const repeated = (usual: Setup, rounds: number): Setup => ({
+  ...usual,
+  workload: (draw) =>
+    usual.workload(draw).map((script) => ({
+      ...script,
+      calls: Array.from({ length: rounds }, (_, round) =>
+        script.calls.map((call) => ({
+          ...call,
+          args: call.args.map((arg) => (typeof arg === "string" ? `${arg}${round + 1}` : arg)),
+        })),
+      ).flat(),
+    })),
+});
+
+/** Some mistakes need a long history, such as comparing counters as text. */
+export const manyRequestsTest = (size: Size, rounds: number): ExerciseTest => ({
+  name: "many-requests",
+  text: "Each process makes many requests, while the network splits.",
+  stage: "faults",
+  faults: ["partitions"],
+  ...size,
+  setup: (usual) => ({ ...repeated(usual, rounds), windowMs: usual.windowMs! * 3 }),
+});
+
 export const exhaustiveTest = (
   workload: string,
   test: Required<Pick<ExerciseTest, "points" | "processes" | "bounds">>,

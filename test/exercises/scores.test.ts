@@ -25,7 +25,7 @@ it("scores a failure of a simple test below the failure of all harder ones, howe
     failing("budget"),
     failing("processes"),
   ];
-  expect(grades.map(scoreOf)).toEqual([0, 10, 20, 36, 44, 62, 71, 94, 95, 100]);
+  expect(grades.map(scoreOf)).toEqual([0, 10, 20, 36, 44, 62, 71, 83, 95, 100]);
 });
 
 it("counts no stage after one that failed", () => {
@@ -35,7 +35,7 @@ it("counts no stage after one that failed", () => {
 
 it("appends the seed and the score to the columns of the CSV file", () => {
   expect(gradesCsv([failing("figure-8")], 7, undefined)).toMatch(
-    /"reason","seed","score"\r\n.*"not run","","",7,94\r\n$/,
+    /"reason","seed","score"\r\n.*"not run","","",7,83\r\n$/,
   );
 });
 

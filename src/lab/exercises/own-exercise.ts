@@ -2,7 +2,7 @@ import { isObject } from "../../model/arguments/check-argument.ts";
 import { type Module, type Nothing, stack } from "../../model/index.ts";
 import { isError } from "../../model/plain/realm.ts";
 import { faultLimits } from "../../simulate/faults/fault-plan.ts";
-import { type Prepared, prepare, runOnce, UsageError } from "../../simulate/index.ts";
+import { type Prepared, prepare, runOnce, type Script, type Setup, UsageError } from "../../simulate/index.ts";
 import type { Exercise, ExerciseTest } from "../../textbook/exercise.setup.ts";
 import { type HandInExports, handInScenario } from "./hand-in.ts";
 
@@ -47,15 +47,31 @@ const checkFaults = (prepared: Prepared, kinds: ExerciseTest["faults"] = []): vo
     throw new UsageError(`the setup allows no ${absent}; ${remedies[absent]}, or leave "${absent}" out of the test`);
 };
 
+/** A hand-in has only the requests of its starting file, so any other request would fail every student. */
+const checkRequests = (scripts: readonly Script[], isHandIn: (node: number) => boolean, starter: string): void => {
+  const words = new Set(starter.split(/[^\w$]+/));
+  const requests = scripts.flatMap(({ node, calls }) => (isHandIn(node) ? calls.map(({ request }) => request) : []));
+  const unknown = requests.find((request) => /^[\w$]+$/.test(request) && !words.has(request));
+  if (unknown !== undefined)
+    throw new UsageError(`the workload makes the request "${unknown}", which the starting file does not declare`);
+};
+
 const checkSetup = (exercise: Exercise, { name, processes, faults }: ExerciseTest): void => {
-  const prepared = prepare(handInScenario(exercise, idleHandIn(exercise)), { test: name });
+  const stacks = idleHandIn(exercise);
+  const prepared = prepare(handInScenario(exercise, stacks), { test: name });
   const { length } = prepared.setup.processes;
   if (length !== processes)
     throw new UsageError(`it has ${processes} processes, but the setup creates ${length}; use test.processes there`);
   if (prepared.setup.properties.length === 0) throw new UsageError("the setup has no properties");
   checkFaults(prepared, faults);
+  const { setup } = prepared;
+  const workload: Setup["workload"] = (draw) => {
+    const scripts = setup.workload(draw);
+    checkRequests(scripts, (node) => Object.values(stacks).includes(setup.processes[node]?.stack), exercise.starter);
+    return scripts;
+  };
   // This draws a workload and a variant.
-  runOnce(prepared, { kind: "seed", seed: 1, edits: [] }, { eventsMax: 0 });
+  runOnce({ ...prepared, setup: { ...setup, workload } }, { kind: "seed", seed: 1, edits: [] }, { eventsMax: 0 });
 };
 
 /** Throws UsageError if the setup of a test is not valid. Such a mistake would otherwise fail every hand-in. */

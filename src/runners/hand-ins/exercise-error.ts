@@ -27,7 +27,8 @@ export const exerciseError = (thrown: unknown, handIn: string, exercise = ""): C
   const isBadUsage = place === "" && failureOf(thrown).exitCode === exitUsage;
   if (isBadUsage || place.startsWith(`${nameOf(handIn)}:`)) return undefined;
   const message = isError(thrown) ? thrown.message : String(thrown);
-  return new CliError(exitUnknown, exerciseErrorText(`${message} (${place || basename(exercise)})`));
+  const where = `(${place || basename(exercise)})`;
+  return new CliError(exitUnknown, exerciseErrorText(message.endsWith(where) ? message : `${message} ${where}`));
 };
 
 /** Whether the report of a handler that throws or loops names a line of a teacher's code, such as of its client. */

@@ -26,10 +26,12 @@ const unknownClause = (
 ): { readonly clause?: string } => {
   const exercised = totals.exercised.get(id) ?? 0;
   const overdue = totals.overdue.get(id);
-  if (exercised === 0 && totals.unjudged.has(id))
+  if (exercised === 0 && totals.unjudged.has(id)) {
+    const ended = totals.truncatedRuns > 0 ? eventLimitText : "ended early";
     return {
-      clause: "never checked: every run in which its premise occurred ended early or had more than f failed processes",
+      clause: `never checked: every run in which its premise occurred ${ended} or had more than f failed processes`,
     };
+  }
   if (exercised === 0) return { clause: neverCheckedClause(prepared, id) };
   if (overdue === undefined)
     return enumeration === null

@@ -77,7 +77,7 @@ describe("a sequence diagram for Mermaid", () => {
       Note over p0: (7) timeout heartbeat
       p0--xp2: (8) m2 cut off: append(term 1, entries [(term 1, command (key "x", value 3))])
       Note over p3: resumes
-      Note over p0,p4: partition ends
+      Note over p0,p4: partition ends: n1 | n2 n3 n4 (full)
       p0-->>p3: (9) m2 append(term 1, entries [(term 1, command (key "x", value 3))])
       Note over p2: (10) clock-step by 200 ms
       p3-->>p2: (11) forged: vote(7)

@@ -71,7 +71,7 @@ describe("a space-time diagram as SVG", () => {
     const picture = exportSvg(corpus("v1-partition"), { all: true });
     for (const words of [
       "(1) partition n1 | n2 n3 n4 (full)",
-      "partition ends",
+      "partition ends: n1 | n2 n3 n4 (full)",
       "pauses until 8 ms",
       "crashes, 2 unsynced writes lost",
       "copy: write(key &quot;x&quot;, value 3)",

@@ -98,7 +98,7 @@ describe("a diagram of 80 columns", () => {
         7   7    ◇      │      │      ┊      │    timeout heartbeat
         8   8    │m2┄┄┄┄┼┄┄┄┄✕ │      ┊      │    cut off: append(term 1, …)
             9    │      │      │      ‖      │    resumes
-           10 ═══╪══════╪══════╪══════╪══════╪═══ partition ends
+           10 ═══╪══════╪══════╪══════╪══════╪═══ partition ends: n1 | n2 n3 n4 (full)
         9  11    │m2┄┄┄┄┼┄┄┄┄┄┄┼┄┄┄┄┄▸●      │    append(term 1, …)
        10  12    │      │      ◆      │      │    clock-step by 200 ms
        11  14    │      │      ●◂┄┄┄┄┄│      │    forged: vote(7)
@@ -131,7 +131,7 @@ describe("a diagram of 80 columns", () => {
         7   7    T      |      |      :      |    timeout heartbeat
         8   8    |m2....|....x |      :      |    cut off: append(term 1, ...)
             9    |      |      |      P      |    resumes
-           10 ===|======|======|======|======|=== partition ends
+           10 ===|======|======|======|======|=== partition ends: n1 | n2 n3 n4 (full)
         9  11    |m2....|......|.....>o      |    append(term 1, ...)
        10  12    |      |      F      |      |    clock-step by 200 ms
        11  14    |      |      o<.....|      |    forged: vote(7)
@@ -215,7 +215,8 @@ describe("a diagram of 80 columns", () => {
         7   7  n1 ◇            timeout heartbeat
         8   8  n1 m2┄✕ n3      cut off: append(term 1, …)
             9  n4 ‖            resumes
-           10  ═══             partition ends
+           10  ═══             partition ends: n1 | n2 n3 n4
+                          (full)
         9  11  n1 m2┄▸ n4      append(term 1, …)
        10  12  n3 ◆            clock-step by 200 ms
        11  14  n4 ┄▸ n3        forged: vote(7)

@@ -1,3 +1,4 @@
+import { isObject } from "../../model/arguments/check-argument.ts";
 import type { TraceEvent } from "../../model/index.ts";
 import { equal } from "../../model/index.ts";
 import { unwrapped } from "./envelopes.ts";
@@ -123,7 +124,11 @@ const detailsText = (details: { readonly [field: string]: unknown }, limit: numb
 
 /** Describes a fault, omitting the kind, time and node fields, which the diagram already shows. */
 const faultText = ({ name = "fault", data }: TraceEvent, view: TraceView, limit: number): string => {
-  if (name.endsWith(" end")) return name.replace(/ end$/, " ends");
+  if (name.endsWith(" end")) {
+    // Several partitions may overlap, so an end names its own.
+    const groups = isObject(data) ? groupsText(data, view) : undefined;
+    return name.replace(/ end$/, groups === undefined ? " ends" : ` ends: ${groups}`);
+  }
   const faultName = name.replace(/ begin$/, "");
   if (typeof data !== "object" || data === null || Array.isArray(data)) return nameWithData(faultName, data, limit);
   const { kind: _kind, at: _at, node: _node, ...details } = data as { readonly [field: string]: unknown };

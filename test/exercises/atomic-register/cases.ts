@@ -76,5 +76,21 @@ export const cases: Cases = {
       test: "basic",
       property: "R1",
     },
+    {
+      name: "skips the write-back if two replies agree",
+      of: "fast-reads.ts",
+      replaces: [
+        ["versions.every(([other]) => other === tag)", "versions.filter(([other]) => other === tag).length >= 2"],
+      ],
+      test: "stalled-write",
+      property: "LIN",
+    },
+    {
+      name: "compares counters as text",
+      of: "quorum-calls.ts",
+      replaces: [["a.counter > b.counter", "String(a.counter) > String(b.counter)"]],
+      test: "many-requests",
+      property: "LIN",
+    },
   ],
 };

@@ -86,5 +86,12 @@ export const cases: Cases = {
       test: "budget",
       property: "budget",
     },
+    {
+      name: "compares call numbers as text",
+      of: "durable-counter.ts",
+      replaces: [["message.number > last.number", "String(message.number) > String(last.number)"]],
+      test: "many-requests",
+      property: "E3",
+    },
   ],
 };

@@ -69,5 +69,16 @@ export const cases: Cases = {
       test: "restarts",
       property: "AC5",
     },
+    {
+      name: "the coordinator waits three seconds, and does not log that it has given up",
+      of: "presumed-abort.ts",
+      replaces: [
+        ["deadlineMs = 400", "deadlineMs = 3000"],
+        ["if (io.incarnation > 0) s.outcome", "if (io.disk.committed.value) s.outcome"],
+        ['for (const node of participantsOf(io.nodes)) io.links.send(node, { kind: "outcome", outcome });', ""],
+      ],
+      test: "all-faults",
+      property: "AC1",
+    },
   ],
 };

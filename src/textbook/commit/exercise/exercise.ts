@@ -1,5 +1,5 @@
-import type { Call, Draw, Script } from "../../../simulate/index.ts";
-import type { Exercise, Stage } from "../../exercise.setup.ts";
+import type { Call, Draw, Script, Setup } from "../../../simulate/index.ts";
+import { type Exercise, noRandomFaults, type Stage, type Variant } from "../../exercise.setup.ts";
 import { defineExercise } from "../../exercise-definition.setup.ts";
 import {
   allFaultsTest,
@@ -12,8 +12,10 @@ import {
   restartsTest,
   sizeTest,
 } from "../../exercise-tests.setup.ts";
+import { atDrawnScale, stretched } from "../../exercise-timing.setup.ts";
 import { abortValidity, agreement, commitValidity, coordinatorDecides, termination } from "./properties.ts";
 import { starter, task } from "./texts.ts";
+import { timeScalesOf } from "./time-scales.ts";
 
 /** The further requests of each process. After a crash, the next request replaces the interrupted one. */
 const repeats: { readonly [S in Stage]: number } = {
@@ -48,6 +50,26 @@ const workloadOf = (draw: Draw, stage: Stage, processes: number): readonly Scrip
 const withSilentParticipants = (draw: Draw, processes: number): readonly Script[] =>
   workloadOf(draw, "faults", processes).filter(({ node }) => node === 0 || draw.chance("votes", 0.4));
 
+/** One or all participants are cut off until the coordinator has probably given up. Then the coordinator restarts. */
+const withLateVote = (draw: Draw, processes: number): Variant => {
+  const until = 300 + draw.below("end of the partition", 500);
+  const participants = Array.from({ length: processes - 1 }, (_, at) => at + 1);
+  const late = draw.pick("late participants", [participants, participants.slice(-1)]);
+  return {
+    faults: noRandomFaults,
+    windowMs: 1_000,
+    plan: [
+      { kind: "partition", form: "full", at: 0, until, left: [0], right: late },
+      { kind: "crash", node: 0, at: until - 20, recoverAt: until - 10 },
+    ],
+  };
+};
+
+const variantOf = (draw: Draw, processes: number): Variant => {
+  if (draw.chance("silent participants", 0.05)) return { workload: (own) => withSilentParticipants(own, processes) };
+  return draw.chance("late vote", 0.1) ? withLateVote(draw, processes) : {};
+};
+
 export const twoPhaseCommitExercise: Exercise<"coordinator" | "participant"> = defineExercise({
   name: "two-phase-commit",
   title: "Two-phase commit: all commit, or all abort",
@@ -58,7 +80,7 @@ export const twoPhaseCommitExercise: Exercise<"coordinator" | "participant"> = d
   task,
   setup: ({ coordinator, participant }, { stage, processes }) => {
     const isFaultless = stage === "no-faults" || stage === "budget";
-    return {
+    const setup: Setup = {
       processes: [
         { name: "coordinator", stack: coordinator },
         ...Array.from({ length: processes - 1 }, (_, at) => ({ name: `p${at + 1}`, stack: participant })),
@@ -69,13 +91,11 @@ export const twoPhaseCommitExercise: Exercise<"coordinator" | "participant"> = d
       faults: { crashes: 4 },
       windowMs: 1_000,
       patienceMs: 5_000,
-      ...(stage === "faults" && {
-        swarm: (draw) =>
-          draw.chance("silent participants", 0.05) ? { workload: (own) => withSilentParticipants(own, processes) } : {},
-      }),
+      ...(stage === "faults" && { swarm: (draw) => variantOf(draw, processes) }),
       // The task promises these delays, so that a timeout can be chosen.
       ...(isFaultless && { dials: { delays: "uniform" } }),
     };
+    return stage === "faults" ? atDrawnScale(timeScalesOf(coordinator), (scale) => stretched(setup, scale)) : setup;
   },
   tests: inLevels(
     [

@@ -10,6 +10,7 @@ import {
   crashesTest,
   exhaustiveTest,
   inLevels,
+  manyRequestsTest,
   partitionsTest,
   processesTest,
   sizeTest,
@@ -18,6 +19,7 @@ import { minorityOf, peers, unguessable } from "../../exercise-workloads.setup.t
 import { oneResponse } from "../../responses.setup.ts";
 import { operationTermination } from "../properties.ts";
 import { readCall, writeCall } from "../register-workload.setup.ts";
+import { stalledWrite } from "./stalled-write.ts";
 import { starter, task } from "./texts.ts";
 
 /** The operations of each process: `w` writes, `r` reads, and `?` is drawn. Further processes repeat the list. */
@@ -63,9 +65,23 @@ export const atomicRegisterExercise: Exercise<"protocol"> = defineExercise({
     [concurrentTest({ points: 20, processes: 3, runs: 200 })],
     [partitionsTest({ points: 10, processes: 3, runs: 150 }), crashesTest({ points: 15, processes: 3, runs: 150 })],
     [
-      allFaultsTest({ points: 9, processes: 3, runs: 1_200 }),
-      sizeTest("four-processes", { points: 9, processes: 4, runs: 300 }),
-      sizeTest("five-processes", { points: 9, processes: 5, runs: 400 }),
+      allFaultsTest({ points: 7, processes: 3, runs: 1_200 }),
+      sizeTest("four-processes", { points: 5, processes: 4, runs: 300 }),
+      sizeTest("five-processes", { points: 5, processes: 5, runs: 400 }),
+      manyRequestsTest({ points: 5, processes: 3, runs: 30 }, 8),
+      {
+        name: "stalled-write",
+        text: "A write reaches a minority, and then different majorities read.",
+        stage: "faults",
+        points: 5,
+        processes: 5,
+        runs: 400,
+        setup: (usual) => ({
+          ...usual,
+          dials: { delays: "uniform", knobs: "as set" },
+          swarm: (draw) => stalledWrite(usual.processes.length, draw),
+        }),
+      },
     ],
     [
       exhaustiveTest("1 write and 2 reads", {

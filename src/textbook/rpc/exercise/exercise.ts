@@ -9,6 +9,7 @@ import {
   exhaustiveTest,
   inLevels,
   lossTest,
+  manyRequestsTest,
   partitionsTest,
   processesTest,
   restartsTest,
@@ -82,9 +83,10 @@ export const exactlyOnceRpcExercise: Exercise<"client" | "server"> = defineExerc
       restartsTest({ points: 10, processes: 3, runs: 300 }),
     ],
     [
-      allFaultsTest({ points: 9, processes: 3, runs: 1_500 }),
-      sizeTest("three-clients", { points: 9, processes: 4, runs: 300 }),
-      sizeTest("four-clients", { points: 9, processes: 5, runs: 300 }),
+      allFaultsTest({ points: 7, processes: 3, runs: 1_500 }),
+      sizeTest("three-clients", { points: 7, processes: 4, runs: 300 }),
+      sizeTest("four-clients", { points: 7, processes: 5, runs: 300 }),
+      manyRequestsTest({ points: 6, processes: 3, runs: 30 }, 6),
     ],
     [
       exhaustiveTest("2 calls of one client", {

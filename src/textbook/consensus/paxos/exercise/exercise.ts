@@ -136,6 +136,8 @@ export const paxosExercise: Exercise<"protocol"> = defineExercise({
       plannedTest("retries", "Two proposers retry after a minority has accepted.", 1_400, (draw, pace) =>
         draw.pick("schedule", [outbidProposer, retryingProposers])(draw, pace),
       ),
+    ],
+    [
       exhaustiveTest("2 proposals", {
         points: 5,
         processes: 2,

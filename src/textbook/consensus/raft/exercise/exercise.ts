@@ -202,6 +202,8 @@ export const raftExercise: Exercise<"protocol"> = defineExercise({
         (draw, startDelayMs) => inEitherOrder(delayed(staleRefusal, startDelayMs), 3, draw),
       ),
       stableLeaderTest,
+    ],
+    [
       exhaustiveTest("one request", {
         points: 6,
         processes: 2,

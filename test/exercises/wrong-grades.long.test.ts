@@ -41,8 +41,18 @@ it("warns of a property that no test has checked", () => {
   ]);
 });
 
+it("refuses a workload with a request that the starting file lacks", () => {
+  const workload = `() => [{ node: 0, calls: [{ request: "broadcats", args: [] }] }]`;
+  vary(`setup: (...args) => ({ ...usual.setup(...args), workload: ${workload} })`);
+  expect(check("eager.ts")).toMatchObject({ status: 64, text: expect.stringContaining('the request "broadcats"') });
+});
+
 it("does not take a student's copy of the exercise for a second hand-in", () => {
-  writeHandIn(join(cwd, "class/ann"), "own.ts", vary(`starter: \`\nexport const exercise = "reliable-broadcast";\``));
+  writeHandIn(
+    join(cwd, "class/ann"),
+    "own.ts",
+    vary(`starter: \`\nexport const exercise = "reliable-broadcast"; // broadcast\``),
+  );
   writeHandIn(join(cwd, "class/ann"), "rb.ts", solution);
   expect(check("class/ann")).toMatchObject({ status: 0 });
 });
@@ -69,6 +79,12 @@ it("flags a score that an undecided test may have lowered, also if another test 
   expect(idle).toMatch(/"failed".*may be too low, because the test second is undecided.*\(client\.ts:2\)/);
   expect(throwing).toMatch(/"failed".*\(mute \(1\)\.ts:\d+\)"/);
   expect(text).toContain("Undecided: 1 of 2 scores may be too low.");
+});
+
+it("fails a hand-in if all of its runs reach the event limit", () => {
+  const text = replaced(solutionText("raft", "ticks.ts"), [["log.append(entry);", ";"]]);
+  const { status, stdout } = quorate(["exercise", "check", writeHandIn(cwd, "storm.ts", text), "--test", "concurrent"]);
+  expect([status, stdout]).toEqual([1, expect.stringContaining("the messages never stop")]);
 });
 
 const slowRaft = (more: readonly (readonly [string, string])[]): string =>
