@@ -108,6 +108,8 @@ export class NodeStep {
       return this.#run(event);
     } finally {
       activity.word[0] = activities.none;
+      // Many short steps between two checks of the clock must not pass for a handler that loops.
+      activity.beat();
     }
   }
 

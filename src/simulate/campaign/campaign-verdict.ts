@@ -137,6 +137,8 @@ const omittedToleranceText =
 
 type Caveats = Pick<Verdict, "notTried" | "adversaryIn">;
 
+const unfittedVocabularyText = "whether the vocabulary fits the protocol, which only explore checks";
+
 const noTraitorText = "random lies: the simulator ran no traitor";
 
 /**
@@ -146,7 +148,8 @@ const noTraitorText = "random lies: the simulator ran no traitor";
 const untriedLies = (prepared: Prepared, totals: CampaignTotals, enumeration: Enumeration | null): string | null => {
   const isTreason = (fault: string): boolean => fault === "byzantine" || fault.startsWith("traitor ");
   if (prepared.model.nodes === "byzantine" && !declaredFaults(prepared).some(isTreason)) return noTraitorText;
-  return enumeration === null ? untriedRounds(prepared, totals) : null;
+  if (enumeration === null) return untriedRounds(prepared, totals);
+  return (prepared.setup.vocabulary ?? []).length > 0 ? unfittedVocabularyText : null;
 };
 
 const withCaveat = (caveats: Caveats, text: string | null): Caveats => {

@@ -216,7 +216,7 @@ describe("a diagram of 80 columns", () => {
         8   8  n1 m2┄✕ n3      cut off: append(term 1, …)
             9  n4 ‖            resumes
            10  ═══             partition ends: n1 | n2 n3 n4
-                          (full)
+                               (full)
         9  11  n1 m2┄▸ n4      append(term 1, …)
        10  12  n3 ◆            clock-step by 200 ms
        11  14  n4 ┄▸ n3        forged: vote(7)
