@@ -89,7 +89,7 @@ describe("reach", () => {
 
   it("reports an unreachable goal with the start state, the last state, the bounds and the pruning rules", () => {
     const one = prepare(ladder);
-    const found = reach(one, { timeoutsMax: 0, stages: ["both-held"] });
+    const found = reach(one, { crashesMax: 0, timeoutsMax: 0, stages: ["both-held"] });
     expect(found.outcome).toBe("no");
     expect(found.start[0]).toMatch(/^s1 is up: proposer \{phase: "rests"/);
     expect(found.frontier.length).toBeGreaterThanOrEqual(nodes.length);

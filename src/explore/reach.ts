@@ -52,7 +52,7 @@ export interface ReachResult {
   readonly outcome: "reached" | "violated" | "no" | "unknown";
   /** If the outcome is `unknown`: why a single search proves nothing, or which path a goal misspells. */
   readonly clause?: string;
-  /** If the outcome is `no`: the entries of the vocabulary that played no part. */
+  /** If the outcome is `no`: the faults that the bounds left out, and the entries of the vocabulary that played no part. */
   readonly notTried?: string;
   readonly stages: readonly StageReport[];
   /** The run to the last goal or to the violation. */
@@ -290,7 +290,7 @@ class StagedSearch {
     const locals = record === null ? [] : Array.from(record.subarray(atNodes, atNodes + nodes));
     const avoids = this.#goals[0]?.avoids !== undefined;
     const isSingle = this.#reports.length === 1 && !this.#beyond && !avoids;
-    const omissions = this.#misspelling(paths) ?? (isSingle ? omissionsOf(this.#exploration, search.cut) : {});
+    const omissions = this.#misspelling(paths) ?? (isSingle ? omissionsOf(this.#exploration, search.cut, true) : {});
     return this.#result(isSingle && omissions.clause === undefined ? "no" : "unknown", {
       ...omissions,
       start: first === undefined ? [] : describeState(this.#exploration, first.locals, first.messages),

@@ -41,6 +41,12 @@ it("warns of a property that no test has checked", () => {
   ]);
 });
 
+it("refuses a property with a function that is never called", () => {
+  const typo = `property({ id: "Typo", kind: "safety", text: "T.", init: () => ({}), on() {}, atEnd() {} })`;
+  vary(`setup: (...args) => ({ ...usual.setup(...args), properties: [${typo}] })`);
+  expect(check("eager.ts")).toMatchObject({ status: 64, text: expect.stringContaining('has no field "atEnd"') });
+});
+
 it("refuses a workload with a request that the starting file lacks", () => {
   const workload = `() => [{ node: 0, calls: [{ request: "broadcats", args: [] }] }]`;
   vary(`setup: (...args) => ({ ...usual.setup(...args), workload: ${workload} })`);

@@ -239,13 +239,13 @@ describe("a fault that was not tried", () => {
     ["crashes were not tried", byzantine, { ...traitor, faults: { ...traitor.faults, restarts: true } }],
     ["forgers only replayed messages", { network: "arbitrary" }, { faults: noCrash }],
     ["never injected: failed write", { nodes: "crash-recovery" }, { faults: { ...noCrash, fullDisks: 1 } }],
-  ] as const)("leaves goals and both exhaustive searches undecided: %s", (why, model, setup) => {
+  ] as const)("is named for goals, and leaves both exhaustive searches undecided: %s", (why, model, setup) => {
     const what = prepared(teller, 2, [agree], says("yes"), model, { ...setup, goals: [neverAt("")] });
     const bounds = { crashesMax: 0 };
-    expect(reach(what, { ...bounds, stages: ["never"] })).toMatchObject({
-      outcome: "unknown",
-      clause: expect.stringContaining(why),
-    });
+    const text = expect.stringContaining(why);
+    expect(reach(what, { ...bounds, stages: ["never"] })).toMatchObject(
+      why.startsWith("crashes") ? { outcome: "no", notTried: text } : { outcome: "unknown", clause: text },
+    );
     const byRuns = runCampaign(what, { exhaustive: true });
     for (const { verdicts } of [byRuns, explore(what, bounds)])
       expect(verdicts).toMatchObject([{ verdict: "unknown", clause: expect.stringContaining(why) }]);

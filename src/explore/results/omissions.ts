@@ -2,7 +2,7 @@ import { untriedExhaustively } from "../../simulate/campaign/untried-faults.ts";
 import type { Prepared } from "../../simulate/index.ts";
 import type { Exploration } from "../exploration.ts";
 import { type Omissions, vocabularyOmissions } from "../faults/vocabulary-coverage.ts";
-import type { ResolvedOptions } from "../resolve-options.ts";
+import { type ResolvedOptions, resolveOptions } from "../resolve-options.ts";
 import type { Cut } from "../search/search-status.ts";
 
 /**
@@ -39,14 +39,22 @@ const cutText: { readonly [cut in Cut]: string } = {
   goal: "it stopped at its goal",
 };
 
-/** What a finished search left out. Safety verdicts and unreachable goals must both pass this check. */
-export const omissionsOf = (exploration: Exploration, cut: Cut | null): Omissions => {
+/**
+ * What a finished search left out. Safety verdicts and unreachable goals must both pass this check. A goal is a question
+ * about the user's own bounds, so it `acceptsBounds`: a fault that only they leave out is merely noted.
+ */
+export const omissionsOf = (exploration: Exploration, cut: Cut | null, acceptsBounds = false): Omissions => {
   const { prepared, resolved, workloads, local } = exploration;
   if (cut === "refusal") return { clause: local.refusal ?? cutText.refusal };
   const gaps = [
     ...(cut === null ? [] : [`the search is incomplete: ${cutText[cut]}`]),
     ...(workloads.leftOut === undefined ? [] : [`not every workload was tried: ${workloads.leftOut}`]),
   ];
-  const clause = gaps.length > 0 ? gaps.join("; ") : untriedIn(prepared, resolved);
-  return clause === null ? vocabularyOmissions(exploration) : { clause };
+  if (gaps.length > 0) return { clause: gaps.join("; ") };
+  const untried = untriedIn(prepared, resolved);
+  if (untried === null) return vocabularyOmissions(exploration);
+  const clause = acceptsBounds ? untriedIn(prepared, resolveOptions(prepared, {})) : untried;
+  if (clause !== null) return { clause };
+  const omissions = vocabularyOmissions(exploration);
+  return { ...omissions, notTried: [`runs beyond the bounds: ${untried}`, omissions.notTried ?? []].flat().join("; ") };
 };

@@ -1,8 +1,10 @@
+import type { AnyProperty } from "../../check/index.ts";
 import { isObject } from "../../model/arguments/check-argument.ts";
 import { type Module, type Nothing, stack } from "../../model/index.ts";
 import { isError } from "../../model/plain/realm.ts";
 import { faultLimits } from "../../simulate/faults/fault-plan.ts";
 import { type Prepared, prepare, runOnce, type Script, type Setup, UsageError } from "../../simulate/index.ts";
+import { propertyFields } from "../../simulate/scenario/known-fields.ts";
 import type { Exercise, ExerciseTest } from "../../textbook/exercise.setup.ts";
 import { type HandInExports, handInScenario } from "./hand-in.ts";
 
@@ -56,6 +58,15 @@ const checkRequests = (scripts: readonly Script[], isHandIn: (node: number) => b
     throw new UsageError(`the workload makes the request "${unknown}", which the starting file does not declare`);
 };
 
+/** Elsewhere a custom function only gets a warning. Here a misspelt check would pass wrong hand-ins. */
+const checkFields = (property: AnyProperty): void => {
+  const isUncalled = ([name, value]: [string, unknown]) =>
+    typeof value === "function" && !Object.hasOwn(propertyFields, name);
+  const [unknown] = Object.entries(property).find(isUncalled) ?? [];
+  if (unknown !== undefined)
+    throw new UsageError(`property ${property.id} has no field "${unknown}"; name it on, inspect, pending or end`);
+};
+
 const checkSetup = (exercise: Exercise, { name, processes, faults }: ExerciseTest): void => {
   const stacks = idleHandIn(exercise);
   const prepared = prepare(handInScenario(exercise, stacks), { test: name });
@@ -63,6 +74,7 @@ const checkSetup = (exercise: Exercise, { name, processes, faults }: ExerciseTes
   if (length !== processes)
     throw new UsageError(`it has ${processes} processes, but the setup creates ${length}; use test.processes there`);
   if (prepared.setup.properties.length === 0) throw new UsageError("the setup has no properties");
+  prepared.setup.properties.forEach(checkFields);
   checkFaults(prepared, faults);
   const { setup } = prepared;
   const workload: Setup["workload"] = (draw) => {

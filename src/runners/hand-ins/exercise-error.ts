@@ -33,4 +33,6 @@ export const exerciseError = (thrown: unknown, handIn: string, exercise = ""): C
 
 /** Whether the report of a handler that throws or loops names a line of a teacher's code, such as of its client. */
 export const namesExercise = (clause: string, handIn: string, exercise = ""): boolean =>
-  isModulePath(exercise) && /\.[cm]?[jt]s:\d+(?:\)| \()/.test(clause) && !clause.includes(`${nameOf(handIn)}:`);
+  isModulePath(exercise) &&
+  /\.[cm]?[jt]s:\d+(?:\)| \()/.test(clause) &&
+  !["(", " at "].some((before) => clause.includes(`${before}${nameOf(handIn)}:`));

@@ -21,7 +21,8 @@ export const vocabularyErrors = (setup: Setup): readonly string[] => {
       ? []
       : [`item ${at} of \`vocabulary\` has the unknown channel ${describe(channel)}; the stacks have ${known}`]),
     ...signersIn(body)
-      .filter((signer) => typeof signer !== "number")
+      // A protocol may have plain fields of these names, so only the name of a process is certainly a mistake.
+      .filter((signer) => processes.some(({ name }) => name === signer))
       .map(
         (signer) =>
           `item ${at} of \`vocabulary\` has the signer ${describe(signer)}; write the id of a process, from 0 to ${processes.length - 1}`,

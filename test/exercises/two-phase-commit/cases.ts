@@ -4,6 +4,14 @@ export const cases: Cases = {
   solutions: ["polling.ts", "pushing.ts", "presumed-abort.ts"],
   styles: [
     {
+      name: "waits five seconds for the votes, and retransmits every 20 ms",
+      of: "presumed-abort.ts",
+      replaces: [
+        ["deadlineMs = 400", "deadlineMs = 5000"],
+        ["retryMs = 100", "retryMs = 20"],
+      ],
+    },
+    {
       name: "waits five seconds for the votes",
       of: "pushing.ts",
       replaces: [

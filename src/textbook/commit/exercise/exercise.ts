@@ -12,10 +12,9 @@ import {
   restartsTest,
   sizeTest,
 } from "../../exercise-tests.setup.ts";
-import { atDrawnScale, stretched } from "../../exercise-timing.setup.ts";
 import { abortValidity, agreement, commitValidity, coordinatorDecides, termination } from "./properties.ts";
 import { starter, task } from "./texts.ts";
-import { timeScalesOf } from "./time-scales.ts";
+import { atTimeScaleOf } from "./time-scales.ts";
 
 /** The further requests of each process. After a crash, the next request replaces the interrupted one. */
 const repeats: { readonly [S in Stage]: number } = {
@@ -95,7 +94,7 @@ export const twoPhaseCommitExercise: Exercise<"coordinator" | "participant"> = d
       // The task promises these delays, so that a timeout can be chosen.
       ...(isFaultless && { dials: { delays: "uniform" } }),
     };
-    return stage === "faults" ? atDrawnScale(timeScalesOf(coordinator), (scale) => stretched(setup, scale)) : setup;
+    return stage === "faults" ? atTimeScaleOf(coordinator, setup) : setup;
   },
   tests: inLevels(
     [

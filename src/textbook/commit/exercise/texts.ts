@@ -27,7 +27,7 @@ Hints:
 - The coordinator must not wait forever for a vote. Without faults, all first
   requests come within 20 ms, and a message or a disk write takes at most 10 ms.
   A timeout between 200 and 500 ms works well. One below 100 ms may abort
-  without a reason, which fails.
+  without a reason, which fails. Keep it below 20 s.
 - A participant that has sent a yes is in doubt. It may block while the
   coordinator is down, but it must learn the outcome afterwards.`;
 

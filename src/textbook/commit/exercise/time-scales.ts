@@ -1,5 +1,6 @@
 import type { AnyBound } from "../../../model/index.ts";
-import { pilotRun } from "../../exercise-timing.setup.ts";
+import type { Setup } from "../../../simulate/index.ts";
+import { atDrawnScale, pilotRun, stretched } from "../../exercise-timing.setup.ts";
 
 /** The middle of the timeouts that the task suggests. */
 const suggestedTimeoutMs = 350;
@@ -20,8 +21,16 @@ const timeoutMsOf = (coordinator: AnyBound): number | undefined => {
   return undefined;
 };
 
-/** The candidates for a hand-in's time scale: that of its timeout for three of four runs, and the task's own. */
-export const timeScalesOf = (coordinator: AnyBound): readonly number[] => {
-  const scale = Math.max(1, Math.round((timeoutMsOf(coordinator) ?? 0) / suggestedTimeoutMs));
-  return [scale, scale, scale, 1];
+/** From this scale on, a harsh run of 32 timeouts would have too many retransmissions for the limit on events. */
+const slowScale = 4;
+
+/** Stretches three of four runs to the hand-in's timeout. The others keep the task's times. */
+export const atTimeScaleOf = (coordinator: AnyBound, setup: Setup): Setup => {
+  const own = Math.max(1, Math.round((timeoutMsOf(coordinator) ?? 0) / suggestedTimeoutMs));
+  if (own === 1) return setup;
+  return atDrawnScale([own, own, own, 1], (scale) => {
+    const { windowMs, ...rest } = stretched(setup, scale);
+    const patienceMs = setup.patienceMs! + 2 * own * suggestedTimeoutMs;
+    return { ...rest, windowMs: windowMs!, patienceMs, ...(own >= slowScale && { dials: { windowMs: windowMs! } }) };
+  });
 };

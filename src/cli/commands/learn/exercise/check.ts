@@ -67,7 +67,7 @@ const preparePages = (folder: string, files: readonly string[], wanted: Exercise
   // If the user types `--feedback class/*`, the shell makes the first student's folder the value of the option.
   const isBesideFiles = files.some((file) => dirname(resolve(file)) === dirname(resolve(folder)));
   if (isBesideFiles && findHandIn(folder, wanted).kind === "hand-in")
-    throw usage(`${folder} is a hand-in, and would not be graded: name a folder for the pages after --feedback.`);
+    throw usage(`${folder} is a hand-in: name a separate folder for the pages after --feedback.`);
   try {
     mkdirSync(folder, { recursive: true });
   } catch (thrown) {

@@ -275,7 +275,7 @@ export const declareExplore = (command: Command, finish: Finish): void => {
     .option("--json", "print JSON")
     .addHelpText(
       "after",
-      `${exitCodes}\n\nA goal holds if a run reaches it, and is violated if no run does. If the search left out a fault of the model, a missed goal is undecided.\n\nExamples: quorate explore reference/two-phase-commit --set managers=5\n          quorate explore consensus/paxos-safety --goal chosen --timeouts 2\n          quorate explore registers/abd --bug no-query-phase`,
+      `${exitCodes}\n\nA goal holds if a run reaches it, and is violated if no run does. If the search could not inject a fault of the model, a missed goal is undecided.\n\nExamples: quorate explore reference/two-phase-commit --set managers=5\n          quorate explore consensus/paxos-safety --goal chosen --timeouts 2\n          quorate explore registers/abd --bug no-query-phase`,
     )
     .action(async (texts, flags) => finish(await explore(texts, flags)));
 };
