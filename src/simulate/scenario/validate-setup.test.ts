@@ -44,7 +44,7 @@ describe("validation of a scenario", () => {
     ["a bare message in its vocabulary", { vocabulary: [{ body: 1 }, { kind: "vote" }] }, /item 1 of `vocabulary`/],
     ["a bare message that has a body", { vocabulary: [{ kind: "vote", body: 1 }] }, /item 0 of `vocabulary`/],
     ["an unknown channel", { vocabulary: [{ channel: "link", body: 1 }] }, /item 0 .* unknown channel "link"/],
-    ["a name as a signer", { vocabulary: [{ body: [{ signer: "r0", body: 1 }] }] }, /signer "r0"; write the id/],
+    ["a name as a signer", { vocabulary: [{ body: [{ signer: "p0", body: 1 }] }] }, /signer "p0"; write the id/],
     ["a goal without its function", { goals: [{ id: "won", reach: () => true }] }, /form \{ id, text, reached/],
     ["a limit without its function", { bounds: { limits: [{ text: "small" }] } }, /item 0 of `bounds.limits`/],
     ["a process without a name", { processes: [{ stack: {} }] }, /process 0 needs a name/],
