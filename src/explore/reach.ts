@@ -2,13 +2,12 @@ import type { Inspection, Parameters } from "../check/index.ts";
 import { thrownId } from "../check/properties/thrown-id.ts";
 import type { SystemModel } from "../model/index.ts";
 import { type Goal, type Prepared, UsageError } from "../simulate/index.ts";
-import { unknownPathText } from "../simulate/scenario/never-checked.ts";
 import { createExploration, type Exploration, safetyOf } from "./exploration.ts";
 import type { ExploreOptions } from "./explore-options.ts";
-import type { Omissions } from "./faults/vocabulary-coverage.ts";
 import { counterexampleOf, type ExploredRun, runOf } from "./results/counterexample.ts";
 import { boundsOf } from "./results/describe-bounds.ts";
 import { describeState } from "./results/describe-state.ts";
+import { GoalAudit } from "./results/goal-audit.ts";
 import { omissionsOf } from "./results/omissions.ts";
 import { Search } from "./search/search.ts";
 import { addInitialStates, inputOf } from "./search/search-setup.ts";
@@ -50,7 +49,7 @@ export interface ReachResult {
   readonly parameters: Parameters;
   /** `reached`: `run` leads to the last goal. `violated`: `run` violates a property. `no`: the goal is unreachable. */
   readonly outcome: "reached" | "violated" | "no" | "unknown";
-  /** If the outcome is `unknown`: why a single search proves nothing, or which path a goal misspells. */
+  /** If the outcome is `unknown`: why a single search proves nothing, or which mistake a goal has. */
   readonly clause?: string;
   /** If the outcome is `no`: the faults that the bounds left out, and the entries of the vocabulary that played no part. */
   readonly notTried?: string;
@@ -90,6 +89,7 @@ interface Violated {
 /** Collects goal states until it has enough or the search goes deeper than the first one. */
 class GoalStates {
   readonly records: Int32Array[] = [];
+  readonly audit = new GoalAudit();
   readonly #goal: Goal;
   readonly #inspect: (record: Int32Array) => Inspection;
   readonly #max: number;
@@ -104,8 +104,9 @@ class GoalStates {
   /** Tests a new state against the goal and tells the search how to proceed. */
   check(record: Int32Array): "keep" | "skip" | "stop" {
     if (this.#depth >= 0 && record[atDepth]! > this.#depth) return "stop";
-    const inspection = this.#inspect(record);
-    if (!this.#goal.reached(inspection)) return this.#goal.avoids?.states(inspection) === true ? "skip" : "keep";
+    const inspection = this.audit.noting(this.#inspect(record));
+    if (!this.audit.isReached(this.#goal, inspection))
+      return this.#goal.avoids?.states(inspection) === true ? "skip" : "keep";
     this.#depth = record[atDepth]!;
     this.records.push(record.slice());
     return this.records.length >= this.#max ? "stop" : "keep";
@@ -121,26 +122,10 @@ const goalOf = ({ setup, scenario }: Prepared, id: string): Goal => {
   throw new UsageError(`scenario ${scenario.id} has no goal "${id}"; ${there}`);
 };
 
-/** The same inspection, which also adds every path that it is asked for to `paths`. */
-const notingPaths = (look: Inspection, paths: Set<string>): Inspection => {
-  const noted = (path: string): string => {
-    paths.add(path);
-    return path;
-  };
-  return {
-    ...look,
-    state: (node, path) => look.state(node, noted(path)),
-    record: (node, path, name) => look.record(node, noted(path), name),
-    log: (node, path, name) => look.log(node, noted(path), name),
-  };
-};
-
 /** One search, from the start states to a goal or to a violation. */
 class Stage {
   readonly search: Search;
   readonly arrivals: GoalStates | null;
-  /** The paths of modules that the goal has read. */
-  readonly paths = new Set<string>();
   violated: Violated | null = null;
   readonly #departures: readonly StartState[];
   /** The start states, by state number. */
@@ -156,7 +141,7 @@ class Stage {
     const input = inputOf(exploration, options);
     const { nodes } = input;
     const inspect = (record: Int32Array): Inspection =>
-      notingPaths(input.inspect(Array.from(record.subarray(atNodes, atNodes + nodes))), this.paths);
+      input.inspect(Array.from(record.subarray(atNodes, atNodes + nodes)));
     this.arrivals = goal === null ? null : new GoalStates(goal, inspect, arrivalsMax);
     this.#departures = departures;
     this.search = new Search({
@@ -282,7 +267,7 @@ class StagedSearch {
   }
 
   /** Reports a missed goal, with the initial state and the last state examined to help the user see why. */
-  #missed({ search, paths }: Stage, origins: readonly InitialState[]): ReachResult {
+  #missed({ search, arrivals }: Stage, origins: readonly InitialState[]): ReachResult {
     const [first] = origins;
     const record = search.lastRecord();
     const nodes = this.#exploration.steps.nodes.length;
@@ -290,18 +275,13 @@ class StagedSearch {
     const locals = record === null ? [] : Array.from(record.subarray(atNodes, atNodes + nodes));
     const avoids = this.#goals[0]?.avoids !== undefined;
     const isSingle = this.#reports.length === 1 && !this.#beyond && !avoids;
-    const omissions = this.#misspelling(paths) ?? (isSingle ? omissionsOf(this.#exploration, search.cut, true) : {});
+    const clause = arrivals?.audit.mistakeIn(this.#exploration.prepared) ?? null;
+    const omissions = clause !== null ? { clause } : isSingle ? omissionsOf(this.#exploration, search.cut, true) : {};
     return this.#result(isSingle && omissions.clause === undefined ? "no" : "unknown", {
       ...omissions,
       start: first === undefined ? [] : describeState(this.#exploration, first.locals, first.messages),
       frontier: describeState(this.#exploration, locals, items),
     });
-  }
-
-  #misspelling(paths: ReadonlySet<string>): Omissions | null {
-    const { prepared } = this.#exploration;
-    const [clause] = [...paths].flatMap((path) => unknownPathText(prepared, String(path), false) ?? []);
-    return clause === undefined ? null : { clause };
   }
 
   #result(outcome: ReachResult["outcome"], found: Partial<ReachResult>): ReachResult {
