@@ -244,7 +244,11 @@ describe("a fault that was not tried", () => {
   it.each([
     ["traitors only replayed messages", byzantine, { f: 1, faults: traitor.faults }],
     ["traitors were not tried", byzantine, { ...traitor, faults: { ...traitor.faults, traitors: 0 } }],
-    ["crashes were not tried", byzantine, { ...traitor, faults: { ...traitor.faults, restarts: true } }],
+    [
+      "crashes were not tried",
+      byzantine,
+      { ...traitor, faults: { ...traitor.faults, candidates: [0, 1], restarts: true } },
+    ],
     ["forgers only replayed messages", { network: "arbitrary" }, { faults: noCrash }],
     ["never injected: failed write", { nodes: "crash-recovery" }, { faults: { ...noCrash, fullDisks: 1 } }],
   ] as const)("leaves goals and both exhaustive searches undecided: %s", (why, model, setup) => {
@@ -254,6 +258,16 @@ describe("a fault that was not tried", () => {
     const byRuns = runCampaign(what, { exhaustive: true });
     for (const { verdicts } of [byRuns, explore(what, bounds)])
       expect(verdicts).toMatchObject([{ verdict: "unknown", clause: expect.stringContaining(why) }]);
+  });
+
+  it("the bounds name the processes that may fail, and say if they stay down", () => {
+    const boundsIn = (model: Partial<SystemModel>): readonly string[] =>
+      explore(prepared(teller, 2, [agree], says("yes"), model, traitor)).bounds;
+    expect(boundsIn(byzantine)).toContain("traitors: 1, only p1");
+    expect(boundsIn({})).toEqual(
+      expect.arrayContaining(["crashes: at most 1, only p1", "crashed processes stay down"]),
+    );
+    expect(boundsIn({ nodes: "crash-recovery" })).not.toContain("crashed processes stay down");
   });
 
   it("traitors that may send nothing count as untried", () => {

@@ -13,6 +13,10 @@ interface Votes extends Port {
   readonly requests: { readonly vote: () => void };
 }
 
+interface Orders extends Votes {
+  readonly indications: { readonly obey: () => void };
+}
+
 /** Sends a signed vote for x to process 2, and accepts the first vote that process 0 has signed. */
 const voter: Module<{ provides: Votes; uses: { links: Links<Message> }; state: State }> = {
   name: "voter",
@@ -65,7 +69,12 @@ describe("a vocabulary", () => {
   });
 
   it.each([
-    ["a misspelt field", { type: "vote", vote: voteOf(0, "x").vote }, overNetwork, 'such as {kind: "vote"'],
+    [
+      "a misspelt field",
+      { type: "vote", vote: voteOf(0, "x").vote },
+      overNetwork,
+      'such as {kind: "vote", vote: {signer: 0, body: {view: 1, value: "x"}}}.',
+    ],
     ["no envelope", voteOf(0, "x"), overLinks, "such as {sequence: 0"],
     ["only lies that are ignored", voteOf(2, "x"), overNetwork, "If the protocol is right to ignore them all"],
     [
@@ -77,6 +86,39 @@ describe("a vocabulary", () => {
   ])("leaves the verdict undecided if it has %s", (_, body, one, why) => {
     expect(verdictWith([body], one)).toMatchObject({ verdict: "unknown", clause: expect.stringContaining(why) });
   });
+
+  it.each([
+    ["writes to disk", "holds"],
+    ["indicates", "holds"],
+    ["only changes its state", "unknown"],
+  ])(
+    "may have only kinds that no correct process sends: if the receiver %s, the verdict is %s",
+    (reaction, verdict) => {
+      const obeying: Module<{
+        provides: Orders;
+        uses: { links: Links<unknown> };
+        state: State & { hasObeyed: boolean };
+        disk: { obeyed: boolean };
+      }> = {
+        name: "obeying",
+        source: "this test",
+        disk: { obeyed: false },
+        init: () => ({ accepted: null, isRestarted: false, hasObeyed: false }),
+        upon: {
+          request: { vote: (_s, io) => io.links.send(1, { kind: "vote" }) },
+          links: {
+            deliver(s, io, _from, message) {
+              if (message !== "order" || s.hasObeyed) return;
+              s.hasObeyed = true;
+              if (reaction === "writes to disk") io.disk.obeyed.set(true);
+              if (reaction === "indicates") io.up.obey();
+            },
+          },
+        },
+      };
+      expect(verdictWith(["order"], stack(obeying, { links: network() })).verdict).toBe(verdict);
+    },
+  );
 
   it("has its idle entries named in a verdict of holds", () => {
     const properties = [invariant<State>("X", "Only x is accepted.", (all) => all.every((s) => s.accepted !== "y"))];
@@ -93,4 +135,12 @@ it("a search with traitors restarts correct processes if the scenario says so", 
   const verdictOf = (restarts: boolean): string =>
     verdictWith([voteOf(0, "x")], overNetwork, { properties, faults: { restarts } }).verdict;
   expect([verdictOf(false), verdictOf(true)]).toEqual(["holds", "violated"]);
+});
+
+it("a search is undecided if only a traitor could restart", () => {
+  const properties = [invariant<State>("UP", "No process restarts.", (all) => all.every((s) => !s.isRestarted))];
+  const verdictOf = (candidates: readonly number[]): Verdict =>
+    verdictWith([voteOf(0, "x")], overNetwork, { properties, faults: { restarts: true, candidates } });
+  expect(verdictOf([2])).toMatchObject({ verdict: "unknown", clause: expect.stringContaining("faults.candidates") });
+  expect(verdictOf([1, 2]).verdict).toBe("violated");
 });

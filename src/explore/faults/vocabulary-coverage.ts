@@ -16,6 +16,8 @@ interface Entry {
   readonly body: unknown;
   readonly messages: readonly CarriedMessage[];
   readonly hadEffect: boolean;
+  /** Whether it made a top module write to disk or indicate something. */
+  readonly wasActedOn: boolean;
 }
 
 const listedMax = 8;
@@ -33,6 +35,14 @@ const withSortedFields = (value: unknown): unknown => {
   return isRecord(mapped) ? Object.fromEntries(Object.entries(mapped).sort(([a], [b]) => (a < b ? -1 : 1))) : mapped;
 };
 
+/** Shows a message as the user would write it in a vocabulary. */
+const entryText = (body: unknown): string => describe(withoutProofs(body), shownMax);
+
+const withoutProofs = (value: unknown): unknown => {
+  const mapped = mapChildren(rootOf(value), (child) => withoutProofs(child.value));
+  return isSigned(mapped) ? Object.fromEntries(Object.entries(mapped).filter(([name]) => name !== "proof")) : mapped;
+};
+
 /** A signature covers the order of fields, so an entry with another order never gets the signature that it means. */
 const misorderIn = (entries: readonly Entry[], genuine: readonly CarriedMessage[]): string | null => {
   const listed = entries.flatMap(({ at, messages }) =>
@@ -44,17 +54,18 @@ const misorderIn = (entries: readonly Entry[], genuine: readonly CarriedMessage[
   for (const { body } of genuine.flatMap((message) => signaturesIn(message.body))) {
     const at = exact.has(keyOf(body)) ? undefined : sorted.get(keyOf(withSortedFields(body)));
     if (at !== undefined)
-      return `item ${at} of the vocabulary can't get its signatures, because the order of signed fields matters. Write them as the protocol signs them: ${describe(body, shownMax)}`;
+      return `item ${at} of the vocabulary can't get its signatures, because the order of signed fields matters. Write them as the protocol signs them: ${entryText(body)}`;
   }
   return null;
 };
 
 /**
  * Whether some entry is evidently written in the protocol's format: it is a message that correct processes send, or it
- * had an effect. An effect counts only with the outer fields of such a message, because a link may record a message
- * that lacks its envelope.
+ * had an effect. A link may record a message that lacks its envelope. So an effect counts only if a top module acted on
+ * the entry, or if the entry has the outer fields of a correct message.
  */
 const fitsProtocol = (entries: readonly Entry[], genuine: readonly CarriedMessage[]): boolean => {
+  if (entries.some(({ wasActedOn }) => wasActedOn)) return true;
   const outlines = new Set(genuine.map(({ body }) => outlineOf(body)));
   if (entries.some(({ hadEffect, body }) => hadEffect && (outlines.size === 0 || outlines.has(outlineOf(body)))))
     return true;
@@ -64,7 +75,7 @@ const fitsProtocol = (entries: readonly Entry[], genuine: readonly CarriedMessag
 
 const misfitText = (example: CarriedMessage | undefined): string =>
   "no entry of the vocabulary was accepted as a message of the protocol. Write the entries as the network carries " +
-  `messages${example === undefined ? "" : `, such as ${describe(example.body, shownMax)}`}. If the protocol is right ` +
+  `messages${example === undefined ? "" : `, such as ${entryText(example.body)}`}. If the protocol is right ` +
   "to ignore them all, add a message that a correct process sends or accepts";
 
 const listOf = (entries: readonly Entry[], why: string): readonly string[] => {
@@ -98,7 +109,13 @@ export const vocabularyOmissions = ({ injector, local, atoms, prepared, resolved
   const genuine = [...new Set(local.sends.data.subarray(0, local.sends.length))].map(messageOf);
   const entries = vocabulary.map(({ body }, at): Entry => {
     const injected = [...injector.byEntry[at]!];
-    return { at, body, messages: injected.map(messageOf), hadEffect: injected.some((one) => local.hadEffect(one)) };
+    return {
+      at,
+      body,
+      messages: injected.map(messageOf),
+      hadEffect: injected.some((one) => local.hadEffect(one)),
+      wasActedOn: injected.some((one) => local.wasActedOn(one)),
+    };
   });
   const clause = misorderIn(entries, genuine) ?? (fitsProtocol(entries, genuine) ? null : misfitText(genuine[0]));
   return clause === null ? idleIn(entries) : { clause };

@@ -11,6 +11,13 @@ import type { Cut } from "../search/search-status.ts";
  */
 const clockFaults = ["clock-step", "clock-drift", "leap-second"];
 
+/** Only candidates crash, and a traitor never does, so restarts need a candidate that is not a traitor. */
+const untriedRestartsIn = ({ model, setup }: Prepared, { traitors, crashesMax }: ResolvedOptions): string | null => {
+  if (model.nodes !== "byzantine" || setup.faults?.restarts !== true || crashesMax === 0) return null;
+  if (new Set(setup.faults.candidates ?? setup.processes.keys()).size > traitors) return null;
+  return "restarts were not tried, because every process that may fail is a traitor. Add a process to faults.candidates, or remove faults.restarts";
+};
+
 /** Names a fault that the scenario allows but the search did not inject, or null. */
 export const untriedIn = (prepared: Prepared, resolved: ResolvedOptions): string | null => {
   const { traitors, liesMax, forgeriesMax, crashesMax, lossesMax, partitionsMax, network, recovers } = resolved;
@@ -25,7 +32,7 @@ export const untriedIn = (prepared: Prepared, resolved: ResolvedOptions): string
     ...(traitors > 0 && liesMax !== 0 ? ["byzantine"] : []),
     ...(forgeriesMax > 0 ? ["forgery"] : []),
   ];
-  return untriedExhaustively(prepared, new Set(tried));
+  return untriedExhaustively(prepared, new Set(tried)) ?? untriedRestartsIn(prepared, resolved);
 };
 
 const cutText: { readonly [cut in Cut]: string } = {

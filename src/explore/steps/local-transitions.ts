@@ -20,6 +20,7 @@ interface Outcome {
   readonly observed: number;
   readonly thrown: number;
   readonly draws: readonly number[];
+  readonly topActed?: boolean;
 }
 
 /** Which local steps a search includes, and what it observes of them. */
@@ -126,6 +127,7 @@ export class LocalTransitions {
   /** By local state: 0 if it accepts messages, else `isDown` or `isBusy`. */
   readonly #acceptance = new IntBuffer();
   readonly #effective = new Set<number>();
+  readonly #actedOn = new Set<number>();
   readonly #memo = new PairTable();
   readonly #views = new Map<number, readonly number[]>();
   readonly #options: StepOptions;
@@ -183,6 +185,11 @@ export class LocalTransitions {
     return this.#effective.has(event);
   }
 
+  /** Whether an event has made a top module write to disk or indicate something in some known row. */
+  wasActedOn(event: number): boolean {
+    return this.#actedOn.has(event);
+  }
+
   /** The row if it is already in the table, else -1. */
   knownRow(state: number, event: number): number {
     const known = this.#memo.get(state, event);
@@ -228,6 +235,7 @@ export class LocalTransitions {
     for (const outcome of found) this.#keep(state, outcome);
     const rowClass = this.#classOf(state, found);
     if (rowClass !== noOpRow && found.length > 0) this.#effective.add(event);
+    if (found.some(({ topActed }) => topActed)) this.#actedOn.add(event);
     const classified = (row << classBits) | rowClass;
     // Offset by one row, because a `PairTable` cannot store 0.
     this.#memo.set(state, event, classified + (1 << classBits));
@@ -318,6 +326,7 @@ export class LocalTransitions {
         observed: seen.length === 0 ? 0 : this.atoms.idOf("observed", seen),
         thrown: 0,
         draws: odometer.path(),
+        topActed: step.topActed,
       };
     } catch (thrown) {
       if (thrown instanceof NoClock) {

@@ -78,6 +78,8 @@ const byKey = ([a]: readonly [string, unknown], [b]: readonly [string, unknown])
 /** Runs one step of one node: restores a `NodeMachine` from an image, handles the event, and returns the new image. */
 export class NodeStep {
   readonly effects: Effect[] = [];
+  /** Whether the top module has written to disk or indicated something. */
+  topActed = false;
   readonly #options: StepOptions;
   readonly #before: NodeImage;
   readonly #choices: Choices;
@@ -299,6 +301,7 @@ export class NodeStep {
       this.#notices.push({ path: output.instance.path, name: output.name, args: output.args });
     else {
       this.effects.push({ kind: "answer", name: output.name, args: output.args });
+      this.topActed = true;
       this.#answered(output.name);
     }
   }
@@ -313,6 +316,7 @@ export class NodeStep {
 
   #write(frame: Frame, position: number): void {
     if (this.#options.narrates) this.effects.push({ kind: "disk", name: "write", data: frame });
+    this.topActed ||= frame.some(({ path }) => path === "");
     // Clone the frame, because the module may mutate the written value later.
     this.#frames.push(clone(frame));
     if (this.#options.sync === "later") return;
