@@ -1,8 +1,16 @@
 import { type Blueprint, blueprintOf } from "../model/contract/stack.ts";
 import { type AnyBound, describe, type Links, type NodeId, type TraceEvent } from "../model/index.ts";
 import { Knowledge } from "../simulate/faults/traitors/knowledge.ts";
-import { isRecord, mapSignatures, placesOf } from "../simulate/faults/traitors/message-parts.ts";
-import { type Prepared, type Process, UsageError } from "../simulate/index.ts";
+import {
+  type Fields,
+  isRecord,
+  isSigned,
+  isUnsigned,
+  mapChildren,
+  placesOf,
+  rootOf,
+} from "../simulate/faults/traitors/message-parts.ts";
+import { type Prepared, type Process, type Setup, UsageError } from "../simulate/index.ts";
 import { impossibleMove } from "./input-steps.ts";
 
 /** A move of `runMoves`: a traitor sends a message that its protocol would not send. */
@@ -60,7 +68,7 @@ export const withLiars = (prepared: Prepared, all: readonly Lie[]): Prepared => 
 /** Every receiver would reject such a signature, so the run would pass without playing its attack. */
 const refuseUnknownSigners = (message: unknown, names: readonly string[]): void => {
   for (const { value } of placesOf(message).flat()) {
-    if (!isRecord(value) || Object.keys(value).sort().join() !== "body,signer") continue;
+    if (!isUnsigned(value)) continue;
     const { signer } = value;
     if (typeof signer !== "number" || names[signer] === undefined)
       throw new UsageError(
@@ -68,6 +76,22 @@ const refuseUnknownSigners = (message: unknown, names: readonly string[]): void 
       );
   }
 };
+
+const fieldsIn = (value: unknown): string | null => (isRecord(value) ? Object.keys(value).sort().join() : null);
+
+/** Throws if a lie was copied from the vocabulary together with its wrapper. Every receiver would drop it. */
+export const refuseWrapper = ({ message }: Lie, { vocabulary = [] }: Setup): void => {
+  if (!isRecord(message) || !["body", "body,channel"].includes(fieldsIn(message)!)) return;
+  const looksLikeEntry = (value: unknown): boolean => vocabulary.some(({ body }) => fieldsIn(body) === fieldsIn(value));
+  if (isRecord(message["body"]) && looksLikeEntry(message["body"]) && !looksLikeEntry(message))
+    throw new UsageError("the lie has the wrapper { body: MESSAGE } of a vocabulary: pass MESSAGE itself to lies");
+};
+
+const lacksProof = (value: unknown): value is Fields & { readonly signer: NodeId } =>
+  isRecord(value) && typeof value["signer"] === "number" && "body" in value && !("proof" in value);
+
+const sendsSignature = ({ kind, data }: TraceEvent): boolean =>
+  kind === "send" && placesOf(data).some((parts) => parts.some(({ value }) => isSigned(value)));
 
 /** Fills in the signatures of a lie. Traitors have only their own keys, and the signatures that they have received. */
 export const signedByTraitors = (
@@ -80,11 +104,18 @@ export const signedByTraitors = (
   const knowledge = new Knowledge(traitors);
   for (const { kind, node, data } of events)
     if (kind === "deliver" && traitors.includes(node!)) knowledge.learn({ channel: 0, keys: null, body: data });
-  return mapSignatures(message, (signer, body) => {
+  const withProofs = (value: unknown): unknown => {
+    // Inner parts come first, because an outer signature covers them.
+    const part = mapChildren(rootOf(value), (child) => withProofs(child.value));
+    if (!lacksProof(part)) return part;
+    const { signer, body, ...others } = part;
     const signed = knowledge.sign(signer, body);
-    if (signed !== undefined) return signed;
+    if (signed !== undefined) return { ...signed, ...others };
+    // A protocol without signatures may have its own fields `signer` and `body`.
+    if (Object.keys(others).length > 0 && !events.some(sendsSignature)) return part;
     throw impossibleMove(
-      `no traitor has the signature of ${names[signer]} on ${describe(body, 100)}. Deliver a message with it to a traitor first, and write the fields in the same order`,
+      `no traitor has the signature of ${names[signer] ?? signer} on ${describe(body, 100)}. Deliver a message with it to a traitor first, and write the fields in the same order`,
     );
-  });
+  };
+  return withProofs(message);
 };

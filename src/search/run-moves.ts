@@ -1,6 +1,6 @@
 import type { Parameters } from "../check/index.ts";
-import { idOf, isImpossibleMove, onTheirWay } from "../lesson/input-steps.ts";
-import { type Lie, lieRequest, signedByTraitors, withLiars } from "../lesson/lies.ts";
+import { idOf, impossibleMove, isImpossibleMove, onTheirWay } from "../lesson/input-steps.ts";
+import { type Lie, lieRequest, refuseWrapper, signedByTraitors, withLiars } from "../lesson/lies.ts";
 import { makeMoves, type Progress, startOf } from "../lesson/make-moves.ts";
 import { arrives, calls, injects, type Move, summary } from "../lesson/moves.ts";
 import { isObject } from "../model/arguments/check-argument.ts";
@@ -58,19 +58,34 @@ const refuseMalformed = (move: Move | Lie, name: string): void => {
   }
 };
 
+/** Why a lie that was sent is not in transit. */
+const notSentError = ({ from, to }: Lie, { run }: Progress): UsageError => {
+  const [sender, receiver] = [idOf(from, run.snapshot.names), idOf(to, run.snapshot.names)];
+  const isCutOff = run.pending.some(({ item }) => {
+    if (item.kind !== "end" || item.fault.kind !== "partition") return false;
+    const { left, right } = item.fault;
+    return (left.includes(sender) && right.includes(receiver)) || (right.includes(sender) && left.includes(receiver));
+  });
+  return new UsageError(
+    isCutOff
+      ? `a partition separates ${from} from ${to}, so the lie does not arrive: put heals() before it`
+      : `the lie does not leave ${from}: its port needs a request send(to, message), and a link to ${to}`,
+  );
+};
+
 const afterLie = (before: Progress, lie: Lie, traitors: readonly number[]): Progress => {
   const { from, to, port } = lie;
   const { names, events } = before.run.snapshot;
+  refuseWrapper(lie, before.prepared.setup);
+  if (!before.run.snapshot.isUp(idOf(to, names)))
+    throw impossibleMove(`${to} is down, so the lie does not arrive: put starts("${to}") before it`);
   const message = signedByTraitors(lie.message, traitors, events, names);
   const sent = makeMoves(before, [
     calls(from, lieRequest, idOf(to, names), message, ...(port === undefined ? [] : [port])),
   ]);
   // The traitor's honest messages may be in transit too, and a lower layer may have wrapped the lie.
   const inTransit = onTheirWay({ from, to }, sent.run);
-  if (inTransit.length === onTheirWay({ from, to }, before.run).length)
-    throw new UsageError(
-      `the lie does not leave ${from}: its port needs a request send(to, message), and a link to ${to}`,
-    );
+  if (inTransit.length === onTheirWay({ from, to }, before.run).length) throw notSentError(lie, sent);
   const newest = inTransit.at(-1)!.item.body;
   return makeMoves(sent, [arrives(from, to, (body: unknown) => equal(body, newest))]);
 };

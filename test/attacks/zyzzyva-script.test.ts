@@ -1,5 +1,17 @@
 import { describe, expect, it } from "vitest";
-import { allArrive, arrives, calls, drains, fires, lies, runMoves, summary } from "../../src/entries/lesson.ts";
+import {
+  allArrive,
+  arrives,
+  calls,
+  crashes,
+  cutsOff,
+  drains,
+  fires,
+  lies,
+  runMoves,
+  summary,
+} from "../../src/entries/lesson.ts";
+import type { AnyScenario, Setup } from "../../src/simulate/index.ts";
 import { zyzzyva } from "./protocols/zyzzyva.ts";
 
 const correct = ["r1", "r2", "r3"];
@@ -39,6 +51,11 @@ const attack = [
   pass("order", "r2", correct, 3),
   drains({ from: correct, to: correct, message: inView("prepare", 3) }),
 ];
+
+const zyzzyvaWith = (more: Partial<Setup>): AnyScenario => ({
+  ...zyzzyva,
+  setup: (...given) => ({ ...zyzzyva.setup(...given), ...more }),
+});
 
 describe("a paper's counterexample as moves", () => {
   it("makes Zyzzyva decide two values", () => {
@@ -95,6 +112,26 @@ describe("a paper's counterexample as moves", () => {
     [summary("", lies("r0", "r1", order("x")) as never), "part 1 of move 2 is a lie"],
   ])("names malformed move %#", (move, error) => {
     expect(() => runMoves(zyzzyva, [attack[0]!, move as never], { skips: true })).toThrow(error);
+  });
+
+  it("signs a part that has further fields, and keeps them", () => {
+    const lie = (signer: number) => lies("r0", "r1", { kind: "prepare", vote: { ...prepare(signer, 1, "x"), tag: 7 } });
+    const { data } = runMoves(zyzzyva, [lie(0)]).trace.events.find(({ kind }) => kind === "deliver")!;
+    expect(data).toMatchObject({ vote: { proof: expect.any(Uint8Array), tag: 7 } });
+    expect(() => runMoves(zyzzyva, [lie(0), lie(2)])).toThrow("no traitor has the signature of r2");
+  });
+
+  it("refuses a lie in the wrapper of a vocabulary", () => {
+    const entry = { body: order("x") };
+    expect(() => runMoves(zyzzyvaWith({ vocabulary: [entry] }), [lies("r0", "r1", entry)])).toThrow("the wrapper");
+  });
+
+  it("says why a lie can't reach its receiver", () => {
+    const lie = lies("r0", "r1", order("x"));
+    const { skipped } = runMoves(zyzzyvaWith({ faults: { restarts: true } }), [crashes("r1"), lie], { skips: true });
+    expect(skipped).toEqual([{ move: 2, reason: expect.stringMatching(/^r1 is down/) }]);
+    const model = { network: "fair-loss" } as const;
+    expect(() => runMoves(zyzzyva, [cutsOff("r1"), lie], { model })).toThrow("a partition separates r0 from r1");
   });
 
   it("refuses more traitors than f", () => {
