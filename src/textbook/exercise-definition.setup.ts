@@ -118,7 +118,9 @@ const orderError = (
   return undefined;
 };
 
-const contentError = ({ name, starter, tests, model }: Exercise): string | undefined => {
+const contentError = ({ name, starter, roles, tests, model }: Exercise): string | undefined => {
+  const unexported = roles.find((role) => !starter.split(/[^\w$]+/).includes(role));
+  if (unexported !== undefined) return `roles lists "${unexported}", but starter doesn't export such a stack`;
   if (declaredExercise(starter) !== name) return `starter must have the line \`export const exercise = "${name}";\``;
   for (const [at, test] of tests.entries()) {
     const error = fieldError(test, testFields) ?? stageError(test, model) ?? orderError(test, tests.slice(0, at));

@@ -57,7 +57,7 @@ it("does not take a student's copy of the exercise for a second hand-in", () => 
   writeHandIn(
     join(cwd, "class/ann"),
     "own.ts",
-    vary(`starter: \`\nexport const exercise = "reliable-broadcast"; // broadcast\``),
+    vary(`starter: \`\nexport const exercise = "reliable-broadcast"; // broadcast, protocol\``),
   );
   writeHandIn(join(cwd, "class/ann"), "rb.ts", solution);
   expect(check("class/ann")).toMatchObject({ status: 0 });

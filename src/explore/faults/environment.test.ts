@@ -221,7 +221,7 @@ describe("traitors", () => {
 const neverAt = (path: string): Goal => ({ id: "never", text: "never", reached: (look) => look.state(1, path) === 0 });
 
 it("a goal stays unreachable within the user's own bounds, which are noted", () => {
-  const what = prepared(teller, 2, [], says("yes"), {}, { f: 1, goals: [neverAt("")] });
+  const what = prepared(teller, 2, [], says("yes"), {}, { f: 1, faults: { crashes: 1 }, goals: [neverAt("")] });
   expect(reach(what, { crashesMax: 0, stages: ["never"] })).toMatchObject({
     outcome: "no",
     notTried: expect.stringContaining("crashes were not tried"),

@@ -86,6 +86,13 @@ export const cases: Cases = {
       property: "LIN",
     },
     {
+      name: "skips the write-back if the counters agree, although the writers differ",
+      of: "fast-reads.ts",
+      replaces: [["other === tag", "Math.floor(other / n) === Math.floor(tag / n)"]],
+      test: "stalled-write",
+      property: "LIN",
+    },
+    {
       name: "compares counters as text",
       of: "quorum-calls.ts",
       replaces: [["a.counter > b.counter", "String(a.counter) > String(b.counter)"]],

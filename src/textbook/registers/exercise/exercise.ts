@@ -75,7 +75,7 @@ export const atomicRegisterExercise: Exercise<"protocol"> = defineExercise({
         stage: "faults",
         points: 5,
         processes: 5,
-        runs: 400,
+        runs: 600,
         setup: (usual) => ({
           ...usual,
           dials: { delays: "uniform", knobs: "as set" },

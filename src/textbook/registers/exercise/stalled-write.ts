@@ -23,17 +23,22 @@ const onlyTo = (client: NodeId, quorum: readonly NodeId[], nodes: readonly NodeI
   return [partition(group, others, at, until), ...within];
 };
 
-/** The first process writes, and is cut off in the middle. Two others read. */
+/** The first process writes, and is cut off in the middle. Another may then write too, and two more read. */
 export const stalledWrite = (processes: number, draw: Draw): Variant => {
   const nodes = Array.from({ length: processes }, (_, node) => node);
   const turnMs = draw.pick("turn", turnsMs);
-  const order = shuffled(nodes, draw);
-  const clients = order.slice(0, 3);
-  // Half of the runs are aimed: the first read reaches the writer, and the second avoids both of them.
-  const isAimed = draw.chance("aimed", 0.5);
+  const writes = draw.pick("writes", [1, 2]);
+  const clients = shuffled(nodes, draw).slice(0, writes + 2);
+  const [stalled, firstReader] = [clients[0]!, clients[writes]!];
+  // Most runs are aimed: only the first read reaches the stalled writer, and the other clients avoid both.
+  const isAimed = draw.chance("aimed", 0.75);
+  const rankOf = (client: NodeId, node: NodeId): number => {
+    if (!isAimed || (node !== stalled && node !== firstReader)) return 0;
+    return client === firstReader ? -1 : 1;
+  };
   const plan = clients.flatMap((client, turn) => {
-    const others = order.filter((node) => node !== client);
-    const preferred = !isAimed || turn === 0 ? shuffled(others, draw) : turn === 1 ? others : others.toReversed();
+    const others = shuffled(nodes, draw).filter((node) => node !== client);
+    const preferred = others.toSorted((a, b) => rankOf(client, a) - rankOf(client, b));
     const quorum = preferred.slice(0, processes - minorityOf(processes) - 1);
     const [at, until] = [turn * turnMs, (turn + 1) * turnMs];
     if (turn > 0) return onlyTo(client, quorum, nodes, at, until);
@@ -46,9 +51,10 @@ export const stalledWrite = (processes: number, draw: Draw): Variant => {
     faults: noRandomFaults,
     workload: (own) =>
       clients.map((node, turn) => {
+        const atMs = turn * turnMs;
+        if (turn < writes) return { node, calls: [writeCall(unguessable(`v${node}`, own, "faults"), atMs)] };
         // A read begins before or after the messages that were held for its process.
-        const afterMs = turn * turnMs + own.pick("wait", [0, turnMs / 4]);
-        return { node, calls: [turn === 0 ? writeCall(unguessable("v", own, "faults"), 0) : readCall(afterMs)] };
+        return { node, calls: [readCall(atMs + own.pick("wait", [0, turnMs / 4]))] };
       }),
   };
 };

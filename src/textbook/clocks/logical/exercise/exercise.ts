@@ -23,7 +23,8 @@ import { starter, task } from "./texts.ts";
  * Further processes repeat the list.
  */
 const events: { readonly [S in Stage]: readonly string[] } = {
-  "no-faults": ["????"],
+  // Counters stay below 10, so that comparing them as text fails only a later test.
+  "no-faults": ["???"],
   faults: ["????"],
   exhaustive: ["nn", "n", "l"],
   budget: ["sls"],
