@@ -220,14 +220,6 @@ describe("traitors", () => {
 
 const neverAt = (path: string): Goal => ({ id: "never", text: "never", reached: (look) => look.state(1, path) === 0 });
 
-it("a goal stays unreachable within the user's own bounds, which are noted", () => {
-  const what = prepared(teller, 2, [], says("yes"), {}, { f: 1, faults: { crashes: 1 }, goals: [neverAt("")] });
-  expect(reach(what, { crashesMax: 0, stages: ["never"] })).toMatchObject({
-    outcome: "no",
-    notTried: expect.stringContaining("crashes were not tried"),
-  });
-});
-
 it("a goal that reads an unknown path is undecided, not unreachable", () => {
   const missed = (path: string) =>
     reach(prepared(teller, 2, [], says("yes"), {}, { goals: [neverAt(path)] }), { stages: ["never"] });
@@ -251,10 +243,13 @@ describe("a fault that was not tried", () => {
     ],
     ["forgers only replayed messages", { network: "arbitrary" }, { faults: noCrash }],
     ["never injected: failed write", { nodes: "crash-recovery" }, { faults: { ...noCrash, fullDisks: 1 } }],
-  ] as const)("leaves goals and both exhaustive searches undecided: %s", (why, model, setup) => {
+  ] as const)("is named for goals, and leaves both exhaustive searches undecided: %s", (why, model, setup) => {
     const what = prepared(teller, 2, [agree], says("yes"), model, { ...setup, goals: [neverAt("")] });
     const bounds = { crashesMax: 0 };
-    expect(reach(what, { ...bounds, stages: ["never"] }).outcome).toBe("unknown");
+    const text = expect.stringContaining(why);
+    expect(reach(what, { ...bounds, stages: ["never"] })).toMatchObject(
+      why.startsWith("crashes") ? { outcome: "no", notTried: text } : { outcome: "unknown", clause: text },
+    );
     const byRuns = runCampaign(what, { exhaustive: true });
     for (const { verdicts } of [byRuns, explore(what, bounds)])
       expect(verdicts).toMatchObject([{ verdict: "unknown", clause: expect.stringContaining(why) }]);
