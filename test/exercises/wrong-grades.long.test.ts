@@ -93,6 +93,12 @@ it("fails a hand-in if all of its runs reach the event limit", () => {
   expect([status, stdout]).toEqual([1, expect.stringContaining("the messages never stop")]);
 });
 
+it("doesn't fail a hand-in whose fast tick reaches the event limit", () => {
+  const text = replaced(solutionText("raft", "ticks.ts"), [["const tickMs = 25;", "const tickMs = 0.01;"]]);
+  const { status, stdout } = quorate(["exercise", "check", writeHandIn(cwd, "fast.ts", text), "--test", "concurrent"]);
+  expect([status, stdout.replace(/\s+/g, " ")]).toEqual([2, expect.stringContaining("timers fire so often")]);
+});
+
 const slowRaft = (more: readonly (readonly [string, string])[]): string =>
   writeHandIn(cwd, "raft.ts", replaced(solutionText("raft", "figure-2.ts"), more));
 

@@ -29,6 +29,8 @@ export class CampaignTotals {
   runs = 0;
   /** Number of runs that were cut short by the event limit. */
   truncatedRuns = 0;
+  /** Whether any run was a message storm; see `RunResult.isStorm`. */
+  hasStorm = false;
   hash = 0;
   events = 0;
   deliveries = 0;
@@ -60,6 +62,7 @@ export class CampaignTotals {
     this.runs++;
     this.events += result.events;
     this.deliveries += result.deliveries;
+    this.hasStorm ||= result.isStorm === true;
     this.hasRounds ||= result.hasRounds === true;
     for (const [node, count] of result.writes.entries()) this.writes[node] = (this.writes[node] ?? 0) + count;
     if (result.ended === "budget") this.truncatedRuns++;

@@ -1,6 +1,6 @@
 import type { AnyProperty, Strength, Verdict } from "../../check/index.ts";
 import { thrownId } from "../../check/properties/thrown-id.ts";
-import { eventLimitText } from "../engine/liveness.ts";
+import { eventLimitText, stormText } from "../engine/liveness.ts";
 import { tooHard } from "../engine/recorder.ts";
 import { declaredFaults } from "../faults/declared-faults.ts";
 import { replayString } from "../replay/replay-string.ts";
@@ -23,25 +23,21 @@ const unknownClause = (
   prepared: Prepared,
   totals: CampaignTotals,
   enumeration: Enumeration | null,
-): { readonly clause?: string } => {
+): string => {
   const exercised = totals.exercised.get(id) ?? 0;
   const overdue = totals.overdue.get(id);
   if (exercised === 0 && totals.unjudged.has(id)) {
     const ended = totals.truncatedRuns > 0 ? eventLimitText : "ended early";
-    return {
-      clause: `never checked: every run in which its premise occurred ${ended} or had more than f failed processes`,
-    };
+    return `never checked: every run in which its premise occurred ${ended} or had more than f failed processes`;
   }
-  if (exercised === 0) return { clause: neverCheckedClause(prepared, id) };
+  if (exercised === 0) return neverCheckedClause(prepared, id);
   if (overdue === undefined)
     return enumeration === null
-      ? { clause: `some runs ${eventLimitText} before they finished` }
-      : { clause: "the search ended before it had tried every run without faults" };
-  if (overdue.clause.startsWith(tooHard)) return { clause: overdue.clause };
+      ? `some runs ${eventLimitText} before they finished`
+      : "the search ended before it had tried every run without faults";
+  if (overdue.clause.startsWith(tooHard)) return overdue.clause;
   const runs = overdue.runs === 1 ? "one run" : `${overdue.runs} runs`;
-  return {
-    clause: `the liveness timeout ended ${runs} too early to tell, but a longer timeout may decide it: ${overdue.clause}`,
-  };
+  return `the liveness timeout ended ${runs} too early to tell, but a longer timeout may decide it: ${overdue.clause}`;
 };
 
 /** The verdict on one property, given the runs of a campaign. */
@@ -85,12 +81,11 @@ export const verdictOn = (
   const isUndecided = overdue !== undefined || (kind === "liveness" && totals.truncatedRuns > 0);
   const strength = strengthOf(totals, enumeration, isUndecided);
   const common = { property: id, ...optionalName, kind, text, strength, exercised } as const;
-  if (strength.by === "budget" || exercised === 0)
-    return {
-      ...common,
-      verdict: "unknown",
-      ...unknownClause(id, prepared, totals, enumeration),
-    };
+  if (strength.by === "budget" || exercised === 0) {
+    const why = unknownClause(id, prepared, totals, enumeration);
+    const isStorm = totals.hasStorm && why.includes(eventLimitText);
+    return { ...common, verdict: "unknown", clause: isStorm ? `${why}; ${stormText}` : why };
+  }
   const clause =
     enumeration === null
       ? neverInjectedText(untriedFaults(prepared, totals))

@@ -38,6 +38,8 @@ const onBoot: Handler<null> = ({ machine }) => machine.boot();
 export class InputRouter {
   /** Number of messages delivered so far. */
   deliveries = 0;
+  /** Number of timers that have fired so far. */
+  timeouts = 0;
   readonly #world: World;
   readonly #network: SimulatedNetwork;
   readonly #outputs: OutputRouter;
@@ -84,6 +86,7 @@ export class InputRouter {
     if (node === undefined) return;
     const { box } = item;
     box.armed = false;
+    this.timeouts++;
     const event = recorder.event("timer", node.id, agenda.now, 0, box.key, box.args);
     if (reporter.isTracing)
       reporter.trace("timer", event, node, box.event, { path: box.instance.path, name: box.name, data: box.args });

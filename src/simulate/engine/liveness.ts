@@ -20,6 +20,9 @@ export const extensionFactor = 8;
 /** Part of the clause of every verdict that is undecided because a run had too many events. */
 export const eventLimitText = "reached the event limit";
 
+/** Follows `eventLimitText` if messages filled such a run, and not timers. */
+export const stormText = "the messages never stop";
+
 /** How often a run checks whether obligations are still pending. */
 export const livenessPollUs: number = 50 * microseconds;
 

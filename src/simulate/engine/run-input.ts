@@ -93,6 +93,8 @@ export interface RunResult {
   readonly deliveries: number;
   /** True if the setup's `roundOf` found a round in a message. */
   readonly hasRounds?: boolean;
+  /** True if the run reached the event limit because its messages keep each other going. */
+  readonly isStorm?: boolean;
   /** Number of disk writes by each process. Exhaustive runs do not count them. */
   readonly writes: readonly number[];
   /** Virtual milliseconds. */

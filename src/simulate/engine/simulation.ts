@@ -31,6 +31,9 @@ import { createWorld, type World } from "./world.ts";
  * Recorder observes every event and checks the properties. All randomness comes from `choices`.
  */
 
+/** With more deliveries than this for each timeout, it is not the timers that keep a long run going. */
+const deliveriesPerTimeoutMax = 10;
+
 /** What an agenda needs to decide as the run goes. The arrays keep growing. */
 export interface Controls {
   readonly trace: Trace;
@@ -109,7 +112,14 @@ export class Simulation {
     if (ended === "patience" && pending.length > 0)
       overdue = [...overdue, ...resolvePending(world, pending, this.#calls, (item) => this.#dispatch(item))];
     else recorder.breach(pending);
-    return { ...result, ended: recorder.violations.length > 0 ? "violated" : ended, overdue };
+    const storm = this.#isStorm() && { isStorm: true };
+    return { ...result, ended: recorder.violations.length > 0 ? "violated" : ended, overdue, ...storm };
+  }
+
+  #isStorm(): boolean {
+    const { recorder, input } = this.#world;
+    const { deliveries, timeouts } = this.#inputs;
+    return recorder.processed > input.eventsMax && deliveries > deliveriesPerTimeoutMax * timeouts;
   }
 
   /**

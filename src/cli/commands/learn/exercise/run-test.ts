@@ -11,7 +11,7 @@ import type { ExploreTask, ReplayTask, RunTask } from "../../../../runners/worke
 import type { WorkerPool } from "../../../../runners/workers/worker-pool.ts";
 import { type ExploreReport, hashUnknown, type RunReport } from "../../../../search/reports.ts";
 import { propertyTitle } from "../../../../search/text/property-title.ts";
-import { eventLimitText } from "../../../../simulate/engine/liveness.ts";
+import { eventLimitText, stormText } from "../../../../simulate/engine/liveness.ts";
 import { eventsMaxDefault } from "../../../../simulate/engine/run.ts";
 import { parseReplay } from "../../../../simulate/index.ts";
 import { type ExerciseTest, runsOf } from "../../../../textbook/exercise.setup.ts";
@@ -145,10 +145,16 @@ const notPassed = async (report: RunReport, trial: Trial): Promise<Judged | unde
   const failed = failureIn(report, trial.grading);
   if (failed !== undefined) return failed;
   if (hash === hashUnknown) return { outcome: "unknown", summary: verdicts[0]?.clause ?? "the search was lost" };
-  if (verdicts.some(({ clause }) => clause?.includes(eventLimitText) === true)) {
-    const summary = `the messages never stop: a run has more than ${grouped(eventsMaxDefault)} events. Does each message cause others, even a duplicate?`;
-    return { outcome: "violated", summary };
-  }
+  const mentions = (text: string): boolean => verdicts.some(({ clause }) => clause?.includes(text) === true);
+  const tooLong = `a run has more than ${grouped(eventsMaxDefault)} events`;
+  if (mentions(stormText))
+    return {
+      outcome: "violated",
+      summary: `${stormText}: ${tooLong}. Does each message cause others, even a duplicate?`,
+    };
+  // A correct hand-in reaches the limit too, if it has one very fast and one very slow timer.
+  if (mentions(eventLimitText))
+    return { outcome: "unknown", summary: `${tooLong}, because timers fire so often. Lengthen the shortest timeout.` };
   const unchecked = trial.isStrict ? verdicts.find(({ exercised }) => exercised === 0) : undefined;
   // An unchecked property alone is not the hand-in's fault: its premise may be a fault that this test lacks.
   if (unchecked === undefined || (await indicatesAnything(trial))) return undefined;
