@@ -10,11 +10,13 @@ import { readSource, sourceHash } from "./source-hash.ts";
 export const codeParts: readonly string[] = [
   "check",
   "consensus",
+  "runners/programs",
   "runners/tasks/forbidden-globals.ts",
   "runners/tasks/load-scenario.ts",
   "runners/tasks/mutants.ts",
   "runners/tasks/replay-search.ts",
   "runners/user-files/build-bundle.ts",
+  "runners/user-files/compile-for-programs.ts",
   "runners/user-files/compile-module.ts",
   "runners/user-files/import-user-file.ts",
   "runners/user-files/module-format.ts",

@@ -1,5 +1,6 @@
 import type { Verdict } from "../check/index.ts";
 import type { KnownBug } from "../lab/catalog/bugs.ts";
+import { blackBoxesOf } from "../simulate/engine/black-box.ts";
 import type { CampaignResult, Counterexample, Prepared } from "../simulate/index.ts";
 import {
   type AdversaryFinding,
@@ -92,7 +93,7 @@ const runsReport = (
   hash: hashText(result.hash),
   struck: [...result.struck],
   neverFaulty: neverFaultyIn(prepared, result),
-  windowMs: exhaustive ? undefined : result.windowMs,
+  windowMs: exhaustive || blackBoxesOf(prepared.setup) ? undefined : result.windowMs,
 });
 
 /** The report on a campaign that is still shrinking its violations. It has no diagrams, because they take time. */

@@ -7,6 +7,7 @@ import { drawAnnotated } from "../trace/text/diagram.ts";
 import { asciiGlyphs, unicodeGlyphs } from "../trace/text/diagram-glyphs.ts";
 import { messageText } from "../trace/view/message-text.ts";
 import { numberText } from "../trace/view/scalar-text.ts";
+import { drawStory } from "./draw-story.ts";
 import type { DrawnOptions } from "./drawn-options.ts";
 import { type Choice, chooseSteps, type Focus } from "./explain/choose-steps.ts";
 import { comparisonOf } from "./explain/compare-states.ts";
@@ -53,6 +54,8 @@ export interface RunToDraw {
   /** Reports progress, so that drawing a long run is not taken for a step that does not end. */
   readonly beat?: () => void;
   readonly views?: Scenario["views"] | undefined;
+  /** Whether the trace is the story of black boxes, which have no steps or states to show. */
+  readonly isStory?: boolean;
 }
 
 /** Fewer steps in a row are left out without a note in their place. */
@@ -160,6 +163,7 @@ const rowsOf = (
  * If more than `rowsMax` steps have an effect, it shows those that tell most.
  */
 export const drawViolation = (run: RunToDraw, drawing: Drawing, rowsMax: number = rowsShownOfMany): string => {
+  if (run.isStory === true) return drawStory(run.trace, run.events, drawing, rowsMax);
   const { trace, slice, clause, kind, loop, pending, port = "", states, last = Number.POSITIVE_INFINITY } = run;
   const inputs = inputsOf(trace);
   const events = marksOf(trace, run.events, inputs, port);

@@ -4,7 +4,7 @@ import type { Monitor } from "../linearizability/monitors/monitor.ts";
 import type { RegisterView } from "./register-view.ts";
 
 /** Returned by `step` if the object cannot produce the given output in the given state. */
-export const illegal: unique symbol = Symbol("illegal");
+export const illegal: unique symbol = Symbol.for("quorate.illegal");
 
 /**
  * A sequential specification: the behaviour of an object when operations run one at a time (Herlihy and Wing 1990).

@@ -70,6 +70,11 @@ export interface TraceEvent {
     | undefined;
 }
 
+/** The `path` of an event whose `name` is its whole text, as in the story of ordinary programs. */
+export const storyPath = "(story)";
+/** The same for a reply that follows its request at once. Both count as one event, and a text diagram gives them one row. */
+export const promptReplyPath = "(story)/reply";
+
 /** The violation found in a run, as stated in the verdict. */
 export interface TraceViolation {
   readonly property: string;

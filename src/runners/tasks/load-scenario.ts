@@ -7,6 +7,7 @@ import type { AnyScenario, RunOptions, Scenario, Setup } from "../../simulate/in
 import type { Exercise } from "../../textbook/exercise.setup.ts";
 import { upgradeScenario } from "../../verification/replication/upgrade/upgrade.scenario.ts";
 import { usage } from "../cli-error.ts";
+import { isSystemFile } from "../programs/is-system-file.ts";
 import { importUserFile, registerLoader } from "../user-files/import-user-file.ts";
 import { isModulePath } from "../user-files/module-path.ts";
 import type { ScenarioReference } from "../workers/search-task.ts";
@@ -20,6 +21,8 @@ export interface Loaded {
   readonly file?: string | undefined;
   /** Set if the file is a hand-in. */
   readonly exercise?: Exercise;
+  /** Whether the file describes a system of ordinary programs. */
+  readonly isSystem?: true;
 }
 
 /** The scenario with this id. If there is none, throws a usage error that suggests the most similar id. */
@@ -65,6 +68,8 @@ const chooseExport = (
   const names = Object.keys(exports).filter((key) => looksLikeScenario(exports[key]));
   const chosen = name ?? (names.includes("scenario") ? "scenario" : names.length === 1 ? names[0] : undefined);
   if (chosen !== undefined && names.includes(chosen)) return exports[chosen] as { readonly [name: string]: unknown };
+  if (names.length === 0 && Object.values(exports).some((value) => isObject(value) && value["kind"] === "system"))
+    throw usage(`${shown} exports a system, but does not import it: add \`import "quorate/programs";\` to this file.`);
   if (names.length === 0 && typeof exports["exercise"] === "string")
     throw usage(`${shown} solves an exercise that the course lacks: add --exercise with the file that defines it.`);
   if (names.length === 0)
@@ -81,6 +86,7 @@ const loadFile = async (path: string, name: string | undefined, given?: string):
     throw usage(`there is no file ${path}: give the path of a file, or an id from \`quorate lab\`.`);
   if (!statSync(full).isFile())
     throw usage(`${path} is not a file: give the path of a .ts file that exports a scenario.`);
+  if (isSystemFile(full)) return (await import("../programs/load-system.ts")).loadSystem(path, name);
   // Scenarios of the lab need neither the exercises nor the packages that compile a file.
   const { exerciseOf, loadHandIn } = await import("../hand-ins/load-hand-in.ts");
   const exercise = await exerciseOf(full, given);

@@ -9,6 +9,7 @@ import { drawnOptions } from "../../search/drawn-options.ts";
 import { observeSimulated } from "../../search/explain/observe-run.ts";
 import { bugNamed, bugReportOf } from "../../search/find-bug.ts";
 import type { RunReport } from "../../search/reports.ts";
+import { withBoxCaveats } from "../../simulate/campaign/box-verdict.ts";
 import {
   countEvents,
   type Prepared,
@@ -199,7 +200,7 @@ export const searchReplay = (
     runs: 1,
     exhaustive: source.kind === "path",
     hash: hashText(result.hash),
-    verdicts: verdictsOf(prepared, result, text),
+    verdicts: verdictsOf(prepared, result, text).map((verdict) => withBoxCaveats(verdict, result.caveats)),
     violations: drawn(prepared, result, task, clock),
     isReplay: true,
     struck: [...result.struck],

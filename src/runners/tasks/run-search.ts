@@ -1,10 +1,13 @@
 import type { KnownBug } from "../../lab/catalog/bugs.ts";
 import { interimReport, ordered, searchAndReport } from "../../search/campaign-report.ts";
+import { drawStory } from "../../search/draw-story.ts";
+import { rowsShownOfOne } from "../../search/draw-violation.ts";
 import { exampleRun } from "../../search/example-run.ts";
 import { bugReportOf } from "../../search/find-bug.ts";
 import { type RandomSearchOptions, randomSearch } from "../../search/random-search.ts";
 import type { RunReport } from "../../search/reports.ts";
 import { tellExample, tellStory } from "../../search/story.ts";
+import { blackBoxesOf } from "../../simulate/engine/black-box.ts";
 import {
   type CampaignOptions,
   type CampaignResult,
@@ -88,7 +91,14 @@ const storyOf = ({ scenario }: Loaded, task: RunTask, name: string | undefined):
 const exampleRunsMax = 600;
 
 /** The diagram of a short run, for a scenario without a story. */
-const drawExample = (prepared: Prepared, { drawing }: RunTask, clock: SearchClock): string | undefined => {
+const drawExample = (prepared: Prepared, { drawing, seed }: RunTask, clock: SearchClock): string | undefined => {
+  if (blackBoxesOf(prepared.setup) !== undefined)
+    return drawStory(
+      runOnce(prepared, { kind: "seed", seed, edits: [] }, { trace: true }).trace!,
+      [],
+      drawing,
+      rowsShownOfOne,
+    );
   let runs = 0;
   const example = exampleRun(prepared, () => {
     clock.beat();

@@ -5,7 +5,7 @@ import type { OnResolveResult, Platform, Plugin } from "esbuild";
 import { builtFile, manifestUrl } from "../built-files.ts";
 
 const dist = fileURLToPath(builtFile(""));
-const nodeEntries = ["quorate/node", "quorate/client", "quorate/testing"];
+const nodeEntries = ["quorate/node", "quorate/client", "quorate/testing", "quorate/programs"];
 
 /** Why the studio refuses an import. */
 export const nodeOnlyText = (specifier: string): string =>

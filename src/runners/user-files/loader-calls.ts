@@ -1,3 +1,4 @@
+import type { ProgramFile } from "./compile-for-programs.ts";
 import type { CompiledModule } from "./compile-module.ts";
 
 /** What the thread that runs a user's code can ask of the thread of its module hooks. */
@@ -11,6 +12,10 @@ export interface LoaderCalls {
   /** Throws the first error that the bundler finds. */
   diagnose(path: string): null;
   resolveRequire(specifier: string, importer: string): string | null;
+  /** The URL that an `import` names. */
+  resolveImport(specifier: string, parentURL: string): string;
+  /** Compiles a file for the loader of simulated programs. */
+  compileForPrograms(path: string): ProgramFile;
   /** With `link`, imports are resolved, and `imports` lists the files that must be required first. */
   compile(path: string, link: boolean): CompiledModule & { readonly imports: readonly string[] };
 }

@@ -4,7 +4,8 @@ import { type ImportSpecifier, parse } from "es-module-lexer/minimal";
 import { readSource } from "../source-hash.ts";
 import { withEsbuild } from "./esbuild-service.ts";
 
-const packageType = (folder: string): unknown => {
+/** The field `type` of the package.json that applies to a folder. */
+export const packageType = (folder: string): unknown => {
   if (basename(folder) === "node_modules") return undefined;
   const manifest = join(folder, "package.json");
   if (existsSync(manifest)) return JSON.parse(readSource(folder, manifest).text).type;

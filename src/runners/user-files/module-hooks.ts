@@ -4,6 +4,7 @@
 import { isBuiltin, type LoadHook, type ResolveFnOutput, type ResolveHook } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { hashOfProgram, staticFiles } from "./build-bundle.ts";
+import { compileForPrograms } from "./compile-for-programs.ts";
 import { type CompiledModule, compileModule, unusedScheme } from "./compile-module.ts";
 import { isLibraryName, libraryPath } from "./library-imports.ts";
 import { callScheme, decodeCall, encodeCall, type LoaderCalls } from "./loader-calls.ts";
@@ -120,6 +121,8 @@ const handlers = (context: Context, next: Next): Handlers => ({
   diagnose: (path) => staticFiles(path).then(() => null),
   resolveRequire: async (specifier, importer) =>
     (await resolveAsTypeScript(specifier, importer, "require-call").catch(() => null)) ?? null,
+  resolveImport: async (specifier, parentURL) => (await locate(specifier, { ...context, parentURL }, next)).url,
+  compileForPrograms: (path) => compileForPrograms(path, compileOnce),
   compile: async (path, link) =>
     link && !imported.has(path) ? linked(path, context, next) : { ...(await compileOnce(path)), imports: [] },
 });

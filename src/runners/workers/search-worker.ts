@@ -3,6 +3,7 @@ import { isReferenceId, type ReferenceModel, referenceOf } from "../../search/re
 import { CliError, failureOf } from "../cli-error.ts";
 import { exitFault, exitUsage } from "../exit-code.ts";
 import { exerciseError } from "../hand-ins/exercise-error.ts";
+import { inNewTurn, refuseForSystems } from "../programs/system-tasks.ts";
 import { searchCell } from "../tasks/cell-search.ts";
 import { searchPacked, searchStates } from "../tasks/explore-search.ts";
 import { keepGlobals } from "../tasks/forbidden-globals.ts";
@@ -39,6 +40,18 @@ const inTheFile = (loaded: Loaded, reference: ScenarioReference, thrown: unknown
 const referenceIn = ({ scenario, set }: ExploreTask): ReferenceModel | undefined =>
   scenario.kind === "id" && isReferenceId(scenario.id) ? referenceOf(scenario.id, set) : undefined;
 
+const searchSimulated = (
+  loaded: Loaded,
+  task: Exclude<SearchTask, { readonly kind: "mutant" | "explore" }>,
+  { pulse, note }: TaskSite,
+): unknown => {
+  if (task.kind === "run") return searchRuns(loaded, task, pulse, note);
+  if (task.kind === "ahead") return searchAhead(loaded, task);
+  if (task.kind === "replay") return searchReplay(loaded, task, pulse, note);
+  if (task.kind === "describe") return describeScenario(loaded, task.set);
+  return searchCell(loaded, task, pulse, note);
+};
+
 const search = async (task: SearchTask, { pulse, note }: TaskSite): Promise<unknown> => {
   activity.word = pulse.subarray(pulseActivity);
   activity.beat = () => void Atomics.add(pulse, pulseBeat, 1);
@@ -47,21 +60,21 @@ const search = async (task: SearchTask, { pulse, note }: TaskSite): Promise<unkn
   if (task.kind === "explore" && reference?.kind === "packed") return searchPacked(reference, task, pulse);
   const site = task.kind === "run" ? task.site : undefined;
   if (site !== undefined) keepGlobals();
-  const loaded =
+  const loaded: Loaded =
     reference?.kind === "scenario"
       ? { scenario: reference.scenario, replayId: reference.scenario.id }
       : await loadScenario(task.scenario);
   try {
+    if (loaded.isSystem === true) {
+      refuseForSystems(task);
+      return await inNewTurn(() => searchSimulated(loaded, task, { pulse, note }));
+    }
     // Reference models are searched without reduction, because their published counts include every state.
     if (task.kind === "explore")
       return searchStates(loaded, reference === undefined ? task : { ...task, reduction: false }, pulse, note);
     if (task.kind === "run" && site !== undefined)
       return await (await import("../scenario-processes/process-search.ts")).searchProcesses(loaded, task, site, pulse);
-    if (task.kind === "run") return searchRuns(loaded, task, pulse, note);
-    if (task.kind === "ahead") return searchAhead(loaded, task);
-    if (task.kind === "replay") return searchReplay(loaded, task, pulse, note);
-    if (task.kind === "describe") return describeScenario(loaded, task.set);
-    return searchCell(loaded, task, pulse, note);
+    return searchSimulated(loaded, task, { pulse, note });
   } catch (thrown) {
     throw inTheFile(loaded, task.scenario, thrown);
   }

@@ -3,6 +3,7 @@
 import type { Property } from "../../check/index.ts";
 import type { ExploredRun } from "../../explore/index.ts";
 import type { EventId, Trace } from "../../model/index.ts";
+import { blackBoxesOf } from "../../simulate/engine/black-box.ts";
 import type { Violation } from "../../simulate/engine/recorder.ts";
 import type { AfterStep, RunResult } from "../../simulate/engine/run-input.ts";
 import { type Counterexample, type Prepared, type RunOptions, type RunSource, runOnce } from "../../simulate/index.ts";
@@ -80,7 +81,8 @@ export const observeSimulated = (
   { laws, cover, eventsMax }: RunOptions = {},
   beat?: () => void,
 ): RunToDraw => {
-  const { property } = run.violation;
+  const { property, clause, events } = run.violation;
+  if (blackBoxesOf(prepared.setup)) return { trace: run.trace, slice: run.slice, clause, events, isStory: true };
   const repeat = (afterStep: AfterStep): RunResult =>
     runOnce(prepared, run.source, {
       ...(laws && { laws }),

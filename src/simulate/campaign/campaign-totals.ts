@@ -1,6 +1,8 @@
 import { hashWord, type NodeId } from "../../model/index.ts";
+import type { BoxCaveats } from "../engine/black-box.ts";
 import type { RunResult, RunSource } from "../engine/run-input.ts";
 import type { Fault } from "../faults/fault.ts";
+import { joinCaveats } from "./box-verdict.ts";
 
 /** A run that violated a property, before shrinking. */
 export interface ViolatingRun {
@@ -31,6 +33,7 @@ export class CampaignTotals {
   truncatedRuns = 0;
   /** Whether any run was a message storm; see `RunResult.isStorm`. */
   hasStorm = false;
+  caveats: BoxCaveats | undefined;
   hash = 0;
   events = 0;
   deliveries = 0;
@@ -62,6 +65,7 @@ export class CampaignTotals {
     this.runs++;
     this.events += result.events;
     this.deliveries += result.deliveries;
+    if (result.caveats !== undefined) this.caveats = joinCaveats(this.caveats, result.caveats);
     this.hasStorm ||= result.isStorm === true;
     this.hasRounds ||= result.hasRounds === true;
     for (const [node, count] of result.writes.entries()) this.writes[node] = (this.writes[node] ?? 0) + count;

@@ -5,6 +5,7 @@ import { runOnce } from "../engine/run.ts";
 import type { RunResult, RunSource } from "../engine/run-input.ts";
 import { searchesByRound } from "../faults/rounds/round-runs.ts";
 import type { Prepared } from "../scenario/prepare.ts";
+import { ifRepeatable, withBoxCaveats } from "./box-verdict.ts";
 import { type CampaignOptions, knownOptions } from "./campaign-options.ts";
 import { CampaignTotals } from "./campaign-totals.ts";
 import { implicitProperties, verdictOn } from "./campaign-verdict.ts";
@@ -76,7 +77,9 @@ const runSeeds = (
     const edits = coveringEdits(at, totals, prepared);
     const source: RunSource =
       edits.length > 0 ? { kind: "seed", seed: first + at, edits } : sourceAt(first, at, searchesByRound(prepared));
-    totals.add(source, options.computed?.(at) ?? runOnce(prepared, source, options));
+    const result = options.computed?.(at) ?? runOnce(prepared, source, options);
+    const isRepeated = result.caveats !== undefined && (at === 0 || result.violations.length > 0);
+    totals.add(source, isRepeated ? ifRepeatable(result, runOnce(prepared, source, options), first + at) : result);
     options.progress?.(totals.runs, totals.violatingRuns.size, totals.violatingRuns);
     if (isDone()) return true;
   }
@@ -162,7 +165,7 @@ const resultOf = (
           code: options.code ?? "unknown",
         }),
       )
-      .map((verdict) => withKnownCounterexample(prepared, verdict)),
+      .map((verdict) => withBoxCaveats(withKnownCounterexample(prepared, verdict), totals.caveats)),
     counterexamples,
     struck: totals.faultCounts,
     faulty: totals.faulty,

@@ -130,7 +130,8 @@ export const uneditedRuns = 3;
  * other fault, because faults can mask each other.
  */
 export const coveringEdits = (at: number, totals: CampaignTotals, prepared: Prepared): readonly Edit[] => {
-  if (at < uneditedRuns || at >= runsToCover) return [];
+  // Black boxes draw their own faults.
+  if (at < uneditedRuns || at >= runsToCover || totals.caveats !== undefined) return [];
   const attempt = at - uneditedRuns;
   const missing = untriedFaults(prepared, totals);
   const isPartition = (fault: string): boolean => fault.includes("partition");

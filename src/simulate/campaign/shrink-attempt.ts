@@ -1,4 +1,5 @@
 import { type Decision, type Edit, edited, following, recording, seeded } from "../../model/index.ts";
+import { blackBoxesOf } from "../engine/black-box.ts";
 import type { Violation } from "../engine/recorder.ts";
 import { type RunOptions, runWith } from "../engine/run.ts";
 import type { RunResult, RunSource, WhenOwed } from "../engine/run-input.ts";
@@ -74,7 +75,8 @@ export const attempt = (
   });
   decisions.length = Math.min(recordedDecisions, decisions.length);
   const counterexample = counterexampleOf(prepared, source, property, result);
-  return counterexample && { counterexample, decisions };
+  const boxes = blackBoxesOf(prepared.setup);
+  return counterexample && { counterexample, decisions: boxes ? decisions.filter(boxes.mayEdit) : decisions };
 };
 
 type Identity = Pick<Decision, "name" | "which" | "count">;

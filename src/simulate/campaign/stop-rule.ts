@@ -28,6 +28,9 @@ const untilViolated = (first: string): StopRule => ({
   enoughViolations: violatingRunsMax,
 });
 
+/** A run of black boxes is slow, and ends at its first violation. Further runs would mostly find the same again. */
+const untilBoxesFail: StopRule = { isWanted: () => true, runsAfter: 10, enoughViolations: 3 };
+
 const isMet = ({ isWanted, runsAfter, enoughViolations }: StopRule, { violatingRuns, runs }: CampaignTotals): boolean =>
   [...violatingRuns].some(
     ([property, found]) =>
@@ -50,7 +53,9 @@ export const canStop = (
   totals: CampaignTotals,
 ): boolean => {
   if (until?.eventsMax !== undefined && isSpent(until.eventsMax, totals)) return true;
+  if (totals.caveats?.escape !== undefined) return true;
   if (totals.violatingRuns.size === 0) return false;
+  if (totals.caveats !== undefined && isMet(untilBoxesFail, totals)) return true;
   if (until !== undefined && isMet(until, totals)) return true;
   if (first !== undefined) return isMet(untilViolated(first), totals);
   return setup.properties.every(({ id }) => totals.violatingRuns.has(id));

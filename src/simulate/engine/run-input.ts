@@ -17,6 +17,7 @@ import type { Timescale } from "../harsh/timescale.ts";
 import type { Setup } from "../scenario/scenario.ts";
 import type { Dials } from "../scenario/settings.ts";
 import type { Agenda } from "./agenda.ts";
+import type { BoxCaveats } from "./black-box.ts";
 import type { HashCover, Owed, Violation } from "./recorder.ts";
 import type { Laws } from "./simulated-node.ts";
 
@@ -116,6 +117,8 @@ export interface RunResult {
   readonly marks: ReadonlyMap<string, number>;
   readonly trace: Trace | null;
   readonly plan: readonly Fault[];
+  /** For a run of ordinary programs: what limits its verdicts. */
+  readonly caveats?: BoxCaveats;
 }
 
 export const traceHeaderOf = (

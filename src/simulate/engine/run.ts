@@ -4,6 +4,7 @@ import { timescaleOf } from "../harsh/measure-timescale.ts";
 import { pinnedInput } from "../pinned/pinned-input.ts";
 import { scheduleOf } from "../pinned/pinned-schedule.ts";
 import type { Prepared } from "../scenario/prepare.ts";
+import { blackBoxesOf, boxEventsMax } from "./black-box.ts";
 import type { HashCover } from "./recorder.ts";
 import type { RunInput, RunResult, RunSource } from "./run-input.ts";
 import type { Laws } from "./simulated-node.ts";
@@ -59,7 +60,7 @@ export const runInputOf = (prepared: Prepared, source: RunSource, choices: Choic
     cover: options.cover ?? "full",
     laws: options.laws ?? lawsDefault,
     stopAtViolation: options.stopAtViolation ?? true,
-    eventsMax: options.eventsMax ?? eventsMaxDefault,
+    eventsMax: options.eventsMax ?? (blackBoxesOf(setup) ? boxEventsMax : eventsMaxDefault),
     seed: source.kind === "seed" ? source.seed : 0,
     code: options.code ?? "unknown",
     whenOwed: options.whenOwed,

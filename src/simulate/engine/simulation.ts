@@ -1,5 +1,6 @@
 import type { Prospect } from "../../check/index.ts";
 import { type Decision, type Message, observing, type Trace } from "../../model/index.ts";
+import { grouped } from "../../model/text/numbers.ts";
 import type { Fault } from "../faults/fault.ts";
 import { FaultInjector } from "../faults/fault-injector.ts";
 import { faultPlanOf, traitorsIn } from "../faults/fault-plan.ts";
@@ -11,6 +12,8 @@ import { drawTactics, planBeside } from "../harsh/tactics.ts";
 import { SimulatedNetwork } from "../network/simulated-network.ts";
 import { UsageError } from "../scenario/usage-error.ts";
 import type { Item } from "./agenda.ts";
+import { type BoxCaveats, type BoxRun, blackBoxesOf } from "./black-box.ts";
+import { hostBoxes } from "./box-host.ts";
 import { CallScheduler } from "./call-scheduler.ts";
 import { createNodes, createTraitors } from "./create-nodes.ts";
 import { InputRouter } from "./input-router.ts";
@@ -58,6 +61,7 @@ export class Simulation {
   readonly #calls: CallScheduler;
   readonly #outputs: OutputRouter;
   readonly #inputs: InputRouter;
+  readonly #boxes: BoxRun | undefined;
 
   constructor(given: RunInput) {
     // The swarm variant and the workload are drawn before the recorder exists, so their decisions are not traced.
@@ -80,6 +84,8 @@ export class Simulation {
     this.#outputs = new OutputRouter(world, network, this.#faults, this.#calls);
     this.#inputs = new InputRouter(world, network, this.#outputs, this.#calls);
     if (tactics !== undefined) world.nemesis = new Nemesis(world, tactics, this.#calls, this.#faultControl());
+    const boxes = blackBoxesOf(input.setup);
+    this.#boxes = boxes && hostBoxes(boxes, world, this.#outputs, this.#faultControl().inject);
   }
 
   #faultControl(): FaultControl {
@@ -156,6 +162,8 @@ export class Simulation {
     } catch (thrown) {
       if (thrown instanceof AgendaFullError) return "budget";
       throw thrown;
+    } finally {
+      this.#boxes?.end();
     }
   }
 
@@ -167,6 +175,7 @@ export class Simulation {
     let polledAtUs = 0;
     for (;;) {
       if (recorder.violations.length > 0 && recorder.stops(stopAtViolation)) return "violated";
+      if (this.#boxes?.isOver === true) return "quiet";
       if (recorder.processed > eventsMax) return "budget";
       // An exhaustive run may reach the liveness timeout while it still holds back a message. Such a run is unfair, so
       // it gives no verdict on liveness.
@@ -217,6 +226,7 @@ export class Simulation {
 
   #result(ended: RunResult["ended"], judged: boolean): RunResult {
     const { recorder, agenda, input } = this.#world;
+    const trace = recorder.trace && { header: traceHeaderOf(input, this.#nodes), events: recorder.trace };
     return {
       violations: recorder.violations,
       hash: recorder.hash,
@@ -232,8 +242,14 @@ export class Simulation {
       struck: new Map(recorder.struck),
       marks: recorder.marks,
       overdue: recorder.undecided,
-      trace: recorder.trace && { header: traceHeaderOf(input, this.#nodes), events: recorder.trace },
+      trace: trace && (blackBoxesOf(input.setup)?.storyOf(trace) ?? trace),
       plan: this.#plan,
+      ...(this.#boxes && { caveats: this.#caveatsOf(this.#boxes) }),
     };
+  }
+
+  #caveatsOf({ isOver, caveats }: BoxRun): BoxCaveats {
+    const tooLong = `a run did not end within ${grouped(this.#world.input.eventsMax)} events: shorten the test`;
+    return isOver ? caveats : { ...caveats, escape: tooLong };
   }
 }

@@ -1,4 +1,5 @@
 import { programOf } from "../../model/index.ts";
+import { blackBoxesOf } from "../engine/black-box.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import type { FaultBudget } from "./fault.ts";
 import { allPartitionForms, behavioursDefault, crashesRecover, faultLimits } from "./fault-plan.ts";
@@ -29,6 +30,8 @@ const scriptedFaults = ({ plan = [] }: Prepared["setup"]): readonly string[] =>
  */
 export const declaredFaults = (prepared: Prepared): readonly string[] => {
   const { setup, model } = prepared;
+  const boxes = blackBoxesOf(setup);
+  if (boxes !== undefined) return boxes.faults;
   const { f, faults: budget = {}, processes } = setup;
   const nodes = processes.map((_, id) => id);
   const allowed = faultLimits({ nodes, model, f, budget, windowMs: 0 });

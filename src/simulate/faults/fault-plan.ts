@@ -57,7 +57,7 @@ export const crashesRecover = ({ nodes }: SystemModel, budget: FaultBudget | und
   nodes === "crash-recovery" || (nodes === "byzantine" && budget?.restarts === true);
 
 /** The random draws for one fault, numbered consecutively. */
-class PlanDraw {
+export class PlanDraw {
   readonly #choices: Choices;
   readonly #name: string;
   readonly #which: number;

@@ -1,4 +1,4 @@
-import type { TraceEvent } from "../../model/index.ts";
+import { promptReplyPath, type TraceEvent } from "../../model/index.ts";
 
 /** The categories of events that count towards the length of a counterexample. */
 export type CountedKind =
@@ -21,10 +21,10 @@ const faultAs = (name: string): CountedKind | undefined => {
  * The category in which an event counts towards the length of a counterexample. Returns undefined for sends and local
  * events, which are only consequences of a counted event.
  */
-export const countedAs = ({ kind, name }: TraceEvent): CountedKind | undefined => {
+export const countedAs = ({ kind, name, path }: TraceEvent): CountedKind | undefined => {
   switch (kind) {
     case "deliver":
-      return "deliveries";
+      return path === promptReplyPath ? undefined : "deliveries";
     case "drop":
       return "losses";
     case "timer":

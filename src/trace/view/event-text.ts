@@ -1,6 +1,6 @@
 import { isObject } from "../../model/arguments/check-argument.ts";
 import type { TraceEvent } from "../../model/index.ts";
-import { equal } from "../../model/index.ts";
+import { equal, storyPath } from "../../model/index.ts";
 import { unwrapped } from "./envelopes.ts";
 import { inParentheses, LABEL_WIDTH, type LabelContext, messageText, writeLabel } from "./message-text.ts";
 import { isRestored } from "./restored.ts";
@@ -157,6 +157,7 @@ const messageOf = (event: TraceEvent, view: TraceView, limit: number): string =>
 
 const textOf = (event: TraceEvent, view: TraceView, limit: number): string => {
   const { kind, name, data, path } = event;
+  if (path?.startsWith(storyPath) === true) return name ?? "";
   switch (kind) {
     case "send":
     case "deliver":

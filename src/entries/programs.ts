@@ -1,0 +1,5 @@
+/*
+ * The entry `quorate/programs`: ordinary Node programs under the simulator.
+ */
+
+export { type Simulator, type System, system } from "../runners/programs/system.ts";

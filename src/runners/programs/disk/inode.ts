@@ -1,0 +1,58 @@
+import { constants } from "node:fs";
+import type { FileContents } from "./file-contents.ts";
+
+interface Common {
+  readonly number: number;
+  permissions: number;
+  links: number;
+  readonly bornMs: number;
+  accessedMs: number;
+  modifiedMs: number;
+}
+
+export interface FileInode extends Common {
+  readonly kind: "file";
+  readonly contents: FileContents;
+  /** The real file that it began as a copy of, until its bytes are needed. */
+  original?: { readonly path: string; readonly size: number } | undefined;
+  /** Whether a program has changed it. */
+  isWritten?: boolean;
+}
+
+export interface DirectoryInode extends Common {
+  readonly kind: "directory";
+  readonly entries: Map<string, Inode>;
+  /** The real folder that it began as a copy of, until its entries are needed. */
+  original?: string | undefined;
+}
+
+export type Inode =
+  | FileInode
+  | DirectoryInode
+  | (Common & { readonly kind: "symlink"; readonly target: string })
+  | (Common & { readonly kind: "socket" });
+
+export const typeBits: { readonly [Kind in Inode["kind"]]: number } = {
+  file: constants.S_IFREG,
+  directory: constants.S_IFDIR,
+  symlink: constants.S_IFLNK,
+  socket: constants.S_IFSOCK,
+};
+
+export const sizeOf = (inode: Inode): number => {
+  if (inode.kind === "file") return inode.original?.size ?? inode.contents.size;
+  return inode.kind === "symlink" ? inode.target.length : inode.kind === "directory" ? 4_096 : 0;
+};
+
+/** A system call has failed. The layer above turns it into Node's error, with the call and its path. */
+export class Errno {
+  readonly code: string;
+
+  constructor(code: string) {
+    this.code = code;
+  }
+}
+
+export const fail = (code: string): never => {
+  throw new Errno(code);
+};

@@ -1,0 +1,8 @@
+import { readFileSync } from "node:fs";
+
+/**
+ * Whether a file describes a system of programs. Its text has to tell, because a scenario is loaded with the clock and
+ * the network forbidden, and a system with both simulated.
+ */
+export const isSystemFile = (path: string): boolean =>
+  /(?:\bfrom|\bimport|\brequire)\s*\(?\s*["']quorate\/programs["']/.test(readFileSync(path, "utf8"));

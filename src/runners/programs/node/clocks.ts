@@ -1,0 +1,98 @@
+import { performance } from "node:perf_hooks";
+import { current, running } from "../process/simulated-process.ts";
+import { functionsOf, patch, patchAll, patchProperty, refuse, refusing } from "./patch.ts";
+
+const readingUs = 1;
+
+const monotonicUs = (): number => running().loop.spend(readingUs);
+const wallMs = (): number => Math.floor((monotonicUs() + running().machine.wallOffsetUs()) / 1_000);
+const uptimeMs = (): number => (monotonicUs() - running().startedAtUs) / 1_000;
+
+const simulateDate = (): void => {
+  const RealDate = Date;
+  function SimulatedDate(...args: unknown[]): unknown {
+    const given = current.process !== null && (args.length === 0 || new.target === undefined) ? [wallMs()] : args;
+    return new.target === undefined
+      ? String(Reflect.construct(RealDate, given))
+      : Reflect.construct(RealDate, given, new.target);
+  }
+  patch(RealDate, "now", wallMs);
+  Object.defineProperties(SimulatedDate, Object.getOwnPropertyDescriptors(RealDate));
+  RealDate.prototype.constructor = SimulatedDate;
+  globalThis.Date = SimulatedDate as DateConstructor;
+};
+
+/** Without an argument, a formatter reads the clock. */
+const simulateFormatters = (): void => {
+  const { prototype } = Intl.DateTimeFormat;
+  const orNow = (date: unknown): unknown => (date === undefined && current.process !== null ? wallMs() : date);
+  const boundFormat = Object.getOwnPropertyDescriptor(prototype, "format")!.get!;
+  Object.defineProperty(prototype, "format", {
+    configurable: true,
+    get() {
+      const format = boundFormat.call(this);
+      return (date: unknown) => format(orNow(date));
+    },
+  });
+  const formatToParts = patch(prototype, "formatToParts", function (date) {
+    return formatToParts.call(this, orNow(date));
+  });
+};
+
+interface TemporalValue {
+  readonly [method: string]: (zone?: unknown) => TemporalValue;
+}
+
+/** The part of `Temporal` that reads the clock, in the versions of Node that have it. */
+const simulateTemporal = (): void => {
+  const temporal = Reflect.get(globalThis, "Temporal");
+  if (temporal === undefined) return;
+  const instant = (): TemporalValue => temporal.Instant.fromEpochMilliseconds(wallMs());
+  const zoned = (zone: unknown): TemporalValue => instant()["toZonedDateTimeISO"]!(zone ?? temporal.Now.timeZoneId());
+  patchAll(temporal.Now, {
+    instant,
+    zonedDateTimeISO: zoned,
+    plainDateTimeISO: (zone) => zoned(zone)["toPlainDateTime"]!(),
+    plainDateISO: (zone) => zoned(zone)["toPlainDate"]!(),
+    plainTimeISO: (zone) => zoned(zone)["toPlainTime"]!(),
+  });
+};
+
+const hrtime = ([seconds, nanoseconds]: readonly [number, number] = [0, 0]): [number, number] => {
+  const passed = monotonicUs() * 1_000 - seconds * 1e9 - nanoseconds;
+  return [Math.floor(passed / 1e9), passed % 1e9];
+};
+
+const simulatePerformance = (): void => {
+  const prototype = Object.getPrototypeOf(performance);
+  for (const name of functionsOf(prototype)) patch(prototype, name, refusing(`performance.${name}`));
+  patchAll(prototype, {
+    now: uptimeMs,
+    markResourceTiming: () => undefined,
+    eventLoopUtilization: () => ({ idle: uptimeMs(), active: 0, utilization: 0 }),
+  });
+  patchProperty(prototype, "timeOrigin", () => (running().startedAtUs + running().machine.wallOffsetUs()) / 1_000);
+};
+
+/** No other thread can end the wait, so it is a sleep that blocks the process. */
+const blockingWait = (
+  array: Int32Array,
+  index: number,
+  value: number,
+  timeoutMs = Number.POSITIVE_INFINITY,
+): string => {
+  if (array[index] !== value) return "not-equal";
+  if (!Number.isFinite(timeoutMs)) refuse("Atomics.wait without a timeout");
+  running().loop.spend(Math.ceil(timeoutMs * 1_000));
+  return "timed-out";
+};
+
+export const simulateClocks = (): void => {
+  simulateDate();
+  simulateFormatters();
+  simulateTemporal();
+  simulatePerformance();
+  patch(process.hrtime, "bigint", () => BigInt(monotonicUs()) * 1_000n);
+  patchAll(process, { hrtime, uptime: () => uptimeMs() / 1_000 });
+  patchAll(Atomics, { wait: blockingWait, waitAsync: refusing("Atomics.waitAsync") });
+};

@@ -1,0 +1,46 @@
+// Each function of `node:fs` is written once. This makes its synchronous form and its asynchronous ones.
+import { isGeneratorObject } from "node:util/types";
+import { running } from "../../process/simulated-process.ts";
+import type { NodeFunction } from "../patch.ts";
+import { type Calls, contentFunctions } from "./contents.ts";
+import { isSynchronous } from "./descriptors.ts";
+import { nameFunctions } from "./names.ts";
+
+export const fileFunctions: { readonly [name: string]: NodeFunction } = { ...nameFunctions, ...contentFunctions };
+
+function* callsOf(name: string, args: readonly unknown[]): Calls<unknown> {
+  if (name.startsWith("write") && isSynchronous(args[0])) yield "sync";
+  const result = fileFunctions[name]!(...args);
+  return isGeneratorObject(result) ? yield* result as Calls<unknown> : result;
+}
+
+export const callSync = (name: string, args: readonly unknown[]): unknown => {
+  const calls = callsOf(name, args);
+  for (let step = calls.next(); ; step = calls.next()) if (step.done) return step.value;
+};
+
+/** Makes the system calls in the thread pool, one at a time. `done` follows a little after the last one. */
+export const callAsync = (
+  name: string,
+  args: readonly unknown[],
+  done: (error: unknown, result?: unknown) => void,
+): void => {
+  const process = running();
+  const calls = callsOf(name, args);
+  const next = (): void => {
+    let step: IteratorResult<"sync" | undefined, unknown>;
+    try {
+      step = calls.next();
+    } catch (error) {
+      return process.guarded(() => done(error));
+    }
+    if (step.done) process.pooled(() => done(null, step.value));
+    else process.pooled(next, step.value === "sync" ? process.machine.syncUsMax : undefined);
+  };
+  process.pooled(next);
+};
+
+export const callWithPromise = <Result = unknown>(name: string, ...args: readonly unknown[]): Promise<Result> =>
+  new Promise((resolve, reject) =>
+    callAsync(name, args, (error, result) => (error ? reject(error) : resolve(result as Result))),
+  );

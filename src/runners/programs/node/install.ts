@@ -1,0 +1,118 @@
+// Prepares this thread for simulated programs, for the rest of its life.
+import { createHook } from "node:async_hooks";
+import { isBuiltin } from "node:module";
+import { compileFunction } from "node:vm";
+import { missing } from "../../cli-error.ts";
+import { modules } from "../modules/module-set.ts";
+import { simulateStackTraces } from "../modules/stack-traces.ts";
+import { current, perProcess } from "../process/simulated-process.ts";
+import { collectorGlobals, simulateBackgroundWork } from "./background-work.ts";
+import { builtinOf, isolateSharedState, isRealResource } from "./builtins.ts";
+import { simulateClocks } from "./clocks.ts";
+import { simulateCrypto } from "./crypto.ts";
+import { simulateDns } from "./dns.ts";
+import { simulateFiles } from "./fs/fs.ts";
+import { simulateGlobals } from "./globals.ts";
+import { simulateHttp } from "./http.ts";
+import { simulateNet } from "./net.ts";
+import { fetchSource, isHttpLoaded, missingInternals, nativeExits } from "./node-internals.ts";
+import { simulateOs } from "./os.ts";
+import { type NodeFunction, patch, refuse, refusing } from "./patch.ts";
+import { consoleOf, simulateProcess } from "./process-object.ts";
+import { watchShared } from "./shared-objects.ts";
+import { simulateTimers } from "./timers.ts";
+
+const withoutPrefix = (name: string): string => name.replace(/^node:/, "");
+
+/** Node's `fetch` and the classes that come with it, evaluated anew for each process that uses one of them. */
+const fetchGlobals = (): { readonly [name: string]: () => unknown } => {
+  const body = compileFunction(fetchSource(), ["exports", "require", "module"], {
+    filename: "node:internal/deps/undici/undici",
+  });
+  const own = perProcess((): { readonly [name: string]: NodeFunction } => {
+    const module = { exports: {} };
+    body(module.exports, (name: string) => builtinOf(withoutPrefix(name)), module);
+    return module.exports;
+  });
+  const fetch = (input: unknown, init?: unknown): unknown => own()["fetch"]!(input, init);
+  const classes = [
+    "Headers",
+    "Request",
+    "Response",
+    "FormData",
+    "WebSocket",
+    "EventSource",
+    "MessageEvent",
+    "CloseEvent",
+  ];
+  return { ...Object.fromEntries(classes.map((name) => [name, () => own()[name]])), fetch: () => fetch };
+};
+
+/** The last defence: whatever the replaced functions have missed must not reach the real machine unnoticed. */
+const guardExits = (): void => {
+  for (const [what, owner, names] of nativeExits()) for (const name of names) patch(owner, name, refusing(what));
+  const init = (_id: number, type: string, _trigger: number, resource: object): void => {
+    if (current.process === null || !isRealResource(type, resource)) return;
+    try {
+      refuse(`a function of Node that needs a real ${type}`);
+    } catch {
+      // The run is undecided now. An exception in a hook would end the thread.
+    }
+  };
+  createHook({ init }).enable();
+};
+
+const reportRejections = (): void =>
+  void process.on("unhandledRejection", (reason, promise) => {
+    const { process } = current;
+    if (process === null) throw reason;
+    process.guarded(
+      () =>
+        process.events.emit("unhandledRejection", reason, promise) || process.uncaught(reason, "unhandledRejection"),
+    );
+  });
+
+const install = (): void => {
+  if (process.platform === "win32") throw missing("programs can't be simulated on Windows: run quorate in WSL.");
+  if (isHttpLoaded())
+    throw missing(
+      "node:http was loaded before the simulation could replace its timers: remove --import and --require from NODE_OPTIONS.",
+    );
+  simulateTimers();
+  const lacking = missingInternals();
+  if (lacking.length > 0)
+    throw missing(
+      `programs can't be simulated on Node ${process.versions.node}, which has changed ${lacking.join(", ")}: use Node 20, 24 or 26.`,
+    );
+  for (const simulate of [
+    simulateClocks,
+    simulateCrypto,
+    simulateBackgroundWork,
+    simulateNet,
+    simulateDns,
+    simulateHttp,
+    simulateFiles,
+    simulateOs,
+    simulateStackTraces,
+    isolateSharedState,
+  ])
+    simulate();
+  reportRejections();
+  const constant = (value: unknown) => () => value;
+  simulateGlobals({
+    ...fetchGlobals(),
+    ...Object.fromEntries(Object.entries(collectorGlobals).map(([name, value]) => [name, constant(value)])),
+    ...Object.fromEntries(["MessageChannel", "BroadcastChannel"].map((name) => [name, constant(refusing(name))])),
+    console: consoleOf,
+    process: simulateProcess((name) => (isBuiltin(name) ? modules().builtin(withoutPrefix(name)) : undefined)),
+  });
+  watchShared(globalThis);
+  guardExits();
+};
+
+let isInstalled = false;
+
+export const installSimulation = (): void => {
+  if (!isInstalled) install();
+  isInstalled = true;
+};

@@ -1,0 +1,131 @@
+// The `process` and the `console` of a program.
+import type { Buffer } from "node:buffer";
+import { Console } from "node:console";
+import { constants } from "node:os";
+import { resolve } from "node:path";
+import { Readable, Writable } from "node:stream";
+import { fail } from "../disk/inode.ts";
+import { perProcess, running, type SimulatedProcess } from "../process/simulated-process.ts";
+import { systemCall } from "./fs/descriptors.ts";
+import { memoryBytes, usedMemoryBytes } from "./os.ts";
+import { errnoOf, functionsOf, patchAll, refusing } from "./patch.ts";
+
+const real = process;
+
+/** What a program may see of the real process. */
+const shared = [
+  ...["version", "versions", "arch", "platform", "release", "config", "features", "execPath"],
+  ...["allowedNodeEnvironmentFlags", "nextTick", "hrtime", "uptime", "cwd"],
+];
+
+const outputStream = (process: SimulatedProcess, fd: number): Writable => {
+  const write = (chunk: Buffer, _: unknown, done: () => void): void => {
+    if (process.isAlive) process.machine.print(chunk.toString());
+    done();
+  };
+  return Object.assign(new Writable({ write }), { fd });
+};
+
+const stdout = perProcess((process) => outputStream(process, 1));
+const stderr = perProcess((process) => outputStream(process, 2));
+/** Like /dev/null. */
+const stdin = perProcess(() => Object.assign(Readable.from([], { objectMode: false }), { fd: 0 }));
+
+export const consoleOf: () => unknown = perProcess(() =>
+  Object.assign(new Console({ stdout: stdout(), stderr: stderr(), colorMode: false }), { Console }),
+);
+
+const kill = (pid: number, signal: string | number = "SIGTERM"): true => {
+  const process = running();
+  if (Number(pid) !== process.command.pid)
+    throw Object.assign(new Error("kill ESRCH"), { errno: errnoOf("ESRCH"), code: "ESRCH", syscall: "kill" });
+  const name = Object.entries(constants.signals).find((entry) => entry.includes(signal))?.[0];
+  if (name !== undefined) process.signal(name);
+  else if (signal !== 0)
+    throw Object.assign(new TypeError(`Unknown signal: ${signal}`), { code: "ERR_UNKNOWN_SIGNAL" });
+  process.assertAlive();
+  return true;
+};
+
+const chdir = (path: string): void => {
+  const process = running();
+  process.folder = systemCall("chdir", process.folder, path, () => {
+    const found = process.files.find(resolve(process.folder, path), true);
+    return found.inode?.kind === "directory" ? found.path : fail(found.inode === undefined ? "ENOENT" : "ENOTDIR");
+  });
+};
+
+const emitWarning = (warning: string | Error, options?: string | { readonly type?: string }, code?: unknown): void => {
+  const { events, machine, command } = running();
+  const { type = "Warning", ...details } = typeof options === "object" ? options : { type: options };
+  const fields = { name: type, ...(typeof code === "string" && { code }), ...details };
+  const error = typeof warning === "string" ? Object.assign(new Error(warning), fields) : warning;
+  real.nextTick(() => {
+    machine.print(`(node:${command.pid}) ${error.name}: ${error.message}\n`);
+    events.emit("warning", error);
+  });
+};
+
+const memoryUsage = () => ({
+  rss: usedMemoryBytes,
+  heapTotal: usedMemoryBytes,
+  heapUsed: usedMemoryBytes,
+  external: 0,
+  arrayBuffers: 0,
+});
+const noCpu = () => ({ user: 0, system: 0 });
+const root = (): number => 0;
+
+const methods = {
+  exit: (code?: number) => running().exit(code),
+  reallyExit(code: number) {
+    running().end({ code, signal: null });
+    running().assertAlive();
+  },
+  abort: () => kill(running().command.pid, "SIGABRT"),
+  kill,
+  chdir,
+  emitWarning,
+  umask: () => 0o022,
+  memoryUsage: Object.assign(memoryUsage, { rss: () => usedMemoryBytes }),
+  constrainedMemory: () => memoryBytes,
+  availableMemory: () => memoryBytes - usedMemoryBytes,
+  cpuUsage: noCpu,
+  threadCpuUsage: noCpu,
+  getuid: root,
+  geteuid: root,
+  getgid: root,
+  getegid: root,
+  // Stack traces always have the program's own lines.
+  setSourceMapsEnabled: () => undefined,
+  hasUncaughtExceptionCaptureCallback: () => false,
+  loadEnvFile: refusing("process.loadEnvFile", "set env for the host"),
+};
+
+/** As in Node, every value becomes a string. */
+const environmentOf = (env: object): object =>
+  new Proxy({ ...env }, { set: (target, name, value) => Reflect.set(target, name, `${value}`) });
+
+const streams: PropertyDescriptorMap = Object.fromEntries(
+  Object.entries({ stdout, stderr, stdin }).map(([name, get]) => [name, { get, enumerable: true, configurable: true }]),
+);
+
+/** Returns the function that gives the running program its `process`. Call it once Node's functions are replaced. */
+export const simulateProcess = (getBuiltinModule: (name: string) => unknown): (() => object) => {
+  // Node warns only once in a thread, so the first run would differ from the others.
+  patchAll(real, { cwd: () => running().folder, emitWarning: () => undefined });
+  const common = {
+    ...Object.fromEntries(functionsOf(real).map((name) => [name, refusing(`process.${name}`)])),
+    ...Object.fromEntries(shared.map((name) => [name, Reflect.get(real, name)])),
+    ...methods,
+    getBuiltinModule,
+    title: "node",
+    argv0: "node",
+    ppid: 1,
+    [Symbol.toStringTag]: "process",
+  };
+  return perProcess(({ events, command: { file, args, env, pid } }) => {
+    const own = { argv: [real.execPath, file, ...args], execArgv: [], env: environmentOf(env), pid };
+    return Object.defineProperties(Object.assign(events, common, own), streams);
+  });
+};

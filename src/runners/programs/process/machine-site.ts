@@ -1,0 +1,41 @@
+import type { FileSystem } from "../disk/file-system.ts";
+import type { Addresses } from "../network/addresses.ts";
+import type { TcpStack } from "../network/tcp-stack.ts";
+import type { Exit } from "../system.ts";
+
+/** What a process needs of the machine that runs it. */
+export interface MachineSite {
+  readonly name: string;
+  readonly node: number;
+  readonly addresses: Addresses;
+  readonly files: FileSystem;
+  readonly tcp: TcpStack;
+  /** The most descriptors that the process may have open. */
+  readonly descriptorsMax: number;
+  /** The longest time that a sync of its disk takes. */
+  readonly syncUsMax: number;
+  nowUs(): number;
+  /** The wall clock minus `nowUs`. */
+  wallOffsetUs(): number;
+  /** Comes before each effect of the process. A fault may strike here, and end the process. */
+  moment(): void;
+  print(text: string): void;
+  /** Adds a remark to the story. */
+  remark(text: string): void;
+  /** Notes something that the verdict must name as not tried. */
+  leaveOut(what: string): void;
+  /** Ends the run without a verdict. */
+  escape(why: string): void;
+  threw(error: unknown): void;
+  exited(exit: Exit): void;
+}
+
+/** How a process is started. */
+export interface Command {
+  readonly file: string;
+  readonly args: readonly string[];
+  readonly env: { readonly [name: string]: string };
+  readonly folder: string;
+  readonly pid: number;
+  readonly seed: number;
+}

@@ -1,0 +1,204 @@
+/*
+ * All processes share one thread and one realm. `current` says whose code is running, and every patched function of
+ * Node asks it. After each callback, the queues of ticks and microtasks are drained. They are therefore empty between
+ * callbacks, and no process can run while another one is current.
+ */
+import { AsyncResource } from "node:async_hooks";
+import { EventEmitter } from "node:events";
+import { constants } from "node:os";
+import { inspect } from "node:util";
+import type { FileSystem } from "../disk/file-system.ts";
+import { drainQueues } from "../node/node-internals.ts";
+import type { Exit } from "../system.ts";
+import { EventLoop } from "./event-loop.ts";
+import type { Command, MachineSite } from "./machine-site.ts";
+import { Random } from "./random.ts";
+
+export const current: { process: SimulatedProcess | null } = { process: null };
+
+/** The process whose code is running. */
+export const running = (): SimulatedProcess => current.process!;
+
+/** Runs work with Node's real functions. */
+export const outside = <Result>(work: () => Result): Result => {
+  const { process } = current;
+  current.process = null;
+  try {
+    return work();
+  } finally {
+    current.process = process;
+  }
+};
+
+/** State that each process has for itself. The returned function creates it on first use. */
+export const perProcess = <State>(create: (process: SimulatedProcess) => State): (() => State) => {
+  return () => {
+    const process = running();
+    if (!process.locals.has(create)) process.locals.set(create, create(process));
+    return process.locals.get(create) as State;
+  };
+};
+
+/** Unwinds the stack of a process that has ended. If the program catches it, nothing that it does has an effect. */
+const ended: Error = Object.freeze(new Error("the process has ended"));
+
+const harmlessSignals: ReadonlySet<string> = new Set([
+  "SIGCHLD",
+  "SIGCONT",
+  "SIGPIPE",
+  "SIGURG",
+  "SIGUSR1",
+  "SIGWINCH",
+]);
+/** Node's exit code if the event loop runs empty during a top-level `await`. */
+const unsettledExitCode = 13;
+
+/** The longest time that other work of the thread pool takes. */
+const poolUsMax = 500;
+
+/** One start of a program, from its first line to its exit. */
+export class SimulatedProcess {
+  readonly machine: MachineSite;
+  readonly command: Command;
+  readonly loop: EventLoop;
+  /** For the program itself. The simulation has `timing`, so that a new draw in one doesn't change the other. */
+  readonly random: Random;
+  readonly timing: Random;
+  /** The program's `process`. */
+  readonly events: EventEmitter & { exitCode?: number | string | undefined } = new EventEmitter();
+  readonly locals: Map<unknown, unknown> = new Map();
+  readonly startedAtUs: number;
+  /** Differs from the machine's within `sim.onDisk`. */
+  files: FileSystem;
+  folder: string;
+  descriptors = 0;
+  isLoading = true;
+  isAlive = true;
+  #isExiting = false;
+  readonly #scope = new AsyncResource("Process", { requireManualDestroy: true });
+  readonly #cleanups: (() => void)[] = [];
+
+  constructor(machine: MachineSite, command: Command) {
+    this.machine = machine;
+    this.command = command;
+    this.files = machine.files;
+    this.folder = command.folder;
+    this.random = new Random(command.seed);
+    this.timing = new Random(this.random.word());
+    this.loop = new EventLoop(() => machine.nowUs(), this.timing);
+    this.startedAtUs = machine.nowUs();
+  }
+
+  /** Runs one callback of the event loop, and all ticks and microtasks that follow from it. */
+  readonly run = (work: () => void): void => {
+    if (!this.isAlive) return;
+    current.process = this;
+    try {
+      enterProgram(this, () => this.#scope.runInAsyncScope(() => this.guarded(work)));
+    } finally {
+      current.process = null;
+    }
+  };
+
+  /** Runs a callback, and treats what it throws as an uncaught exception. */
+  guarded(work: () => void): void {
+    try {
+      if (this.isAlive) work();
+    } catch (thrown) {
+      this.uncaught(thrown, "uncaughtException");
+    }
+  }
+
+  /** Runs all that is due, and ends the process if nothing keeps it alive. */
+  turn(): void {
+    this.loop.turn(this.run, () => this.isAlive);
+    if (!this.isAlive || this.loop.holds > 0) return;
+    this.run(() => this.events.emit("beforeExit", Number(this.events.exitCode ?? 0)));
+    if (this.loop.holds === 0)
+      this.run(() => this.exit(this.events.exitCode ?? (this.isLoading ? unsettledExitCode : 0)));
+  }
+
+  /** Runs work later, as if the thread pool had finished it. Until then the process stays alive. */
+  pooled(work: () => void, usMax: number = poolUsMax): void {
+    const scope = new AsyncResource("Request", { requireManualDestroy: true });
+    this.loop.holds++;
+    this.loop.after(10 + this.timing.below(usMax), () => {
+      this.loop.holds--;
+      scope.runInAsyncScope(work);
+    });
+  }
+
+  uncaught(error: unknown, origin: "uncaughtException" | "unhandledRejection"): void {
+    if (!this.isAlive) return;
+    try {
+      this.events.emit("uncaughtExceptionMonitor", error, origin);
+      if (this.events.emit("uncaughtException", error, origin)) return;
+      this.#fail(error, 1);
+    } catch (thrown) {
+      this.#fail(thrown, 7);
+    }
+  }
+
+  #fail(error: unknown, code: number): void {
+    if (!this.isAlive) return;
+    this.machine.threw(error);
+    this.machine.print(`${inspect(error)}\n`);
+    this.#exit(code);
+  }
+
+  /** Like `process.exit`, it never returns. */
+  exit(code: number | string | undefined): never {
+    this.#exit(code);
+    throw ended;
+  }
+
+  #exit(code: number | string | undefined): void {
+    const { events } = this;
+    if (code !== undefined) events.exitCode = code;
+    if (!this.#isExiting && this.isAlive) {
+      this.#isExiting = true;
+      this.guarded(() => events.emit("exit", Number(events.exitCode ?? 0)));
+    }
+    this.end({ code: Number(events.exitCode ?? 0) & 0xff, signal: null });
+  }
+
+  signal(name: string): void {
+    const isHandled = name !== "SIGKILL" && this.events.listenerCount(name) > 0;
+    if (isHandled) this.loop.soon(() => this.events.emit(name, name, constants.signals[name as NodeJS.Signals]));
+    else if (!harmlessSignals.has(name)) this.end({ code: null, signal: name });
+  }
+
+  /** Comes before an effect on the disk. Throws if the process has ended, by a fault here or earlier. */
+  moment(): void {
+    if (this.isAlive) this.machine.moment();
+    this.assertAlive();
+  }
+
+  assertAlive(): void {
+    if (!this.isAlive) throw ended;
+  }
+
+  /** Ends the process at once. */
+  end(exit: Exit): void {
+    if (!this.isAlive) return;
+    this.isAlive = false;
+    this.machine.exited(exit);
+  }
+
+  /** Registers the release of something that the garbage collector would never free. */
+  onDispose(cleanup: () => void): void {
+    this.#cleanups.push(cleanup);
+  }
+
+  /** Call it once none of the process's code is on the stack. */
+  dispose(): void {
+    this.isAlive = false;
+    for (const cleanup of this.#cleanups.splice(0)) cleanup();
+  }
+}
+
+/** Stack traces end at this function, by its name. What is below it differs between a search and a replay. */
+function enterProgram(process: SimulatedProcess, callback: () => void): void {
+  callback();
+  drainQueues((thrown) => process.uncaught(thrown, "uncaughtException"));
+}

@@ -1,0 +1,210 @@
+import { dirname } from "node:path";
+import { assert, type EventId, type NodeId } from "../../../model/index.ts";
+import type { BoxCaveats, BoxEngine, BoxRun } from "../../../simulate/engine/black-box.ts";
+import { modules } from "../modules/module-set.ts";
+import type { Namespace } from "../modules/namespaces.ts";
+import { Addresses } from "../network/addresses.ts";
+import type { Segment } from "../network/connection.ts";
+import type { Network } from "../network/tcp-stack.ts";
+import { resetGlobals } from "../node/globals.ts";
+import { canDrain } from "../node/node-internals.ts";
+import { resetShared } from "../node/shared-objects.ts";
+import type { SimulatedProcess } from "../process/simulated-process.ts";
+import type { Exit, System } from "../system.ts";
+import { Calls, testNode } from "./calls.ts";
+import type { PlannedFault } from "./fault-plan.ts";
+import { Faults } from "./faults.ts";
+import type { Host } from "./hosts.ts";
+import { Machine, type RunSite } from "./machine.ts";
+import type { SystemProperty } from "./properties.ts";
+import { simulatorOf, type TestSite, warmUpUs } from "./simulator.ts";
+import { errorText, withPlace } from "./texts.ts";
+
+/** What all runs of a system share. */
+export interface SystemPlan extends Pick<System, "faults" | "timeoutMs" | "linearizable"> {
+  readonly hosts: readonly Host[];
+  /** Finds the test among the exports of the system's file, which each run evaluates anew. */
+  testOf(exports: Namespace): System["test"];
+  /** What every verdict has to name as not tried. */
+  readonly notTried: readonly string[];
+}
+
+/** The name of the decisions that vary the network and the disks from run to run. Alternative 0 is the plainest. */
+export const settingDecision = "setting";
+
+const startGapUs = 100_000;
+const timeoutMsDefault = 120_000;
+
+/** One run of a system: its machines, its faults and its test. */
+export class SystemRun implements BoxRun {
+  isOver = false;
+  readonly faults: Faults;
+  readonly #plan: SystemPlan;
+  readonly #engine: BoxEngine;
+  readonly #machines: readonly Machine[];
+  readonly #calls: Calls;
+  readonly #exitWaiters: TestSite["exitWaiters"] = new Map();
+  readonly #notTried: Set<string>;
+  #escape: string | undefined;
+  #idle: string | undefined;
+
+  constructor(plan: SystemPlan, engine: BoxEngine, planned: readonly PlannedFault[]) {
+    assert(canDrain(), "a run of programs must not start inside a microtask");
+    const { hosts, faults: { hosts: named } = {}, linearizable } = plan;
+    this.#plan = plan;
+    this.#engine = engine;
+    this.#notTried = new Set(plan.notTried);
+    const site = this.#site();
+    this.#machines = hosts.map((host, node) => new Machine(site, node, host));
+    const isVictim = ({ name, group }: Host): boolean => named?.some((one) => one === name || one === group) ?? true;
+    const victims = new Set(hosts.flatMap((host, node) => (node !== testNode && isVictim(host) ? node : [])));
+    this.faults = new Faults(engine, this.#machines, victims, planned);
+    this.#calls = new Calls({ engine, linearizable, escape: site.escape });
+  }
+
+  #site(): RunSite {
+    const engine = this.#engine;
+    const { hosts } = this.#plan;
+    const setting = (which: number, values: readonly number[]): number =>
+      values[engine.choices.below(settingDecision, which, 0, values.length)]!;
+    const network: Network = {
+      engine,
+      addresses: new Addresses(hosts.map(({ name }) => name)),
+      windowBytes: setting(0, [4 << 20, 4 << 20, 256 << 10, 32 << 10]),
+      splitEvery: setting(1, [0, 0, 16, 3]),
+      conversations: [],
+      beforeData: (node, connection) => this.faults.beforeData(node, connection),
+    };
+    return {
+      network,
+      folder: dirname(hosts[testNode]!.run),
+      syncUsMax: setting(2, [1_000, 1_000, 5_000, 30_000]),
+      launch: (process) => this.#launch(process),
+      moment: (node) => this.faults.atMoment(node),
+      leaveOut: (what) => this.#notTried.add(what),
+      escape: (why) => this.#undecided(why),
+      threw: (node, error) => this.#threw(node, error),
+      exited: (node, exit) => this.#exited(node, exit),
+    };
+  }
+
+  get caveats(): BoxCaveats {
+    return { escape: this.#escape, idle: this.#idle, notTried: [...this.#notTried] };
+  }
+
+  /** Identical hosts that start at the same instant would stay in step, which real ones never do. */
+  boot(node: NodeId): void {
+    const machine = this.#machines[node]!;
+    const delayUs = node === testNode ? (this.#machines.length - 1) * startGapUs + warmUpUs : (node - 1) * startGapUs;
+    if (machine.host.manual !== true) machine.startAfter(delayUs + machine.random.below(startGapUs / 10));
+  }
+
+  deliver(node: NodeId, from: NodeId, segment: unknown): void {
+    const machine = this.#machines[node]!;
+    machine.step(() => {
+      this.faults.atMoment(node);
+      machine.tcp.receive(from, segment as Segment);
+    });
+  }
+
+  wake(node: NodeId): void {
+    this.#machines[node]!.step(() => this.faults.atMoment(node));
+  }
+
+  end(): void {
+    for (const machine of this.#machines) machine.dispose();
+    resetGlobals();
+    resetShared();
+  }
+
+  #launch(process: SimulatedProcess): void {
+    const isTest = process.machine.node === testNode;
+    if (isTest) this.#watchTime(process);
+    const loaded = (exports: Namespace): void => {
+      process.isLoading = false;
+      if (isTest) void this.#test(exports);
+    };
+    const exports = modules().import(process.command.file);
+    if (exports instanceof Promise) void exports.then(loaded, (error) => process.uncaught(error, "uncaughtException"));
+    else loaded(exports);
+  }
+
+  async #test(exports: Namespace): Promise<void> {
+    const [engine, calls] = [this.#engine, this.#calls];
+    const misused = (error: Error): never => {
+      this.#undecided(withPlace(error.message, error));
+      throw error;
+    };
+    try {
+      const site = {
+        engine,
+        calls,
+        misused,
+        machines: this.#machines,
+        faults: this.faults,
+        exitWaiters: this.#exitWaiters,
+      };
+      await this.#plan.testOf(exports)(simulatorOf(site));
+      while (calls.pending.size > 0) await Promise.all(calls.pending.keys());
+    } catch (error) {
+      return this.#threw(testNode, error);
+    }
+    if (this.isOver) return;
+    this.isOver = true;
+    const event = engine.record("note", testNode, "the test passes");
+    this.#idle = calls.idleText;
+    if (this.#idle === undefined) engine.observe(event, testNode, "passed", []);
+  }
+
+  /** Keeps the test's process alive, and ends the run if a call or the test takes too long. */
+  #watchTime(test: SimulatedProcess): void {
+    const { timeoutMs = timeoutMsDefault } = this.#plan;
+    const calls = this.#calls;
+    test.loop.holds++;
+    calls.activeAtUs = this.#engine.nowUs();
+    const check = (): void => {
+      const [oldest] = calls.pending.values();
+      const leftUs =
+        Math.max(oldest?.atUs ?? calls.activeAtUs, this.faults.lastEndUs) + timeoutMs * 1_000 - this.#engine.nowUs();
+      if (leftUs > 0) return void this.#machines[testNode]!.after(Math.ceil(leftUs), check);
+      const within = `within ${timeoutMs / 1_000} s (timeoutMs)`;
+      if (oldest === undefined) this.#violate("calls", testNode, `the test neither ends nor makes a call ${within}`);
+      else
+        this.#violate(
+          "calls",
+          testNode,
+          withPlace(`${oldest.text} does not end ${within}`, oldest.origin),
+          oldest.event,
+        );
+    };
+    check();
+  }
+
+  #threw(node: NodeId, error: unknown): void {
+    const { name, host } = this.#machines[node]!;
+    const text = withPlace(errorText(error), error);
+    if (node === testNode) this.#violate("test", node, `the test fails: ${text}`);
+    else if (host.mayThrow !== true) this.#violate("exceptions", node, `${name} has an uncaught exception: ${text}`);
+  }
+
+  #exited(node: NodeId, exit: Exit): void {
+    if (node === testNode) this.#undecided("the test ends its process: return from it instead");
+    for (const done of this.#exitWaiters.get(node) ?? []) done(exit);
+    this.#exitWaiters.delete(node);
+  }
+
+  #violate(property: SystemProperty, node: NodeId, clause: string, ...marked: readonly EventId[]): void {
+    if (this.isOver) return;
+    this.isOver = true;
+    this.#engine.observe(this.#engine.record("note", node, clause), testNode, "violated", [
+      property,
+      clause,
+      ...marked,
+    ]);
+  }
+
+  #undecided(why: string): void {
+    if (!this.isOver) this.#escape = why;
+    this.isOver = true;
+  }
+}

@@ -1,0 +1,133 @@
+/*
+ * Node evaluates an ES module once in a thread, but a simulated program is evaluated anew at each start. So each module
+ * becomes the body of a function. A first pass of esbuild removes types, and leaves only plain imports and one list of
+ * exports, which are then blanked out. A second pass, which knows the scopes, turns each use of an imported name into
+ * a read of the other module. That keeps bindings live.
+ */
+import { readFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { type ImportSpecifier, parse } from "es-module-lexer/minimal";
+import type { TransformOptions, TransformResult } from "esbuild";
+import type { CompiledModule } from "./compile-module.ts";
+import { withEsbuild } from "./esbuild-service.ts";
+import { packageType } from "./module-format.ts";
+import { needsCompiler } from "./module-path.ts";
+import { isScript } from "./named-imports.ts";
+
+/** An `import` statement, or an `export * from`. The module's code reads its namespace as `$import0$`, and so on. */
+export interface ModuleRequest {
+  readonly specifier: string;
+  readonly names: readonly string[];
+  readonly isStar: boolean;
+}
+
+/** A file of a program. Its code calls `$load$` in place of `import()`. */
+export type ProgramFile = { readonly code: string; readonly map?: string | undefined } & (
+  | { readonly kind: "commonjs" }
+  /** Its code has `$meta$` for `import.meta`, and a function `$exports$` that returns a getter for each export. */
+  | { readonly kind: "module"; readonly requests: readonly ModuleRequest[]; readonly awaits: boolean }
+);
+
+const inlineMap = /\n\/\/# sourceMappingURL=data:[^,]*,(.*)\n?$/;
+
+const transform = (code: string, options: TransformOptions): Promise<TransformResult> =>
+  withEsbuild((esbuild) =>
+    esbuild.transform(code, { charset: "utf8", sourcesContent: false, logLevel: "silent", ...options }),
+  );
+
+/** Replaces parts of the code, and moves nothing else, so that its source map stays valid. */
+const overwritten = (code: string, parts: readonly (readonly [from: number, to: number, text?: string])[]): string => {
+  let [result, end] = ["", 0];
+  for (const [from, to, text = ""] of parts.toSorted(([one], [other]) => one - other)) {
+    result += code.slice(end, from) + text + code.slice(from + text.length, to).replace(/[^\n]/g, " ");
+    end = to;
+  }
+  return result + code.slice(end);
+};
+
+const dynamicImports = (imports: readonly ImportSpecifier[]): readonly (readonly [number, number, string])[] =>
+  imports.flatMap(({ d, ss }) => (d >= 0 ? [[ss, ss + "import".length, "$load$"] as const] : []));
+
+const asCommonJs = (source: string): ProgramFile => {
+  const [, map] = inlineMap.exec(source) ?? [];
+  const code = /\bimport\s*[(/]/.test(source) ? overwritten(source, dynamicImports(parse(source)[0])) : source;
+  return { kind: "commonjs", code: code.replace(inlineMap, ""), map: map && Buffer.from(map, "base64").toString() };
+};
+
+/** The names that esbuild's form of an import statement binds: the local one, and the exported one or `*`. */
+const bindingsIn = (head: string): readonly (readonly [local: string, exported: string])[] => {
+  const [, main] = /^import ([^\s,{*"']+)/.exec(head) ?? [];
+  const [, all] = /\* as (\S+) from/.exec(head) ?? [];
+  const [, list = ""] = /\{(.*)\}/s.exec(head) ?? [];
+  const listed = [...list.matchAll(/("(?:[^"\\]|\\.)*"|[^\s,]+)(?: as ([^\s,]+))?/g)].map(
+    ([, name, local]) => [local ?? name!, name!.startsWith('"') ? JSON.parse(name!) : name!] as const,
+  );
+  return [...(main ? [[main, "default"] as const] : []), ...(all ? [[all, "*"] as const] : []), ...listed];
+};
+
+/** The local names that hold imports, as expressions for `define`. It takes only plain names after a dot. */
+const readOf = (request: number, name: string): string =>
+  name === "*" ? `$import${request}$` : `$import${request}$.${name}`;
+
+const asModule = async (source: string): Promise<ProgramFile> => {
+  const [imports, exports] = parse(source);
+  const statements = imports.filter(({ d }) => d === -1);
+  const bindings = statements.map(({ ss, s }) => bindingsIn(source.slice(ss, s)));
+  const requests = statements.map(({ n, ss }, at) => ({
+    specifier: n!,
+    names: bindings[at]!.flatMap(([, name]) => (name === "*" ? [] : name)),
+    isStar: source.startsWith("export", ss),
+  }));
+  const list =
+    exports.length === 0
+      ? []
+      : [[source.lastIndexOf("export {", exports[0]!.s), source.indexOf("}", exports.at(-1)!.e) + 1] as const];
+  const getters = exports.map(({ n, ln }) => `[${JSON.stringify(n)}]: () => ${ln ?? n}`);
+  const blank = overwritten(source, [
+    ...statements.map(({ ss, se }) => [ss, se] as const),
+    ...list,
+    ...dynamicImports(imports),
+  ]);
+  const body = blank.replace(inlineMap, (map) => `\n;function $exports$() { return { ${getters} }; }${map}`);
+  const reads = bindings.flatMap((bound, at) => bound.map(([local, name]) => [local, readOf(at, name)]));
+  const define = { "import.meta": "$meta$", ...Object.fromEntries(reads) };
+  const compiled = async (awaits: boolean): Promise<ProgramFile> => {
+    const { code, map } = await transform(body, {
+      define,
+      sourcemap: "external",
+      supported: { "top-level-await": awaits },
+    });
+    return { kind: "module", code, map, requests, awaits };
+  };
+  return compiled(false).catch(() => compiled(true));
+};
+
+/** esbuild appends a number to a name that hides another one. Keeping all names would slow down every closure. */
+const renames = (text: string, code: string): boolean =>
+  [...code.matchAll(/\bclass ([\w$]+\d)\b/g)].some(([, name]) => !text.includes(name!));
+
+const normalized = async (path: string, text: string): Promise<string> => {
+  const options = {
+    format: "esm",
+    target: `node${process.versions.node}`,
+    sourcefile: path,
+    sourcemap: "inline",
+  } as const;
+  const { code } = await transform(text, options);
+  return renames(text, code) ? (await transform(text, { ...options, keepNames: true })).code : code;
+};
+
+/** Compiles a file by Node's rules, and by those of tsx if it is TypeScript. */
+export const compileForPrograms = async (
+  path: string,
+  compileTypeScript: (path: string) => Promise<CompiledModule>,
+): Promise<ProgramFile> => {
+  if (needsCompiler(path)) {
+    const { format, source } = await compileTypeScript(path);
+    return format === "commonjs" ? asCommonJs(source) : asModule(source);
+  }
+  const text = readFileSync(path, "utf8").replace(/^#!/, "//");
+  const isDeclared = path.endsWith(".mjs") || (!path.endsWith(".cjs") && packageType(dirname(path)) === "module");
+  const isModule = isDeclared || (path.endsWith(".js") && !isScript(path));
+  return isModule ? asModule(await normalized(path, text)) : asCommonJs(text);
+};

@@ -1,0 +1,33 @@
+// What changes in a campaign of black boxes, whose determinism the simulator can't enforce.
+import type { Verdict } from "../../check/index.ts";
+import type { BoxCaveats } from "../engine/black-box.ts";
+import type { RunResult } from "../engine/run-input.ts";
+
+/** The caveats of several runs. The earliest reason is kept. */
+export const joinCaveats = (one: BoxCaveats | undefined, other: BoxCaveats): BoxCaveats => ({
+  escape: one?.escape ?? other.escape,
+  idle: one?.idle ?? other.idle,
+  notTried: [...new Set([...(one?.notTried ?? []), ...other.notTried])].slice(0, notTriedMax),
+});
+
+const notTriedMax = 12;
+
+/** A result without its violations, if a second run with the same choices differs. */
+export const ifRepeatable = (result: RunResult, again: RunResult, seed: number): RunResult => {
+  if (again.hash === result.hash) return result;
+  const seen = result.violations[0] === undefined ? "" : ` The first time, ${result.violations[0].clause}`;
+  const why = `seed ${seed} gave two different runs, so something escapes the simulation.${seen}`;
+  return { ...result, violations: [], caveats: joinCaveats({ escape: why, notTried: [] }, result.caveats!) };
+};
+
+/** Weakens a verdict by what the runs have left out. A violation stands. */
+export const withBoxCaveats = (verdict: Verdict, caveats: BoxCaveats | undefined): Verdict => {
+  if (caveats === undefined || verdict.verdict === "violated") return verdict;
+  const why = caveats.escape ?? (verdict.exercised === 0 ? caveats.idle : undefined);
+  if (why !== undefined) {
+    const { notTried: _, ...rest } = verdict;
+    return { ...rest, verdict: "unknown", clause: why };
+  }
+  const notTried = [verdict.notTried ?? [], caveats.notTried].flat().join("; ");
+  return verdict.verdict === "holds" && notTried !== "" ? { ...verdict, notTried } : verdict;
+};
