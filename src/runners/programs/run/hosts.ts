@@ -22,7 +22,7 @@ export interface Host extends ProgramHost {
   readonly files: readonly ProvidedFile[];
 }
 
-export const testHostName = "test";
+const testHostName = "test";
 
 const configurationFolder = "/etc/quorate";
 const dataFolder = "/var/lib/quorate";
