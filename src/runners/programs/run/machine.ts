@@ -28,7 +28,7 @@ export interface RunSite {
   exited(node: NodeId, exit: Exit): void;
 }
 
-const restartUs = 1_000_000;
+export const restartUs = 1_000_000;
 const outputLengthMax = 1_000_000;
 /** Linux's usual limit, which Node raises as far as it may. */
 export const descriptorsMaxUsual = 524_288;

@@ -46,8 +46,12 @@ const linearizableCalls = (specification: NonNullable<System["linearizable"]>): 
 };
 
 export const propertiesOf = (system: Pick<System, "linearizable">): readonly AnyProperty[] => [
-  reported("test", "Test passes", "The test ends without an error."),
-  reported("exceptions", "No uncaught exception", "No program has an uncaught exception or an unhandled rejection."),
-  reported("calls", "Every call ends", "Every call ends in time after the latest fault, and so does the test."),
+  reported("test", "Test", "The test ends without an error."),
+  reported(
+    "exceptions",
+    "Absence of uncaught exceptions",
+    "No program has an uncaught exception or an unhandled rejection.",
+  ),
+  reported("calls", "Termination of calls", "Every call ends in time after the latest fault, and so does the test."),
   ...(system.linearizable === undefined ? [] : [linearizableCalls(system.linearizable)]),
 ];

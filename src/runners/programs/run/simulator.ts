@@ -7,7 +7,7 @@ import { running } from "../process/simulated-process.ts";
 import type { Exit, Simulator } from "../system.ts";
 import { type Calls, testNode } from "./calls.ts";
 import type { Faults } from "./faults.ts";
-import type { Machine } from "./machine.ts";
+import { type Machine, restartUs } from "./machine.ts";
 
 /** What the test needs of its run. */
 export interface TestSite {
@@ -88,7 +88,8 @@ const resetDeadConnections = ({ machines }: TestSite): void => {
 const healed = async (site: TestSite): Promise<void> => {
   const { faults, engine, machines } = site;
   faults.end();
-  const waitUs = faults.list.length === 0 ? 0 : Math.max(0, faults.lastEndUs + warmUpUs - engine.nowUs());
+  // A program may have ended itself at the last moment of a fault.
+  const waitUs = faults.list.length === 0 ? 0 : Math.max(0, faults.lastEndUs + restartUs + warmUpUs - engine.nowUs());
   await waitFor<void>(site, (done) =>
     machines[testNode]!.after(waitUs, () => {
       resetDeadConnections(site);

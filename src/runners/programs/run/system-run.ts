@@ -184,7 +184,8 @@ export class SystemRun implements BoxRun {
     const { name, host } = this.#machines[node]!;
     const text = withPlace(errorText(error), error);
     if (node === testNode) this.#violate("test", node, `the test fails: ${text}`);
-    else if (host.mayThrow !== true) this.#violate("exceptions", node, `${name} has an uncaught exception: ${text}`);
+    else if (host.mayThrow !== true)
+      this.#violate("exceptions", node, `the host ${name} has an uncaught exception: ${text}`);
   }
 
   #exited(node: NodeId, exit: Exit): void {
