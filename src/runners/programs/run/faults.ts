@@ -40,6 +40,119 @@ export class Faults {
     this.#victims = victims;
     this.counted = { moments: machines.map(() => 0), segments: machines.map(() => 0) };
     this.#plan = plan;
+  }
+
+  begin(): void {
+    if (this.#phase === "before") this.#phase = "on";
+  }
+
+  /** Injects no more, and ends the faults that would last for good. */
+  end(): void {
+    this.#phase = "over";
+    for (const fault of this.#injected.filter(({ untilUs }) => untilUs === Number.POSITIVE_INFINITY))
+      this.#freeDisk(this.#machines.find(({ name }) => name === fault.host)!, fault);
+  }
+
+  /** When the latest fault ends, apart from those that last for good. */
+  get lastEndUs(): number {
+    return Math.max(0, ...this.#injected.map(({ untilUs }) => untilUs).filter(Number.isFinite));
+  }
+
+  get list(): readonly InjectedFault[] {
+    return this.#injected.map(({ kind, host, untilUs }) => ({ kind, host, isOver: untilUs <= this.#engine.nowUs() }));
+  }
+
+  #due(trigger: keyof Occasions, node: NodeId): readonly PlannedFault[] {
+    const occasion = this.counted[trigger][node]!++;
+    return this.#plan.filter(
+      (fault) => fault.occasion === occasion && fault.node === node && triggerOf(fault.kind) === trigger,
+    );
+  }
+
+  atMoment(node: NodeId): void {
+    const machine = this.#machines[node]!;
+    if (this.#phase !== "on" || !this.#victims.has(node) || machine.process === null) return;
+    for (const fault of this.#due("moments", node)) if (machine.process !== null) this.#hitMachine(fault, machine);
+  }
+
+  beforeData(node: NodeId, connection: Connection): void {
+    const { peer } = connection;
+    if (this.#phase !== "on" || peer === node || !(this.#victims.has(node) || this.#victims.has(peer))) return;
+    const [fault] = this.#due("segments", node);
+    if (fault?.kind === "resets") this.#reset(fault, connection);
+    else if (fault !== undefined) this.#stall(fault, connection);
+  }
+
+  #note({ kind, node }: PlannedFault, durationMs: number): Injected {
+    const injected = { kind, host: this.#machines[node]!.name, untilUs: this.#engine.nowUs() + durationMs * 1_000 };
+    if (!ofSimulator.has(kind)) this.#engine.strike(faultNames[kind]);
+    this.#injected.push(injected);
+    return injected;
+  }
+
+  #reset(fault: PlannedFault, connection: Connection): void {
+    this.#note(fault, 0);
+    if (connection.conversation?.lost(connection.peerSide, "connection reset") === false)
+      this.#engine.tell("fault", fault.node, `the connection with ${this.#machines[connection.peer]!.name} is reset`);
+    connection.send({ kind: "reset" });
+    connection.break();
+  }
+
+  #stall(fault: PlannedFault, connection: Connection): void {
+    const { node, durationMs } = fault;
+    const machine = this.#machines[node]!;
+    this.#note(fault, durationMs);
+    this.#engine.record(
+      "fault",
+      node,
+      `data from ${this.#machines[connection.peer]!.name} is delayed by ${secondsText(durationMs)}`,
+    );
+    connection.isStalled = true;
+    machine.after(durationMs * 1_000, () => {
+      connection.isStalled = false;
+      machine.tcp.advance(connection);
+    });
+  }
+
+  #hitMachine(fault: PlannedFault, machine: Machine): void {
+    const { kind, node, durationMs, draw } = fault;
+    const at = this.#engine.nowUs() / 1_000;
+    if (kind === "damagedDisks") return this.#damage(fault, machine);
+    if (kind === "fullDisks") return this.#fillDisk(fault, machine);
+    if (kind === "descriptorLimits") return this.#limitDescriptors(fault, machine);
+    this.#note(fault, kind === "clockSteps" ? 0 : durationMs);
+    if (kind === "crashes") machine.kill("is killed", durationMs * 1_000);
+    else if (kind === "powerLosses") this.#cutPower(machine, durationMs * 1_000);
+    else if (kind === "partitions") this.#partition(fault, at);
+    else if (kind === "pauses") this.#engine.inject({ kind: "pause", at, until: at + durationMs, node });
+    else this.#engine.inject({ kind: "clock-step", at, node, byMs: draw.chance(0.5) ? -durationMs : durationMs });
+  }
+
+  #partition({ node, durationMs, draw }: PlannedFault, at: number): void {
+    const others = this.#machines.flatMap((_, other) => (other === node ? [] : other));
+    const apart = draw.pick(others);
+    const isAlone = draw.chance(0.5);
+    const left = [node, ...others.filter((other) => other !== apart && !isAlone && draw.chance(0.5))].sort(
+      (a, b) => a - b,
+    );
+    const right = others.filter((other) => !left.includes(other));
+    const sides = draw.chance(0.5) ? { left, right } : { left: right, right: left };
+    this.#engine.inject({
+      kind: "partition",
+      at,
+      until: at + durationMs,
+      form: draw.chance(0.25) ? "one-way" : "full",
+      ...sides,
+    });
+  }
+
+  /** Segments wait while the machine is off, as if their senders kept trying. An idle peer notices only by its probes. */
+  #cutPower(machine: Machine, downUs: number): void {
+    for (const connection of machine.tcp.connections.values()) {
+      const { keepAliveUs = 0 } = this.#machines[connection.peer]!.tcp.connections.get(connection.key ^ 1) ?? {};
+      if (connection.isLive && keepAliveUs > 0)
+        machine.after(Math.max(downUs, keepAliveUs), () => connection.send({ kind: "reset" }));
+    }
     machine.tcp.closeAll(false);
     machine.kill("loses power", downUs);
     for (const loss of machine.files.losePower(machine.random)) machine.remark(loss);
