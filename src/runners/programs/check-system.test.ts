@@ -1,0 +1,20 @@
+import { expect, it } from "vitest";
+import { checkSystem } from "./check-system.ts";
+
+const valid = { hosts: { shop: { run: "./shop.ts" }, store: { cluster: 3 } }, test() {} };
+
+it("accepts programs and clusters", () => expect(() => checkSystem(valid)).not.toThrow());
+
+it.each([
+  [{ fault: {} }, /no field "fault". Did you mean "faults"/],
+  [{ faults: { crashs: 1 } }, /no field "crashs". Did you mean "crashes"/],
+  [{ faults: { crashes: -1 } }, /crashes of faults must be a whole number/],
+  [{ hosts: { shop: { run: "a.ts", env: { PORT: 80 } } } }, /env of the host shop must be an object whose values are/],
+  [{ hosts: { shop: { run: "a.ts", disk: "data" } } }, /absolute path/],
+  [{ hosts: { shop: "a.ts" } }, /the host shop must be an object/],
+  [{ hosts: { store: { cluster: 3, env: {} } } }, /no field "env"/],
+  [{ hosts: { Shop: { run: "a.ts" } } }, /lower case/],
+  [{ hosts: { test: { run: "a.ts" } } }, /can't name a host/],
+  [{ timeoutMs: Number.POSITIVE_INFINITY }, /up to a billion/],
+  [{ test: undefined }, /test of the system must be a function/],
+])("refuses %j", (change, message) => expect(() => checkSystem({ ...valid, ...change })).toThrow(message));
