@@ -28,7 +28,7 @@ export type ProgramFile = { readonly code: string; readonly map?: string | undef
   | { readonly kind: "module"; readonly requests: readonly ModuleRequest[]; readonly awaits: boolean }
 );
 
-const inlineMap = /\n\/\/# sourceMappingURL=data:[^,]*,(.*)\n?$/;
+const inlineMap = /(?:^|\n)\/\/# sourceMappingURL=data:[^,]*,(.*)\n?$/;
 
 const transform = (code: string, options: TransformOptions): Promise<TransformResult> =>
   withEsbuild((esbuild) =>
@@ -88,7 +88,7 @@ const asModule = async (source: string): Promise<ProgramFile> => {
     ...list,
     ...dynamicImports(imports),
   ]);
-  const body = blank.replace(inlineMap, (map) => `\n;function $exports$() { return { ${getters} }; }${map}`);
+  const body = blank.replace(inlineMap, (map) => `\n;function $exports$() { return { ${getters} }; }\n${map}`);
   const reads = bindings.flatMap((bound, at) => bound.map(([local, name]) => [local, readOf(at, name)]));
   const define = { "import.meta": "$meta$", ...Object.fromEntries(reads) };
   const compiled = async (awaits: boolean): Promise<ProgramFile> => {
