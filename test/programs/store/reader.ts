@@ -1,0 +1,34 @@
+// A client that reads all the time, and expects an answer unless a fault other than a full disk is recent.
+import assert from "node:assert";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Simulator } from "../../../src/entries/programs.ts";
+import type { Access, Registers } from "./registers.ts";
+
+/** Time to notice a dead connection, and to elect a leader. */
+const graceMs = 10_000;
+const pollMs = 250;
+
+export const keepReading = async (
+  sim: Simulator,
+  registers: Registers,
+  access: Access,
+  forMs: number,
+): Promise<void> => {
+  let [disturbedAtMs, faultsOver] = [Number.NEGATIVE_INFINITY, 0];
+  const look = (): void => {
+    const others = sim.faults().filter(({ kind }) => kind !== "fullDisks");
+    if (others.length > faultsOver) disturbedAtMs = performance.now();
+    faultsOver = others.filter(({ isOver }) => isOver).length;
+  };
+  const looking = setInterval(look, pollMs);
+  for (const untilMs = performance.now() + forMs; performance.now() < untilMs; await sleep(1_000)) {
+    const fromMs = performance.now();
+    const outcome = await registers.get(access);
+    look();
+    if (outcome.status === "fulfilled" || fromMs < disturbedAtMs + graceMs) continue;
+    const full = sim.faults().flatMap(({ kind, host, isOver }) => (kind === "fullDisks" && !isOver ? host : []));
+    const state = full.length === 0 ? "no fault is active" : `only disks are full (${full.sort().join(", ")})`;
+    assert.fail(`a read fails while ${state}: ${outcome.reason.message}`);
+  }
+  clearInterval(looking);
+};

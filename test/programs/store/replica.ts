@@ -1,0 +1,16 @@
+// The program of a replica. It ends as `quorate serve` does, which has no setting for the size of segments.
+import { failureOf } from "../../../src/runners/cli-error.ts";
+import { builds } from "./builds.ts";
+import { configurationOf, type ReplicaSettings, startedLine } from "./layout.ts";
+
+const settings: ReplicaSettings = JSON.parse(process.env["REPLICA"]!);
+
+const fail = (error: unknown): never => {
+  const { exitCode, message, at } = failureOf(error);
+  console.error(`${message}${at === undefined ? "" : ` (${at})`}: exits with ${exitCode}`);
+  process.exit(exitCode);
+};
+
+const storage = { segmentBytes: settings.segmentBytes };
+await builds[settings.build].serve({ configuration: configurationOf(settings), storage, onFailure: fail }).catch(fail);
+console.log(startedLine);
