@@ -43,7 +43,8 @@ export class Replicas {
         isUp = false;
       });
       for (; isUp; await Promise.race([exited, sleep(pollMs)])) {
-        sim.onDisk(host, () => log.follow());
+        const isPaused = sim.faults().some((fault) => fault.kind === "pauses" && fault.host === host && !fault.isOver);
+        sim.onDisk(host, () => log.follow(isPaused));
         seen = sim.output(host).length;
       }
       await this.#checkExit(id, (await exited).code);

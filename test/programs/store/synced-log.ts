@@ -1,5 +1,6 @@
 // Follows a replica's log on its disk. Call the methods within `sim.onDisk`.
 import { closeSync, existsSync, openSync, readdirSync, readSync } from "node:fs";
+import { crc32 } from "node:zlib";
 import {
   aligned,
   batchHeaderBytes,
@@ -15,6 +16,9 @@ interface Batch {
   readonly offset: number;
   readonly bytes: Buffer;
 }
+
+/** Far longer than any sync of the simulated disk. */
+const syncMsMax = 300;
 
 const folder = `${dataFolder}/log`;
 
@@ -34,11 +38,20 @@ const bytesAt = (file: string, offset: number, length: number): Buffer => {
 
 export class SyncedLog {
   #last: Batch | undefined;
-  /** The newest batch of which a later one records that it was synced. */
+  /** From when on the replica could sync the last batch. */
+  #lastSinceMs = 0;
+  /** The newest batch that is known to be synced: a later one records that, or the replica has had the time. */
   #synced: Batch | undefined;
 
   /** Reads the batches that were written since the last call. */
-  follow(): void {
+  follow(isPaused: boolean): void {
+    const before = this.#last;
+    this.#readOn();
+    if (isPaused || this.#last !== before) this.#lastSinceMs = performance.now();
+    else if (performance.now() > this.#lastSinceMs + syncMsMax) this.#synced = this.#last ?? this.#synced;
+  }
+
+  #readOn(): void {
     const file = newestSegment();
     const segment = file === undefined ? "none" : readSegmentHeader(bytesAt(file, 0, segmentHeaderBytes));
     if (file === undefined || typeof segment === "string") return;
@@ -50,9 +63,10 @@ export class SyncedLog {
       const header = bytesAt(file, offset, batchHeaderBytes);
       const batch = readBatchHeader(header, 0, { ...segment, base: segment.base + offset }, seedOf(segment.salt));
       if (batch === null) return;
-      if (last !== undefined && batch.synced >= segment.base + end)
-        this.#synced = { ...last, bytes: bytesAt(file, last.offset, last.bytes.length) };
-      this.#last = { file, offset, bytes: bytesAt(file, offset, batchHeaderBytes + batch.bodyBytes) };
+      const bytes = bytesAt(file, offset, batchHeaderBytes + batch.bodyBytes);
+      if (crc32(bytes.subarray(batchHeaderBytes)) !== batch.bodyChecksum) return;
+      if (last !== undefined && batch.synced >= segment.base + end) this.#synced = last;
+      this.#last = { file, offset, bytes };
     }
   }
 
