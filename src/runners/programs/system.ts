@@ -99,7 +99,7 @@ export interface System {
   /** How long a call may take after the latest fault. Default: 120,000. */
   readonly timeoutMs?: number;
   /** Checks the calls that have an input against this specification, such as `specifications.register()`. */
-  readonly linearizable?: Specification<unknown, never, never>;
+  readonly linearizable?: Specification<unknown, unknown, unknown>;
   /** Runs on a host of its own, called `test`, a second after the last program has started. */
   test(sim: Simulator): unknown;
 }
