@@ -1,3 +1,5 @@
+import { relative } from "node:path";
+import { fileURLToPath } from "node:url";
 import type { Parameters, Verdict } from "../check/index.ts";
 import { shellWord } from "../host/shell-word.ts";
 import {
@@ -6,14 +8,20 @@ import {
   aPath,
   aText,
   checkFields,
+  isObject,
   optional,
   wholeNumber,
 } from "../model/arguments/check-argument.ts";
 import { type KnownOptions, warnOfUnknownOptions } from "../model/arguments/unknown-options.ts";
 import type { SystemModel } from "../model/index.ts";
+import { CliError } from "../runners/cli-error.ts";
 import { codeVersion } from "../runners/code-version.ts";
+import { exitUsage } from "../runners/exit-code.ts";
+import { searchInWorker } from "../runners/workers/search-in-worker.ts";
+import type { RunTask } from "../runners/workers/search-task.ts";
 import { searchAndReport } from "../search/campaign-report.ts";
 import { outcomeOf } from "../search/outcome.ts";
+import type { RunReport } from "../search/reports.ts";
 import { reportText } from "../search/text/report-text.ts";
 import { painter } from "../search/text/terminal-text.ts";
 import { type AnyScenario, prepare, UsageError } from "../simulate/index.ts";
@@ -76,16 +84,29 @@ const drawing = { width: 80, colour: false, ascii: false };
  */
 const shrinkRunsMax = 300;
 
-/**
- * Runs a scenario in the simulator, and returns the verdicts if every property holds.
- *
- * @throws VerdictError if a property is violated or undecided; ArgumentError, UsageError.
- */
-export const assertHolds = (scenario: AnyScenario, options: AssertHoldsOptions = {}): readonly Verdict[] => {
-  const example = "assertHolds(scenario, { runs: 100 })";
-  checkFields("assertHolds: the scenario", scenario, { id: aText, setup: aFunction }, example);
+/** The time after which a step counts as endless. It is long, because other tests may share the machine. */
+const stepSeconds = 60;
+
+/** The verdicts of a report, if every property holds. */
+const verdictsIfHeld = (report: RunReport, file: string): readonly Verdict[] => {
+  const { verdicts, scenario } = report;
+  const outcome = outcomeOf(report);
+  if (outcome === "holds") return verdicts;
+  const failed = verdicts.filter(({ verdict }) => verdict === outcome).map(({ property }) => property);
+  const text = reportText(report, { ...drawing, paint: painter(false) }, [shellWord(file)]);
+  const what = outcome === "violated" ? "violates" : "leaves undecided";
+  throw new VerdictError(`${scenario} ${what}: ${failed.join(", ")}\n\n${text}`, verdicts);
+};
+
+const checkOptions = (options: AssertHoldsOptions, example: string): void => {
   checkFields("assertHolds", options, fields, example);
   warnOfUnknownOptions("assertHolds", options, known);
+};
+
+const assertScenario = (scenario: AnyScenario, options: AssertHoldsOptions): readonly Verdict[] => {
+  const example = "assertHolds(scenario, { runs: 100 })";
+  checkFields("assertHolds: the scenario", scenario, { id: aText, setup: aFunction }, example);
+  checkOptions(options, example);
   const { runs = 100, seed = 1, parameters, model, file = "FILE.ts" } = options;
   const prepared = prepare(scenario, parameters, model);
   const { id, title } = prepared.scenario;
@@ -94,11 +115,62 @@ export const assertHolds = (scenario: AnyScenario, options: AssertHoldsOptions =
   const startMs = performance.now();
   const task = { drawing, code: codeVersion(), exhaustive: false };
   const found = searchAndReport(prepared, { runs, seed, shrinkRunsMax, code: task.code }, task).report;
-  const outcome = outcomeOf(found);
-  if (outcome === "holds") return found.verdicts;
-  const failed = found.verdicts.filter(({ verdict }) => verdict === outcome).map(({ property }) => property);
-  const report = { ...found, scenario: id, title, seconds: (performance.now() - startMs) / 1_000 };
-  const text = reportText(report, { ...drawing, paint: painter(false) }, [shellWord(file)]);
-  const what = outcome === "violated" ? "violates" : "leaves undecided";
-  throw new VerdictError(`${id} ${what}: ${failed.join(", ")}\n\n${text}`, found.verdicts);
+  return verdictsIfHeld({ ...found, scenario: id, title, seconds: (performance.now() - startMs) / 1_000 }, file);
 };
+
+/** Under Jest, a URL may come from another realm. */
+const isUrl = (value: unknown): value is URL => Object.prototype.toString.call(value) === "[object URL]";
+
+const fileExample = 'await assertHolds(new URL("./shop.system.ts", import.meta.url))';
+
+const assertFile = async ({ href, hash }: URL, options: AssertHoldsOptions): Promise<readonly Verdict[]> => {
+  if (!href.startsWith("file:"))
+    throw new UsageError(`assertHolds needs the URL of a file, not ${href}: ${fileExample}`);
+  checkOptions(options, fileExample);
+  const path = relative(process.cwd(), fileURLToPath(href));
+  const name = decodeURIComponent(hash.slice(1)) || undefined;
+  const {
+    runs = 100,
+    seed = 1,
+    parameters = {},
+    model = {},
+    file = name === undefined ? path : `${path}#${name}`,
+  } = options;
+  const task: RunTask = {
+    kind: "run",
+    scenario: { kind: "file", path, name },
+    code: codeVersion(),
+    change: model,
+    set: Object.fromEntries(Object.entries(parameters).map(([key, value]) => [key, String(value)])),
+    seed,
+    runs,
+    exhaustive: false,
+    drawing,
+    trace: false,
+  };
+  const { report } = await searchInWorker(task, { stepSeconds }).catch((thrown: unknown) => {
+    throw thrown instanceof CliError && thrown.exitCode === exitUsage ? new UsageError(thrown.message) : thrown;
+  });
+  return verdictsIfHeld(report, file);
+};
+
+/**
+ * Runs a scenario in the simulator, and returns the verdicts if every property holds.
+ *
+ * @throws VerdictError if a property is violated or undecided; ArgumentError, UsageError.
+ */
+export function assertHolds(scenario: AnyScenario, options?: AssertHoldsOptions): readonly Verdict[];
+/**
+ * Runs the system of programs that a file exports, in a worker thread. A fragment, as in `shop.system.ts#repaired`,
+ * selects an export. The promise rejects with the errors that a scenario would throw.
+ */
+export function assertHolds(file: URL, options?: AssertHoldsOptions): Promise<readonly Verdict[]>;
+export function assertHolds(
+  given: AnyScenario | URL,
+  options: AssertHoldsOptions = {},
+): readonly Verdict[] | Promise<readonly Verdict[]> {
+  if (isUrl(given)) return assertFile(given, options);
+  if (isObject(given) && given["kind"] === "system")
+    throw new UsageError(`each run evaluates a system's file anew, so pass the file's URL: ${fileExample}`);
+  return assertScenario(given, options);
+}

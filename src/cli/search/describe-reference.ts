@@ -1,12 +1,12 @@
 import { scenarioOf } from "../../runners/tasks/load-scenario.ts";
 import { describeScenario, type ScenarioDescription } from "../../runners/tasks/scenario-description.ts";
 import { lossError } from "../../runners/workers/lost-report.ts";
+import { reportOf } from "../../runners/workers/search-in-worker.ts";
 import { searchPool } from "../../runners/workers/search-pool.ts";
 import type { DescribeTask, ScenarioReference } from "../../runners/workers/search-task.ts";
 import { WorkerLostError } from "../../runners/workers/worker-pool.ts";
 import type { Settings } from "../../search/reference-models.ts";
 import { stepSecondsFor } from "../options/scenario-argument.ts";
-import { reportOf } from "./search.ts";
 
 /**
  * Describes a scenario. A user's file is described by a worker, so that foreign code never runs in the command's

@@ -1,13 +1,13 @@
 import { CliError } from "../../runners/cli-error.ts";
 import { exitFault } from "../../runners/exit-code.ts";
 import { defaultWorkers } from "../../runners/workers/default-workers.ts";
+import { reportOf } from "../../runners/workers/search-in-worker.ts";
 import { searchPool } from "../../runners/workers/search-pool.ts";
 import type { SearchNote, SearchTask } from "../../runners/workers/search-task.ts";
 import { whereItLoops } from "../../runners/workers/where-it-loops.ts";
 import { makePulse, pulseStop, WorkerLostError } from "../../runners/workers/worker-pool.ts";
 import { Interrupt } from "../process/interrupt.ts";
 import { duration, ProgressLine } from "../terminal/progress.ts";
-import { reportOf } from "./search.ts";
 
 const silenceMsMaxDefault = 60_000;
 

@@ -3,6 +3,7 @@ import { mutants } from "../../../lab/index.ts";
 import { codeVersion } from "../../../runners/code-version.ts";
 import { exitCodeOf, exitInterrupted, exitUnknown } from "../../../runners/exit-code.ts";
 import { scenarioOf } from "../../../runners/tasks/load-scenario.ts";
+import type { Searched } from "../../../runners/workers/search-in-worker.ts";
 import type { RunTask } from "../../../runners/workers/search-task.ts";
 import { outcomeOf } from "../../../search/outcome.ts";
 import { bugText } from "../../../search/text/bug-text.ts";
@@ -12,7 +13,7 @@ import { type Terminal, wrapText } from "../../../search/text/terminal-text.ts";
 import { verdictLines } from "../../../search/text/verdict-text.ts";
 import type { Mutant } from "../../../simulate/index.ts";
 import type { Finish } from "../../options/common-options.ts";
-import { type Searched, search } from "../../search/search.ts";
+import { search } from "../../search/search.ts";
 import { drawingOf, print, terminalOf } from "../../terminal/terminal.ts";
 
 /** Known bugs with a short, clear counterexample, the best first. */
