@@ -68,7 +68,10 @@ const drawn = (
     if (counterexample?.result.trace == null) return [];
     const { violation, source } = counterexample;
     const diagram = draw(counterexample);
-    return [{ property, name, clause: violation.clause, diagram, replay, drawn: drawnOptions(prepared, source) }];
+    const isStory = blackBoxesOf(prepared.setup) && true;
+    return [
+      { property, name, clause: violation.clause, diagram, replay, drawn: drawnOptions(prepared, source), isStory },
+    ];
   });
 
 /** Lets the scenario's adversary order its events, if the model is asynchronous and the search is random. */

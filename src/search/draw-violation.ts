@@ -225,4 +225,6 @@ export interface DrawnViolation {
   readonly hash?: string | undefined;
   /** The options that the run drew, if the scenario draws some per run. */
   readonly drawn?: DrawnOptions | undefined;
+  /** Whether the run is of ordinary programs, which the studio can show but not change. */
+  readonly isStory?: boolean | undefined;
 }

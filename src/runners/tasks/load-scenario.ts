@@ -110,7 +110,9 @@ export const loadScenario = async (reference: ScenarioReference): Promise<Loaded
   if (reference.kind === "file") {
     const loaded = await loadFile(reference.path, reference.name, reference.exercise);
     if (reference.upgradeFrom === undefined) return loaded;
-    const old = await loadFile(reference.upgradeFrom.path, reference.upgradeFrom.name);
+    const old = loaded.isSystem ? loaded : await loadFile(reference.upgradeFrom.path, reference.upgradeFrom.name);
+    if (old.isSystem)
+      throw usage("--upgrade-from is for state machines: upgrade a program with sim.stop and sim.start.");
     const scenario = upgradeScenario(old.scenario as unknown as AnyScenario, loaded.scenario as unknown as AnyScenario);
     return { ...loaded, scenario: scenario as unknown as Scenario, replayId: `${loaded.replayId} ${old.replayId}` };
   }

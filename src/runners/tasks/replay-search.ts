@@ -10,6 +10,7 @@ import { observeSimulated } from "../../search/explain/observe-run.ts";
 import { bugNamed, bugReportOf } from "../../search/find-bug.ts";
 import type { RunReport } from "../../search/reports.ts";
 import { withBoxCaveats } from "../../simulate/campaign/box-verdict.ts";
+import { blackBoxesOf } from "../../simulate/engine/black-box.ts";
 import {
   countEvents,
   type Prepared,
@@ -123,6 +124,7 @@ const drawn = (prepared: Prepared, result: RunResult, task: ReplayTask, clock: S
     diagram: draw(violation),
     replay: task.text,
     drawn: drawnOptions(prepared, task.replay.source),
+    isStory: blackBoxesOf(prepared.setup) && true,
   }));
 };
 

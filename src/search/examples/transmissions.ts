@@ -1,4 +1,4 @@
-import type { EventId, TraceEvent } from "../../model/index.ts";
+import { type EventId, storyPath, type TraceEvent } from "../../model/index.ts";
 import { eventText, isForgery, type TraceView } from "../../trace/index.ts";
 import { comparedText, isSameMessage, nameIn } from "../../trace/view/event-text.ts";
 
@@ -19,6 +19,9 @@ const routineNames = /^(?:heartbeat|keep-?alive|acknowledge\b)/i;
 /** Session links open, accept and end their sessions by messages that carry nothing. */
 const isUpkeep = ({ data }: TraceEvent): boolean =>
   typeof data === "object" && data !== null && "session" in data && "life" in data && !("message" in data);
+
+/** The binary data of ordinary programs tells a reader nothing. */
+const isOpaque = ({ path, name = "" }: TraceEvent): boolean => path === storyPath && /\d bytes$/.test(name);
 
 const endsBySend = ({ events }: TraceView): ReadonlyMap<EventId, readonly TraceEvent[]> => {
   const ends = new Map<EventId, TraceEvent[]>();
@@ -61,7 +64,7 @@ export const transmissionsOf = (view: TraceView): readonly Transmission[] => {
     const cause = view.events[view.indexOf(send.cause ?? -1)];
     const isPeriodic = cause?.kind === "timer" || cause?.kind === "settled" || routine.has(cause?.cause);
     const isRepeated = isPeriodic && latest.has(key) && repeats(latest.get(key)!, { send, text }, view);
-    const isRoutine = isRepeated || routineNames.test(text) || isUpkeep(send);
+    const isRoutine = isRepeated || routineNames.test(text) || isUpkeep(send) || isOpaque(send);
     latest.set(key, { send, text });
     if (isRoutine) routine.add(id);
     for (const [copy, end] of copies.entries()) found.push({ send, end, text, isDuplicate: copy > 0, isRoutine });

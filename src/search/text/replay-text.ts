@@ -20,10 +20,18 @@ const commandText = (command: string, run: string, file: QuotedWords): string =>
 const isUpgrade = (file: QuotedWords): boolean => file.includes("--upgrade-from");
 
 /** The command that opens a run in the browser, if the run has a short name. */
-export const studioText = (name: string | undefined, { paint }: Terminal, file: QuotedWords): readonly string[] =>
+export const studioText = (
+  name: string | undefined,
+  { paint }: Terminal,
+  file: QuotedWords,
+  isStory = false,
+): readonly string[] =>
   name === undefined || isUpgrade(file)
     ? []
-    : [paint("See it in the browser, and change it there:", "dim"), commandText("studio", name, file)];
+    : [
+        paint(`See it in the browser${isStory ? "" : ", and change it there"}:`, "dim"),
+        commandText("studio", name, file),
+      ];
 
 /** The commands that replay a run and open it in the browser. */
 export const replayText = (
@@ -31,7 +39,8 @@ export const replayText = (
     replay,
     unshrunkReplay = replay,
     hash,
-  }: Pick<DrawnViolation, "unshrunkReplay" | "hash"> & { readonly replay: string },
+    isStory,
+  }: Pick<DrawnViolation, "unshrunkReplay" | "hash" | "isStory"> & { readonly replay: string },
   terminal: Terminal,
   file: QuotedWords,
 ): string => {
@@ -40,7 +49,7 @@ export const replayText = (
   const head = hash === undefined ? "Replay it" : `Replay it, hash ${hash}`;
   if (name !== undefined && isReadHere === true) {
     const hint = paint(`${head} (add --json to get a string for other machines):`, "dim");
-    return [hint, commandText("replay", name, file), ...studioText(name, terminal, file)].join("\n");
+    return [hint, commandText("replay", name, file), ...studioText(name, terminal, file, isStory)].join("\n");
   }
   const isTooLong = replay.length > replayLengthMax && unshrunkReplay.length < replay.length;
   const why = `The replay string of the shrunk run has ${grouped(replay.length)} characters; --json prints it. This command replays the first violating run, before shrinking:`;
@@ -51,7 +60,7 @@ export const replayText = (
   return [
     paint(isTooLong ? wrapText(why, width) : `${head}:`, "dim"),
     commandText("replay", isTooLong ? unshrunkReplay : replay, file),
-    ...studioText(name, terminal, file),
+    ...studioText(name, terminal, file, isStory),
     ...browser,
   ].join("\n");
 };

@@ -106,7 +106,7 @@ const reportedText = (
   const { diagram, replay } = violation;
   const commands =
     isReplay === true && replay !== undefined
-      ? studioText(terminal.nameReplay?.(replay), terminal, file).join("\n")
+      ? studioText(terminal.nameReplay?.(replay), terminal, file, violation.isStory).join("\n")
       : commandsText(violation, terminal, file);
   return paragraphs(sentenceText(violation, terminal), diagram.trimEnd(), settingsText(violation, terminal), commands);
 };

@@ -26,18 +26,15 @@ export const traitText = (bits: number): string => traitTexts.find(([bit]) => bi
 
 const pending = "not delivered";
 
+type Verbs = { readonly [symbol: string]: string };
+const verbs: Verbs = { call: " is asked to", answer: " indicates", deliver: " receives its own" };
+const programVerbs: Verbs = { ...verbs, call: " calls", answer: ":" };
+
 /** A local event. */
-export const pointEntry = ({ points, processes, labels }: Scene, row: number): Entry => {
+export const pointEntry = ({ points, processes, labels, isOfPrograms }: Scene, row: number): Entry => {
   const node = points.node[row]!;
   const symbol = symbols[points.symbol[row]!];
-  const verb =
-    symbol === "call"
-      ? " is asked to"
-      : symbol === "answer"
-        ? " indicates"
-        : symbol === "deliver"
-          ? " receives its own"
-          : ":";
+  const verb = (isOfPrograms ? programVerbs : verbs)[symbol!] ?? ":";
   const label = labels[points.label[row]!];
   const text = `${processes[node]}${symbol === "send" ? ` sends ${label} to itself: ${pending}` : `${verb} ${label}`}`;
   return { event: points.event[row]!, node, at: points.at[row]!, timeMs: points.timeMs[row]!, text, message: null };

@@ -147,7 +147,9 @@ export const layOut = (run: PerformedRun, chosen: Partial<Layout> = {}): Scene =
   const { trace, isTimed, captions = [], excerpt } = run;
   const view = viewOf(trace);
   const marked = markedIn(view);
-  const isFocused = marked.size > 0 && (chosen.isFocused ?? captions.length === 0);
+  const { isOfPrograms = false } = run.summary;
+  // A program's output may explain a violation without being one of its causes.
+  const isFocused = marked.size > 0 && (chosen.isFocused ?? (captions.length === 0 && !isOfPrograms));
   const { labels: labelling = "messages" } = chosen;
   const isStamped = labelling !== "messages" && labelling !== "none" && view.events.length <= labelledEventsMax;
   const clocks = isStamped ? logicalClocksOf(view) : undefined;
@@ -177,6 +179,7 @@ export const layOut = (run: PerformedRun, chosen: Partial<Layout> = {}): Scene =
   return {
     layout,
     isTimed,
+    isOfPrograms,
     timesMs,
     processes: trace.header.nodes.map(({ name }) => name),
     start,

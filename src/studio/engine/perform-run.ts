@@ -24,6 +24,8 @@ import { type RunVerdict, verdictsOf } from "./run-verdicts.ts";
 /** A run without its trace. */
 export interface RunSummary {
   readonly origin: "seed" | "steps" | "adversary" | "story" | "trace";
+  /** Whether it is the trace of ordinary programs, whose events have their whole text. */
+  readonly isOfPrograms?: boolean;
   /** Null for a trace file. For a story, the request for a random run with the story's settings. */
   readonly request: RunRequest | null;
   readonly title: string;

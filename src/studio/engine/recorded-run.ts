@@ -1,4 +1,4 @@
-import type { Trace } from "../../model/index.ts";
+import { storyPath, type Trace } from "../../model/index.ts";
 import { sentenceOf } from "../../trace/index.ts";
 import { faultsIn } from "./fault-counts.ts";
 import type { PerformedRun } from "./perform-run.ts";
@@ -14,6 +14,7 @@ const verdictOf = ({ header: { violation } }: Trace): readonly RunVerdict[] => {
 export const recordedRun = (trace: Trace, title: string): PerformedRun => ({
   summary: {
     origin: "trace",
+    isOfPrograms: trace.events.some(({ path }) => path === storyPath),
     request: null,
     title,
     replay: "",

@@ -106,6 +106,8 @@ export interface Scene {
   readonly layout: Layout;
   /** True if simulated delays decided the order of the events. If a user or a script decided it, times mean little. */
   readonly isTimed: boolean;
+  /** Whether the processes are ordinary programs, which have neither requests nor indications. */
+  readonly isOfPrograms: boolean;
   /** On the axis of order, the virtual time of each column. */
   readonly timesMs: Float64Array;
   /** Names by id. */

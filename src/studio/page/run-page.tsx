@@ -30,6 +30,8 @@ import { ViewBar } from "./view-bar.tsx";
 
 const aboutTraces =
   "A trace shows less than a run that is repeated here: no states, no linearization points, and it cannot be changed. A simulated run has a replay string, which opens it with those.";
+const aboutPrograms =
+  "These programs ran in Node, so the run cannot be changed here. Lines that begin with > are their output.";
 
 /** Keeps the page's address in sync with the run that it shows, so that the run can be shared and reloaded. */
 const useLink = (store: RunStore): ReadonlySignal<string> => {
@@ -66,7 +68,7 @@ const Header = ({ store }: StoreProps): JSX.Element => {
       <h1>{title}</h1>
       {summary !== null && <Share store={store} link={link.value} />}
       <p class="about">
-        {summary?.origin === "trace" ? aboutTraces : card?.about}
+        {summary?.origin === "trace" ? (summary.isOfPrograms ? aboutPrograms : aboutTraces) : card?.about}
         {card !== null && <LessonLinks scenario={card.id} />}
       </p>
     </header>

@@ -4,6 +4,7 @@ import { findScenario } from "../../../lab/index.ts";
 import { quoteBack } from "../../../model/text/nearest.ts";
 import { usage } from "../../../runners/cli-error.ts";
 import { codeVersion } from "../../../runners/code-version.ts";
+import type { Searched } from "../../../runners/workers/search-in-worker.ts";
 import type { ScenarioReference } from "../../../runners/workers/search-task.ts";
 import { parseReplay, type Replay } from "../../../simulate/index.ts";
 import { exerciseOption, exitCodes, type Finish, stepOption } from "../../options/common-options.ts";
@@ -102,9 +103,13 @@ const checkCode = ({ code }: Replay, anyway: boolean): void => {
   complain(`quorate: ${what}; the run may differ.`);
 };
 
-export const replay = async (given: string, file: string | undefined, flags: ReplayFlags): Promise<number> => {
-  const text = replayNamed(given.trim());
-  checkOutputFile(flags.trace);
+/** Runs a replay string in a worker. */
+export const replayInWorker = async (
+  text: string,
+  file: string | undefined,
+  flags: ReplayFlags,
+  trace: boolean,
+): Promise<Searched> => {
   const parsed = readReplay(text);
   const anyway = flags.anyway ?? false;
   const scenario = withExercise(referenceWithUpgrade(parsed, file, flags), flags.exercise);
@@ -118,7 +123,7 @@ export const replay = async (given: string, file: string | undefined, flags: Rep
       anyway,
       text,
       drawing: drawingOf(),
-      trace: flags.trace !== undefined,
+      trace,
     },
     stepSecondsFor(scenario, flags.stepSeconds),
   );
@@ -128,6 +133,13 @@ export const replay = async (given: string, file: string | undefined, flags: Rep
   );
   if (property !== undefined && !stillBroken)
     complain(`quorate: this run violated ${property} when the string was created, but no longer does.`);
+  return { report, interrupted };
+};
+
+export const replay = async (given: string, file: string | undefined, flags: ReplayFlags): Promise<number> => {
+  const text = replayNamed(given.trim());
+  checkOutputFile(flags.trace);
+  const { report, interrupted } = await replayInWorker(text, file, flags, flags.trace !== undefined);
   return finishReport(report, interrupted, flags, file && fileArguments(file, flags));
 };
 

@@ -125,7 +125,7 @@ const teamOf = ({ workers = defaultWorkers(), exhaustive, processes }: RunFlags)
 const processesOf = ({ processes, timeScale, runs, seconds, bug }: RunFlags): RunTask["processes"] =>
   processes === true ? { timeScale, ...((runs ?? seconds ?? bug) === undefined && { newRunsSeconds }) } : undefined;
 
-const taskOf = (scenario: ScenarioReference, flags: RunFlags): RunTask => ({
+export const taskOf = (scenario: ScenarioReference, flags: RunFlags): RunTask => ({
   kind: "run",
   scenario,
   code: codeVersion(),
@@ -234,7 +234,7 @@ const shrinkSecondsOption = (): Option =>
 export const declareRun = (command: Command, finish: Finish): void => {
   command
     .description(
-      "Runs a scenario of the lab, or one that your own file exports, under many seeds, and gives a verdict on each property. Violations are minimized, drawn, and replayable.",
+      "Runs a scenario of the lab, or a scenario or system of Node programs that your own file exports, under many seeds, and gives a verdict on each property. Violations are minimized, drawn, and replayable.",
     )
     .argument("<ID|FILE.ts>", "id of a scenario (see `quorate lab`), or a file that exports one")
     .addOption(modelOption("network", "the network model", networkModels))

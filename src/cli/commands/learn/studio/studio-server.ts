@@ -45,11 +45,17 @@ const served = /^\/(?:studio|chunks|entries)\/(?:[\w-]+\/)*[\w.-]+\.(js|css|json
 const isLocal = ({ headers: { host = "" } }: IncomingMessage): boolean =>
   /^(?:localhost|127\.0\.0\.1|\[::1\])(?::\d+)?$/.test(host);
 
+/** A trace that is in no file. */
+export interface TraceText {
+  readonly name: string;
+  readonly text: string;
+}
+
 /** What the user named on the command line. */
 export interface UserFiles {
   readonly course?: OwnCourse;
-  /** Path of a trace file. */
-  readonly trace?: string;
+  /** A trace, or the path of its file. */
+  readonly trace?: string | TraceText;
   /** Compiles a scenario file as it is now. */
   readonly scenario?: () => Promise<CompiledFile>;
 }
@@ -98,7 +104,9 @@ const answering = ({
       return send(refusal(421, "The studio only answers on this machine: open it as http://localhost."));
     if (request.method !== "GET" && request.method !== "HEAD") return send(refusal(405, "Only GET is possible."));
     if (path !== "/trace" || trace === undefined) return void contentOf(path).then(send);
-    response.writeHead(200, { ...headersOf("txt"), "File-Name": encodeURIComponent(basename(trace)) });
+    const name = typeof trace === "string" ? basename(trace) : trace.name;
+    response.writeHead(200, { ...headersOf("txt"), "File-Name": encodeURIComponent(name) });
+    if (typeof trace !== "string") return void response.end(trace.text);
     // A failed read ends the connection, which the page reports.
     pipeline(createReadStream(trace), response, () => undefined);
   };

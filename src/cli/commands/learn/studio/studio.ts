@@ -25,6 +25,7 @@ import { siteFiles } from "./site-files.ts";
 import { compileScenarioFile } from "./studio-modules.ts";
 import { studioPort } from "./studio-port.ts";
 import { startStudio, type UserFiles } from "./studio-server.ts";
+import { isSystemArgument, systemTrace } from "./system-trace.ts";
 import { writeSite } from "./write-site.ts";
 
 /** Options of `quorate studio`. */
@@ -46,9 +47,13 @@ const traceBytesMax = 400_000_000;
 const headBytes = 4_096;
 
 /** Compiles the file once now, so that its errors appear in the terminal. */
-const fileStart = async (text: string, hash: string, exercise: string | undefined): Promise<Start> => {
+const fileStart = async (text: string, replay: string | undefined, exercise: string | undefined): Promise<Start> => {
+  if (isSystemArgument(text)) {
+    if (exercise !== undefined) throw usage(`--exercise is only for a hand-in, and ${text} is a system: leave it out.`);
+    return { hash: "trace", trace: await systemTrace(text, replay) };
+  }
   await compileScenarioFile(text, exercise);
-  return { hash, scenario: () => compileScenarioFile(text, exercise) };
+  return { hash: replay ?? "file", scenario: () => compileScenarioFile(text, exercise) };
 };
 
 const replayStart = async (text: string, file: string | undefined, exercise: string | undefined): Promise<Start> => {
@@ -130,7 +135,7 @@ const startOf = async (
     throw usage("a second argument is only for a replay string: `quorate studio STRING FILE.ts`.");
   if (findScenario(text) !== undefined) return { hash: text };
   const reference = scenarioArgument(text);
-  if (reference.kind === "file" && isModulePath(reference.path)) return fileStart(text, "file", exercise);
+  if (reference.kind === "file" && isModulePath(reference.path)) return fileStart(text, undefined, exercise);
   // `lessons` means the lesson pages even if a folder of that name exists, as it may in a course's directory.
   const isFile = existsSync(text) && !statSync(text).isDirectory();
   if (!isFile && /^lessons?(?:\/[^.]*)?$/.test(text)) return lessonStart(text, own);
@@ -206,7 +211,7 @@ export const declareStudio = (command: Command, finish: Finish): void => {
     )
     .argument(
       "[ID|FILE|STRING]",
-      "a lesson as lesson/ID, a scenario, a scenario file, a hand-in, a trace file, or a replay string or its short name; without it, the course",
+      "a lesson as lesson/ID, a scenario, a scenario file, a system of programs, a hand-in, a trace file, or a replay string or its short name; without it, the course",
     )
     .argument("[FILE]", "the scenario file that the replay string is of")
     .addOption(
