@@ -29,6 +29,7 @@ const sections = [
       "faults",
       "long-searches",
       "processes",
+      "programs",
       "histories",
     ],
   },

@@ -10,8 +10,8 @@ const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as
   readonly exports: Readonly<Record<string, { readonly default: string }>>;
   readonly dependencies: Readonly<Record<string, string>>;
 };
-/** These entries use sockets. */
-const withHost = ["./node", "./client", "./testing"];
+/** These entries use sockets, real or simulated. */
+const withHost = ["./node", "./client", "./testing", "./programs"];
 const entries = Object.entries(manifest.exports)
   .filter(([name]) => name !== "./package.json")
   .map(([name, target]) => [name, target.default] as const);

@@ -32,6 +32,8 @@ const allowed: Record<string, string[]> = {
   "./scenarios": lab,
   ".": lab,
   "./testing": [...service, ...lab, "search", "runners", "testing"],
+  // It only describes a system. The search worker loads the code that runs one.
+  "./programs": ["runners/programs"],
 };
 
 const temporaryFolder = () => {
