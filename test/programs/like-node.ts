@@ -14,42 +14,53 @@ export const programsOf = (topic: string): readonly string[] =>
     .filter((entry) => entry.isFile())
     .map(({ name }) => join(root, topic, name));
 
-const onNode = (file: string, cwd: string) =>
+/** A folder that is removed when the test ends. */
+export const testFolder = (): string => {
+  const folder = scratchFolder();
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return folder;
+};
+
+const onNode = (file: string) =>
   new Promise((resolve) => {
     const loader = file.endsWith("ts") ? ["--import", import.meta.resolve("tsx")] : [];
-    execFile(process.execPath, [...loader, file], { cwd, env: {} }, (error, stdout) =>
-      resolve({ file, stdout, exit: { code: error === null ? 0 : error.code, signal: error?.signal ?? null } }),
+    execFile(process.execPath, [...loader, file], { cwd: testFolder(), env: {} }, (error, stdout, stderr) =>
+      resolve({ file, stdout, stderr, exit: { code: error === null ? 0 : error.code, signal: error?.signal ?? null } }),
     );
   });
 
 /** A simulated host has one output for stdout and stderr, so only a program that fails may print more. */
-const systemText = (expected: unknown): string => `import assert from "node:assert";
-import { system } from "quorate/programs";
+const systemText = (expected: unknown): string => `import { system } from "quorate/programs";
 const expected = ${JSON.stringify(expected)};
 const host = ({ file }) => ({ run: file, manual: true, restart: "never", mayThrow: true });
 export default system({
   hosts: Object.fromEntries(expected.map((one, at) => ["h" + at, host(one)])),
   faults: {},
   async test(sim) {
-    for (const [at, { file, stdout, exit }] of expected.entries()) {
+    const differences = [];
+    for (const [at, { file, stdout, stderr, exit }] of expected.entries()) {
       const name = file.split("/").at(-1);
       await sim.start("h" + at);
       const { value } = await sim.call(name, () => sim.exited("h" + at));
       const [wanted, got] = [stdout.split("\\n"), sim.output("h" + at).split("\\n")];
-      for (const [line, text] of (exit.code === 0 ? wanted : wanted.slice(0, -1)).entries())
-        assert.equal(got[line], text, name + " prints " + got[line] + " in place of " + text);
-      assert.deepEqual(value, exit, name + " ends with " + JSON.stringify(value));
+      for (const [line, text] of (exit.code === 0 || stderr === "" ? wanted : wanted.slice(0, -1)).entries())
+        if (got[line] !== text) differences.push(name + " prints " + got[line] + " in place of " + text);
+      if (value.code !== exit.code || value.signal !== exit.signal)
+        differences.push(name + " ends with " + JSON.stringify(value));
     }
+    if (differences.length > 0) throw new Error(differences.join("; "));
   },
 });`;
 
 /** Expects up to 32 programs to behave in each of several simulated runs as they do on Node. */
 export const expectLikeNode = async (files: readonly string[]): Promise<void> => {
-  const cwd = scratchFolder();
-  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const cwd = testFolder();
   const expected = [];
-  for (const file of files) expected.push(await onNode(file, cwd));
+  for (const file of files) expected.push(await onNode(file));
   writeFileSync(join(cwd, "system.mjs"), systemText(expected));
-  const { status, stdout, stderr } = quorate(["run", "system.mjs", "--runs", "8", "--shrink-steps", "1"], { cwd });
+  const { status, stdout, stderr } = quorate(
+    ["run", "system.mjs", "--runs", "8", "--shrink-steps", "1", "--workers", "1"],
+    { cwd },
+  );
   expect(status, stdout + stderr).toBe(0);
 };

@@ -65,9 +65,18 @@ const bindingsIn = (head: string): readonly (readonly [local: string, exported: 
   return [...(main ? [[main, "default"] as const] : []), ...(all ? [[all, "*"] as const] : []), ...listed];
 };
 
-/** The local names that hold imports, as expressions for `define`. It takes only plain names after a dot. */
+const isIdentifier = (name: string): boolean => /^[\p{ID_Start}$_][\p{ID_Continue}$]*$/u.test(name);
+
+/** `define` takes only plain names after a dot. So a quoted name passes as a longer plain one, and is put back later. */
+const propertyOf = (name: string): string =>
+  isIdentifier(name) ? name : `$quoted${Buffer.from(JSON.stringify(name)).toString("hex")}$`;
+
+const withQuotedNames = (code: string): string =>
+  code.replace(/\.\$quoted([\da-f]+)\$/g, (all, hex) => `[${Buffer.from(hex, "hex")}]`.padEnd(all.length));
+
+/** The expression that replaces a local name that holds an import. */
 const readOf = (request: number, name: string): string =>
-  name === "*" ? `$import${request}$` : `$import${request}$.${name}`;
+  name === "*" ? `$import${request}$` : `$import${request}$.${propertyOf(name)}`;
 
 const asModule = async (source: string): Promise<ProgramFile> => {
   const [imports, exports] = parse(source);
@@ -97,14 +106,19 @@ const asModule = async (source: string): Promise<ProgramFile> => {
       sourcemap: "external",
       supported: { "top-level-await": awaits },
     });
-    return { kind: "module", code, map, requests, awaits };
+    return { kind: "module", code: withQuotedNames(code), map, requests, awaits };
   };
   return compiled(false).catch(() => compiled(true));
 };
 
-/** esbuild appends a number to a name that hides another one. Keeping all names would slow down every closure. */
+/**
+ * esbuild appends a number to a name that hides another one, and gives an anonymous default export the name of its
+ * file. Keeping all names would slow down every closure.
+ */
 const renames = (text: string, code: string): boolean =>
-  [...code.matchAll(/\bclass ([\w$]+\d)\b/g)].some(([, name]) => !text.includes(name!));
+  [...code.matchAll(/\bclass ([\w$]+\d)\b|\b(?:class|function\*?) ([\w$]+_default)\b/g)].some(
+    ([, numbered, anonymous]) => !text.includes(numbered ?? anonymous!),
+  );
 
 const normalized = async (path: string, text: string): Promise<string> => {
   const options = {

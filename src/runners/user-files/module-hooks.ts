@@ -121,7 +121,12 @@ const handlers = (context: Context, next: Next): Handlers => ({
   diagnose: (path) => staticFiles(path).then(() => null),
   resolveRequire: async (specifier, importer) =>
     (await resolveAsTypeScript(specifier, importer, "require-call").catch(() => null)) ?? null,
-  resolveImport: async (specifier, parentURL) => (await locate(specifier, { ...context, parentURL }, next)).url,
+  resolveImport: (specifier, parentURL) =>
+    locate(specifier, { ...context, parentURL }, next).then(
+      ({ url }) => url,
+      // If an error has a `url`, `import.meta.resolve` returns that instead of throwing.
+      (error) => Promise.reject(Object.assign(error, { url: undefined })),
+    ),
   compileForPrograms: (path) => compileForPrograms(path, compileOnce),
   compile: async (path, link) =>
     link && !imported.has(path) ? linked(path, context, next) : { ...(await compileOnce(path)), imports: [] },

@@ -110,9 +110,14 @@ export class FileContents {
 
   #restore(index: number, old: Uint8Array | undefined, keeps: (position: number) => boolean): void {
     const page = (old ?? zeroPage).slice();
-    const recent = this.#pages.get(index) ?? zeroPage;
-    for (let at = 0; at < pageBytes; at += sectorBytes)
-      if (keeps(index * pageBytes + at)) page.set(recent.subarray(at, at + sectorBytes), at);
-    this.#pages.set(index, page);
+    const recent = this.#pages.get(index);
+    let isHole = old === undefined;
+    for (let at = 0; at < pageBytes; at += sectorBytes) {
+      if (!keeps(index * pageBytes + at)) continue;
+      page.set((recent ?? zeroPage).subarray(at, at + sectorBytes), at);
+      isHole &&= recent === undefined;
+    }
+    if (isHole) this.#pages.delete(index);
+    else this.#pages.set(index, page);
   }
 }

@@ -1,23 +1,11 @@
-/*
- * The disk of one host. Data is durable once its file is synced, and a name once its directory is. As in a journal,
- * changes of names become durable in order, so a power loss takes back the last few.
- */
+// The disk of one host. Data is durable once its file is synced, and a name once its directory is.
 import type { Random } from "../process/random.ts";
-import { FileContents, pageBytes } from "./file-contents.ts";
-import { type DirectoryInode, type FileInode, fail, type Inode } from "./inode.ts";
+import { FileContents } from "./file-contents.ts";
+import type { DeviceInode, DirectoryInode, FileInode, Inode } from "./inode.ts";
+import { NameJournal, type Naming } from "./name-journal.ts";
 import type { Originals } from "./originals.ts";
-
-/** A name in a directory, and what it leads to. */
-export interface Place {
-  readonly directory: DirectoryInode;
-  readonly name: string;
-  readonly inode: Inode | undefined;
-  /** Its path without links. */
-  readonly path: string;
-}
-
-/** Sets or removes a name. */
-type Naming = readonly [directory: DirectoryInode, name: string, inode: Inode | undefined];
+import { type Place, walkPath } from "./path-walk.ts";
+import { Space } from "./space.ts";
 
 /** What a disk needs of its machine. */
 export interface DiskSite {
@@ -27,42 +15,41 @@ export interface DiskSite {
   overflow(): void;
 }
 
-export const diskPages: number = 2 ** 36 / pageBytes;
-/** A gibibyte. */
-const usedPagesMax = 2 ** 30 / pageBytes;
-const linksMax = 40;
 /** As in Linux, the kernel writes back by itself what has been unsynced for this long. */
 const writeBackMs = 30_000;
+
+const devices = { null: "null", stdin: "null", stdout: "output", stderr: "output" } as const;
 
 export class FileSystem {
   readonly #site: DiskSite;
   readonly #root: DirectoryInode;
-  /** The unsynced changes of names, oldest first, each with the namings that take it back. */
-  #journal: { readonly atMs: number; readonly undo: readonly Naming[] }[] = [];
+  readonly #journal = new NameJournal();
+  readonly #space = new Space();
   /** The files with unsynced data, and since when they have it. */
   readonly #dirty = new Map<FileInode, number>();
   readonly #mounted = new Set<string>();
   #inodes = 1;
-  #usedPages = 0;
-  #pagesMax = diskPages;
 
   constructor(site: DiskSite) {
     this.#site = site;
     this.#root = this.newDirectory(0o755);
+    const folder = this.provide("/dev")!;
+    for (const [name, device] of Object.entries(devices)) this.#name([folder, name, this.newDevice(device)]);
   }
 
   get freePages(): number {
-    return Math.max(0, this.#pagesMax - this.#usedPages);
+    return this.#space.freePages;
   }
 
   /** Another program takes all free pages but `sparePages`. Infinity gives them back. */
   fill(sparePages: number): void {
-    this.#pagesMax = Math.min(diskPages, this.#usedPages + sparePages);
+    this.#space.fill(sparePages);
   }
 
   #common(permissions: number) {
     const nowMs = this.#site.wallMs();
-    return { number: ++this.#inodes, permissions, links: 0, bornMs: nowMs, accessedMs: nowMs, modifiedMs: nowMs };
+    const times = { bornMs: nowMs, accessedMs: nowMs, modifiedMs: nowMs, changedMs: nowMs };
+    return { number: ++this.#inodes, permissions, links: 0, opens: 0, ...times };
   }
 
   newDirectory(permissions: number): DirectoryInode {
@@ -81,6 +68,10 @@ export class FileSystem {
     return { kind: "socket", ...this.#common(0o755) };
   }
 
+  newDevice(device: DeviceInode["device"]): DeviceInode {
+    return { kind: "device", device, ...this.#common(0o666) };
+  }
+
   /** Makes a folder and its parents, durable at once. */
   provide(path: string): DirectoryInode | undefined {
     let at: Inode = this.#root;
@@ -95,7 +86,7 @@ export class FileSystem {
   /** Makes a file and its folder, durable at once. */
   provideFile(folder: string, name: string, bytes: Uint8Array): void {
     const file = this.newFile(0o644);
-    this.#usedPages += Math.ceil(file.contents.write(bytes, 0) / pageBytes);
+    file.contents.write(bytes, 0);
     file.contents.sync();
     this.#name([this.provide(folder)!, name, file]);
   }
@@ -125,11 +116,10 @@ export class FileSystem {
   }
 
   contentsOf(file: FileInode): FileContents {
-    if (file.original !== undefined) {
-      file.contents.write(this.#site.originals.read(file.original.path), 0);
-      file.contents.sync();
-      this.#usedPages += file.contents.pages;
-      this.#pagesMax = Math.min(diskPages, this.#pagesMax + file.contents.pages);
+    const { original, contents } = file;
+    if (original !== undefined) {
+      this.#space.accountOriginal(file, () => contents.write(this.#site.originals.read(original.path), 0));
+      contents.sync();
     }
     file.original = undefined;
     return file.contents;
@@ -137,52 +127,41 @@ export class FileSystem {
 
   /** Walks along an absolute path. Throws unless all of it but the last name exists. */
   find(path: string, followsLast: boolean): Place {
-    let trail: Place[] = [];
-    const names = path.split("/").reverse();
-    for (let links = 0; names.length > 0; ) {
-      const name = names.pop()!;
-      const { inode: at = fail("ENOENT"), path: parent } = trail.at(-1) ?? { inode: this.#root, path: "" };
-      if (at.kind !== "directory") return fail("ENOTDIR");
-      if (name === "..") trail.pop();
-      if (name === "" || name === "." || name === "..") continue;
-      if (name.length > 255) fail("ENAMETOOLONG");
-      const inode = this.entriesOf(at).get(name);
-      if (inode?.kind === "symlink" && (followsLast || names.length > 0)) {
-        if (++links > linksMax) fail("ELOOP");
-        if (inode.target.startsWith("/")) trail = [];
-        names.push(...inode.target.split("/").reverse());
-      } else trail.push({ directory: at, name, inode, path: `${parent}/${name}` });
-      // A name that doesn't exist yet may end with a slash.
-      if (inode === undefined && names.every((rest) => rest === "")) break;
-    }
-    return trail.at(-1) ?? { directory: this.#root, name: "", inode: this.#root, path: "/" };
+    return walkPath(this.#root, (directory) => this.entriesOf(directory), path, followsLast);
   }
 
   /** Changes names in one atomic step. */
   rename(...namings: readonly Naming[]): void {
     const atMs = this.#site.wallMs();
-    for (const [directory] of namings) directory.modifiedMs = atMs;
-    this.#journal.push({ atMs, undo: namings.map((naming) => this.#name(naming)).reverse() });
+    for (const [directory] of namings) directory.modifiedMs = directory.changedMs = atMs;
+    this.#journal.add(atMs, namings.map((naming) => this.#name(naming)).reverse());
   }
 
   #name([directory, name, inode]: Naming): Naming {
     const before = directory.entries.get(name);
     if (inode === undefined) directory.entries.delete(name);
     else directory.entries.set(name, inode);
-    if (inode !== undefined && inode.links++ === 0 && inode.kind === "file" && inode.isWritten)
-      this.#usedPages += inode.contents.pages;
-    if (before !== undefined && --before.links === 0 && before.kind === "file")
-      this.#usedPages -= before.contents.pages;
+    if (inode !== undefined) this.count(inode, "links", 1);
+    if (before !== undefined) this.count(before, "links", -1);
     return [directory, name, before];
+  }
+
+  /** Counts a name or a descriptor of an inode that has come or gone. */
+  count(inode: Inode, what: "links" | "opens", by: 1 | -1): void {
+    const add = (): void => {
+      inode[what] += by;
+    };
+    if (inode.kind === "file") this.#space.account(inode, add);
+    else add();
   }
 
   /** Changes the contents of a file, and accounts for its space. */
   change<Result>(file: FileInode, change: (contents: FileContents) => Result): Result {
-    const { pages } = this.contentsOf(file);
-    const result = change(file.contents);
-    if (file.links > 0) this.#usedPages += file.contents.pages - pages;
-    if (this.#usedPages > usedPagesMax) this.#site.overflow();
-    file.modifiedMs = this.#site.wallMs();
+    const [contents, nowMs] = [this.contentsOf(file), this.#site.wallMs()];
+    if ((this.#dirty.get(file) ?? nowMs) <= nowMs - writeBackMs) this.sync(file);
+    const result = this.#space.account(file, () => change(contents));
+    if (this.#space.isOverflowing) this.#site.overflow();
+    file.modifiedMs = file.changedMs = nowMs;
     file.isWritten = true;
     if (!this.#dirty.has(file)) this.#dirty.set(file, file.modifiedMs);
     return result;
@@ -193,9 +172,7 @@ export class FileSystem {
       inode.contents.sync();
       this.#dirty.delete(inode);
     }
-    if (inode.kind !== "directory") return;
-    const last = this.#journal.findLastIndex(({ undo }) => undo.some(([directory]) => directory === inode));
-    this.#journal.splice(0, last + 1);
+    if (inode.kind === "directory") this.#journal.sync(inode);
   }
 
   /** The files that a program has written, with their paths. */
@@ -208,19 +185,17 @@ export class FileSystem {
 
   /** Loses some of what is unsynced, and says what. */
   losePower(random: Random): readonly string[] {
-    const recentMs = this.#site.wallMs() - writeBackMs;
-    const recent = this.#journal.filter(({ atMs }) => atMs > recentMs);
-    const undone = recent.slice(random.below(recent.length + 1)).reverse();
-    for (const { undo } of undone) for (const naming of undo) this.#name(naming);
-    const names = new Set(undone.flatMap(({ undo }) => undo.map(([, name]) => name)));
+    const durableMs = this.#site.wallMs() - writeBackMs;
+    const undone = this.#journal.losePower(random, durableMs);
+    for (const naming of undone) this.#name(naming);
+    const names = new Set(undone.map(([, name]) => name));
     const losses = names.size === 0 ? [] : [`unsynced names are lost: ${[...names].join(", ")}`];
     const paths = new Map([...this.writtenFiles()].map(({ inode, path }) => [inode, path]));
     for (const [file, sinceMs] of [...this.#dirty]) {
-      const fate = sinceMs > recentMs ? this.change(file, (contents) => contents.losePower(random)) : "kept";
+      const fate = sinceMs > durableMs ? this.#space.account(file, () => file.contents.losePower(random)) : "kept";
       if (fate !== "kept" && paths.has(file)) losses.push(`unsynced data of ${paths.get(file)} is ${fate}`);
       this.sync(file);
     }
-    this.#journal = [];
     return losses;
   }
 }

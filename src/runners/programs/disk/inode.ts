@@ -1,3 +1,4 @@
+import { Buffer } from "node:buffer";
 import { constants } from "node:fs";
 import type { FileContents } from "./file-contents.ts";
 
@@ -5,9 +6,13 @@ interface Common {
   readonly number: number;
   permissions: number;
   links: number;
+  /** The number of its descriptors. */
+  opens: number;
   readonly bornMs: number;
   accessedMs: number;
   modifiedMs: number;
+  /** Its `ctime`, which a program can't set. */
+  changedMs: number;
 }
 
 export interface FileInode extends Common {
@@ -26,7 +31,14 @@ export interface DirectoryInode extends Common {
   original?: string | undefined;
 }
 
+/** It reads as empty. What is written to it is dropped, or becomes the program's output. */
+export interface DeviceInode extends Common {
+  readonly kind: "device";
+  readonly device: "null" | "output";
+}
+
 export type Inode =
+  | DeviceInode
   | FileInode
   | DirectoryInode
   | (Common & { readonly kind: "symlink"; readonly target: string })
@@ -36,12 +48,13 @@ export const typeBits: { readonly [Kind in Inode["kind"]]: number } = {
   file: constants.S_IFREG,
   directory: constants.S_IFDIR,
   symlink: constants.S_IFLNK,
+  device: constants.S_IFCHR,
   socket: constants.S_IFSOCK,
 };
 
 export const sizeOf = (inode: Inode): number => {
   if (inode.kind === "file") return inode.original?.size ?? inode.contents.size;
-  return inode.kind === "symlink" ? inode.target.length : inode.kind === "directory" ? 4_096 : 0;
+  return inode.kind === "symlink" ? Buffer.byteLength(inode.target) : inode.kind === "directory" ? 4_096 : 0;
 };
 
 /** A system call has failed. The layer above turns it into Node's error, with the call and its path. */

@@ -1,9 +1,10 @@
 // Finds and compiles the files of programs, once in a thread. Call these functions outside of any process.
 import { createRequire, isBuiltin } from "node:module";
-import { dirname, relative } from "node:path";
+import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { compileFunction } from "node:vm";
 import { activity } from "../../../model/index.ts";
+import { exitUsage } from "../../exit-code.ts";
 import { readSource, sourceHash } from "../../source-hash.ts";
 import type { ModuleRequest, ProgramFile } from "../../user-files/compile-for-programs.ts";
 import { announceCode } from "../../user-files/late-code.ts";
@@ -31,6 +32,12 @@ export type CompiledFile =
       readonly body: ModuleBody;
     };
 
+/** The compiler reports a syntax error as bad input. */
+const copyOf = ({ name, message, code, exitCode }: NodeJS.ErrnoException & { readonly exitCode?: number }): Error =>
+  name === "SyntaxError" || exitCode === exitUsage
+    ? new SyntaxError(message)
+    : Object.assign(new Error(message), code && { code });
+
 /** Remembers errors too, as Node does. */
 const remembered = <Args extends readonly string[], Value>(
   compute: (...args: Args) => Value,
@@ -42,10 +49,9 @@ const remembered = <Args extends readonly string[], Value>(
       const value = compute(...args);
       return () => value;
     } catch (thrown) {
-      const { name, message, code } = thrown as NodeJS.ErrnoException;
       // A new error each time, whose stack has the program's lines.
       return () => {
-        throw Object.assign(name === "SyntaxError" ? new SyntaxError(message) : new Error(message), code && { code });
+        throw copyOf(thrown as NodeJS.ErrnoException);
       };
     }
   };
@@ -89,12 +95,33 @@ export const compiledFile: (path: string) => CompiledFile = remembered((path: st
   return functionOf(path, mayNeedCompiler(path, text) ? callLoader("compileForPrograms", path) : plain);
 });
 
-/** The path that an import names, or `node:NAME` for a built-in module. */
-export const resolved: (how: "import" | "require", specifier: string, importer: string) => string = remembered(
-  (how: "import" | "require", specifier: string, importer: string) => {
-    if (isBuiltin(specifier)) return `node:${specifier.replace(/^node:/, "")}`;
-    if (how === "require") return createRequire(importer).resolve(specifier);
-    const url = callLoader("resolveImport", specifier, pathToFileURL(importer).href);
-    return url.startsWith("file:") ? fileURLToPath(url) : url;
+/** `node:NAME` if a specifier names a built-in module. */
+const builtinPath = (specifier: string): string | undefined => {
+  if (isBuiltin(specifier)) return `node:${specifier.replace(/^node:/, "")}`;
+  if (!specifier.startsWith("node:")) return undefined;
+  throw Object.assign(new Error(`No such built-in module: ${specifier}`), { code: "ERR_UNKNOWN_BUILTIN_MODULE" });
+};
+
+export const resolvedRequire: (specifier: string, importer: string) => string = remembered(
+  (specifier: string, importer: string) => builtinPath(specifier) ?? createRequire(importer).resolve(specifier),
+);
+
+/** What an import names. A file is evaluated once for each query. */
+export interface ImportTarget {
+  readonly path: string;
+  readonly query: string;
+}
+
+export const resolvedImport: (specifier: string, importer: string) => ImportTarget = remembered(
+  (specifier: string, importer: string) => {
+    const url = builtinPath(specifier) ?? callLoader("resolveImport", specifier, pathToFileURL(importer).href);
+    if (!url.startsWith("file:")) return { path: url, query: "" };
+    return { path: fileURLToPath(url), query: url.replace(/^[^?#]*/, "") };
   },
 );
+
+/** The folders in which `require` looks for a package. */
+export const searchFolders: (folder: string) => readonly string[] = remembered((folder: string) => [
+  ...(basename(folder) === "node_modules" ? [] : [join(folder, "node_modules")]),
+  ...(dirname(folder) === folder ? [] : searchFolders(dirname(folder))),
+]);

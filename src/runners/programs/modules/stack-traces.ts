@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { builtFile } from "../../built-files.ts";
 import { isInPackage } from "../../user-files/module-path.ts";
 import { isNodeError } from "../node/node-internals.ts";
+import { current, perProcess } from "../process/simulated-process.ts";
 
 interface Script {
   readonly path: string;
@@ -24,15 +25,25 @@ export const scriptNameOf = (path: string, map: string | undefined): string => {
   return name;
 };
 
-const frameText = (frame: NodeJS.CallSite, script: Script): string => {
+/** A frame with the path, line and column of the program's source. */
+const inSource = (frame: NodeJS.CallSite): NodeJS.CallSite => {
+  const script = scripts.get(frame.getFileName() ?? "");
+  if (script?.map === undefined) return frame;
   if (typeof script.map === "string") script.map = new SourceMap(JSON.parse(script.map));
-  const [line, column] = [frame.getLineNumber()!, frame.getColumnNumber()!];
-  const entry = script.map?.findEntry(line - 1, column - 1);
-  const place =
-    entry !== undefined && "originalLine" in entry
-      ? `${entry.originalLine + 1}:${entry.originalColumn + 1}`
-      : `${line}:${column}`;
-  return String(frame).replace(`${frame.getFileName()}:${line}:${column}`, () => `${script.path}:${place}`);
+  const compiled = [frame.getLineNumber()!, frame.getColumnNumber()!] as const;
+  const entry = script.map.findEntry(compiled[0] - 1, compiled[1] - 1);
+  const [line, column] = "originalLine" in entry ? [entry.originalLine + 1, entry.originalColumn + 1] : compiled;
+  const mapped = {
+    getFileName: () => script.path,
+    getScriptNameOrSourceURL: () => script.path,
+    getLineNumber: () => line,
+    getColumnNumber: () => column,
+    toString: () =>
+      String(frame).replace([frame.getFileName(), ...compiled].join(":"), () => `${script.path}:${line}:${column}`),
+  };
+  return new Proxy(frame, {
+    get: (_, name) => (Object.hasOwn(mapped, name) ? Reflect.get(mapped, name) : Reflect.get(frame, name)?.bind(frame)),
+  });
 };
 
 const isAwaited = (frame: NodeJS.CallSite): boolean => (frame as unknown as { isAsync(): boolean }).isAsync();
@@ -45,25 +56,51 @@ const headOf = (error: Error): string =>
 const ownFolder = fileURLToPath(builtFile(""));
 const ownUrl = builtFile("").href;
 
-const programTrace = (error: Error, frames: readonly NodeJS.CallSite[]): string => {
-  const entry = frames.findIndex((frame) => frame.getFunctionName() === "enterProgram");
-  const lines = frames.flatMap((frame, at) => {
-    const name = frame.getFileName() ?? "";
-    if ((entry >= 0 && at >= entry && !isAwaited(frame)) || name.startsWith(ownUrl)) return [];
-    const script = scripts.get(name);
-    return `\n    at ${script === undefined ? String(frame) : frameText(frame, script)}`;
-  });
-  return headOf(error) + lines.join("");
+const programFrames = (frames: readonly NodeJS.CallSite[]): NodeJS.CallSite[] => {
+  const entry = frames.findIndex((frame) => ["enterProgram", "runNextTicks"].includes(frame.getFunctionName()!));
+  return frames.flatMap((frame, at) =>
+    (entry >= 0 && at >= entry && !isAwaited(frame)) || frame.getFileName()?.startsWith(ownUrl) ? [] : inSource(frame),
+  );
 };
 
+const usualLimit = Error.stackTraceLimit;
+/** The frames of `await` come last, so the simulator's frames would take their place. */
+const raisedLimit = usualLimit + 40;
+
+const withinLimit = (frames: NodeJS.CallSite[]): NodeJS.CallSite[] =>
+  Error.stackTraceLimit === raisedLimit ? frames.slice(0, usualLimit) : frames;
+
+const traceOf = (error: Error, frames: readonly NodeJS.CallSite[]): string =>
+  [headOf(error), ...frames].join("\n    at ");
+
+type Prepare = (error: Error, frames: NodeJS.CallSite[]) => unknown;
+
+/** Each process has its own `Error.prepareStackTrace`. */
 export const simulateStackTraces = (): void => {
-  const usual = Error.prepareStackTrace;
+  const usual: Prepare | undefined = Error.prepareStackTrace;
   const isOfProgram = (frame: NodeJS.CallSite): boolean =>
     scripts.has(frame.getFileName() ?? "") || frame.getFunctionName() === "enterProgram";
-  Error.prepareStackTrace = (error, frames) =>
+  const standard: Prepare = (error, frames) =>
     frames.some(isOfProgram)
-      ? programTrace(error, frames)
-      : (usual?.(error, frames) ?? [headOf(error), ...frames].join("\n    at "));
+      ? traceOf(error, withinLimit(programFrames(frames)))
+      : (usual ?? traceOf)(error, withinLimit(frames));
+  const own = perProcess(() => ({ prepare: standard }));
+  const wrappers = new WeakSet([standard]);
+  const wrapped = (prepare: Prepare): Prepare => {
+    const wrapper: Prepare = wrappers.has(prepare) ? prepare : (error, frames) => prepare(error, frames.map(inSource));
+    wrappers.add(wrapper);
+    return wrapper;
+  };
+  Error.stackTraceLimit = raisedLimit;
+  let outer: unknown = standard;
+  Object.defineProperty(Error, "prepareStackTrace", {
+    configurable: true,
+    get: () => (current.process === null ? outer : own().prepare),
+    set(prepare: unknown) {
+      if (current.process === null) outer = prepare;
+      else own().prepare = typeof prepare === "function" ? wrapped(prepare as Prepare) : standard;
+    },
+  });
 };
 
 const shortPath = (path: string): string => (isInPackage(path) ? path.split("/node_modules/").at(-1)! : basename(path));

@@ -62,15 +62,16 @@ const guardExits = (): void => {
   createHook({ init }).enable();
 };
 
-const reportRejections = (): void =>
-  void process.on("unhandledRejection", (reason, promise) => {
-    const { process } = current;
-    if (process === null) throw reason;
-    process.guarded(
-      () =>
-        process.events.emit("unhandledRejection", reason, promise) || process.uncaught(reason, "unhandledRejection"),
-    );
+const reportRejections = (): void => {
+  process.on("unhandledRejection", (reason, promise) => {
+    if (current.process === null) throw reason;
+    current.process.rejected(reason, promise);
   });
+  process.on("rejectionHandled", (promise) => {
+    const { process } = current;
+    process?.guarded(() => process.events.emit("rejectionHandled", promise));
+  });
+};
 
 const install = (): void => {
   if (process.platform === "win32") throw missing("programs can't be simulated on Windows: run quorate in WSL.");

@@ -4,11 +4,12 @@ import { Console } from "node:console";
 import { constants } from "node:os";
 import { resolve } from "node:path";
 import { Readable, Writable } from "node:stream";
+import { StringDecoder } from "node:string_decoder";
 import { fail } from "../disk/inode.ts";
 import { perProcess, running, type SimulatedProcess } from "../process/simulated-process.ts";
-import { systemCall } from "./fs/descriptors.ts";
+import { permissionsOf, systemCall } from "./fs/descriptors.ts";
 import { memoryBytes, usedMemoryBytes } from "./os.ts";
-import { errnoOf, functionsOf, patchAll, refusing } from "./patch.ts";
+import { errnoOf, functionsOf, patchAll, patchProperty, refusing, wrongType } from "./patch.ts";
 
 const real = process;
 
@@ -19,8 +20,9 @@ const shared = [
 ];
 
 const outputStream = (process: SimulatedProcess, fd: number): Writable => {
+  const decoder = new StringDecoder();
   const write = (chunk: Buffer, _: unknown, done: () => void): void => {
-    if (process.isAlive) process.machine.print(chunk.toString());
+    if (process.isAlive) process.machine.print(decoder.write(chunk));
     done();
   };
   return Object.assign(new Writable({ write }), { fd });
@@ -56,14 +58,38 @@ const chdir = (path: string): void => {
 };
 
 const emitWarning = (warning: string | Error, options?: string | { readonly type?: string }, code?: unknown): void => {
-  const { events, machine, command } = running();
+  const { events } = running();
   const { type = "Warning", ...details } = typeof options === "object" ? options : { type: options };
   const fields = { name: type, ...(typeof code === "string" && { code }), ...details };
   const error = typeof warning === "string" ? Object.assign(new Error(warning), fields) : warning;
-  real.nextTick(() => {
-    machine.print(`(node:${command.pid}) ${error.name}: ${error.message}\n`);
-    events.emit("warning", error);
-  });
+  real.nextTick(() => events.emit("warning", error));
+};
+
+const printWarning = ({ name, message }: Error): void =>
+  void stderr().write(`(node:${running().command.pid}) ${name}: ${message}\n`);
+
+const checkListener = (event: unknown): void => {
+  if (event === "SIGKILL" || event === "SIGSTOP")
+    throw Object.assign(new Error("uv_signal_start EINVAL"), { errno: errnoOf("EINVAL"), code: "EINVAL" });
+};
+
+const umask = (mask?: number | string): number => {
+  const process = running();
+  const before = process.umask;
+  process.umask = permissionsOf(mask, before) & 0o777;
+  return before;
+};
+
+const exitCodeProperty = (): PropertyDescriptor => {
+  let exitCode: number | undefined;
+  const set = (given: unknown): void => {
+    const code = typeof given === "string" && given !== "" && !Number.isNaN(Number(given)) ? Number(given) : given;
+    if (code !== undefined && code !== null && typeof code !== "number") throw wrongType("code", "number");
+    if (!Number.isInteger(code ?? 0))
+      throw Object.assign(new RangeError('The value of "code" must be an integer'), { code: "ERR_OUT_OF_RANGE" });
+    exitCode = code ?? undefined;
+  };
+  return { get: () => exitCode, set, enumerable: true };
 };
 
 const memoryUsage = () => ({
@@ -86,7 +112,7 @@ const methods = {
   kill,
   chdir,
   emitWarning,
-  umask: () => 0o022,
+  umask,
   memoryUsage: Object.assign(memoryUsage, { rss: () => usedMemoryBytes }),
   constrainedMemory: () => memoryBytes,
   availableMemory: () => memoryBytes - usedMemoryBytes,
@@ -114,6 +140,9 @@ const streams: PropertyDescriptorMap = Object.fromEntries(
 export const simulateProcess = (getBuiltinModule: (name: string) => unknown): (() => object) => {
   // Node warns only once in a thread, so the first run would differ from the others.
   patchAll(real, { cwd: () => running().folder, emitWarning: () => undefined });
+  // Node's streams compare with these, so that a pipe doesn't end them.
+  patchProperty(real, "stdout", stdout);
+  patchProperty(real, "stderr", stderr);
   const common = {
     ...Object.fromEntries(functionsOf(real).map((name) => [name, refusing(`process.${name}`)])),
     ...Object.fromEntries(shared.map((name) => [name, Reflect.get(real, name)])),
@@ -126,6 +155,7 @@ export const simulateProcess = (getBuiltinModule: (name: string) => unknown): ((
   };
   return perProcess(({ events, command: { file, args, env, pid } }) => {
     const own = { argv: [real.execPath, file, ...args], execArgv: [], env: environmentOf(env), pid };
-    return Object.defineProperties(Object.assign(events, common, own), streams);
+    events.on("warning", printWarning).on("newListener", checkListener);
+    return Object.defineProperties(Object.assign(events, common, own), { ...streams, exitCode: exitCodeProperty() });
   });
 };

@@ -42,6 +42,13 @@ export const perProcess = <State>(create: (process: SimulatedProcess) => State):
 /** Unwinds the stack of a process that has ended. If the program catches it, nothing that it does has an effect. */
 const ended: Error = Object.freeze(new Error("the process has ended"));
 
+const asError = (reason: unknown): unknown =>
+  typeof reason === "object" && reason !== null && Object.hasOwn(reason, "stack")
+    ? reason
+    : Object.assign(new Error(`A promise was rejected with ${inspect(reason)}, and has no handler`), {
+        code: "ERR_UNHANDLED_REJECTION",
+      });
+
 const harmlessSignals: ReadonlySet<string> = new Set([
   "SIGCHLD",
   "SIGCONT",
@@ -72,7 +79,9 @@ export class SimulatedProcess {
   files: FileSystem;
   folder: string;
   descriptors = 0;
-  isLoading = true;
+  umask = 0o022;
+  /** Its first file is an ES module that has not run to its end. */
+  isLoading = false;
   isAlive = true;
   #isExiting = false;
   readonly #scope = new AsyncResource("Process", { requireManualDestroy: true });
@@ -133,33 +142,48 @@ export class SimulatedProcess {
     try {
       this.events.emit("uncaughtExceptionMonitor", error, origin);
       if (this.events.emit("uncaughtException", error, origin)) return;
-      this.#fail(error, 1);
     } catch (thrown) {
-      this.#fail(thrown, 7);
+      // If a listener throws, Node doesn't emit `exit`.
+      this.#isExiting = true;
+      return this.#fail(thrown, 7);
     }
+    this.#fail(error, 1);
+  }
+
+  /** A promise was rejected, and has no handler. */
+  rejected(reason: unknown, promise: unknown): void {
+    this.guarded(() => {
+      if (!this.events.emit("unhandledRejection", reason, promise))
+        this.uncaught(asError(reason), "unhandledRejection");
+    });
   }
 
   #fail(error: unknown, code: number): void {
     if (!this.isAlive) return;
     this.machine.threw(error);
-    this.machine.print(`${inspect(error)}\n`);
-    this.#exit(code);
+    this.#emitExit(code);
+    if (this.isAlive) this.machine.print(`${inspect(error)}\n`);
+    this.#endWithCode();
   }
 
   /** Like `process.exit`, it never returns. */
   exit(code: number | string | undefined): never {
-    this.#exit(code);
+    this.#emitExit(code);
+    this.#endWithCode();
     throw ended;
   }
 
-  #exit(code: number | string | undefined): void {
+  #emitExit(code: number | string | undefined): void {
     const { events } = this;
     if (code !== undefined) events.exitCode = code;
     if (!this.#isExiting && this.isAlive) {
       this.#isExiting = true;
       this.guarded(() => events.emit("exit", Number(events.exitCode ?? 0)));
     }
-    this.end({ code: Number(events.exitCode ?? 0) & 0xff, signal: null });
+  }
+
+  #endWithCode(): void {
+    this.end({ code: Number(this.events.exitCode ?? 0) & 0xff, signal: null });
   }
 
   signal(name: string): void {

@@ -120,13 +120,9 @@ export class SystemRun implements BoxRun {
   #launch(process: SimulatedProcess): void {
     const isTest = process.machine.node === testNode;
     if (isTest) this.#watchTime(process);
-    const loaded = (exports: Namespace): void => {
-      process.isLoading = false;
+    modules().start((exports) => {
       if (isTest) void this.#test(exports);
-    };
-    const exports = modules().import(process.command.file);
-    if (exports instanceof Promise) void exports.then(loaded, (error) => process.uncaught(error, "uncaughtException"));
-    else loaded(exports);
+    });
   }
 
   async #test(exports: Namespace): Promise<void> {

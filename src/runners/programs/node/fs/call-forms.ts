@@ -3,10 +3,15 @@ import { isGeneratorObject } from "node:util/types";
 import { running } from "../../process/simulated-process.ts";
 import type { NodeFunction } from "../patch.ts";
 import { type Calls, contentFunctions } from "./contents.ts";
+import { copyTree } from "./copy-tree.ts";
 import { isSynchronous } from "./descriptors.ts";
 import { nameFunctions } from "./names.ts";
 
-export const fileFunctions: { readonly [name: string]: NodeFunction } = { ...nameFunctions, ...contentFunctions };
+export const fileFunctions: { readonly [name: string]: NodeFunction } = {
+  ...nameFunctions,
+  ...contentFunctions,
+  cp: copyTree,
+};
 
 function* callsOf(name: string, args: readonly unknown[]): Calls<unknown> {
   if (name.startsWith("write") && isSynchronous(args[0])) yield "sync";
@@ -16,7 +21,9 @@ function* callsOf(name: string, args: readonly unknown[]): Calls<unknown> {
 
 export const callSync = (name: string, args: readonly unknown[]): unknown => {
   const calls = callsOf(name, args);
-  for (let step = calls.next(); ; step = calls.next()) if (step.done) return step.value;
+  let step = calls.next();
+  while (!step.done) step = calls.next(typeof step.value === "object" ? step.value.value : undefined);
+  return step.value;
 };
 
 /** Makes the system calls in the thread pool, one at a time. `done` follows a little after the last one. */
@@ -27,17 +34,20 @@ export const callAsync = (
 ): void => {
   const process = running();
   const calls = callsOf(name, args);
-  const next = (): void => {
-    let step: IteratorResult<"sync" | undefined, unknown>;
+  const advance = (resume: () => ReturnType<typeof calls.next>): void => {
+    let step: ReturnType<typeof resume>;
     try {
-      step = calls.next();
+      step = resume();
     } catch (error) {
       return process.guarded(() => done(error));
     }
     if (step.done) process.pooled(() => done(null, step.value));
-    else process.pooled(next, step.value === "sync" ? process.machine.syncUsMax : undefined);
+    else if (typeof step.value !== "object")
+      next(undefined, step.value === "sync" ? process.machine.syncUsMax : undefined);
+    else Promise.resolve(step.value.value).then(next, (error) => advance(() => calls.throw(error)));
   };
-  process.pooled(next);
+  const next = (value?: unknown, usMax?: number): void => process.pooled(() => advance(() => calls.next(value)), usMax);
+  next();
 };
 
 export const callWithPromise = <Result = unknown>(name: string, ...args: readonly unknown[]): Promise<Result> =>

@@ -5,15 +5,16 @@
 import { Buffer } from "node:buffer";
 import { constants } from "node:fs";
 import { join } from "node:path";
-import { sizeOf } from "../../disk/inode.ts";
+import { fail, sizeOf } from "../../disk/inode.ts";
 import { running } from "../../process/simulated-process.ts";
-import { abortError, type NodeFunction, refuse, wrongType } from "../patch.ts";
+import { abortError, errnoOf, type NodeFunction, refuse, wrongType } from "../patch.ts";
 import {
   close,
   inodeAt,
   open,
   type PathLike,
   pathText,
+  placeAt,
   read,
   sync,
   systemCall,
@@ -23,15 +24,15 @@ import {
 } from "./descriptors.ts";
 import { entriesAt, lookUp, optionsOf, rmdir, unlink } from "./names.ts";
 
-/** Yields `sync` before a call that waits for the disk. */
-export type Calls<Result> = Generator<"sync" | undefined, Result>;
+/** Yields `sync` before a call that waits for the disk. A `value` of the program comes back once it has been awaited. */
+export type Calls<Result> = Generator<"sync" | { readonly value: unknown } | undefined, Result, unknown>;
 
 const viewOf = (buffer: unknown, name = "buffer"): Uint8Array => {
   if (!ArrayBuffer.isView(buffer)) throw wrongType(name, "string or an instance of Buffer, TypedArray, or DataView");
   return new Uint8Array(buffer.buffer, buffer.byteOffset, buffer.byteLength);
 };
 
-const bytesOf = (data: unknown, encoding?: BufferEncoding | null): Uint8Array =>
+export const bytesOf = (data: unknown, encoding?: BufferEncoding | null): Uint8Array =>
   typeof data === "string" ? Buffer.from(data, encoding ?? "utf8") : viewOf(data, "data");
 
 /** The part of a buffer and the position in the file, from either form of the arguments of `read` and `write`. */
@@ -84,38 +85,77 @@ function* readFile(file: PathLike | number, given?: Partial<FileOptions> | strin
   const options = optionsOf(given);
   if ("buffer" in options) refuse("the option buffer of fs.readFile");
   const bytes = yield* withOpen(file, options, function* (fd) {
-    const buffer = Buffer.alloc(fd === 0 ? 0 : withFile("fstat", fd, ({ inode }) => sizeOf(inode)));
+    const buffer = Buffer.alloc(withFile("fstat", fd, ({ inode }) => sizeOf(inode)));
     yield;
     return buffer.subarray(0, read(fd, buffer, null));
   });
   return options.encoding ? bytes.toString(options.encoding) : bytes;
 }
 
+const writeAll = (fd: number, bytes: Uint8Array): void => {
+  for (let done = 0; done < bytes.length; ) done += write(fd, bytes.subarray(done), null);
+};
+
+/** The chunks of an iterable or a stream, which only the form with promises accepts as data. */
+export class Chunks {
+  readonly iterator: AsyncGenerator<unknown>;
+
+  constructor(source: Iterable<unknown> | AsyncIterable<unknown>) {
+    this.iterator = (async function* () {
+      yield* source;
+    })();
+  }
+}
+
+function* writeChunks(fd: number, { iterator }: Chunks, { encoding, signal }: Partial<FileOptions>): Calls<void> {
+  try {
+    for (;;) {
+      const { done, value } = (yield { value: iterator.next() }) as IteratorResult<unknown>;
+      if (done) return;
+      if (signal?.aborted) throw abortError(signal);
+      writeAll(fd, bytesOf(value, encoding));
+    }
+  } finally {
+    iterator.return(undefined).catch(() => undefined);
+  }
+}
+
 const writingFile = (usualFlag: string) =>
   function* (file: PathLike | number, data: unknown, given?: Partial<FileOptions> | string): Calls<void> {
     const options = optionsOf(given);
-    const bytes = bytesOf(data, options.encoding);
+    const source = data instanceof Chunks ? data : bytesOf(data, options.encoding);
     yield* withOpen(file, { ...options, flag: options.flag || usualFlag }, function* (fd) {
-      for (let done = 0; done < bytes.length; ) done += write(fd, bytes.subarray(done), null);
-      if (options.flush !== true) return;
-      yield "sync";
-      sync(fd);
+      if (source instanceof Chunks) yield* writeChunks(fd, source, options);
+      else writeAll(fd, source);
+      if (options.flush === true) yield* syncing(fd);
     });
   };
 
-function* copyFile(path: PathLike, dest: PathLike, mode = 0): Calls<void> {
-  const { permissions } = systemCall("copyfile", path, dest, () => inodeAt(path));
-  const flag = (mode & constants.COPYFILE_EXCL) === 0 ? "w" : "wx";
-  yield* writingFile(flag)(dest, yield* readFile(path), { mode: permissions });
+export function* copyFile(path: PathLike, dest: PathLike, mode = 0): Calls<void> {
+  const isExclusive = (mode & constants.COPYFILE_EXCL) !== 0;
+  const source = systemCall("copyfile", path, dest, () => {
+    const [from, to] = [inodeAt(path), placeAt(dest).inode];
+    if (isExclusive && to !== undefined) fail("EEXIST");
+    return from.kind === "directory" || to?.kind === "directory" ? fail("EISDIR") : from;
+  });
+  if (lookUp(dest, true) === source) return;
+  yield* writingFile(isExclusive ? "wx" : "w")(dest, yield* readFile(path));
+  const copy = lookUp(dest, true);
+  if (copy !== undefined) copy.permissions = source.permissions;
 }
+
+/** An error that `rm` or `cp` finds by itself, and not by a system call. */
+export const pathError = (code: string, syscall: string, path: string, text: string): Error =>
+  Object.assign(new Error(`${text} ${path}`), { name: "SystemError", code, syscall, path });
+
+const isDirectoryText = "Path is a directory: rm returned EISDIR (is a directory)";
 
 function* rm(path: PathLike, options?: { readonly recursive?: boolean; readonly force?: boolean }): Calls<void> {
   if (options?.force && lookUp(path, false) === undefined) return;
   if (systemCall("lstat", path, undefined, () => inodeAt(path, false)).kind !== "directory") return unlink(path);
   if (!options?.recursive)
-    throw Object.assign(new Error(`Path is a directory: ${pathText(path)}`), {
-      code: "ERR_FS_EISDIR",
-      path: pathText(path),
+    throw Object.assign(pathError("ERR_FS_EISDIR", "rm", pathText(path), isDirectoryText), {
+      errno: -errnoOf("EISDIR"),
     });
   for (const [name] of entriesAt(path)) {
     yield* rm(join(pathText(path), name), { recursive: true, force: true });

@@ -2,8 +2,10 @@
 import { Buffer } from "node:buffer";
 import { constants } from "node:fs";
 import { fileURLToPath } from "node:url";
-import type { FileSystem, Place } from "../../disk/file-system.ts";
+import { inspect } from "node:util";
+import type { FileSystem } from "../../disk/file-system.ts";
 import { Errno, type FileInode, fail, type Inode, sizeOf } from "../../disk/inode.ts";
+import type { Place } from "../../disk/path-walk.ts";
 import { perProcess, running } from "../../process/simulated-process.ts";
 import { systemError, wrongType } from "../patch.ts";
 
@@ -17,17 +19,39 @@ interface OpenFile {
   position: number;
 }
 
-const table = perProcess(() => new Map<number, OpenFile>());
+const table = perProcess((process) => {
+  const { files } = process.machine;
+  const standard = (["null", "output", "output"] as const).map((device) => files.newDevice(device));
+  const open = new Map<number, OpenFile>(
+    standard.map((inode, fd) => [fd, { files, inode, flags: O_RDWR, position: 0 }]),
+  );
+  process.onDispose(() => {
+    for (const file of open.values()) file.files.count(file.inode, "opens", -1);
+  });
+  return open;
+});
 /** Node itself has the lower ones. */
 const firstDescriptor = 17;
 
 export type PathLike = string | Uint8Array | URL;
 
-export const pathText = (path: unknown): string => {
+/** An error as Node throws it for an argument with a wrong value. */
+export const wrongValue = (name: string, value: unknown): Error =>
+  Object.assign(new TypeError(`The argument '${name}' is invalid. Received ${inspect(value)}`), {
+    code: "ERR_INVALID_ARG_VALUE",
+  });
+
+const textOf = (path: unknown): string => {
   if (typeof path === "string") return path;
   if (path instanceof Uint8Array) return Buffer.from(path).toString();
   if (path instanceof URL) return fileURLToPath(path);
   throw wrongType("path", "string or an instance of Buffer or URL");
+};
+
+export const pathText = (path: unknown): string => {
+  const text = textOf(path);
+  if (text.includes("\0")) throw wrongValue("path", text);
+  return text;
 };
 
 /** Runs a system call of the running process, and throws Node's error if it fails. */
@@ -64,18 +88,15 @@ export const create = ({ directory, name, inode: known }: Place, inode: Inode): 
   process.files.rename([directory, name, inode]);
 };
 
-export const permissionsOf = (mode: number | string | undefined | null, usual: number): number =>
-  (typeof mode === "string" ? Number.parseInt(mode, 8) : (mode ?? usual)) & 0o7777;
-
-export const umask = 0o022;
+export const permissionsOf = (mode: number | string | undefined | null, usual: number): number => {
+  if (typeof mode === "string" && !/^[0-7]+$/.test(mode)) throw wrongValue("mode", mode);
+  return (typeof mode === "string" ? Number.parseInt(mode, 8) : (mode ?? usual)) & 0o7777;
+};
 
 const flagsOf = (flags: string | number): number => {
   if (typeof flags === "number") return flags;
-  const [, base] = /^[xs]?([rwa])[xs]?\+?$/.exec(flags) ?? [];
-  if (base === undefined)
-    throw Object.assign(new TypeError(`The argument 'flags' is invalid. Received '${flags}'`), {
-      code: "ERR_INVALID_ARG_VALUE",
-    });
+  if (!/^(?:rs?|sr|wx?|xw|a[xs]?|[xs]a)\+?$/.test(flags)) throw wrongValue("flags", flags);
+  const base = flags.replace(/[xs+]/g, "");
   const access = flags.includes("+") ? O_RDWR : base === "r" ? O_RDONLY : O_WRONLY;
   const creation = base === "r" ? 0 : O_CREAT | (base === "w" ? O_TRUNC : O_APPEND);
   return access | creation | (flags.includes("x") ? O_EXCL : 0) | (flags.includes("s") ? O_SYNC : 0);
@@ -89,16 +110,18 @@ const resize = (files: FileSystem, file: FileInode, size: number): void => {
 };
 
 const inodeToOpen = (path: PathLike, flags: number, permissions: number): Inode => {
-  const { files } = running();
+  const { files, umask } = running();
   const place = placeAt(path, (flags & (O_NOFOLLOW | O_EXCL)) === 0);
   const { inode } = place;
   if ((flags & O_CREAT) !== 0 && (inode === undefined || (flags & O_EXCL) !== 0)) {
+    if (pathText(path).endsWith("/")) fail("EISDIR");
     const file = files.newFile(permissions & ~umask);
     create(place, file);
     return file;
   }
   if (inode === undefined) return fail("ENOENT");
   if (inode.kind === "directory") return isWritable(flags) ? fail("EISDIR") : inode;
+  if (inode.kind === "device") return inode;
   if (inode.kind !== "file") return fail(inode.kind === "symlink" ? "ELOOP" : "ENXIO");
   if ((flags & O_DIRECTORY) !== 0) fail("ENOTDIR");
   if ((flags & O_TRUNC) !== 0 && isWritable(flags)) resize(files, inode, 0);
@@ -114,6 +137,7 @@ export const open = (path: PathLike, given?: string | number | null, mode?: numb
     let fd = firstDescriptor;
     while (table().has(fd)) fd++;
     table().set(fd, { files: process.files, inode, flags, position: 0 });
+    process.files.count(inode, "opens", 1);
     process.descriptors++;
     return fd;
   });
@@ -124,21 +148,18 @@ export const withFile = <Result>(name: string, fd: number, call: (file: OpenFile
   return systemCall(name, undefined, undefined, () => call(table().get(fd) ?? fail("EBADF")));
 };
 
-export const isOutput = (fd: unknown): boolean => fd === 1 || fd === 2;
+export const close = (fd: number): void =>
+  withFile("close", fd, ({ files, inode }) => {
+    table().delete(fd);
+    files.count(inode, "opens", -1);
+    if (fd >= firstDescriptor) running().descriptors--;
+  });
 
-export const close = (fd: number): void => {
-  if (isOutput(fd)) return;
-  withFile("close", fd, () => table().delete(fd));
-  running().descriptors--;
-};
-
-export const sync = (fd: number): void => {
-  if (isOutput(fd)) return;
+export const sync = (fd: number): void =>
   withFile("fsync", fd, ({ files, inode }) => {
     running().moment();
     files.sync(inode);
   });
-};
 
 /** Whether each write to a descriptor is a sync. */
 export const isSynchronous = (fd: unknown): boolean => ((table().get(fd as number)?.flags ?? 0) & O_DSYNC) !== 0;
@@ -148,25 +169,21 @@ const offsetOf = (position: Position): number | undefined =>
   (typeof position === "number" || typeof position === "bigint") && position >= 0 ? Number(position) : undefined;
 
 export const read = (fd: number, into: Uint8Array, position: Position): number =>
-  fd === 0
-    ? 0
-    : withFile("read", fd, (file) => {
-        const { files, inode, flags } = file;
-        if (inode.kind !== "file") return fail("EISDIR");
-        if ((flags & O_WRONLY) !== 0) fail("EBADF");
-        const count = files.contentsOf(inode).read(into, offsetOf(position) ?? file.position);
-        if (offsetOf(position) === undefined) file.position += count;
-        return count;
-      });
+  withFile("read", fd, (file) => {
+    const { files, inode, flags } = file;
+    if (inode.kind !== "file") return inode.kind === "device" ? 0 : fail("EISDIR");
+    if ((flags & O_WRONLY) !== 0) fail("EBADF");
+    const count = files.contentsOf(inode).read(into, offsetOf(position) ?? file.position);
+    if (offsetOf(position) === undefined) file.position += count;
+    return count;
+  });
 
 /** Returns the number of bytes written, which is less than all if the disk fills up. */
-export const write = (fd: number, bytes: Uint8Array, position: Position): number => {
-  if (isOutput(fd)) {
-    systemCall("write", undefined, undefined, () => running().machine.print(Buffer.from(bytes).toString()));
-    return bytes.length;
-  }
-  return withFile("write", fd, (file) => {
+export const write = (fd: number, bytes: Uint8Array, position: Position): number =>
+  withFile("write", fd, (file) => {
     const { files, inode, flags } = file;
+    if (inode.kind === "device" && inode.device === "output") running().machine.print(Buffer.from(bytes).toString());
+    if (inode.kind === "device") return bytes.length;
     if (inode.kind !== "file" || !isWritable(flags)) return fail("EBADF");
     if (bytes.length === 0) return 0;
     running().moment();
@@ -177,7 +194,6 @@ export const write = (fd: number, bytes: Uint8Array, position: Position): number
     if (isSynchronous(fd)) sync(fd);
     return count;
   });
-};
 
 export const truncate = (fd: number, size = 0): void =>
   withFile("ftruncate", fd, ({ files, inode, flags }) =>

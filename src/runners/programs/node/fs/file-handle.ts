@@ -4,6 +4,7 @@ import { createInterface } from "node:readline";
 import { builtin } from "../node-internals.ts";
 import { type NodeFunction, refusing } from "../patch.ts";
 import { callWithPromise } from "./call-forms.ts";
+import { Chunks } from "./contents.ts";
 
 const fs = builtin<Record<string, NodeFunction>>("fs");
 
@@ -15,16 +16,9 @@ export const withReadBuffer = (args: readonly unknown[]): readonly unknown[] => 
 };
 
 /** The data for `writeFile`, which in its form with promises may also be an iterable or a stream. */
-export const gathered = async (
-  data: unknown,
-  options?: { readonly encoding?: BufferEncoding } | BufferEncoding,
-): Promise<unknown> => {
+export const asData = (data: unknown): unknown => {
   if (typeof data !== "object" || data === null || ArrayBuffer.isView(data)) return data;
-  if (!(Symbol.iterator in data || Symbol.asyncIterator in data)) return data;
-  const encoding = typeof options === "string" ? options : options?.encoding;
-  const chunks: Uint8Array[] = [];
-  for await (const chunk of data as AsyncIterable<string>) chunks.push(Buffer.from(chunk, encoding ?? "utf8"));
-  return Buffer.concat(chunks);
+  return Symbol.iterator in data || Symbol.asyncIterator in data ? new Chunks(data as Iterable<unknown>) : data;
 };
 
 export class FileHandle extends EventEmitter {
@@ -47,23 +41,23 @@ export class FileHandle extends EventEmitter {
 
   async read(...given: readonly unknown[]): Promise<object> {
     const args = withReadBuffer(given);
-    return { bytesRead: await this.#call("read", ...args), buffer: args[0] };
+    return { __proto__: null, bytesRead: await this.#call("read", ...args), buffer: args[0] };
   }
 
   async readv(buffers: unknown, position?: number): Promise<object> {
-    return { bytesRead: await this.#call("readv", buffers, position), buffers };
+    return { __proto__: null, bytesRead: await this.#call("readv", buffers, position), buffers };
   }
 
   async write(buffer: unknown, ...args: readonly unknown[]): Promise<object> {
-    return { bytesWritten: await this.#call("write", buffer, ...args), buffer };
+    return { __proto__: null, bytesWritten: await this.#call("write", buffer, ...args), buffer };
   }
 
   async writev(buffers: unknown, position?: number): Promise<object> {
-    return { bytesWritten: await this.#call("writev", buffers, position), buffers };
+    return { __proto__: null, bytesWritten: await this.#call("writev", buffers, position), buffers };
   }
 
-  async writeFile(data: unknown, options?: BufferEncoding): Promise<void> {
-    return this.#call("writeFile", typeof data === "string" ? data : await gathered(data, options), options);
+  writeFile(data: unknown, options?: BufferEncoding): Promise<void> {
+    return this.#call("writeFile", asData(data), options);
   }
 
   appendFile(data: unknown, options?: BufferEncoding): Promise<void> {
@@ -115,36 +109,3 @@ export const withDescriptor = (options?: { readonly fd?: unknown }): unknown => 
   const close = (_: number, done: (error?: unknown) => void): void => void handle.close().then(() => done(), done);
   return { ...options, fd: handle.fd, fs: { ...fs, close } };
 };
-
-/** What `opendir` gives: the entries as they were when it was called. */
-export class Directory {
-  readonly path: string;
-  readonly #entries: unknown[];
-
-  constructor(path: string, entries: readonly unknown[]) {
-    this.path = path;
-    this.#entries = entries.toReversed();
-  }
-
-  readSync(): unknown {
-    return this.#entries.pop() ?? null;
-  }
-
-  async read(done?: NodeFunction): Promise<unknown> {
-    const entry = await this.readSync();
-    return done === undefined ? entry : done(null, entry);
-  }
-
-  closeSync(): void {
-    this.#entries.length = 0;
-  }
-
-  async close(done?: NodeFunction): Promise<void> {
-    await this.closeSync();
-    done?.(null);
-  }
-
-  async *[Symbol.asyncIterator](): AsyncGenerator<unknown> {
-    while (this.#entries.length > 0) yield this.#entries.pop();
-  }
-}

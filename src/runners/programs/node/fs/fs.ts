@@ -2,8 +2,9 @@
 import { builtin } from "../node-internals.ts";
 import { type NodeFunction, patch, patchWhole, wrongType } from "../patch.ts";
 import { callAsync, callSync, callWithPromise, fileFunctions } from "./call-forms.ts";
-import { pathText } from "./descriptors.ts";
-import { Directory, FileHandle, gathered, withDescriptor, withReadBuffer } from "./file-handle.ts";
+import { bytesOf } from "./contents.ts";
+import { type PathLike, pathText } from "./descriptors.ts";
+import { asData, FileHandle, withDescriptor, withReadBuffer } from "./file-handle.ts";
 import { lookUp } from "./names.ts";
 
 type Functions = { readonly [name: string]: NodeFunction };
@@ -14,6 +15,15 @@ const eachFunction = (suffix: string, adapt: (name: string) => NodeFunction): Fu
 /** The callbacks of these also get the buffer. */
 const transfers: ReadonlySet<string> = new Set(["read", "readv", "write", "writev"]);
 
+const onDescriptor = /^(?:f[a-z]+|close|readv?|writev?|(?:read|write|append)File)$/;
+
+/** The forms with a callback throw at once if an argument has the wrong type. */
+const checkTypes = (name: string, [file, second]: readonly unknown[]): void => {
+  if (typeof file !== "number" || !onDescriptor.test(name)) pathText(file);
+  if (["rename", "link", "symlink", "copyFile", "cp"].includes(name)) pathText(second);
+  if (["write", "writeFile", "appendFile"].includes(name) && typeof second !== "string") bytesOf(second);
+};
+
 const withCallback =
   (name: string): NodeFunction =>
   (...given) => {
@@ -21,6 +31,7 @@ const withCallback =
     if (at < 0 && name !== "close") throw wrongType("cb", "function");
     const [done = () => undefined, rest] = at < 0 ? [undefined, given] : [given[at], given.slice(0, at)];
     const args = name === "read" ? [rest[0], ...withReadBuffer(rest.slice(1))] : rest;
+    checkTypes(name, args);
     callAsync(name, args, (error, result) => {
       if (transfers.has(name)) done(error, result ?? 0, args[1]);
       else if (result === undefined) done(error);
@@ -28,16 +39,14 @@ const withCallback =
     });
   };
 
-const exists = (path: unknown): boolean =>
-  (typeof path === "string" || path instanceof URL || path instanceof Uint8Array) && lookUp(path, true) !== undefined;
-
-const listing = (path: unknown, options: unknown): readonly unknown[] => [
-  path,
-  { ...Object(options), withFileTypes: true },
-];
-
-const opendir = async (path: unknown, options?: unknown): Promise<Directory> =>
-  new Directory(pathText(path), await callWithPromise("readdir", ...listing(path, options)));
+const exists = (path: PathLike): boolean => {
+  try {
+    return lookUp(path, true) !== undefined;
+  } catch {
+    // It is not a valid path.
+    return false;
+  }
+};
 
 const callbackForms: Functions = {
   ...eachFunction("", withCallback),
@@ -49,18 +58,14 @@ const callbackForms: Functions = {
   ),
   existsSync: exists,
   exists: (path, done) => callAsync("access", [path], (error) => done(error === null)),
-  opendirSync: (path, options) =>
-    new Directory(pathText(path), callSync("readdir", listing(path, options)) as unknown[]),
-  opendir: (path, ...args) =>
-    void opendir(path, args.at(-2)).then((directory) => args.at(-1)(null, directory), args.at(-1)),
 };
 
 const descriptorOf = (file: unknown): unknown => (file instanceof FileHandle ? file.fd : file);
 
 const writingFile =
   (name: string): NodeFunction =>
-  async (file, data, options) =>
-    callWithPromise(name, descriptorOf(file), typeof data === "string" ? data : await gathered(data, options), options);
+  (file, data, options) =>
+    callWithPromise(name, descriptorOf(file), asData(data), options);
 
 const promiseForms: Functions = {
   ...eachFunction(
@@ -70,7 +75,6 @@ const promiseForms: Functions = {
         callWithPromise(name, descriptorOf(file), ...args),
   ),
   open: async (...args) => new FileHandle(await callWithPromise("open", ...args)),
-  opendir,
   writeFile: writingFile("writeFile"),
   appendFile: writingFile("appendFile"),
 };

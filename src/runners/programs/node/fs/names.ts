@@ -3,8 +3,8 @@ import { Buffer } from "node:buffer";
 import { constants, Dirent } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { pageBytes } from "../../disk/file-contents.ts";
-import { diskPages } from "../../disk/file-system.ts";
 import { Errno, fail, type Inode } from "../../disk/inode.ts";
+import { diskPages } from "../../disk/space.ts";
 import { running } from "../../process/simulated-process.ts";
 import { type NodeFunction, refuse } from "../patch.ts";
 import {
@@ -15,14 +15,19 @@ import {
   permissionsOf,
   placeAt,
   systemCall,
-  umask,
   withFile,
+  wrongValue,
 } from "./descriptors.ts";
+import { Directory } from "./directory.ts";
 import { asBigInts, kindTests, statsOf } from "./stats.ts";
 
 /** A string stands for the encoding. */
-export const optionsOf = <Options extends object>(options: Options | string | null | undefined): Partial<Options> =>
-  (typeof options === "string" ? { encoding: options } : (options ?? {})) as Partial<Options>;
+export const optionsOf = <Options extends object>(given: Options | string | null | undefined): Partial<Options> => {
+  const options: { readonly encoding?: string } = typeof given === "string" ? { encoding: given } : (given ?? {});
+  const { encoding } = options;
+  if (encoding && encoding !== "buffer" && !Buffer.isEncoding(encoding)) throw wrongValue("encoding", encoding);
+  return options as Partial<Options>;
+};
 
 type Encoded = { readonly encoding?: BufferEncoding | "buffer" | null } | string;
 
@@ -34,12 +39,12 @@ const encoded = (name: string, options?: Encoded): string | Buffer => {
 const onPath = <Result>(name: string, path: PathLike, call: () => Result): Result =>
   systemCall(name, path, undefined, call);
 
-/** The inode at a path; undefined if there is none, for whatever reason. */
-export const lookUp = (path: PathLike, followsLast: boolean): Inode | undefined => {
+/** The inode at a path; undefined if there is none for one of these reasons. */
+export const lookUp = (path: PathLike, followsLast: boolean, reasons: RegExp = /./): Inode | undefined => {
   try {
     return placeAt(path, followsLast).inode;
   } catch (thrown) {
-    if (thrown instanceof Errno) return undefined;
+    if (thrown instanceof Errno && reasons.test(thrown.code)) return undefined;
     throw thrown;
   }
 };
@@ -49,12 +54,13 @@ const stat =
   (path, options) =>
     onPath(name, path, () => {
       const follows = name === "stat";
-      const inode = options?.throwIfNoEntry === false ? lookUp(path, follows) : inodeAt(path, follows);
+      const inode =
+        options?.throwIfNoEntry === false ? lookUp(path, follows, /ENOENT|ENOTDIR/) : inodeAt(path, follows);
       return inode && statsOf(inode, options);
     });
 
 const makeDirectory = (path: PathLike, permissions: number): void =>
-  create(placeAt(path, false), running().files.newDirectory(permissions & ~umask));
+  create(placeAt(path, false), running().files.newDirectory(permissions & ~running().umask));
 
 /** Returns the first directory that it has made. */
 const makeDirectories = (path: string, permissions: number): string | undefined => {
@@ -102,8 +108,8 @@ const direntOf = (name: string | Buffer, { kind }: Inode, parentPath: string): o
   path: parentPath,
 });
 
-const readdir: NodeFunction = (path, options) =>
-  onPath("scandir", path, () => {
+const readdir: NodeFunction = (path, options, syscall = "scandir") =>
+  onPath(syscall, path, () => {
     const { withFileTypes, recursive } = optionsOf<{ withFileTypes: boolean; recursive: boolean }>(options);
     const [found, folders]: [unknown[], string[]] = [[], [""]];
     for (const folder of folders) {
@@ -121,6 +127,7 @@ const readdir: NodeFunction = (path, options) =>
 const remove = (path: PathLike, check: (inode: Inode) => void): void => {
   const { directory, name, inode } = placeAt(path, false);
   check(inode ?? fail("ENOENT"));
+  if (/(?:^|\/)\.$/.test(pathText(path))) fail("EINVAL");
   running().moment();
   running().files.rename([directory, name, undefined]);
 };
@@ -143,6 +150,7 @@ const rename: NodeFunction = (path, dest) =>
     const [from, to] = [placeAt(path, false), placeAt(dest, false)];
     const { inode = fail("ENOENT") } = from;
     if (to.inode === inode) return;
+    if (inode.kind !== "directory" && pathText(dest).endsWith("/")) fail("ENOTDIR");
     if (to.path.startsWith(`${from.path}/`)) fail("EINVAL");
     if (inode.kind === "directory" && to.inode !== undefined) checkEmpty(to.inode);
     else if (to.inode?.kind === "directory") fail("EISDIR");
@@ -189,11 +197,18 @@ const access: NodeFunction = (path, mode) =>
 const attributeChanges = (
   name: string,
   change: (inode: Inode, ...args: never[]) => void,
-): Record<string, NodeFunction> => ({
-  [name]: (path, ...args) => onPath(name, path, () => change(inodeAt(path), ...(args as never[]))),
-  [`l${name}`]: (path, ...args) => onPath(`l${name}`, path, () => change(inodeAt(path, false), ...(args as never[]))),
-  [`f${name}`]: (fd, ...args) => withFile(`f${name}`, fd, ({ inode }) => change(inode, ...(args as never[]))),
-});
+  syscall = name,
+): Record<string, NodeFunction> => {
+  const apply = (inode: Inode, args: readonly unknown[]): void => {
+    change(inode, ...(args as never[]));
+    inode.changedMs = Date.now();
+  };
+  return {
+    [name]: (path, ...args) => onPath(syscall, path, () => apply(inodeAt(path), args)),
+    [`l${name}`]: (path, ...args) => onPath(`l${syscall}`, path, () => apply(inodeAt(path, false), args)),
+    [`f${name}`]: (fd, ...args) => withFile(`f${syscall}`, fd, ({ inode }) => apply(inode, args)),
+  };
+};
 
 const timeMsOf = (time: Date | number | string): number =>
   typeof time === "object" ? time.getTime() : Number(time) * 1_000;
@@ -206,7 +221,9 @@ export const nameFunctions: { readonly [name: string]: NodeFunction } = {
   statfs,
   mkdir,
   mkdtemp,
-  readdir,
+  readdir: (path, options) => readdir(path, options),
+  opendir: (path, options) =>
+    new Directory(pathText(path), readdir(path, { ...optionsOf(options), withFileTypes: true }, "opendir")),
   unlink,
   rmdir,
   rename,
@@ -221,8 +238,12 @@ export const nameFunctions: { readonly [name: string]: NodeFunction } = {
   ...attributeChanges("chown", (_, uid: number, gid: number) => {
     if (uid > 0 || gid > 0) refuse("a file owner other than root");
   }),
-  ...attributeChanges("utimes", (inode, accessed: Date, modified: Date) => {
-    inode.accessedMs = timeMsOf(accessed);
-    inode.modifiedMs = timeMsOf(modified);
-  }),
+  ...attributeChanges(
+    "utimes",
+    (inode, accessed: Date, modified: Date) => {
+      inode.accessedMs = timeMsOf(accessed);
+      inode.modifiedMs = timeMsOf(modified);
+    },
+    "utime",
+  ),
 };

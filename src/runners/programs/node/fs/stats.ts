@@ -9,7 +9,7 @@ export const kindTests = (kind: Inode["kind"]): { readonly [test: string]: () =>
   isSymbolicLink: () => kind === "symlink",
   isSocket: () => kind === "socket",
   isBlockDevice: () => false,
-  isCharacterDevice: () => false,
+  isCharacterDevice: () => kind === "device",
   isFIFO: () => false,
 });
 
@@ -22,11 +22,11 @@ const linksOf = (inode: Inode): number =>
     : inode.links;
 
 export const statsOf = (inode: Inode, options?: { readonly bigint?: boolean }): object => {
-  const { kind, number, permissions, accessedMs, modifiedMs, bornMs } = inode;
+  const { kind, number, permissions, accessedMs, modifiedMs, changedMs, bornMs } = inode;
   const size = sizeOf(inode);
   const pages =
     inode.kind === "file" && inode.original === undefined ? inode.contents.pages : Math.ceil(size / pageBytes);
-  const times = Object.entries({ atime: accessedMs, mtime: modifiedMs, ctime: modifiedMs, birthtime: bornMs });
+  const times = Object.entries({ atime: accessedMs, mtime: modifiedMs, ctime: changedMs, birthtime: bornMs });
   const numbers = {
     ...{ dev: 1, mode: typeBits[kind] | permissions, nlink: linksOf(inode), uid: 0, gid: 0, rdev: 0 },
     ...{ blksize: pageBytes, ino: number, size, blocks: (pages * pageBytes) / 512 },

@@ -1,0 +1,30 @@
+import { fileURLToPath } from "node:url";
+import { expect, it } from "vitest";
+import { quorate } from "../e2e/cli/command.ts";
+import { testFolder } from "./like-node.ts";
+
+const file = fileURLToPath(new URL("disk-faults/systems.mjs", import.meta.url));
+
+const run = (name: string) => {
+  const args = ["run", `${file}#${name}`, "--runs", "200", "--workers", "1", "--shrink-steps", "1"];
+  const { status, stdout, stderr } = quorate(args, { cwd: testFolder() });
+  return { status, text: (stdout + stderr).replace(/\s+/g, " ") };
+};
+
+it.each([
+  ["a crash loses a file that is written in place", "inPlaceCrashes", "the document is lost"],
+  ["a power loss loses a file that is renamed without a sync", "renamingPowerLosses", "the document is lost"],
+  ["a full disk writes a part, and then gives ENOSPC", "fullDisks", "saving fails with ENOSPC after 4096 bytes"],
+  ["a damaged disk changes a synced file", "damagedDisks", "the document is lost"],
+  ["a descriptor limit gives EMFILE", "descriptorLimits", "saving fails with EMFILE"],
+])("%s", (_, name, finding) => {
+  expect(run(name)).toEqual({ status: 1, text: expect.stringContaining(finding) });
+});
+
+it.each([
+  ["a crash doesn't lose a file that is renamed without a sync", "renamingCrashes"],
+  ["a file that is synced, renamed and synced by name survives all but damage", "syncing"],
+])("%s", (_, name) => {
+  const { status, text } = run(name);
+  expect(status, text).toBe(0);
+});

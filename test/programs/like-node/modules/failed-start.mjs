@@ -1,0 +1,5 @@
+import "./parts/quick.mjs";
+import "./parts/throws.mjs";
+import "./parts/slow.mjs";
+
+console.log("never");

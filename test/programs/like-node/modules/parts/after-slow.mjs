@@ -1,0 +1,4 @@
+import "./slow.mjs";
+
+console.log("after slow");
+Promise.resolve().then(() => console.log("a microtask of after slow"));

@@ -1,0 +1,4 @@
+exports.named = "first";
+exports.change = () => {
+  exports.named = "second";
+};

@@ -1,0 +1,1 @@
+module.exports = "for require";

@@ -1,0 +1,2 @@
+export const own = "b";
+export { increment } from "./counter.mjs";

@@ -1,0 +1,4 @@
+import "./quick.mjs";
+import { absent } from "./counter.mjs";
+
+console.log(absent);

@@ -1,0 +1,11 @@
+console.log("%s has %d items: %j", "cart", 2, { a: 1 }, new Map([[1, { deep: [new Set([2])] }]]));
+console.group("group");
+console.table([{ a: 1 }, { a: 2 }]);
+console.count();
+console.groupEnd();
+const write = process.stdout.write.bind(process.stdout);
+process.stdout.write = (text) => write(text.toUpperCase());
+console.info("through a wrapper", process.stdout.isTTY);
+const bytes = Buffer.from("✓\n");
+write(bytes.subarray(0, 1));
+write(bytes.subarray(1), () => console.log("written"));

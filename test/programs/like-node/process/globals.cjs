@@ -1,0 +1,11 @@
+globalThis.added = 1;
+global.added++;
+added++;
+console.log(added, "added" in globalThis, Object.keys(globalThis).includes("added"), global === globalThis);
+delete globalThis.added;
+console.log(typeof added, globalThis.added);
+Object.defineProperty(globalThis, Symbol.for("shared"), { value: "by symbol" });
+console.log(global[Symbol.for("shared")], new Function("return process")() === process);
+const { setTimeout: usual } = globalThis;
+globalThis.setTimeout = (work) => usual(work, 1, "wrapped");
+setTimeout(console.log);
