@@ -84,6 +84,7 @@ export class CommonJsModules {
     const [id, paths] = [isMain ? "." : filename, [...searchFolders(path)]];
     const module: CommonJsModule = { id, filename, path, parent, children: [], paths, exports: {}, loaded: false };
     if (isMain) this.main = module;
+    if (isMain) Object.assign(running().events, { mainModule: module });
     module.require = this.requireOf(filename, module);
     this.cache[filename] = module;
     return module;

@@ -73,6 +73,7 @@ const templateOf = (name: string): (() => unknown) => {
   const agent = { enumerable: true, configurable: true, ...Object.getOwnPropertyDescriptor(real, "globalAgent") };
   return () => {
     const own = Object.setPrototypeOf({ ...copy }, real);
+    if ("promises" in copy) Object.defineProperty(own, "promises", { value: builtinOf(`${name}/promises`) });
     return globalAgent === undefined ? own : Object.defineProperty(own, "globalAgent", agent);
   };
 };

@@ -19,19 +19,25 @@ const shared = [
   ...["allowedNodeEnvironmentFlags", "nextTick", "hrtime", "uptime", "cwd"],
 ];
 
+function itself(this: unknown): unknown {
+  return this;
+}
+/** As pipes, the standard streams have these methods. They keep no process alive. */
+const unreferenced = { ref: itself, unref: itself };
+
 const outputStream = (process: SimulatedProcess, fd: number): Writable => {
   const decoder = new StringDecoder();
   const write = (chunk: Buffer, _: unknown, done: () => void): void => {
     if (process.isAlive) process.machine.print(decoder.write(chunk));
     done();
   };
-  return Object.assign(new Writable({ write }), { fd });
+  return Object.assign(new Writable({ write }), { fd, ...unreferenced });
 };
 
 const stdout = perProcess((process) => outputStream(process, 1));
 const stderr = perProcess((process) => outputStream(process, 2));
 /** Like /dev/null. */
-const stdin = perProcess(() => Object.assign(Readable.from([], { objectMode: false }), { fd: 0 }));
+const stdin = perProcess(() => Object.assign(Readable.from([], { objectMode: false }), { fd: 0, ...unreferenced }));
 
 export const consoleOf: () => unknown = perProcess(() =>
   Object.assign(new Console({ stdout: stdout(), stderr: stderr(), colorMode: false }), { Console }),
@@ -100,6 +106,7 @@ const memoryUsage = () => ({
   arrayBuffers: 0,
 });
 const noCpu = () => ({ user: 0, system: 0 });
+const noResources = Object.fromEntries(Object.keys(real.resourceUsage()).map((name) => [name, 0]));
 const root = (): number => 0;
 
 const methods = {
@@ -118,6 +125,7 @@ const methods = {
   availableMemory: () => memoryBytes - usedMemoryBytes,
   cpuUsage: noCpu,
   threadCpuUsage: noCpu,
+  resourceUsage: () => ({ ...noResources, maxRSS: usedMemoryBytes / 1_024 }),
   getuid: root,
   geteuid: root,
   getgid: root,

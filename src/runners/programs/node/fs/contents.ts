@@ -151,8 +151,11 @@ export const pathError = (code: string, syscall: string, path: string, text: str
 const isDirectoryText = "Path is a directory: rm returned EISDIR (is a directory)";
 
 function* rm(path: PathLike, options?: { readonly recursive?: boolean; readonly force?: boolean }): Calls<void> {
-  if (options?.force && lookUp(path, false) === undefined) return;
-  if (systemCall("lstat", path, undefined, () => inodeAt(path, false)).kind !== "directory") return unlink(path);
+  const inode = systemCall("lstat", path, undefined, () =>
+    options?.force ? lookUp(path, false, /ENOENT/) : inodeAt(path, false),
+  );
+  if (inode === undefined) return;
+  if (inode.kind !== "directory") return unlink(path);
   if (!options?.recursive)
     throw Object.assign(pathError("ERR_FS_EISDIR", "rm", pathText(path), isDirectoryText), {
       errno: -errnoOf("EISDIR"),

@@ -102,10 +102,12 @@ export class FileHandle extends EventEmitter {
   }
 }
 
-/** The options of a stream, with the descriptor in place of its handle. Node's streams know only their own handles. */
-export const withDescriptor = (options?: { readonly fd?: unknown }): unknown => {
+/** Creates one of Node's streams, which know only Node's own handles. A stream and its handle close each other. */
+export const createStream = (create: NodeFunction, path: unknown, options?: { readonly fd?: unknown }): unknown => {
   const handle = options?.fd;
-  if (!(handle instanceof FileHandle)) return options;
+  if (!(handle instanceof FileHandle)) return create(path, options);
   const close = (_: number, done: (error?: unknown) => void): void => void handle.close().then(() => done(), done);
-  return { ...options, fd: handle.fd, fs: { ...fs, close } };
+  const stream = create(path, { ...options, fd: handle.fd, fs: { ...fs, close } });
+  handle.on("close", () => stream.close());
+  return stream;
 };

@@ -4,7 +4,7 @@ import { type NodeFunction, patch, patchWhole, wrongType } from "../patch.ts";
 import { callAsync, callSync, callWithPromise, fileFunctions } from "./call-forms.ts";
 import { bytesOf } from "./contents.ts";
 import { type PathLike, pathText } from "./descriptors.ts";
-import { asData, FileHandle, withDescriptor, withReadBuffer } from "./file-handle.ts";
+import { asData, createStream, FileHandle, withReadBuffer } from "./file-handle.ts";
 import { lookUp } from "./names.ts";
 
 type Functions = { readonly [name: string]: NodeFunction };
@@ -86,7 +86,7 @@ export const simulateFiles = (): void => {
   for (const name of ["realpath", "realpathSync"]) patch(fs[name]!, "native", callbackForms[name]!);
   const streams = ["createReadStream", "createWriteStream"];
   for (const name of streams) {
-    const create = patch(fs, name, (path, options) => create(path, withDescriptor(options)));
+    const create = patch(fs, name, (path, options) => createStream(create, path, options));
   }
   patchWhole("fs", fs, callbackForms, streams);
   patchWhole("fs.promises", builtin("fs/promises"), promiseForms);

@@ -1,0 +1,3 @@
+export * from "./legacy.cjs";
+export * from "node:path";
+export { default as legacy } from "./legacy.cjs";
