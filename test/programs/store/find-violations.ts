@@ -6,13 +6,14 @@
 import { fileURLToPath } from "node:url";
 import { loadSystem } from "../../../src/runners/programs/load-system.ts";
 import { inNewTurn } from "../../../src/runners/programs/system-tasks.ts";
-import { type AnyScenario, prepare, runOnce } from "../../../src/simulate/index.ts";
+import { asReplayable } from "../../../src/runners/tasks/load-scenario.ts";
+import { prepare, runOnce } from "../../../src/simulate/index.ts";
 
 const [name, secondsMax, ...patterns] = process.argv.slice(2);
 const cpuSeconds = (): number => (process.cpuUsage().user + process.cpuUsage().system) / 1e6;
 
-const { scenario } = await loadSystem(fileURLToPath(new URL("store.system.ts", import.meta.url)), name);
-const prepared = prepare(scenario as unknown as AnyScenario);
+const loaded = await loadSystem(fileURLToPath(new URL("store.system.ts", import.meta.url)), name);
+const prepared = prepare(asReplayable(loaded));
 let missing = patterns.map((pattern) => new RegExp(pattern));
 for (let seed = 1; missing.length > 0 && cpuSeconds() < Number(secondsMax); seed++) {
   const { violations } = await inNewTurn(() => runOnce(prepared, { kind: "seed", seed, edits: [] }));
