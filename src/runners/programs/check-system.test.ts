@@ -17,4 +17,4 @@ it.each([
   [{ hosts: { test: { run: "a.ts" } } }, /can't name a host/],
   [{ timeoutMs: Number.POSITIVE_INFINITY }, /up to a billion/],
   [{ test: undefined }, /test of the system must be a function/],
-])("refuses %j", (change, message) => expect(() => checkSystem({ ...valid, ...change })).toThrow(message));
+])("refuses %j", (change, message) => expect(() => checkSystem({ ...valid, ...change } as never)).toThrow(message));

@@ -69,7 +69,7 @@ export class CommonJsModules {
     const module = this.#add(path, parent);
     const { exports, require } = module;
     try {
-      if (file.kind === "json") module.exports = JSON.parse(file.text);
+      if (file.kind === "json") module.exports = file.value();
       else file.body.call(exports, exports, require, module, path, module.path, this.#site.importerOf(path));
       module.loaded = true;
     } finally {

@@ -23,7 +23,7 @@ export type ModuleBody = (
 ) => Generator | AsyncGenerator;
 
 export type CompiledFile =
-  | { readonly kind: "json"; readonly text: string }
+  | { readonly kind: "json"; readonly value: () => unknown }
   | { readonly kind: "commonjs"; readonly body: NodeFunction }
   | {
       readonly kind: "module";
@@ -78,6 +78,15 @@ const functionOf = (path: string, file: ProgramFile): CompiledFile => {
   };
 };
 
+/**
+ * Makes a new copy of a JSON file's value at each call. V8 copies a literal several times faster than it parses the
+ * text, and express loads a large table at each start. Only the key `__proto__` means something else in a literal.
+ */
+const jsonValueOf = (text: string): (() => unknown) =>
+  JSON.stringify(JSON.parse(text)).includes('"__proto__"')
+    ? () => JSON.parse(text)
+    : (compileFunction(`return (${text})`) as () => unknown);
+
 /** Most files of packages are plain CommonJS, which needs no compiler. */
 const mayNeedCompiler = (path: string, text: string): boolean =>
   !/\.c?js$/.test(path) || !isInPackage(path) || /\bimport\s*[\s(.{*"'/]|\bexport[\s{*]/.test(text);
@@ -90,7 +99,7 @@ const announce = (path: string, text: string): void => {
 export const compiledFile: (path: string) => CompiledFile = remembered((path: string) => {
   const { text } = readSource(dirname(path), path);
   announce(path, text);
-  if (path.endsWith(".json")) return { kind: "json", text };
+  if (path.endsWith(".json")) return { kind: "json", value: jsonValueOf(text) };
   const plain = { kind: "commonjs", code: text.replace(/^#!/, "//") } as const;
   return functionOf(path, mayNeedCompiler(path, text) ? callLoader("compileForPrograms", path) : plain);
 });
