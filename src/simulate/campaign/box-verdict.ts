@@ -17,7 +17,7 @@ export const ifRepeatable = (result: RunResult, again: RunResult, seed: number):
   if (again.hash === result.hash) return result;
   const seen = result.violations[0] === undefined ? "" : ` The first time, ${result.violations[0].clause}`;
   const why = `seed ${seed} gave two different runs, so something escapes the simulation.${seen}`;
-  return { ...result, violations: [], caveats: joinCaveats({ escape: why, notTried: [] }, result.caveats!) };
+  return { ...result, violations: [], caveats: joinCaveats(result.caveats, { escape: why, notTried: [] }) };
 };
 
 /** Weakens a verdict by what the runs have left out. A violation stands. */

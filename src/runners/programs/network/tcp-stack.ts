@@ -1,7 +1,7 @@
 import type { NodeId } from "../../../model/index.ts";
 import type { BoxEngine } from "../../../simulate/engine/black-box.ts";
 import type { Random } from "../process/random.ts";
-import { type Addresses, isLoopback, isWildcard } from "./addresses.ts";
+import { type Addresses, isLoopback } from "./addresses.ts";
 import { Connection, type Endpoint, type Payload, type Segment, type Wire } from "./connection.ts";
 import { Conversation } from "./conversation.ts";
 
@@ -18,11 +18,21 @@ export interface Network {
   beforeData(node: NodeId, connection: Connection): void;
 }
 
-export interface Listener extends Endpoint {
+/** An endpoint on `::` also takes connections over IPv4, unless it is marked. */
+interface Binding extends Endpoint {
+  readonly isIpv6Only?: boolean;
+}
+
+export interface Listener extends Binding {
   accept(connection: Connection): void;
 }
 
 const firstEphemeralPort = 32_768;
+
+/** Whether connections to an address reach a socket. */
+const covers = ({ address, isIpv6Only }: Binding, wanted: string): boolean =>
+  address === wanted ||
+  (wanted.includes(":") ? address === "::" : address === "0.0.0.0" || (address === "::" && isIpv6Only !== true));
 
 /** The connections and listening sockets of one host. */
 export class TcpStack {
@@ -46,18 +56,24 @@ export class TcpStack {
   }
 
   freePort(): number {
-    return firstEphemeralPort + (this.#ports++ % (65_536 - firstEphemeralPort));
+    const port = firstEphemeralPort + (this.#ports++ % (65_536 - firstEphemeralPort));
+    return this.#listeners.some((listener) => listener.port === port) ? this.freePort() : port;
+  }
+
+  /** The error code that binding a socket gives, or null. */
+  bindError(binding: Binding): string | null {
+    const { address, port } = binding;
+    if (address !== "" && this.#network.addresses.nodeAt(address, this.#node) !== this.#node) return "EADDRNOTAVAIL";
+    const clashes = (other: Listener): boolean =>
+      other.port === port && (covers(other, address) || covers(binding, other.address));
+    return this.#listeners.some(clashes) ? "EADDRINUSE" : null;
   }
 
   /** Returns an error code, or null. */
   listen(listener: Listener): string | null {
-    const { address, port } = listener;
-    if (address !== "" && this.#network.addresses.nodeAt(address, this.#node) !== this.#node) return "EADDRNOTAVAIL";
-    const clashes = (other: Listener): boolean =>
-      other.port === port && (other.address === address || isWildcard(other.address) || isWildcard(address));
-    if (this.#listeners.some(clashes)) return "EADDRINUSE";
-    this.#listeners.push(listener);
-    return null;
+    const error = this.bindError(listener);
+    if (error === null) this.#listeners.push(listener);
+    return error;
   }
 
   stopListening(listener: Listener): void {
@@ -101,9 +117,7 @@ export class TcpStack {
 
   #answer(connection: Connection, { from, to }: Extract<Payload, { readonly kind: "syn" }>): void {
     const onPort = this.#listeners.filter(({ port }) => port === to.port);
-    const takes = ({ address }: Listener): boolean =>
-      address === "::" || address === to.address || (address === "0.0.0.0" && !to.address.includes(":"));
-    const listener = onPort.find(takes);
+    const listener = onPort.find((one) => covers(one, to.address));
     if (listener === undefined) {
       connection.close(true);
       return this.#tellRefusal(connection, to, onPort[0]);

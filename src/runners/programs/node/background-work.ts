@@ -1,5 +1,6 @@
 // Work that Node or V8 would do on other threads, or whenever they please.
 import { Buffer } from "node:buffer";
+import type { ReadableByteStreamController } from "node:stream/web";
 import { current, running } from "../process/simulated-process.ts";
 import { zlibPrototypes } from "./node-internals.ts";
 import { type NodeFunction, patch, patchAll, refusing } from "./patch.ts";
@@ -25,6 +26,16 @@ const simulateZlib = (prototype: object): void => {
     });
   });
 };
+
+/** Since Node 24, the stream of a blob waits for real immediates. */
+function streamOfBlob(this: Blob): ReadableStream<Uint8Array> {
+  const pull = async (controller: ReadableByteStreamController): Promise<void> => {
+    if (this.size > 0) controller.enqueue(new Uint8Array(await this.arrayBuffer()));
+    controller.close();
+    controller.byobRequest?.respond(0);
+  };
+  return new ReadableStream({ type: "bytes", pull });
+}
 
 interface WebAssemblyApi {
   Module: new (bytes: unknown) => object;
@@ -89,5 +100,6 @@ export const collectorGlobals: { readonly [name: string]: unknown } = {
 
 export const simulateBackgroundWork = (): void => {
   for (const prototype of zlibPrototypes()) simulateZlib(prototype);
+  patch(Blob.prototype, "stream", streamOfBlob);
   simulateWebAssembly();
 };

@@ -1,12 +1,14 @@
-import { performance } from "node:perf_hooks";
+import { inspect } from "node:util";
 import { current, running } from "../process/simulated-process.ts";
-import { functionsOf, patch, patchAll, patchProperty, refuse, refusing } from "./patch.ts";
+import { builtin, returnTimeKey } from "./node-internals.ts";
+import { patch, patchAll, patchProperty, refuse, refusing } from "./patch.ts";
 
 const readingUs = 1;
 
 const monotonicUs = (): number => running().loop.spend(readingUs);
 const wallMs = (): number => Math.floor((monotonicUs() + running().machine.wallOffsetUs()) / 1_000);
-const uptimeMs = (): number => (monotonicUs() - running().startedAtUs) / 1_000;
+/** The time of `performance.now`. */
+export const uptimeMs = (): number => (monotonicUs() - running().startedAtUs) / 1_000;
 
 const simulateDate = (): void => {
   const RealDate = Date;
@@ -63,15 +65,47 @@ const hrtime = ([seconds, nanoseconds]: readonly [number, number] = [0, 0]): [nu
   return [Math.floor(passed / 1e9), passed % 1e9];
 };
 
-const simulatePerformance = (): void => {
-  const prototype = Object.getPrototypeOf(performance);
-  for (const name of functionsOf(prototype)) patch(prototype, name, refusing(`performance.${name}`));
-  patchAll(prototype, {
-    now: uptimeMs,
-    markResourceTiming: () => undefined,
-    eventLoopUtilization: () => ({ idle: uptimeMs(), active: 0, utilization: 0 }),
+const simulateFileTimes = (): void => {
+  const buffer = builtin<{ File: typeof File }>("buffer");
+  const withTime = (options?: { readonly lastModified?: number }) =>
+    current.process === null || options?.lastModified !== undefined ? options : { ...options, lastModified: wallMs() };
+  const simulated = new Proxy(buffer.File, {
+    construct: (real, args, target) =>
+      Reflect.construct(real, args.length < 2 ? args : [args[0], args[1], withTime(args[2])], target),
   });
-  patchProperty(prototype, "timeOrigin", () => (running().startedAtUs + running().machine.wallOffsetUs()) / 1_000);
+  simulated.prototype.constructor = simulated;
+  buffer.File = simulated;
+  globalThis.File = simulated;
+};
+
+/** Node creates events where no patch reaches, so an event's time is that of its first reading. */
+const simulateEventTimes = (): void => {
+  const times = new WeakMap<object, number>();
+  patchProperty(Event.prototype, "timeStamp", function () {
+    if (!times.has(this)) times.set(this, uptimeMs());
+    return times.get(this);
+  });
+  const show = patch(Event.prototype, inspect.custom, function (...args) {
+    return show.apply(this, args).replace(/(?<=timeStamp: \D*(?:33m)?)\d+\.\d+/, this.timeStamp);
+  });
+};
+
+/** `readline` compares the real clock with the time of a carriage return, to tell whether a line feed belongs to it. */
+const simulateLineEnds = (): void => {
+  const { prototype } = builtin<typeof import("node:readline")>("readline").Interface;
+  const key = returnTimeKey();
+  const times = new WeakMap<object, number>();
+  const nowMs = (): number => (current.process === null ? Date.now() : monotonicUs() / 1_000);
+  Object.defineProperty(Object.getPrototypeOf(prototype), key, {
+    get() {
+      if (!times.has(this)) return 0;
+      return nowMs() - times.get(this)! <= this.crlfDelay ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY;
+    },
+    set(realMs: number) {
+      if (realMs === 0) times.delete(this);
+      else times.set(this, nowMs());
+    },
+  });
 };
 
 /** No other thread can end the wait, so it is a sleep that blocks the process. */
@@ -91,7 +125,9 @@ export const simulateClocks = (): void => {
   simulateDate();
   simulateFormatters();
   simulateTemporal();
-  simulatePerformance();
+  simulateFileTimes();
+  simulateEventTimes();
+  simulateLineEnds();
   patch(process.hrtime, "bigint", () => BigInt(monotonicUs()) * 1_000n);
   patchAll(process, { hrtime, uptime: () => uptimeMs() / 1_000 });
   patchAll(Atomics, { wait: blockingWait, waitAsync: refusing("Atomics.waitAsync") });

@@ -1,7 +1,7 @@
 // Randomness comes from the process's seed. Work of the thread pool is done at once, and reported a little later.
 import { Buffer } from "node:buffer";
 import type { webcrypto } from "node:crypto";
-import { running } from "../process/simulated-process.ts";
+import { outside, running } from "../process/simulated-process.ts";
 import { builtin } from "./node-internals.ts";
 import {
   functionsOf,
@@ -39,52 +39,102 @@ const randomUUID = (): string => {
 
 const randomInt = (first: number, second?: number): number => {
   const [min, max] = second === undefined ? [0, first] : [first, second];
-  if (!Number.isSafeInteger(min) || !Number.isSafeInteger(max) || max <= min)
-    throw Object.assign(new RangeError('The value of "max" is out of range.'), { code: "ERR_OUT_OF_RANGE" });
   return min + running().random.below(max - min);
 };
+
+/** Node's own function comes first, because it throws the right error for each wrong argument. */
+const checkedBy = (real: NodeFunction, simulated: NodeFunction): NodeFunction =>
+  function (...args) {
+    outside(() => real.apply(this, args));
+    return simulated(...args);
+  };
 
 const hashOf = (algorithm: string | { readonly name: string }): string =>
   typeof algorithm === "string" ? algorithm : algorithm.name;
 
 const arrayBufferOf = (bytes: Uint8Array): ArrayBuffer => Uint8Array.from(bytes).buffer;
 
-const hmacOf = (what: string, key: webcrypto.CryptoKey, data: ArrayBuffer): Buffer => {
+const hmacOf = (what: "sign" | "verify", key: webcrypto.CryptoKey, data: ArrayBuffer): Buffer => {
   const { name, hash } = key.algorithm as webcrypto.HmacKeyAlgorithm;
   if (name !== "HMAC") refuse(`crypto.subtle.${what} with ${name}`);
+  if (!key.usages.includes(what)) throw new DOMException(`Unable to use this key to ${what}`, "InvalidAccessError");
   return crypto.createHmac(hashOf(hash), crypto.KeyObject.from(key)).update(bytesOf(data)).digest();
 };
 
 const later = <Result>(result: Result): Promise<Result> => pooledPromise(() => result);
 
 const subtle: { readonly [name: string]: NodeFunction } = {
-  digest: async (algorithm, data) =>
-    later(arrayBufferOf(crypto.createHash(hashOf(algorithm)).update(bytesOf(data)).digest())),
+  async digest(algorithm, data) {
+    const name = hashOf(algorithm);
+    if (/^(?:c|turbo)shake|^kt/i.test(name)) refuse(`crypto.subtle.digest with ${name}`);
+    if (!/^SHA3?-\d+$/i.test(name)) throw new DOMException("Unrecognized algorithm name", "NotSupportedError");
+    return later(arrayBufferOf(crypto.createHash(name).update(bytesOf(data)).digest()));
+  },
   sign: async (_, key, data) => later(arrayBufferOf(hmacOf("sign", key, data))),
   verify: async (_, key, signature, data) => later(hmacOf("verify", key, data).equals(bytesOf(signature))),
 };
+
+const fixedKey = "load a fixed key from a file";
 
 /** These draw from OpenSSL's own generator, or have no synchronous twin here. */
 const refused =
   /^(?:generate|createECDH|createDiffieHellman|getDiffieHellman|publicEncrypt|encapsulate|decapsulate|randomUUIDv7)/;
 
-export const simulateCrypto = (): void => {
-  const untyped = crypto as unknown as Record<string, NodeFunction>;
+/** Signatures with other keys, or with RSA-PSS, contain random bytes from OpenSSL. */
+const checkSigningKey = (given: { readonly key?: unknown; readonly padding?: number }): void => {
+  const inner = given?.key ?? given;
+  const isWebKey = Object(inner)[Symbol.toStringTag] === "CryptoKey";
+  const loaded = isWebKey ? crypto.KeyObject.from(inner as webcrypto.CryptoKey) : inner;
+  const key = loaded instanceof crypto.KeyObject ? loaded : crypto.createPrivateKey(given as never);
+  const type = given.padding === crypto.constants.RSA_PKCS1_PSS_PADDING ? "rsa-pss" : key.asymmetricKeyType;
+  if (type !== undefined && !/^(?:rsa|ed25519|ed448)$/.test(type))
+    refuse(`a signature with a key of the type ${type}`, "it contains random bytes; use Ed25519, RSA or an HMAC");
+};
+
+const simulateSignatures = (): void => {
+  const sign = patch(
+    crypto,
+    "sign",
+    maybePooled((algorithm, data, key) => {
+      checkSigningKey(key);
+      return sign(algorithm, data, key);
+    }),
+  );
+  const finish = patch(crypto.Sign.prototype, "sign", function (key, encoding) {
+    checkSigningKey(key);
+    return finish.call(this, key, encoding);
+  });
+};
+
+const simulateRandomness = (): void => {
+  const bytes = maybePooled(randomBytes);
+  const fill = checkedBy(crypto.randomFillSync, randomFill);
   patch(Math, "random", () => running().random.fraction());
-  for (const name of functionsOf(crypto)) {
-    const twin = untyped[`${name}Sync`];
-    if (refused.test(name)) patch(crypto, name, refusing(`crypto.${name}`, "load a fixed key from a file"));
-    else if (twin !== undefined && name !== "randomFill") patch(crypto, name, maybePooled(twin));
-    else if (/^(?:sign|verify|diffieHellman)$/.test(name)) patch(crypto, name, maybePooled(untyped[name]!));
-  }
   patchAll(crypto, {
-    randomBytes: maybePooled(randomBytes),
-    pseudoRandomBytes: maybePooled(randomBytes),
-    randomFill: maybePooled(randomFill),
-    randomFillSync: randomFill,
-    randomInt: maybePooled(randomInt),
+    randomBytes: bytes,
+    pseudoRandomBytes: bytes,
+    prng: bytes,
+    rng: bytes,
+    randomFill: maybePooled(fill),
+    randomFillSync: fill,
+    randomInt: maybePooled(checkedBy(crypto.randomInt, randomInt)),
     randomUUID,
   });
-  patchAll(Object.getPrototypeOf(crypto.webcrypto), { getRandomValues: (array) => randomFill(array), randomUUID });
+  const web = Object.getPrototypeOf(crypto.webcrypto);
+  patchAll(web, { getRandomValues: checkedBy(web.getRandomValues, (array) => randomFill(array)), randomUUID });
+};
+
+export const simulateCrypto = (): void => {
+  const untyped = crypto as unknown as Record<string, NodeFunction>;
+  for (const name of functionsOf(crypto)) {
+    const twin = untyped[`${name}Sync`];
+    if (refused.test(name)) patch(crypto, name, refusing(`crypto.${name}`, fixedKey));
+    else if (twin !== undefined && name !== "randomFill") patch(crypto, name, maybePooled(twin));
+    else if (/^(?:verify|diffieHellman)$/.test(name)) patch(crypto, name, maybePooled(untyped[name]!));
+  }
+  for (const name of ["ECDH", "DiffieHellman", "DiffieHellmanGroup"])
+    patch(untyped[name]!.prototype, "generateKeys", refusing(`crypto.${name}.generateKeys`, fixedKey));
+  simulateRandomness();
+  simulateSignatures();
   patchWhole("crypto.subtle", Object.getPrototypeOf(crypto.subtle), subtle, ["importKey", "exportKey"]);
 };

@@ -1,7 +1,7 @@
 import { isIP } from "node:net";
-import { running } from "../process/simulated-process.ts";
+import { perProcess, running } from "../process/simulated-process.ts";
 import { builtin } from "./node-internals.ts";
-import { type NodeFunction, patchWhole, pooledPromise, refuse } from "./patch.ts";
+import { type NodeFunction, patchWhole, refuse, wrongType } from "./patch.ts";
 
 const addressOf = (name: string, syscall: string): string => {
   const { machine } = running();
@@ -21,30 +21,42 @@ const lookup = (name: string, options?: number | { readonly all?: boolean; reado
   const { all = false, family = 0 } = typeof options === "number" ? { family: options } : (options ?? {});
   if ((family === 6 || family === "IPv6") && isIP(name) !== 6)
     refuse("a lookup of an IPv6 address", "hosts have IPv4 addresses");
-  const address = addressOf(name, "getaddrinfo");
-  const found = { address, family: isIP(address) };
-  return all ? [found] : found;
+  return () => {
+    const address = addressOf(name, "getaddrinfo");
+    const found = { address, family: isIP(address) };
+    return all ? [found] : found;
+  };
 };
 
-const resolve4 = (name: string, options?: { readonly ttl?: boolean }) => {
+const resolve4 = (name: string, options?: { readonly ttl?: boolean }) => () => {
   const address = addressOf(name, "queryA");
   return [options?.ttl ? { address, ttl: 60 } : address];
 };
 
+/** Each returns the function that answers later. So a refusal comes at once, with the user's line on the stack. */
 const queries: { readonly [name: string]: NodeFunction } = {
   lookup,
   resolve4,
   resolve: (name, type = "A") => (type === "A" ? resolve4(name) : refuse(`dns.resolve of the type ${type}`)),
 };
 
+/** Node answers an IP address without its thread pool. So `listen` on one is done before any connection arrives. */
+const answerLater = (name: unknown, work: () => void): void => {
+  if (typeof name !== "string") throw wrongType("hostname", "string");
+  if (isIP(name) === 0) running().pooled(work);
+  else process.nextTick(work);
+};
+
 const withCallback =
   (query: NodeFunction): NodeFunction =>
   (...args) => {
     const done: NodeFunction = args.pop();
-    running().pooled(() => {
+    if (typeof done !== "function") throw wrongType("callback", "function");
+    const ask = query(...args);
+    answerLater(args[0], () => {
       let answer: unknown[] | { readonly address: string; readonly family: number };
       try {
-        answer = query(...args);
+        answer = ask();
       } catch (error) {
         return done(error);
       }
@@ -55,20 +67,23 @@ const withCallback =
 const withPromise =
   (query: NodeFunction): NodeFunction =>
   (...args) =>
-    pooledPromise(() => query(...args));
+    new Promise<void>((resolve) => answerLater(args[0], resolve)).then(query(...args));
+
+/** Each name has one address, so the order has no effect. */
+const settings = perProcess(() => ({ order: "verbatim" }));
 
 export const simulateDns = (): void => {
   const each = (adapt: (query: NodeFunction) => NodeFunction) => ({
     ...Object.fromEntries(Object.entries(queries).map(([name, query]) => [name, adapt(query)])),
-    // Each name has one address, so their order doesn't matter.
-    setDefaultResultOrder: () => undefined,
+    setDefaultResultOrder: (order: string) => void Object.assign(settings(), { order }),
+    getDefaultResultOrder: () => settings().order,
   });
   for (const [name, adapt] of [
     ["dns", withCallback],
     ["dns/promises", withPromise],
   ] as const) {
     const module = builtin<{ readonly Resolver: { readonly prototype: object } }>(name);
-    patchWhole(name, module, each(adapt), ["getDefaultResultOrder"]);
+    patchWhole(name, module, each(adapt));
     patchWhole(`${name}.Resolver`, module.Resolver.prototype, each(adapt));
   }
 };

@@ -5,8 +5,10 @@ import {
   builtin,
   connectionListPrototype,
   type HttpParser,
+  messageBeginSlot,
   parserPool,
   privateMethods,
+  type ResponseInternals,
 } from "./node-internals.ts";
 import { patch, patchAll, patchProperty } from "./patch.ts";
 import type { SocketHandle } from "./socket-handle.ts";
@@ -23,6 +25,13 @@ const simulateAgent = (owner: object, { Agent }: Pick<Http, "Agent">): void => {
   );
 };
 
+/** When each parser's latest message began, or its connection if there was none. */
+const beganAtUs = new WeakMap<HttpParser, number>();
+
+function noteBegin(this: HttpParser): void {
+  beganAtUs.set(this, running().loop.nowUs);
+}
+
 const simulateParsers = (): void => {
   const pool = parserPool();
   const own = perProcess((process) => {
@@ -37,49 +46,58 @@ const simulateParsers = (): void => {
     own().all.push(parser);
     return parser;
   };
-  patchAll(pool, { alloc: () => own().idle.pop() ?? create(), free: (parser) => own().idle.push(parser) > 0 });
+  const slot = messageBeginSlot();
+  const alloc = (): HttpParser => {
+    const parser = own().idle.pop() ?? create();
+    Reflect.set(parser, slot, noteBegin);
+    noteBegin.call(parser);
+    return parser;
+  };
+  patchAll(pool, { alloc, free: (parser) => own().idle.push(parser) > 0 });
 };
 
 const keyOf = ({ socket }: HttpParser): number => (socket?._handle as SocketHandle | null)?.key ?? 0;
 /** Node's order depends on the real clock and on addresses in memory. */
 const inOrder = (parsers: HttpParser[]): HttpParser[] => parsers.sort((one, other) => keyOf(one) - keyOf(other));
 
-/** A request's time counts from the first check that sees it, so it may expire one check later than on Node. */
 const simulateRequestTimeouts = (): void => {
   const prototype = connectionListPrototype();
-  const seen = new WeakMap<object, { readonly request: unknown; readonly atMs: number }>();
   for (const name of ["all", "idle", "active"]) {
     const real = patch(prototype, name, function () {
       return inOrder(real.call(this));
     });
   }
   patch(prototype, "expired", function (headersTimeoutMs: number, requestTimeoutMs: number) {
-    const nowMs = running().loop.nowUs / 1_000;
     return (this.active() as HttpParser[]).filter((parser) => {
-      const { socket, incoming: request } = parser;
-      if (!socket) return false;
-      if (!seen.has(socket) || seen.get(socket)!.request !== request) seen.set(socket, { request, atMs: nowMs });
-      const limitsMs = [requestTimeoutMs, parser.headersCompleted() ? 0 : headersTimeoutMs];
-      return limitsMs.some((limitMs) => limitMs > 0 && nowMs - seen.get(socket)!.atMs >= limitMs);
+      const ageMs = (running().loop.nowUs - (beganAtUs.get(parser) ?? Number.NaN)) / 1_000;
+      const limitsMs = [requestTimeoutMs, parser.incoming?.complete === false ? 0 : headersTimeoutMs];
+      // A request expires only once.
+      return limitsMs.some((limitMs) => limitMs > 0 && ageMs > limitMs) && beganAtUs.delete(parser);
     });
   });
 };
 
-const hasDate = (headers: object | null | undefined): boolean =>
-  (Array.isArray(headers) ? headers.flat() : Object.keys(headers ?? {})).some((name) => /^date$/i.test(name));
+/** The headers that Node adds after `Date`, and the empty line. */
+const lastHeaders =
+  /\r\n(?:Connection: .*\r\n)?(?:Keep-Alive: .*\r\n)?(?:(?:Content-Length|Transfer-Encoding): .*\r\n)?\r\n$/;
 
 /** Node caches the `Date` header, by the real clock. */
 const simulateDateHeader = ({ ServerResponse }: Http): void => {
-  const store = patch(ServerResponse.prototype, privateMethods.storeHeader, function (firstLine, headers) {
-    const { sendDate } = this;
-    this.sendDate = false;
-    store.call(
-      this,
-      sendDate && !hasDate(headers) ? `${firstLine}Date: ${new Date().toUTCString()}\r\n` : firstLine,
-      headers,
-    );
-    this.sendDate = sendDate;
-  });
+  const store = patch(
+    ServerResponse.prototype,
+    privateMethods.storeHeader,
+    function (this: ResponseInternals, ...args) {
+      const { sendDate } = this;
+      this.sendDate = false;
+      try {
+        store.apply(this, args);
+      } finally {
+        this.sendDate = sendDate;
+      }
+      if (sendDate && !/\ndate:/i.test(this._header))
+        this._header = this._header.replace(lastHeaders, `\r\nDate: ${new Date().toUTCString()}$&`);
+    },
+  );
 };
 
 export const simulateHttp = (): void => {

@@ -1,5 +1,4 @@
 // Prepares this thread for simulated programs, for the rest of its life.
-import { createHook } from "node:async_hooks";
 import { isBuiltin } from "node:module";
 import { compileFunction } from "node:vm";
 import { missing } from "../../cli-error.ts";
@@ -7,20 +6,27 @@ import { modules } from "../modules/module-set.ts";
 import { simulateStackTraces } from "../modules/stack-traces.ts";
 import { current, perProcess } from "../process/simulated-process.ts";
 import { collectorGlobals, simulateBackgroundWork } from "./background-work.ts";
-import { builtinOf, isolateSharedState, isRealResource } from "./builtins.ts";
+import { builtinOf } from "./builtins.ts";
+import { simulateChannels } from "./channels.ts";
 import { simulateClocks } from "./clocks.ts";
 import { simulateCrypto } from "./crypto.ts";
 import { simulateDns } from "./dns.ts";
 import { simulateFiles } from "./fs/fs.ts";
 import { simulateGlobals } from "./globals.ts";
+import { guardExits } from "./guard-exits.ts";
 import { simulateHttp } from "./http.ts";
+import { releaseStorages } from "./local-storage.ts";
 import { simulateNet } from "./net.ts";
-import { fetchSource, isHttpLoaded, missingInternals, nativeExits } from "./node-internals.ts";
+import { fetchSource, isHttpLoaded, missingInternals } from "./node-internals.ts";
 import { simulateOs } from "./os.ts";
-import { type NodeFunction, patch, refuse, refusing } from "./patch.ts";
+import type { NodeFunction } from "./patch.ts";
+import { performanceClasses, simulatePerformance } from "./performance.ts";
 import { consoleOf, simulateProcess } from "./process-object.ts";
-import { watchShared } from "./shared-objects.ts";
+import { refusedGlobals, refuseObjectUrls } from "./refusals.ts";
+import { keepSharedRestorable, watchShared } from "./shared-objects.ts";
 import { simulateTimers } from "./timers.ts";
+import { simulateTls } from "./tls.ts";
+import { simulateV8 } from "./v8.ts";
 
 const withoutPrefix = (name: string): string => name.replace(/^node:/, "");
 
@@ -48,20 +54,6 @@ const fetchGlobals = (): { readonly [name: string]: () => unknown } => {
   return { ...Object.fromEntries(classes.map((name) => [name, () => own()[name]])), fetch: () => fetch };
 };
 
-/** The last defence: whatever the replaced functions have missed must not reach the real machine unnoticed. */
-const guardExits = (): void => {
-  for (const [what, owner, names] of nativeExits()) for (const name of names) patch(owner, name, refusing(what));
-  const init = (_id: number, type: string, _trigger: number, resource: object): void => {
-    if (current.process === null || !isRealResource(type, resource)) return;
-    try {
-      refuse(`a function of Node that needs a real ${type}`);
-    } catch {
-      // The run is undecided now. An exception in a hook would end the thread.
-    }
-  };
-  createHook({ init }).enable();
-};
-
 const reportRejections = (): void => {
   process.on("unhandledRejection", (reason, promise) => {
     if (current.process === null) throw reason;
@@ -87,23 +79,28 @@ const install = (): void => {
     );
   for (const simulate of [
     simulateClocks,
+    simulatePerformance,
     simulateCrypto,
     simulateBackgroundWork,
     simulateNet,
+    simulateTls,
     simulateDns,
     simulateHttp,
     simulateFiles,
     simulateOs,
+    simulateV8,
     simulateStackTraces,
-    isolateSharedState,
+    simulateChannels,
+    releaseStorages,
+    refuseObjectUrls,
+    keepSharedRestorable,
   ])
     simulate();
   reportRejections();
-  const constant = (value: unknown) => () => value;
+  const constants = Object.entries({ ...collectorGlobals, ...performanceClasses, ...refusedGlobals });
   simulateGlobals({
     ...fetchGlobals(),
-    ...Object.fromEntries(Object.entries(collectorGlobals).map(([name, value]) => [name, constant(value)])),
-    ...Object.fromEntries(["MessageChannel", "BroadcastChannel"].map((name) => [name, constant(refusing(name))])),
+    ...Object.fromEntries(constants.map(([name, value]) => [name, () => value])),
     console: consoleOf,
     process: simulateProcess((name) => (isBuiltin(name) ? modules().builtin(withoutPrefix(name)) : undefined)),
   });

@@ -70,6 +70,8 @@ const streams = binding("stream_wrap") as {
 export interface SocketInternals extends Socket {
   _handle: unknown;
   _peername: unknown;
+  /** A write that waits for the connection. */
+  _pendingData: unknown;
   _unrefTimer(): void;
   _onTimeout(): void;
   _reset(): void;
@@ -84,11 +86,17 @@ export interface ServerInternals extends Server {
 export const privateMethods = {
   /** Of `net.Socket`: `(isVector, data, encoding, callback)`. */
   write: "_writeGeneric",
-  /** Of `net.Server`: `(address, port, addressType, backlog, fd)`. It creates a handle unless the server has one. */
+  /** Of `net.Server`: `(address, port, addressType, backlog, fd, flags)`. It creates a handle unless the server has one. */
   listen: "_listen2",
   /** Of `http.ServerResponse`: `(firstLine, headers)`. */
   storeHeader: "_storeHeader",
 } as const;
+
+/** libuv's bits for the options of `listen`. */
+export const listenFlags = { ipv6Only: 1, reusePort: 2 } as const;
+
+/** Whether a write fails if its socket is destroyed meanwhile. Node 20 reports success. */
+export const reportsCancelledWrites: boolean = Number.parseInt(process.versions.node, 10) > 20;
 
 const reinitializeHandle = symbolOf(Socket.prototype, "kReinitializeHandle");
 
@@ -111,14 +119,25 @@ export const connectOptions = (args: readonly unknown[]): readonly [Record<strin
 /** The native parser of one HTTP connection. It keeps its socket alive until it is closed. */
 export interface HttpParser {
   readonly socket?: SocketInternals | null;
-  readonly incoming: unknown;
-  headersCompleted(): boolean;
+  /** The latest message whose headers are complete. */
+  readonly incoming: { readonly complete: boolean } | null;
   close(): void;
 }
 
 /** The pool from which Node takes its HTTP parsers. */
 export const parserPool = (): { ctor(): HttpParser } =>
   builtin<{ parsers: { ctor(): HttpParser } }>("_http_common").parsers;
+
+/** The index at which a parser looks for the function to call when a message begins. */
+export const messageBeginSlot = (): number =>
+  builtin<{ HTTPParser: { kOnMessageBegin: number } }>("_http_common").HTTPParser.kOnMessageBegin;
+
+/** The private side of an `http.ServerResponse`. */
+export interface ResponseInternals {
+  sendDate: boolean;
+  /** The text up to the body, which `storeHeader` sets. */
+  _header: string;
+}
 
 /** The object whose `globalAgent` Node's HTTP client reads. */
 export const agentOwner = (): object => builtin("_http_agent");
@@ -144,6 +163,12 @@ export const nativeExits = (): readonly (readonly [what: string, owner: object, 
   ["a child process", prototypeIn("process_wrap", "Process"), ["spawn"]],
 ];
 
+/** Where a `readline` interface keeps the time at which its input ended with a carriage return, or else 0. */
+export const returnTimeKey = (): symbol => {
+  const input = new (builtin<typeof import("node:stream")>("stream").PassThrough)();
+  return symbolOf(builtin<typeof import("node:readline")>("readline").createInterface({ input }), "_sawReturnAt");
+};
+
 /** Whether an error is one of Node's own, whose stack trace names its code. */
 export const isNodeError = (error: Error): boolean =>
   [error, Object.getPrototypeOf(error) ?? {}].some((owner) => symbolOf(owner, "kIsNodeError") !== undefined);
@@ -157,13 +182,14 @@ const probes: { readonly [name: string]: () => unknown } = {
     [privateMethods.write, "_unrefTimer", "_onTimeout", "_reset"].every((name) => name in Socket.prototype) &&
     privateMethods.listen in Server.prototype &&
     connectOptions([80])[0]["port"] === 80,
+  "the state of readline": () => returnTimeKey() !== undefined,
   "the handles of zlib": () => zlibPrototypes().every((prototype) => "writeSync" in prototype),
   "the native sockets": () => nativeExits().every(([, owner, names]) => names.every((name) => name in owner)),
 };
 
 /** These load Node's HTTP server, so they must wait until the timers are replaced. */
 const httpProbes: typeof probes = {
-  "the pool of HTTP parsers": () => typeof parserPool().ctor === "function",
+  "the pool of HTTP parsers": () => typeof parserPool().ctor === "function" && messageBeginSlot() >= 0,
   "the default HTTP agent": () => "globalAgent" in agentOwner(),
   "the list of HTTP connections": () =>
     ["all", "idle", "active", "expired"].every((name) => name in connectionListPrototype()),

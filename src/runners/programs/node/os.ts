@@ -1,7 +1,7 @@
 // Every host is the same kind of machine, so that a run doesn't depend on the real one.
 import { running } from "../process/simulated-process.ts";
 import { builtin } from "./node-internals.ts";
-import { patchAll, patchWhole, refusing } from "./patch.ts";
+import { patchAll, patchProperty, patchWhole } from "./patch.ts";
 
 export const memoryBytes: number = 2 ** 32;
 export const usedMemoryBytes: number = 2 ** 26;
@@ -41,12 +41,7 @@ export const simulateOs = (): void => {
     getPriority: () => 0,
   };
   patchWhole("os", builtin("os"), simulated, ["arch", "platform", "type", "machine", "endianness"]);
-  const v8 = builtin<typeof import("node:v8")>("v8");
-  const heap = Object.fromEntries(Object.keys(v8.getHeapStatistics()).map((name) => [name, usedMemoryBytes]));
-  const getHeapStatistics = () => ({ ...heap, heap_size_limit: memoryBytes, total_available_size: memoryBytes });
-  patchWhole("v8", v8, { getHeapStatistics, getHeapSpaceStatistics: () => [] }, ["serialize", "deserialize"]);
   patchAll(builtin("tty"), { isatty: () => false });
-  const newRealm = (name: string) => refusing(`vm.${name}`, "another context would have the real clock");
-  patchAll(builtin("vm"), { createContext: newRealm("createContext"), runInNewContext: newRealm("runInNewContext") });
-  patchAll(builtin<typeof import("node:vm")>("vm").Script.prototype, { runInNewContext: newRealm("runInNewContext") });
+  if ("navigator" in globalThis)
+    patchProperty(Object.getPrototypeOf(Reflect.get(globalThis, "navigator")), "hardwareConcurrency", () => cores);
 };

@@ -32,13 +32,13 @@ export const patchAll = (owner: object, functions: { readonly [name: string]: No
 };
 
 /** Replaces a property. */
-export const patchProperty = (owner: object, name: string, get: () => unknown, set?: (value: never) => void): void => {
+export const patchProperty = (owner: object, name: string, get: NodeFunction, set?: (value: never) => void): void => {
   const real = Object.getOwnPropertyDescriptor(owner, name) ?? { value: Reflect.get(owner, name) };
   Object.defineProperty(owner, name, {
     configurable: true,
     enumerable: real.enumerable ?? false,
     get() {
-      if (current.process !== null) return get();
+      if (current.process !== null) return get.call(this);
       return real.get === undefined ? real.value : real.get.call(this);
     },
     set(value: never) {
@@ -113,6 +113,14 @@ export const systemError = (code: string, syscall: string, path?: string, dest?:
 /** An error as Node throws it for an argument of the wrong type. */
 export const wrongType = (name: string, expected: string): Error =>
   Object.assign(new TypeError(`The "${name}" argument must be of type ${expected}`), { code: "ERR_INVALID_ARG_TYPE" });
+
+/** Throws as Node does unless the value is a number of milliseconds. */
+export const checkDuration = (name: string, value: unknown): void => {
+  if (typeof value !== "number") throw wrongType(name, "number");
+  if (value >= 0 && Number.isFinite(value)) return;
+  const text = `The value of "${name}" is out of range. It must be a non-negative finite number. Received ${value}`;
+  throw Object.assign(new RangeError(text), { code: "ERR_OUT_OF_RANGE" });
+};
 
 export const abortError = ({ reason }: AbortSignal): Error =>
   Object.assign(new Error("The operation was aborted", { cause: reason }), { code: "ABORT_ERR", name: "AbortError" });

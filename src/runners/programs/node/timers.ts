@@ -3,7 +3,7 @@ import { type EventLoop, Hold } from "../process/event-loop.ts";
 import { perProcess, running } from "../process/simulated-process.ts";
 import type { Task } from "../process/task-queue.ts";
 import { builtin } from "./node-internals.ts";
-import { abortError, type NodeFunction, patch, patchAll, patchWhole, wrongType } from "./patch.ts";
+import { abortError, checkDuration, type NodeFunction, patch, patchAll, patchWhole, wrongType } from "./patch.ts";
 
 /** Only the timers whose number a program has asked for. */
 const numbered = perProcess(() => ({ timers: new Map<number, Timeout>(), count: 0 }));
@@ -97,6 +97,10 @@ class Immediate extends Scheduled {
     this.schedule(null, false);
   }
 
+  override hasRef(): boolean {
+    return !this._destroyed && super.hasRef();
+  }
+
   close(): void {
     this.cancel();
   }
@@ -121,8 +125,17 @@ interface WaitOptions {
   readonly ref?: boolean;
 }
 
-const wait = (start: (done: () => void) => Timeout | Immediate, value: unknown, { signal, ref }: WaitOptions = {}) =>
+const checked = (options: WaitOptions): WaitOptions => {
+  if (typeof options !== "object" || options === null) throw wrongType("options", "object");
+  const { signal, ref = true } = options;
+  if (signal !== undefined && !("aborted" in Object(signal))) throw wrongType("options.signal", "AbortSignal");
+  if (typeof ref !== "boolean") throw wrongType("options.ref", "boolean");
+  return options;
+};
+
+const wait = (start: (done: () => void) => Timeout | Immediate, value: unknown, options: WaitOptions = {}) =>
   new Promise((resolve, reject) => {
+    const { signal, ref } = checked(options);
     if (signal?.aborted) return reject(abortError(signal));
     const abort = (): void => {
       timer.close();
@@ -151,7 +164,7 @@ async function* ticks(delayMs: number, value: unknown, options?: WaitOptions): A
 }
 
 const timeoutSignal = (delayMs: number): AbortSignal => {
-  if (typeof delayMs !== "number") throw wrongType("delay", "number");
+  checkDuration("delay", delayMs);
   const controller = new AbortController();
   const abort = (): void =>
     controller.abort(new DOMException("The operation was aborted due to timeout", "TimeoutError"));

@@ -1,0 +1,67 @@
+// What programs can't use, and what they should do instead.
+import { Script as RealScript } from "node:vm";
+import { type NodeFunction, patchAll, refuse, refusing } from "./patch.ts";
+import { noTls } from "./tls.ts";
+
+/** The modules that are pure, or whose functions are replaced. The functions of any other module are refused. */
+const simulated =
+  /^(?:_http_\w+|_stream_\w+|assert|async_hooks|buffer|constants|crypto|diagnostics_channel|dns|events|fs|https?|net|os|path|perf_hooks|punycode|querystring|readline|stream|string_decoder|sys|timers|tls|tty|url|util|v8|vm|zlib)(?:\/\w+)?$/;
+
+export const isSimulated = (module: string): boolean => simulated.test(module);
+
+export const ownHost = "make it a host of its own";
+const realClock = "another context would have the real clock";
+const remedies: { readonly [module: string]: string } = {
+  child_process: ownHost,
+  cluster: ownHost,
+  worker_threads: "threads can't run inside",
+  dgram: "UDP is left out",
+  http2: "Node's HTTP/2 is left out; use HTTP/1.1",
+  tls: noTls,
+  async_hooks: "use AsyncLocalStorage",
+  vm: realClock,
+};
+
+/** The refused exports of modules that are otherwise simulated. */
+const exceptions: { readonly [module: string]: RegExp } = {
+  async_hooks: /^createHook$/,
+  crypto: /^(?:setEngine|setFips|secureHeapUsed)$/,
+  http: /^setGlobalProxyFromEnv$/,
+  net: /BoundSocket$|^_createServerHandle$/,
+  perf_hooks: /^(?:timerify|createSlidingWindowHistogram)$/,
+  tls: /^(?:createServer|Server|TLSSocket)$/,
+  tty: /Stream$/,
+  util: /^(?:debounce|throttle|setTraceSigInt)$/,
+  v8: /^GCProfiler$/,
+  vm: /^(?:createContext|runInNewContext|measureMemory)$/,
+  zlib: /^zip|Zip/,
+};
+
+/** What programs get in place of the refused exports of a module. */
+export const refusalsFor = (module: string, real: object): { readonly [name: string]: NodeFunction } =>
+  Object.fromEntries(
+    Object.keys(real)
+      .filter((name) => !isSimulated(module) || exceptions[module]?.test(name))
+      .filter((name) => typeof Reflect.get(real, name) === "function")
+      .map((name) => [name, refusing(`${module}.${name}`, remedies[module])]),
+  );
+
+const refusingObject = (label: string): object =>
+  new Proxy({}, { get: (_, name) => refuse(`${label}.${String(name)}`) });
+
+/** What programs get in place of these globals. */
+export const refusedGlobals: { readonly [name: string]: unknown } = {
+  MessageChannel: refusing("MessageChannel"),
+  BroadcastChannel: refusing("BroadcastChannel"),
+  sessionStorage: refusingObject("sessionStorage"),
+};
+
+/** The `vm.Script` of programs. The real class stays as it is, because Node itself creates a context with it. */
+export class Script extends RealScript {
+  override runInNewContext(): never {
+    return refuse("script.runInNewContext", realClock);
+  }
+}
+
+/** Node would draw the URL from the real random generator. */
+export const refuseObjectUrls = (): void => patchAll(URL, { createObjectURL: refusing("URL.createObjectURL") });

@@ -1,0 +1,152 @@
+import { once } from "node:events";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { scratchFolder, startQuorate } from "../e2e/cli/command.ts";
+
+const systemText = `import { system } from "quorate/programs";
+export default system({
+  hosts: { app: { run: "./app.cjs", restart: "never" } },
+  faults: {},
+  async test(sim) {
+    const { value } = await sim.call("wait", () => sim.exited("app"));
+    if (value.code !== 0) throw new Error(sim.output("app"));
+  },
+});`;
+
+const newFolder = (): string => {
+  const folder = scratchFolder();
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return folder;
+};
+
+const runProgram = async (text: string, folder = newFolder()) => {
+  writeFileSync(join(folder, "system.mjs"), systemText);
+  writeFileSync(join(folder, "app.cjs"), text);
+  writeFileSync(join(folder, "addon.node"), "");
+  const args = ["run", join(folder, "system.mjs"), "--runs", "3", "--workers", "1", "--shrink-steps", "1"];
+  const { status, stdout, stderr } = await startQuorate(args).finished;
+  return { status, text: (stdout + stderr).replace(/\s+/g, " ") };
+};
+
+/** The number 1 as a private key on the curve P-256. */
+const ecKey = `{ format: "der", type: "sec1", key: Buffer.from("30310201010420${"1".padStart(64, "0")}a00a06082a8648ce3d030107", "hex") }`;
+const twoAddresses = `[{ address: "127.0.0.1", family: 4 }, { address: "127.0.0.2", family: 4 }]`;
+
+it.each([
+  ["child_process.spawn", `require("child_process").spawn("true")`],
+  ["child_process.execSync", `require("child_process").execSync("true")`],
+  ["cluster.fork", `require("cluster").fork()`],
+  ["worker_threads.Worker", `new (require("worker_threads").Worker)("", { eval: true })`],
+  ["MessageChannel", "new MessageChannel()"],
+  ["BroadcastChannel", `new BroadcastChannel("a")`],
+  ["dgram.createSocket", `require("dgram").createSocket("udp4")`],
+  ["http2.createServer", `require("http2").createServer()`],
+  ["tls.createServer", `require("tls").createServer()`],
+  ["a client certificate", `require("tls").connect({ host: "app", port: 1, cert: "" })`],
+  ["the option requestCert", `require("https").createServer({ requestCert: true }).listen(0)`],
+  ["addon.node", `require("./addon.node")`],
+  ["process.dlopen", `process.dlopen(module, "./addon.node")`],
+  ["process.binding", `process.binding("fs")`],
+  ["fs.watch", `require("fs").watch(".")`],
+  ["tty.WriteStream", `new (require("tty").WriteStream)(1)`],
+  ["vm.createContext", `require("vm").createContext()`],
+  ["script.runInNewContext", `require("vm").createScript("Date.now()").runInNewContext()`],
+  ["v8.setFlagsFromString", `require("v8").setFlagsFromString("")`],
+  ["inspector.Session", `new (require("inspector").Session)()`],
+  ["async_hooks.createHook", `require("async_hooks").createHook({})`],
+  ["crypto.generateKeyPairSync", `require("crypto").generateKeyPairSync("ed25519")`],
+  ["crypto.subtle.generateKey", `crypto.subtle.generateKey({ name: "AES-GCM", length: 128 }, true, ["encrypt"])`],
+  ["crypto.ECDH.generateKeys", `new (require("crypto").ECDH)("prime256v1").generateKeys()`],
+  ["a signature with a key of the type ec", `require("crypto").createSign("sha256").sign(${ecKey})`],
+  ["URL.createObjectURL", "URL.createObjectURL(new Blob([]))"],
+  ["dns.resolveSrv", `require("dns").resolveSrv("app", () => {})`],
+  ["a lookup of an IPv6 address", `require("dns").promises.lookup("app", 6).catch(() => {})`],
+  ["several addresses", `require("net").connect({ port: 1, lookup: (_, __, done) => done(null, ${twoAddresses}) })`],
+  ["the option fd of listen", `require("net").createServer().listen({ fd: 99 })`],
+  ["the option readableAll", `require("net").createServer().listen({ path: "a.sock", readableAll: true })`],
+  ["a PerformanceObserver of the type mark", `new PerformanceObserver(() => {}).observe({ type: "mark" })`],
+  ["performance.nodeTiming", "performance.nodeTiming"],
+  ["Atomics.wait without a timeout", "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)"],
+  ["Object.freeze of a built-in object", "Object.freeze(Array.prototype)"],
+])("refuses %s with the user's line, though the program catches the error", async (name, code) => {
+  const { status, text } = await runProgram(`try {\n  ${code};\n} catch {}`);
+  expect(text).toMatch(new RegExp(`app uses [^,]*${name}[\\w ]* at app\\.cjs:2, which is not simulated`));
+  expect(status).toBe(2);
+});
+
+it("never contacts a real server", async () => {
+  let connections = 0;
+  const [folder, tcp, unix] = [newFolder(), createServer(), createServer()];
+  const path = join(folder, "real.sock");
+  for (const server of [tcp, unix]) {
+    server.on("connection", (socket) => {
+      connections++;
+      socket.destroy();
+    });
+    onTestFinished(() => void server.close());
+  }
+  await Promise.all([once(tcp.listen(0, "127.0.0.1"), "listening"), once(unix.listen(path), "listening")]);
+  const { port } = tcp.address() as AddressInfo;
+  const program = `const assert = require("assert");
+    let failures = 0;
+    const fail = () => failures++;
+    require("net").connect(${port}, "127.0.0.1").on("error", fail);
+    require("net").connect(${JSON.stringify(path)}).on("error", fail);
+    require("tls").connect(${port}, "localhost").on("error", fail);
+    require("http").get("http://localhost:${port}").on("error", fail);
+    require("https").get("https://127.0.0.1:${port}").on("error", fail);
+    fetch("http://127.0.0.1:${port}").catch(fail);
+    process.on("exit", () => assert.equal(failures, 6));`;
+  const { status, text } = await runProgram(program, folder);
+  expect(status, text).toBe(0);
+  expect(connections).toBe(0);
+});
+
+it("never changes a real file", async () => {
+  const folder = newFolder();
+  writeFileSync(join(folder, "kept"), "real");
+  const program = `const fs = require("fs");
+    require("assert").equal(fs.readFileSync("kept", "utf8"), "real");
+    fs.appendFileSync("kept", " and simulated");
+    fs.renameSync("kept", "renamed");
+    fs.mkdirSync("folder");
+    fs.promises.writeFile("promised", "a");
+    fs.createWriteStream("streamed").end("a");
+    require("net").createServer().listen("socket").unref();`;
+  const { status, text } = await runProgram(program, folder);
+  expect(status, text).toBe(0);
+  expect(readFileSync(join(folder, "kept"), "utf8")).toBe("real");
+  for (const name of ["renamed", "folder", "promised", "streamed", "socket"])
+    expect(existsSync(join(folder, name)), name).toBe(false);
+});
+
+it("keeps a program's changes to globals and built-in classes from the next run", async () => {
+  const changes = [
+    ["globalThis.added", "globalThis.added = 1"],
+    ["typeof implicit === 'number'", "implicit = 1"],
+    ["Math.PIE", "Math.PIE = 1"],
+    ["![].flat", "delete Array.prototype.flat"],
+    ["''.fixedForGood", "Object.defineProperty(String.prototype, 'fixedForGood', { value: 1 })"],
+    ["new WeakMap().size", "Object.defineProperties(WeakMap.prototype, { size: { get: () => 1 } })"],
+    ["/a/.hasIndices", "Object.defineProperty(RegExp.prototype, 'hasIndices', { get: () => true })"],
+    ["Blob.prototype.added", "Blob.prototype.added = 1"],
+    ["Int8Array.prototype.added", "Object.getPrototypeOf(Int8Array.prototype).added = 1"],
+    ["performance.added", "performance.added = 1"],
+    ["Error.stackTraceLimit === 3", "Error.stackTraceLimit = 3"],
+    ["require('net').Socket.prototype.added", "require('net').Socket.prototype.added = 1"],
+    ["require('http').added", "require('http').added = 1"],
+    ["require('events').defaultMaxListeners === 3", "require('events').defaultMaxListeners = 3"],
+    ["require('stream').getDefaultHighWaterMark(true) === 3", "require('stream').setDefaultHighWaterMark(true, 3)"],
+    ["!require('net').getDefaultAutoSelectFamily()", "require('net').setDefaultAutoSelectFamily(false)"],
+    ["require('util').inspect.defaultOptions.depth === 9", "require('util').inspect.defaultOptions.depth = 9"],
+    ["channel.hasSubscribers", "channel.bindStore(new (require('async_hooks').AsyncLocalStorage)())"],
+  ];
+  const program = [
+    `const [assert, channel] = [require("assert"), require("diagnostics_channel").channel("a")];`,
+    ...changes.map(([isChanged, change]) => `assert(!(${isChanged}), "${change}"); ${change}; assert(${isChanged});`),
+  ];
+  const { status, text } = await runProgram(program.join("\n"));
+  expect(status, text).toBe(0);
+});

@@ -1,0 +1,11 @@
+import { createInterface } from "node:readline";
+import { PassThrough } from "node:stream";
+import { setTimeout as sleep } from "node:timers/promises";
+
+const input = new PassThrough();
+createInterface({ input, crlfDelay: 200 }).on("line", (line) => console.log([line]));
+for (const gapMs of [1, 300]) {
+  input.write("line\r");
+  await sleep(gapMs);
+  input.write("\n");
+}

@@ -1,0 +1,10 @@
+const { subtle } = crypto;
+const data = new TextEncoder().encode("text");
+const hex = (bytes) => Buffer.from(bytes).toString("hex");
+console.log(hex(await subtle.digest("SHA-256", data)));
+const key = await subtle.importKey("raw", data, { name: "HMAC", hash: "SHA-256" }, true, ["sign", "verify"]);
+const signature = await subtle.sign("HMAC", key, data);
+console.log(hex(signature), await subtle.verify("HMAC", key, signature, data), hex(await subtle.exportKey("raw", key)));
+const checking = await subtle.importKey("raw", data, { name: "HMAC", hash: "SHA-256" }, false, ["verify"]);
+await subtle.sign("HMAC", checking, data).catch((error) => console.log(error.name));
+await subtle.digest("MD5", data).catch((error) => console.log(error.name));
