@@ -4,6 +4,8 @@ import { describeInto, Handle, statusOf } from "./handle.ts";
 import { passRead, type ReadingHandle } from "./node-internals.ts";
 import { errnoOf } from "./patch.ts";
 
+type Request = "connect" | "write" | "shutdown";
+
 interface ConnectRequest {
   oncomplete(status: number, handle: object, request: object, isReadable: boolean, isWritable: boolean): void;
 }
@@ -27,13 +29,14 @@ export class SocketHandle extends Handle implements ReadingHandle {
   #userBuffer: Uint8Array | null = null;
   #isReading = false;
   #hasReadEnd = false;
-  #onConnected: ((error: string | null) => void) | null = null;
-  #onWritten: ((error: string | null) => void) | null = null;
+  readonly #pending = new Map<Request, (error: string | null) => void>();
 
   readonly #owner: ConnectionOwner = {
     connected: (error) => this.callBack(() => this.#finish("connect", error)),
     written: (error) => this.callBack(() => this.#finish("write", error)),
     readable: () => {
+      // libuv completes a shutdown before it polls for the reply.
+      if (this.#pending.has("shutdown")) this.callBack(() => this.#finish("shutdown", null));
       for (let more = true; more && this.#isReading && this.process.isAlive; )
         this.callBack(() => {
           more = this.#readOnce();
@@ -71,17 +74,15 @@ export class SocketHandle extends Handle implements ReadingHandle {
   }
 
   /** A pending request keeps the process alive, even if its handle is not referenced. */
-  #begin(what: "connect" | "write", done: (error: string | null) => void): void {
+  #begin(what: Request, done: (error: string | null) => void): void {
     this.process.loop.holds++;
-    if (what === "connect") this.#onConnected = done;
-    else this.#onWritten = done;
+    this.#pending.set(what, done);
   }
 
-  #finish(what: "connect" | "write", error: string | null): void {
-    const done = what === "connect" ? this.#onConnected : this.#onWritten;
-    if (done === null) return;
-    if (what === "connect") this.#onConnected = null;
-    else this.#onWritten = null;
+  #finish(what: Request, error: string | null): void {
+    const done = this.#pending.get(what);
+    if (done === undefined) return;
+    this.#pending.delete(what);
     this.process.loop.holds--;
     done(error);
   }
@@ -138,7 +139,8 @@ export class SocketHandle extends Handle implements ReadingHandle {
 
   shutdown(request: { oncomplete(status: number): void }): number {
     if (this.process.isAlive) this.#connection?.shutDown();
-    this.later(() => request.oncomplete(0));
+    this.#begin("shutdown", () => request.oncomplete(0));
+    this.later(() => this.#finish("shutdown", null));
     return 0;
   }
 
@@ -186,7 +188,7 @@ export class SocketHandle extends Handle implements ReadingHandle {
   close(done?: () => void, resets?: boolean): void {
     if (this.process.isAlive) this.#connection?.close(resets);
     this.#setReading(false);
-    if (this.#onConnected !== null || this.#onWritten !== null)
+    if (this.#pending.size > 0)
       this.later(() => {
         this.#finish("connect", "ECANCELED");
         this.#finish("write", "ECANCELED");
