@@ -69,9 +69,9 @@ it("is undecided if the test names an unknown host, even if it catches the error
   expect(search(answers, `${call} try { sim.output("apy"); } catch {}`)).toEqual(says(2, 'Did you mean "api"?')));
 
 it("draws no conclusion from a failure that does not repeat", () => {
-  // A property that can't be deleted is the one change to a built-in class that outlives a run.
-  const leaks = `if (!Array.runs) Object.defineProperty(Array, "runs", { value: { count: 0 } });
-    console.log(Array.runs.count++); throw new Error("odd");`;
+  // Async ids go on counting from run to run.
+  const leaks = `import { executionAsyncId } from "node:async_hooks";
+    console.log(executionAsyncId()); throw new Error("odd");`;
   expect(search(leaks, call)).toEqual(says(2, "gave two different runs"));
 });
 

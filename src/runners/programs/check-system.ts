@@ -30,8 +30,8 @@ const budget = optional(wholeNumber(0, 100));
 const changeFields: Fields<Pick<ProgramHost, "args" | "env">> = {
   args: optional(texts),
   env: optional({
-    words: "an object whose values are strings",
-    accepts: (value) => isObject(value) && areTexts(Object.values(value)),
+    words: "an object whose values are strings, without TZ (all hosts have the time zone of the quorate command)",
+    accepts: (value) => isObject(value) && areTexts(Object.values(value)) && !("TZ" in value),
   }),
 };
 
