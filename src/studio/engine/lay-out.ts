@@ -35,6 +35,8 @@ const orderedEventsMax = 5_000;
  * of a hidden message get different columns.
  */
 const exampleColumnMsMax = 3;
+/** The same for programs, so that a pause or a timeout gets some width. */
+const programsColumnMsMax = 100;
 
 /** Assigns numbers to texts, so that each text is stored once. */
 class Labels {
@@ -162,7 +164,8 @@ export const layOut = (run: PerformedRun, chosen: Partial<Layout> = {}): Scene =
   const layout: Layout = { axis: isTimed ? axis : "order", isFocused, isFolded, labels: labelling };
   // Start a new column after each awaited message, so that a timeout is drawn after the message that it waited for.
   const breaks = new Set([...captions.map(({ last }) => last), ...(all.awaited ?? [])]);
-  const columnMsMax = isTimed && captions.length > 0 ? exampleColumnMsMax : undefined;
+  const usualColumnMsMax = isOfPrograms ? programsColumnMsMax : undefined;
+  const columnMsMax = isTimed && captions.length > 0 ? exampleColumnMsMax : usualColumnMsMax;
   const { positions, timesMs } =
     layout.axis === "time"
       ? positionsByTime(view)
