@@ -13,7 +13,7 @@ const parts = new Map([
   ["roles", ["roles"]],
   ["memory", ["service", "--keys", "1000000"]],
   ["restart", ["service", "--log-mb", "1000"]],
-  ...["time-to-bug", "simulator", "explorer", "checkers", "maelstrom", "studio", "package"].map(
+  ...["time-to-bug", "simulator", "programs", "explorer", "checkers", "maelstrom", "studio", "package"].map(
     (name): [string, string[]] => [name, [name]],
   ),
 ]);
