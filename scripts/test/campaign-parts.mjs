@@ -14,6 +14,8 @@ const parts = {
   "service-tests": isIn(/^(src|test\/e2e\/service)\//),
   "fault-tests": isIn(/^test\/(chaos|e2e\/(damage|processes|hosts))\//),
   "windows-tests": isIn(/^test\/windows\//),
+  "simulated-store-tests": isIn(/^test\/programs\/store\//),
+  "program-tests": isIn(/^test\/programs\//),
   "other-tests": () => true,
 };
 

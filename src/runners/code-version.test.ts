@@ -100,10 +100,11 @@ describe("the code version", () => {
   it("the code version covers the transitive imports of its parts, except for presentation and host code", () => {
     const rooms = codeParts.filter((part) => statSync(join(sources, part)).isDirectory());
     const outside = (starts: readonly string[]): string[] => [...reached(starts)].filter((module) => !isPart(module));
-    for (const module of outside(rooms.flatMap(modulesIn)))
+    const isPure = (room: string): boolean => !room.startsWith("runners/");
+    for (const module of outside(rooms.filter(isPure).flatMap(modulesIn)))
       expect(relative(sources, module)).toMatch(/^(trace|lesson)\b/);
     const files = codeParts.filter((part) => part.endsWith(".ts")).map((part) => join(sources, part));
-    for (const module of outside(files))
+    for (const module of outside([...files, ...rooms.flatMap(modulesIn)]))
       expect(relative(sources, module)).toMatch(/^(runners|search|host|trace|lesson)\b/);
   });
 });
