@@ -110,11 +110,11 @@ describe("the packed package", () => {
   it("maps a declaration to its source", () => {
     const path = join(consumer, "node_modules/quorate/dist/entries/testing.d.ts");
     const lines = readFileSync(path, "utf8").split("\n");
-    const line = lines.findIndex((text) => text.includes("const assertHolds"));
+    const line = lines.findIndex((text) => text.includes("function assertHolds"));
     const map = new SourceMap(JSON.parse(readFileSync(`${path}.map`, "utf8")));
     const { originalSource, originalLine } = map.findEntry(line, lines[line]!.indexOf("assertHolds")) as SourceMapping;
     expect(readFileSync(join(path, "..", originalSource), "utf8").split("\n")[originalLine]).toContain(
-      "const assertHolds =",
+      "function assertHolds(",
     );
   });
 
