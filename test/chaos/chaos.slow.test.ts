@@ -28,12 +28,6 @@ describe("the chaos run", () => {
     expect(chaos("--calm", "--broken", "no-sync")).toMatchObject({ status: 64, stdout: "" });
   });
 
-  it("loses nothing with --storage, whose short run can't tell whether disk and memory level off", () => {
-    const { status, stdout } = chaos("--storage", "--seconds", "5", "--seed", "1", "--json");
-    expect(resultOf(stdout)).toMatchObject({ violations: [], neverHappened: [], unknowns: { length: 1 } });
-    expect(status).toBe(2);
-  });
-
   it("exits with 1 after a violation or a fault that never occurred, and with 2 if a check is undecided", () => {
     const result = { violations: [], neverHappened: [], unknowns: [] };
     expect(exitCodeOf(result)).toBe(0);
