@@ -1,6 +1,7 @@
 // A system of programs as a scenario of the simulator.
 import { network, type SystemModel } from "../../model/index.ts";
 import { type BlackBoxes, blackBoxes } from "../../simulate/engine/black-box.ts";
+import { type HostedBoxes, hostBoxes } from "../../simulate/engine/box-host.ts";
 import { type AnyScenario, prepare, runOnce, type Setup, scenario, UsageError } from "../../simulate/index.ts";
 import { drawFaults, faultKinds, faultNames, faultsDefault, type Occasions } from "./run/fault-plan.ts";
 import { propertiesOf } from "./run/properties.ts";
@@ -18,14 +19,14 @@ const setupOf = (
   plan: SystemPlan,
   faults: readonly string[],
   start: BlackBoxes["start"],
-): Setup & { readonly [blackBoxes]: BlackBoxes } => ({
+): Setup & { readonly [blackBoxes]: HostedBoxes } => ({
   processes: plan.hosts.map(({ name }) => ({ name, stack: network() })),
   workload: () => [],
   properties: propertiesOf(plan),
   faults: { crashes: 0, partitions: 0, pauses: 0, slowNodes: 0, slowDisks: 0 },
   windowMs: 1e11,
   dials: { knobs: "as set", gstMs: 0, delayMsMin: 0.2, delayMsMax: 5 },
-  [blackBoxes]: { faults, start, storyOf, mayEdit: ({ name }) => editable.has(name) },
+  [blackBoxes]: { host: hostBoxes, faults, start, storyOf, mayEdit: ({ name }) => editable.has(name) },
 });
 
 /** Runs a system once without faults. */

@@ -100,3 +100,8 @@ export const hostBoxes = (
   for (const node of world.nodes) node.replaceMachine(() => machineOf(run, node.id));
   return run;
 };
+
+/** A setup brings its own host, so that a page without black boxes doesn't load this module. */
+export interface HostedBoxes extends BlackBoxes {
+  readonly host: typeof hostBoxes;
+}

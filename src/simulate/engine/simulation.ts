@@ -13,7 +13,7 @@ import { SimulatedNetwork } from "../network/simulated-network.ts";
 import { UsageError } from "../scenario/usage-error.ts";
 import type { Item } from "./agenda.ts";
 import { type BoxCaveats, type BoxRun, blackBoxesOf } from "./black-box.ts";
-import { hostBoxes } from "./box-host.ts";
+import type { HostedBoxes } from "./box-host.ts";
 import { CallScheduler } from "./call-scheduler.ts";
 import { createNodes, createTraitors } from "./create-nodes.ts";
 import { InputRouter } from "./input-router.ts";
@@ -84,8 +84,8 @@ export class Simulation {
     this.#outputs = new OutputRouter(world, network, this.#faults, this.#calls);
     this.#inputs = new InputRouter(world, network, this.#outputs, this.#calls);
     if (tactics !== undefined) world.nemesis = new Nemesis(world, tactics, this.#calls, this.#faultControl());
-    const boxes = blackBoxesOf(input.setup);
-    this.#boxes = boxes && hostBoxes(boxes, world, this.#outputs, this.#faultControl().inject);
+    const boxes = blackBoxesOf(input.setup) as HostedBoxes | undefined;
+    this.#boxes = boxes?.host(boxes, world, this.#outputs, this.#faultControl().inject);
   }
 
   #faultControl(): FaultControl {
