@@ -1,6 +1,5 @@
 import type { Prospect } from "../../check/index.ts";
 import { type Decision, type Message, observing, type Trace } from "../../model/index.ts";
-import { grouped } from "../../model/text/numbers.ts";
 import type { Fault } from "../faults/fault.ts";
 import { FaultInjector } from "../faults/fault-injector.ts";
 import { faultPlanOf, traitorsIn } from "../faults/fault-plan.ts";
@@ -12,7 +11,7 @@ import { drawTactics, planBeside } from "../harsh/tactics.ts";
 import { SimulatedNetwork } from "../network/simulated-network.ts";
 import { UsageError } from "../scenario/usage-error.ts";
 import type { Item } from "./agenda.ts";
-import { type BoxCaveats, type BoxRun, blackBoxesOf } from "./black-box.ts";
+import { type BoxRun, blackBoxesOf } from "./black-box.ts";
 import type { HostedBoxes } from "./box-host.ts";
 import { CallScheduler } from "./call-scheduler.ts";
 import { createNodes, createTraitors } from "./create-nodes.ts";
@@ -244,12 +243,7 @@ export class Simulation {
       overdue: recorder.undecided,
       trace: trace && (blackBoxesOf(input.setup)?.storyOf(trace) ?? trace),
       plan: this.#plan,
-      ...(this.#boxes && { caveats: this.#caveatsOf(this.#boxes) }),
+      ...(this.#boxes && { caveats: this.#boxes.caveats }),
     };
-  }
-
-  #caveatsOf({ isOver, caveats }: BoxRun): BoxCaveats {
-    const tooLong = `a run did not end within ${grouped(this.#world.input.eventsMax)} events: shorten the test`;
-    return isOver ? caveats : { ...caveats, escape: tooLong };
   }
 }

@@ -89,7 +89,8 @@ export class SystemRun implements BoxRun {
   }
 
   get caveats(): BoxCaveats {
-    return { escape: this.#escape, idle: this.#idle, notTried: [...this.#notTried] };
+    const why = this.isOver ? this.#escape : "a run reached the limit on events before its end: shorten the test";
+    return { escape: why, idle: this.#idle, notTried: [...this.#notTried] };
   }
 
   /** Identical hosts that start at the same instant would stay in step, which real ones never do. */
