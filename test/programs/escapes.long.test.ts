@@ -46,6 +46,11 @@ it.each([
   ["tls.createServer", `require("tls").createServer()`],
   ["a client certificate", `require("tls").connect({ host: "app", port: 1, cert: "" })`],
   ["the option requestCert", `require("https").createServer({ requestCert: true }).listen(0)`],
+  ["tls.TLSSocket", `new (require("tls").TLSSocket)(new (require("net").Socket)())`],
+  ["tls.TLSSocket.write", `new (require("tls").TLSSocket)(new (require("stream").PassThrough)()).write("a")`],
+  ["Module._resolveFilename", `require("module")._resolveFilename = () => ""`],
+  ["Module.prototype.require", `require("module").prototype.require = () => ({})`],
+  ["require.extensions for .mjs", `require.extensions[".mjs"] = () => {}; require("./system.mjs")`],
   ["addon.node", `require("./addon.node")`],
   ["process.dlopen", `process.dlopen(module, "./addon.node")`],
   ["process.binding", `process.binding("fs")`],
@@ -74,6 +79,29 @@ it.each([
   const { status, text } = await runProgram(`try {\n  ${code};\n} catch {}`);
   expect(text).toMatch(new RegExp(`app uses [^,]*${name}[\\w ]* at app\\.cjs:2, which is not simulated`));
   expect(status).toBe(2);
+});
+
+it("refuses decorators for which tsc would record types", async () => {
+  const folder = newFolder();
+  writeFileSync(join(folder, "tsconfig.json"), `{ "extends": "./base.json" /* "emitDecoratorMetadata": false */ }`);
+  const compilerOptions = { experimentalDecorators: true, emitDecoratorMetadata: true };
+  writeFileSync(join(folder, "base.json"), JSON.stringify({ compilerOptions }));
+  writeFileSync(join(folder, "service.ts"), "const injectable = (_: object) => {};\n@injectable export class A {}");
+  const { status, text } = await runProgram(`require("./service.ts");`, folder);
+  expect(text).toMatch(/emitDecoratorMetadata for service\.ts at app\.cjs:1, which is not simulated: compile/);
+  expect(status).toBe(2);
+});
+
+it("lets a program start as got, prom-client and mail packages do", async () => {
+  const program = `const [assert, dns] = [require("assert"), require("dns").promises];
+    class Wrap extends new (require("tls").TLSSocket)(new (require("stream").PassThrough)())._handle._parentWrap.constructor {}
+    require.extensions[".unused"] = () => {};
+    require("./system.mjs");
+    assert(Array.isArray(process.getActiveResourcesInfo()));
+    assert.rejects(dns.reverse("10.0.0.1"), { code: "ENOTFOUND" });
+    assert.rejects(dns.resolve6("app"), { code: "ENODATA" });`;
+  const { status, text } = await runProgram(program);
+  expect(status, text).toBe(0);
 });
 
 it("never contacts a real server", async () => {
@@ -133,6 +161,7 @@ it("keeps a program's changes to globals and built-in classes from the next run"
     ["/a/.hasIndices", "Object.defineProperty(RegExp.prototype, 'hasIndices', { get: () => true })"],
     ["Blob.prototype.added", "Blob.prototype.added = 1"],
     ["Int8Array.prototype.added", "Object.getPrototypeOf(Int8Array.prototype).added = 1"],
+    ["process.versions.added", "process.versions.added = 1"],
     ["performance.added", "performance.added = 1"],
     ["Error.stackTraceLimit === 3", "Error.stackTraceLimit = 3"],
     ["require('net').Socket.prototype.added", "require('net').Socket.prototype.added = 1"],

@@ -1,6 +1,7 @@
 // The real files that each disk starts with a copy of. They are only ever read, and only once in each thread.
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { remembered } from "../modules/remembered.ts";
 
 /** A name in a real folder. Links are followed. */
 export interface Original {
@@ -9,11 +10,6 @@ export interface Original {
   readonly isFolder: boolean;
   readonly size: number;
 }
-
-const cached = <Value>(compute: (path: string) => Value): ((path: string) => Value) => {
-  const known = new Map<string, Value>();
-  return (path) => known.get(path) ?? known.set(path, compute(path)).get(path)!;
-};
 
 const originalAt = (folder: string, name: string): readonly Original[] => {
   const path = join(folder, name);
@@ -35,16 +31,16 @@ export interface Originals {
 }
 
 export const originals: Originals = {
-  list: cached((folder) =>
+  list: remembered((folder: string) =>
     readdirSync(folder)
       .sort()
       .flatMap((name) => originalAt(folder, name)),
   ),
-  read: cached((path) => readFileSync(path)),
+  read: remembered((path: string) => readFileSync(path)),
 };
 
 /** The folder of the package that a folder belongs to; the folder itself if there is none. */
-export const packageFolderOf: (folder: string) => string = cached((folder) => {
+export const packageFolderOf: (folder: string) => string = remembered((folder: string) => {
   for (let at = folder; dirname(at) !== at; at = dirname(at)) if (existsSync(join(at, "package.json"))) return at;
   return folder;
 });

@@ -1,7 +1,7 @@
 // `require`, and the cache of the modules that it has loaded.
 import { isBuiltin } from "node:module";
 import { dirname, join, resolve } from "node:path";
-import { wrongType } from "../node/patch.ts";
+import { refuse, wrongType } from "../node/patch.ts";
 import { outside, running } from "../process/simulated-process.ts";
 import { type CompiledFile, resolvedRequire, searchFolders } from "./compiled-files.ts";
 
@@ -26,6 +26,8 @@ export interface CommonJsSite {
   importerOf(path: string): unknown;
 }
 
+export const noHooks = "hooks can't change how modules are loaded; run the program without the hook";
+
 const find = (specifier: unknown, importer: string): string => {
   if (typeof specifier !== "string") throw wrongType("id", "string");
   return outside(() => resolvedRequire(specifier, importer));
@@ -42,6 +44,8 @@ const findFrom = (specifier: string, [folder = "/", ...others]: readonly string[
 
 export class CommonJsModules {
   readonly cache: { [path: string]: CommonJsModule } = Object.create(null);
+  /** The value of `require.extensions`. A handler does no harm until a file needs it. */
+  readonly extensions: object = Object.create(null);
   /** The value of `require.main`. */
   main: object | undefined;
   readonly #site: CommonJsSite;
@@ -57,12 +61,14 @@ export class CommonJsModules {
     };
     resolve.paths = () => [...searchFolders(dirname(importer))];
     const require = (specifier: unknown): unknown => this.require(find(specifier, importer), parent);
-    Object.assign(require, { resolve, cache: this.cache, extensions: {} });
+    Object.assign(require, { resolve, cache: this.cache, extensions: this.extensions });
     return Object.defineProperty(require, "main", { get: () => this.main });
   }
 
   require(path: string, parent: CommonJsModule | null): unknown {
     if (path in this.cache) return this.cache[path]!.exports;
+    const hooked = Object.keys(this.extensions).find((extension) => path.endsWith(extension));
+    if (hooked !== undefined) refuse(`require.extensions for ${hooked}`, noHooks);
     const file = this.#site.fileAt(path);
     if (file === undefined) return this.#site.provided(path);
     if (file.kind === "module") return this.#site.requireEsModule(path);

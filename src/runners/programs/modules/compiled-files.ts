@@ -3,8 +3,6 @@ import { createRequire, isBuiltin } from "node:module";
 import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { compileFunction } from "node:vm";
-import { activity } from "../../../model/index.ts";
-import { exitUsage } from "../../exit-code.ts";
 import { readSource, sourceHash } from "../../source-hash.ts";
 import type { ModuleRequest, ProgramFile } from "../../user-files/compile-for-programs.ts";
 import { announceCode } from "../../user-files/late-code.ts";
@@ -12,7 +10,16 @@ import { libraryPath } from "../../user-files/library-imports.ts";
 import { callLoader } from "../../user-files/loader-calls.ts";
 import { isInPackage } from "../../user-files/module-path.ts";
 import type { NodeFunction } from "../node/patch.ts";
+import { wantsDecoratorMetadata } from "./decorator-metadata.ts";
+import { remembered } from "./remembered.ts";
 import { scriptNameOf } from "./stack-traces.ts";
+
+/** A file that would behave differently from the output of the project's own compiler. */
+export interface RefusedFile {
+  readonly kind: "refused";
+  readonly what: string;
+  readonly remedy: string;
+}
 
 /** A generator: its first step passes the module's exports on, and its second step evaluates the module. */
 export type ModuleBody = (
@@ -31,35 +38,6 @@ export type CompiledFile =
       readonly awaits: boolean;
       readonly body: ModuleBody;
     };
-
-/** The compiler reports a syntax error as bad input. */
-const copyOf = ({ name, message, code, exitCode }: NodeJS.ErrnoException & { readonly exitCode?: number }): Error =>
-  name === "SyntaxError" || exitCode === exitUsage
-    ? new SyntaxError(message)
-    : Object.assign(new Error(message), code && { code });
-
-/** Remembers errors too, as Node does. */
-const remembered = <Args extends readonly string[], Value>(
-  compute: (...args: Args) => Value,
-): ((...args: Args) => Value) => {
-  const known = new Map<string, () => Value>();
-  const outcomeOf = (args: Args): (() => Value) => {
-    activity.beat();
-    try {
-      const value = compute(...args);
-      return () => value;
-    } catch (thrown) {
-      // A new error each time, whose stack has the program's lines.
-      return () => {
-        throw copyOf(thrown as NodeJS.ErrnoException);
-      };
-    }
-  };
-  return (...args) => {
-    const key = args.join("\0");
-    return (known.get(key) ?? known.set(key, outcomeOf(args)).get(key)!)();
-  };
-};
 
 const commonJsNames = ["exports", "require", "module", "__filename", "__dirname", "$load$"];
 
@@ -96,12 +74,15 @@ const announce = (path: string, text: string): void => {
   announceCode({ name: relative(process.cwd(), path), hash: sourceHash([{ name: "", text }]) });
 };
 
-export const compiledFile: (path: string) => CompiledFile = remembered((path: string) => {
+export const compiledFile: (path: string) => CompiledFile | RefusedFile = remembered((path: string) => {
   const { text } = readSource(dirname(path), path);
   announce(path, text);
   if (path.endsWith(".json")) return { kind: "json", value: jsonValueOf(text) };
   const plain = { kind: "commonjs", code: text.replace(/^#!/, "//") } as const;
-  return functionOf(path, mayNeedCompiler(path, text) ? callLoader("compileForPrograms", path) : plain);
+  const file = mayNeedCompiler(path, text) ? callLoader("compileForPrograms", path) : plain;
+  if (!wantsDecoratorMetadata(path, file.code)) return functionOf(path, file);
+  const what = `the option emitDecoratorMetadata for ${basename(path)}`;
+  return { kind: "refused", what, remedy: "compile the program with tsc, and run the output" };
 });
 
 /** `node:NAME` if a specifier names a built-in module. */

@@ -6,7 +6,7 @@ import { builtinOf } from "../node/builtins.ts";
 import { builtin } from "../node/node-internals.ts";
 import { refuse, refusing } from "../node/patch.ts";
 import { outside, perProcess, running } from "../process/simulated-process.ts";
-import { CommonJsModules } from "./commonjs-modules.ts";
+import { CommonJsModules, noHooks } from "./commonjs-modules.ts";
 import { type CompiledFile, compiledFile } from "./compiled-files.ts";
 import { EsModules } from "./es-modules.ts";
 import { exportValue, type Namespace, newNamespace } from "./namespaces.ts";
@@ -20,7 +20,16 @@ const fileAt = (path: string): CompiledFile | undefined => {
     refuse(`the native addon ${path.split("/node_modules/").at(-1)}`, "only JavaScript and WebAssembly can run inside");
   if (!path.startsWith("/")) refuse(`an import of ${path.slice(0, 40)}`, "import a file");
   running().machine.files.mount(outside(() => packageFolderOf(dirname(path))));
-  return outside(() => compiledFile(path));
+  const file = outside(() => compiledFile(path));
+  return file.kind === "refused" ? refuse(file.what, file.remedy) : file;
+};
+
+/** Packages replace these functions to hook into `require`, which never calls them here. */
+const refuseHooks = (label: string, owner: object, names: readonly string[]): void => {
+  for (const name of names) {
+    const refused = refusing(`${label}.${name}`, noHooks);
+    Object.defineProperty(owner, name, { get: () => refused, set: refused });
+  }
 };
 
 /** `node:module`, without the means to change how modules are loaded. */
@@ -34,8 +43,11 @@ const moduleModule = (commonJs: CommonJsModules): object => {
     syncBuiltinESMExports: () => undefined,
     findSourceMap: () => undefined,
   };
-  const own = { Module, builtinModules, isBuiltin, SourceMap, createRequire, _cache: commonJs.cache };
-  return Object.assign(Module, own, idle);
+  const own = { Module, builtinModules, isBuiltin, SourceMap, createRequire };
+  Object.assign(Module, own, idle, { _cache: commonJs.cache, _extensions: commonJs.extensions });
+  refuseHooks("Module", Module, ["_load", "_resolveFilename", "_findPath", "wrap"]);
+  refuseHooks("Module.prototype", Module.prototype, ["require", "load", "_compile"]);
+  return Module;
 };
 
 class ModuleSet {

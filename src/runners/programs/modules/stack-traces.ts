@@ -56,12 +56,14 @@ const headOf = (error: Error): string =>
 const ownFolder = fileURLToPath(builtFile(""));
 const ownUrl = builtFile("").href;
 
-const programFrames = (frames: readonly NodeJS.CallSite[]): NodeJS.CallSite[] => {
+/** The frames below the program's entry differ between a search and a replay. */
+const sinceEntry = (frames: readonly NodeJS.CallSite[]): NodeJS.CallSite[] => {
   const entry = frames.findIndex((frame) => ["enterProgram", "runNextTicks"].includes(frame.getFunctionName()!));
-  return frames.flatMap((frame, at) =>
-    (entry >= 0 && at >= entry && !isAwaited(frame)) || frame.getFileName()?.startsWith(ownUrl) ? [] : inSource(frame),
-  );
+  return frames.filter((frame, at) => entry < 0 || at < entry || isAwaited(frame)).map(inSource);
 };
+
+const programFrames = (frames: readonly NodeJS.CallSite[]): NodeJS.CallSite[] =>
+  sinceEntry(frames).filter((frame) => !frame.getFileName()?.startsWith(ownUrl));
 
 const usualLimit = Error.stackTraceLimit;
 /** The frames of `await` come last, so the simulator's frames would take their place. */
@@ -87,7 +89,9 @@ export const simulateStackTraces = (): void => {
   const own = perProcess(() => ({ prepare: standard }));
   const wrappers = new WeakSet([standard]);
   const wrapped = (prepare: Prepare): Prepare => {
-    const wrapper: Prepare = wrappers.has(prepare) ? prepare : (error, frames) => prepare(error, frames.map(inSource));
+    if (wrappers.has(prepare)) return prepare;
+    // The simulator's frames above the entry stay, because packages count on a caller below their own frames.
+    const wrapper: Prepare = (error, frames) => prepare(error, withinLimit(sinceEntry(frames)));
     wrappers.add(wrapper);
     return wrapper;
   };

@@ -3,12 +3,13 @@ import { outside, perProcess } from "../process/simulated-process.ts";
 import { builtin } from "./node-internals.ts";
 import { refusing } from "./patch.ts";
 import { performanceClasses, performanceFunctions } from "./performance.ts";
-import { isSimulated, ownHost, refusalsFor, Script } from "./refusals.ts";
+import { isSimulated, ownHost, refusalsFor, Script, TLSSocket } from "./refusals.ts";
 import { watchShared } from "./shared-objects.ts";
 
 const replacements: { readonly [module: string]: object } = {
   perf_hooks: { ...performanceClasses, ...performanceFunctions },
   cluster: { isPrimary: true, isMaster: true, isWorker: false, on: refusing("cluster.on", ownHost) },
+  tls: { TLSSocket },
   vm: { Script, createScript: (code: string, options?: string) => new Script(code, options) },
   worker_threads: {
     isMainThread: true,

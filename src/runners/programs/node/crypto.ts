@@ -3,22 +3,10 @@ import { Buffer } from "node:buffer";
 import type { webcrypto } from "node:crypto";
 import { outside, running } from "../process/simulated-process.ts";
 import { builtin } from "./node-internals.ts";
-import {
-  functionsOf,
-  maybePooled,
-  type NodeFunction,
-  patch,
-  patchAll,
-  patchWhole,
-  pooledPromise,
-  refuse,
-  refusing,
-} from "./patch.ts";
+import { functionsOf, maybePooled, type NodeFunction, patch, patchAll, refuse, refusing } from "./patch.ts";
+import { bytesOf, fixedKey, simulateSubtle } from "./web-crypto.ts";
 
 const crypto = builtin<typeof import("node:crypto")>("crypto");
-
-const bytesOf = (data: ArrayBufferView | ArrayBuffer): Uint8Array =>
-  ArrayBuffer.isView(data) ? new Uint8Array(data.buffer, data.byteOffset, data.byteLength) : new Uint8Array(data);
 
 const randomFill = <Data extends ArrayBufferView | ArrayBuffer>(data: Data, offset = 0, count?: number): Data => {
   const width = (data as Partial<Uint8Array>).BYTES_PER_ELEMENT ?? 1;
@@ -48,33 +36,6 @@ const checkedBy = (real: NodeFunction, simulated: NodeFunction): NodeFunction =>
     outside(() => real.apply(this, args));
     return simulated(...args);
   };
-
-const hashOf = (algorithm: string | { readonly name: string }): string =>
-  typeof algorithm === "string" ? algorithm : algorithm.name;
-
-const arrayBufferOf = (bytes: Uint8Array): ArrayBuffer => Uint8Array.from(bytes).buffer;
-
-const hmacOf = (what: "sign" | "verify", key: webcrypto.CryptoKey, data: ArrayBuffer): Buffer => {
-  const { name, hash } = key.algorithm as webcrypto.HmacKeyAlgorithm;
-  if (name !== "HMAC") refuse(`crypto.subtle.${what} with ${name}`);
-  if (!key.usages.includes(what)) throw new DOMException(`Unable to use this key to ${what}`, "InvalidAccessError");
-  return crypto.createHmac(hashOf(hash), crypto.KeyObject.from(key)).update(bytesOf(data)).digest();
-};
-
-const later = <Result>(result: Result): Promise<Result> => pooledPromise(() => result);
-
-const subtle: { readonly [name: string]: NodeFunction } = {
-  async digest(algorithm, data) {
-    const name = hashOf(algorithm);
-    if (/^(?:c|turbo)shake|^kt/i.test(name)) refuse(`crypto.subtle.digest with ${name}`);
-    if (!/^SHA3?-\d+$/i.test(name)) throw new DOMException("Unrecognized algorithm name", "NotSupportedError");
-    return later(arrayBufferOf(crypto.createHash(name).update(bytesOf(data)).digest()));
-  },
-  sign: async (_, key, data) => later(arrayBufferOf(hmacOf("sign", key, data))),
-  verify: async (_, key, signature, data) => later(hmacOf("verify", key, data).equals(bytesOf(signature))),
-};
-
-const fixedKey = "load a fixed key from a file";
 
 /** These draw from OpenSSL's own generator, or have no synchronous twin here. */
 const refused =
@@ -136,5 +97,5 @@ export const simulateCrypto = (): void => {
     patch(untyped[name]!.prototype, "generateKeys", refusing(`crypto.${name}.generateKeys`, fixedKey));
   simulateRandomness();
   simulateSignatures();
-  patchWhole("crypto.subtle", Object.getPrototypeOf(crypto.subtle), subtle, ["importKey", "exportKey"]);
+  simulateSubtle();
 };

@@ -33,10 +33,17 @@ const resolve4 = (name: string, options?: { readonly ttl?: boolean }) => () => {
   return [options?.ttl ? { address, ttl: 60 } : address];
 };
 
+/** A query for a kind of record that no host has. */
+const without = (code: string, syscall: string) => (hostname: string) => () => {
+  throw Object.assign(new Error(`${syscall} ${code} ${hostname}`), { code, syscall, hostname });
+};
+
 /** Each returns the function that answers later. So a refusal comes at once, with the user's line on the stack. */
 const queries: { readonly [name: string]: NodeFunction } = {
   lookup,
   resolve4,
+  resolve6: without("ENODATA", "queryAaaa"),
+  reverse: without("ENOTFOUND", "getHostByAddr"),
   resolve: (name, type = "A") => (type === "A" ? resolve4(name) : refuse(`dns.resolve of the type ${type}`)),
 };
 

@@ -126,6 +126,10 @@ const methods = {
   cpuUsage: noCpu,
   threadCpuUsage: noCpu,
   resourceUsage: () => ({ ...noResources, maxRSS: usedMemoryBytes / 1_024 }),
+  // Like the memory and the CPU time, these only feed metrics.
+  getActiveResourcesInfo: () => [],
+  _getActiveHandles: () => [],
+  _getActiveRequests: () => [],
   getuid: root,
   geteuid: root,
   getgid: root,

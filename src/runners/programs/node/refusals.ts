@@ -1,4 +1,5 @@
 // What programs can't use, and what they should do instead.
+import { PassThrough } from "node:stream";
 import { Script as RealScript } from "node:vm";
 import { type NodeFunction, patchAll, refuse, refusing } from "./patch.ts";
 import { noTls } from "./tls.ts";
@@ -29,7 +30,7 @@ const exceptions: { readonly [module: string]: RegExp } = {
   http: /^setGlobalProxyFromEnv$/,
   net: /BoundSocket$|^_createServerHandle$/,
   perf_hooks: /^(?:timerify|createSlidingWindowHistogram)$/,
-  tls: /^(?:createServer|Server|TLSSocket)$/,
+  tls: /^(?:createServer|Server)$/,
   tty: /Stream$/,
   util: /^(?:debounce|throttle|setTraceSigInt)$/,
   v8: /^GCProfiler$/,
@@ -55,6 +56,16 @@ export const refusedGlobals: { readonly [name: string]: unknown } = {
   BroadcastChannel: refusing("BroadcastChannel"),
   sessionStorage: refusingObject("sessionStorage"),
 };
+
+/**
+ * The `tls.TLSSocket` of programs. The package http2-wrapper, which got loads, wraps a dummy stream at its start, only
+ * to reach a private class of Node. So such a socket is refused only when it is used.
+ */
+export function TLSSocket(stream: unknown): object {
+  if (!(stream instanceof PassThrough)) refuse("tls.TLSSocket", noTls);
+  const _handle = { _parentWrap: { constructor: refusing("tls.TLSSocket", noTls) } };
+  return Object.create(refusingObject("tls.TLSSocket"), { _handle: { value: _handle } });
+}
 
 /** The `vm.Script` of programs. The real class stays as it is, because Node itself creates a context with it. */
 export class Script extends RealScript {

@@ -90,8 +90,8 @@ const keepConfigurable = (): void => {
 export const keepSharedRestorable = (): void => {
   keepConfigurable();
   watchSettings();
-  for (const object of [Object.getPrototypeOf(Uint8Array), inspect.defaultOptions, performance, crypto])
-    noteClass(object);
+  const tables = [inspect.defaultOptions, inspect.styles, inspect.colors, process.versions, process.release];
+  for (const object of [Object.getPrototypeOf(Uint8Array), performance, crypto, ...tables]) noteClass(object);
 };
 
 /** Takes back all changes to what `watchShared` has noted. */

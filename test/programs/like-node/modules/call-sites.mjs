@@ -8,3 +8,5 @@ console.log(basename(site.getFileName()), site.getLineNumber());
 const holder = {};
 Error.captureStackTrace(holder);
 console.log(holder.stack.match(/[\w-]+\.mjs:\d+/)[0]);
+Error.prepareStackTrace = (_, sites) => sites.length;
+setTimeout(() => console.log(new Error().stack <= 10));

@@ -1,6 +1,6 @@
 // Node's streams look their functions up in `node:fs` at each call, so they work on the simulated disk as they are.
 import { builtin } from "../node-internals.ts";
-import { type NodeFunction, patch, patchWhole, wrongType } from "../patch.ts";
+import { type NodeFunction, patch, patchWhole, refusing, wrongType } from "../patch.ts";
 import { callAsync, callSync, callWithPromise, fileFunctions } from "./call-forms.ts";
 import { bytesOf } from "./contents.ts";
 import { type PathLike, pathText } from "./descriptors.ts";
@@ -48,6 +48,8 @@ const exists = (path: PathLike): boolean => {
   }
 };
 
+const poll = "poll with fs.stat, as chokidar does with usePolling";
+
 const callbackForms: Functions = {
   ...eachFunction("", withCallback),
   ...eachFunction(
@@ -56,6 +58,8 @@ const callbackForms: Functions = {
       (...args) =>
         callSync(name, args),
   ),
+  watch: refusing("fs.watch", poll),
+  watchFile: refusing("fs.watchFile", poll),
   existsSync: exists,
   exists: (path, done) => callAsync("access", [path], (error) => done(error === null)),
 };
@@ -75,6 +79,7 @@ const promiseForms: Functions = {
         callWithPromise(name, descriptorOf(file), ...args),
   ),
   open: async (...args) => new FileHandle(await callWithPromise("open", ...args)),
+  watch: refusing("fs.promises.watch", poll),
   writeFile: writingFile("writeFile"),
   appendFile: writingFile("appendFile"),
 };
