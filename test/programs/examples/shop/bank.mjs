@@ -1,16 +1,19 @@
-import express from "express";
+// A stand-in for the bank's service.
+import { createServer } from "node:http";
+import { json } from "node:stream/consumers";
 
 const charges = [];
 
-express()
-  .use(express.json())
-  .post("/charge", (request, response) => {
-    const { order } = request.body;
-    if (process.env.IDEMPOTENT === undefined || !charges.includes(order)) {
-      charges.push(order);
-      console.log(`charged ${order}`);
-    }
-    response.sendStatus(200);
-  })
-  .get("/charges", (_, response) => response.json(charges))
-  .listen(80);
+const charge = ({ order }) => {
+  if (process.env.IDEMPOTENT !== undefined && charges.includes(order)) return;
+  charges.push(order);
+  console.log(`charged ${order}`);
+};
+
+createServer((request, response) => {
+  const answer = () => response.end(JSON.stringify(charges));
+  if (request.url !== "/charge") return answer();
+  return json(request)
+    .then(charge)
+    .then(answer, () => response.destroy());
+}).listen(80);
