@@ -1,15 +1,13 @@
 import { realpathSync } from "node:fs";
 import { basename } from "node:path";
-import { pathToFileURL } from "node:url";
 import { isObject } from "../../model/arguments/check-argument.ts";
 import { type Scenario, UsageError } from "../../simulate/index.ts";
 import { usage } from "../cli-error.ts";
 import { registerLoader } from "../user-files/import-user-file.ts";
-import { libraryPath } from "../user-files/library-imports.ts";
 import { callLoader } from "../user-files/loader-calls.ts";
 import { checkSystem } from "./check-system.ts";
-import { sharedModules } from "./modules/module-set.ts";
 import type { Namespace } from "./modules/namespaces.ts";
+import { loadSharedModules } from "./modules/shared-modules.ts";
 import { installSimulation } from "./node/install.ts";
 import { hostsOf } from "./run/hosts.ts";
 import type { System } from "./system.ts";
@@ -65,8 +63,7 @@ export const loadSystem = async (
   readonly isSystem: true;
 }> => {
   const file = realpathSync(path);
-  for (const entry of ["quorate/programs", "quorate/check"].map((name) => libraryPath(name, "")!))
-    sharedModules.set(entry, await import(pathToFileURL(entry).href));
+  await loadSharedModules();
   registerLoader();
   installSimulation();
   const { name, plan } = await inNewTurn(() => describeSystem(file, wanted)).catch((thrown: unknown) => {

@@ -10,9 +10,7 @@ import { CommonJsModules, noHooks } from "./commonjs-modules.ts";
 import { type CompiledFile, compiledFile } from "./compiled-files.ts";
 import { EsModules } from "./es-modules.ts";
 import { exportValue, type Namespace, newNamespace } from "./namespaces.ts";
-
-/** The entries of this package that are pure, by path. Programs get the thread's own instance, which is much faster. */
-export const sharedModules: Map<string, object> = new Map();
+import { sharedModules } from "./shared-modules.ts";
 
 const fileAt = (path: string): CompiledFile | undefined => {
   if (path.startsWith("node:") || sharedModules.has(path)) return undefined;
