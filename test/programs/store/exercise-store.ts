@@ -5,7 +5,7 @@ import type { KeyValueClient } from "../../../src/entries/client.ts";
 import type { Simulator } from "../../../src/entries/programs.ts";
 import { type BuildName, builds } from "./builds.ts";
 import { Coordination } from "./coordination.ts";
-import { gatewayAccess, readAdminPage } from "./http-clients.ts";
+import { gatewayAccess, httpAccess, readAdminPage } from "./http-clients.ts";
 import { clusterFile, founders, hostOf } from "./layout.ts";
 import { startMirror } from "./mirror.ts";
 import { Operator } from "./operator.ts";
@@ -23,10 +23,6 @@ interface Run {
   readonly coordination: Coordination;
 }
 
-const busyMs = 20_000;
-/** Only the reader goes on for this long, so that disks stay full after the other faults. */
-const quietMs = 20_000;
-
 /** Each run leaves out some kinds of step, because one kind can hide what another would show. */
 const someOf = (sim: Simulator, steps: readonly Step[]): readonly Step[] => steps.filter(() => sim.draw(2) === 1);
 
@@ -38,14 +34,16 @@ const callsOf = (sim: Simulator, works: { readonly [name: string]: Step }): read
   );
 
 const clientSteps = ({ sim, replicas, registers, coordination }: Run, kv: KeyValueClient): readonly Step[] => {
-  const [native, gateway] = [nativeAccess(kv), gatewayAccess(replicas.running)];
+  const native = nativeAccess(kv);
   const burst = drawOf(sim, [5, 40]);
   const optional = [
     () => registers.get(native),
     () => registers.swap(kv),
     () => Promise.all(Array.from({ length: burst }, () => registers.put(native))),
-    () => registers.get(gateway),
-    () => registers.put(gateway),
+    ...[gatewayAccess(replicas.running), httpAccess(replicas.running)].flatMap((access) => [
+      () => registers.get(access),
+      () => registers.put(access),
+    ]),
     () => sim.call("admin page", () => readAdminPage(replicas.running)),
     ...callsOf(sim, {
       lock: () => coordination.writeUnderLock(kv),
@@ -89,7 +87,8 @@ const checkRecovery = async ({ replicas, registers, coordination }: Run, kv: Key
     if (read.status === "rejected") assert.fail(`a read fails after all faults: ${read.reason}`);
 };
 
-export const exerciseStore = async (sim: Simulator, build: BuildName): Promise<void> => {
+/** After `busyMs`, only the reader goes on for as long again, so that disks stay full after the other faults. */
+export const exerciseStore = async (sim: Simulator, build: BuildName, busyMs: number): Promise<void> => {
   const replicas = new Replicas(sim, build, {
     segmentBytes: drawOf(sim, [1 << 20, 1 << 18, 1 << 16, 1 << 14]),
     snapshotEvery: drawOf(sim, [2_000, 200, 20]),
@@ -107,7 +106,7 @@ export const exerciseStore = async (sim: Simulator, build: BuildName): Promise<v
   await Promise.all([
     ...[first, second].map((kv) => keepBusy(clientSteps(run, kv), pace)),
     keepBusy(operatorSteps(sim, ofOperator, operator), { forMs: busyMs, pauseMsMax: 5_000 }),
-    keepReading(sim, registers, nativeAccess(first), busyMs + quietMs),
+    keepReading(sim, registers, nativeAccess(first), 2 * busyMs),
   ]);
   await sim.healed();
   await operator.finish();

@@ -1,4 +1,4 @@
-// Clients of etcd's JSON gateway and of the admin pages. Each request goes to a random replica.
+// Clients of the HTTP API, of etcd's JSON gateway and of the admin pages. Each request goes to a random replica.
 import assert from "node:assert";
 import { hostOf, ports } from "./layout.ts";
 import type { Access } from "./registers.ts";
@@ -7,19 +7,36 @@ import { anyOf } from "./steps.ts";
 /** After a power loss, only a timeout ends a request on the dead connection. */
 const timeoutMs = 5_000;
 
-const request = async (ids: ReadonlySet<number>, port: number, path: string, init?: RequestInit): Promise<string> => {
+const faultStatuses = [429, 503, 504];
+
+/** Null stands for a key that doesn't exist. */
+const request = async (
+  ids: ReadonlySet<number>,
+  port: number,
+  path: string,
+  init?: RequestInit,
+): Promise<string | null> => {
   const url = `http://${hostOf(anyOf([...ids]))}:${port}${path}`;
   const response = await fetch(url, { ...init, signal: AbortSignal.timeout(timeoutMs) });
   const text = await response.text();
-  assert([200, 429, 503, 504].includes(response.status), `${url} answers ${response.status}: ${text}`);
-  if (!response.ok) throw new Error(`${response.status}: ${text}`);
-  return text;
+  if (response.ok) return text;
+  if (response.status === 404 && path.endsWith("?raw")) return null;
+  assert(faultStatuses.includes(response.status), `${url} answers ${response.status}: ${text}`);
+  throw Object.assign(new Error(`${response.status}: ${text}`), { happened: /"happened": ?"(\w+)"/.exec(text)?.[1] });
 };
+
+export const httpAccess = (ids: ReadonlySet<number>): Access => ({
+  async get(key) {
+    const text = await request(ids, ports.client, `/kv/${key}?raw`);
+    return text === null ? null : Buffer.from(text);
+  },
+  put: (key, body) => request(ids, ports.client, `/kv/${key}`, { method: "PUT", body }),
+});
 
 export const gatewayAccess = (ids: ReadonlySet<number>): Access => {
   const post = async (name: string, fields: { readonly [name: string]: string }) => {
     const body = JSON.stringify(fields, (_, value) => (typeof value === "string" ? btoa(value) : value));
-    return JSON.parse(await request(ids, ports.etcd, `/v3/kv/${name}`, { method: "POST", body }));
+    return JSON.parse((await request(ids, ports.etcd, `/v3/kv/${name}`, { method: "POST", body }))!);
   };
   return {
     async get(key) {

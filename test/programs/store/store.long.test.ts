@@ -7,8 +7,8 @@ import { releasedFolder } from "./builds.ts";
 
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 
-const seedsPerTest = 100;
-const firstSeeds = Array.from({ length: 20 }, (_, at) => 1 + at * seedsPerTest);
+const seedsPerTest = 200;
+const firstSeeds = Array.from({ length: 10 }, (_, at) => 1 + at * seedsPerTest);
 
 it.each(firstSeeds)("the store keeps its promises under all faults, from seed %i on", (seed) => {
   const seeds = ["--seed", `${seed}`, "--runs", `${seedsPerTest}`, "--shrink-steps", "1"];

@@ -8,7 +8,7 @@ import { terminal } from "./operator.ts";
 
 const replicaHosts = replicaIds.map(hostOf);
 
-const storeOf = (build: BuildName): System =>
+const storeOf = (build: BuildName, busyMs: number): System =>
   system({
     hosts: {
       ...Object.fromEntries(
@@ -29,13 +29,16 @@ const storeOf = (build: BuildName): System =>
       // The store promises to survive damage to a minority of its disks.
       damagedDisks: 1,
       descriptorLimits: 2,
-      durationMsMax: 6_000,
+      durationMsMax: Math.min(busyMs, 6_000),
     },
     linearizable: specifications.keyValue(),
-    test: (sim) => exerciseStore(sim, build),
+    test: (sim) => exerciseStore(sim, build, busyMs),
   });
 
-export const current: System = storeOf("current");
+export const current: System = storeOf("current", 20_000);
+
+/** Short enough for `npm test`. */
+export const brief: System = storeOf("current", 1_000);
 
 /** Needs the build of release 0.3.0 in `releasedFolder`. */
-export const released: System = storeOf("released");
+export const released: System = storeOf("released", 20_000);
