@@ -1,4 +1,10 @@
-import { "a-b}" as bump, class as keyword, "from.elsewhere" as far, größe, "with space" as spaced } from "./parts/quoted.mjs";
+import {
+  "a-b}" as bump,
+  class as keyword,
+  "from.elsewhere" as far,
+  größe,
+  "with space" as spaced,
+} from "./parts/quoted.mjs";
 
 bump();
 größe();

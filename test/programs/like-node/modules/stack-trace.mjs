@@ -10,4 +10,9 @@ async function visit() {
   await new Shop().buy();
 }
 const { stack } = await visit().catch((error) => error);
-console.log(stack.replace(/[^ (]*\//g, "").split("\n").slice(0, 3));
+console.log(
+  stack
+    .replace(/[^ (]*\//g, "")
+    .split("\n")
+    .slice(0, 3),
+);
