@@ -4,6 +4,7 @@ import { counted } from "../model/text/numbers.ts";
 import { traceKinds } from "../trace/index.ts";
 import { type DiagramOptions, drawAnnotated } from "../trace/text/diagram.ts";
 import { oneLine } from "../trace/view/event-text.ts";
+import { isOpaque } from "./examples/transmissions.ts";
 
 /** An event with a row, and what its host says before the next row of the story. */
 interface Row {
@@ -39,19 +40,52 @@ const rowsOf = (events: readonly TraceEvent[], marked: ReadonlySet<EventId>): re
 const isFault = ({ kind, name = "" }: TraceEvent): boolean =>
   ["crash", "recover", "fault", "pause"].includes(kind) || (kind === "drop" && name.includes("reset"));
 
-/** Binary data tells a reader least. */
-const isOpaque = ({ event: { name = "" }, remarks }: Row): boolean => /\d bytes$/.test(name) && remarks.length === 0;
+/** A message is routine if one host sends its text to another more often than this. */
+const repeatsMax = 5;
 
-/** The marked rows, up to half of the room for the latest faults, and then the latest of the others. */
-const chooseRows = (rows: readonly Row[], marked: ReadonlySet<EventId>, rowsMax: number): ReadonlySet<Row> => {
-  if (rows.length <= rowsMax) return new Set(rows);
-  const telling = rows.filter((row) => !isOpaque(row));
+const requestOf = ({ name = "" }: TraceEvent): string => name.split(" → ")[0]!;
+
+/** The rows of messages between programs that are repeated and have no remark. */
+const routineOf = (rows: readonly Row[], test: number | undefined): readonly Row[] => {
+  const messages = rows.filter(
+    ({ event: { kind, node, peer } }) => kind === "deliver" && node !== test && peer !== test,
+  );
+  const keyOf = ({ event }: Row): string => `${event.peer} ${event.node} ${requestOf(event)}`;
+  const counts = new Map<string, number>();
+  for (const row of messages) counts.set(keyOf(row), (counts.get(keyOf(row)) ?? 0) + 1);
+  return messages.filter((row) => row.remarks.length === 0 && counts.get(keyOf(row))! > repeatsMax);
+};
+
+/** By row: why it is left out of a story that is too long. Marked rows always stay. */
+const foldsOf = (rows: readonly Row[], marked: ReadonlySet<EventId>, rowsMax: number): ReadonlyMap<Row, string> => {
+  const folds = new Map<Row, string>();
+  if (rows.length <= rowsMax) return folds;
+  const fold = (row: Row, why: string): unknown => folds.has(row) || marked.has(row.event.id) || folds.set(row, why);
+  const firstCall = rows.findIndex(({ event }) => event.kind === "call");
+  for (const row of rows.slice(0, Math.max(0, firstCall))) fold(row, "before the first call");
+  for (const row of rows) if (isOpaque(row.event) && row.remarks.length === 0) fold(row, "of binary data");
+  for (const row of routineOf(rows, rows[firstCall]?.event.node)) fold(row, `of ${oneLine(requestOf(row.event))}`);
+  // Up to half of the room is for the latest faults, and the rest for the latest of the other rows.
+  const left = rows.filter((row) => !folds.has(row));
   const chosen = new Set([
-    ...rows.filter(({ event }) => marked.has(event.id)),
-    ...telling.filter(({ event }) => isFault(event)).slice(-rowsMax / 2),
+    ...left.filter(({ event }) => marked.has(event.id)),
+    ...left.filter(({ event }) => isFault(event)).slice(-rowsMax / 2),
   ]);
-  for (const row of telling.toReversed()) if (chosen.size < rowsMax) chosen.add(row);
-  return chosen;
+  for (const row of left.toReversed()) if (chosen.size < rowsMax) chosen.add(row);
+  for (const row of left) if (!chosen.has(row)) fold(row, "from earlier");
+  return folds;
+};
+
+const reasonsMax = 6;
+
+const foldsText = (folds: ReadonlyMap<Row, string>): string => {
+  const counts = new Map<string, number>();
+  for (const why of folds.values()) counts.set(why, (counts.get(why) ?? 0) + 1);
+  const sorted = [...counts].sort(([, one], [, other]) => other - one);
+  const others = sorted.splice(reasonsMax).reduce((sum, [, count]) => sum + count, 0);
+  const lines = [...sorted, ...(others > 0 ? [["of other kinds", others] as const] : [])];
+  const list = lines.map(([why, count]) => `  ${counted(count, "row")} ${why}\n`).join("");
+  return `\nNot shown: ${counted(folds.size, "row")}. --trace FILE saves them all.\n${list}`;
 };
 
 const remarksOf = ({ remarks }: Row) => {
@@ -74,7 +108,8 @@ export const drawStory = (
   const last = marks.length === 0 ? Number.POSITIVE_INFINITY : Math.max(...marks);
   const told = events.filter(({ id }) => id <= last);
   const rows = rowsOf(told, marked);
-  const shown = [...chooseRows(rows, marked, rowsMax)];
+  const folds = foldsOf(rows, marked, rowsMax);
+  const shown = rows.filter((row) => !folds.has(row));
   const sends = told.filter(({ kind }) => kind === "send");
   const drawn = [...shown.map(({ event }) => event), ...sends].sort((one, other) => one.id - other.id);
   const diagram = drawAnnotated(
@@ -88,6 +123,5 @@ export const drawStory = (
     },
     { lanes: [], changes: new Map(shown.map((row) => [row.event.id, remarksOf(row)])) },
   );
-  const left = rows.length - shown.length;
-  return left === 0 ? diagram : `${diagram}\nNot shown: ${counted(left, "row")}. --trace FILE saves them all.\n`;
+  return folds.size === 0 ? diagram : diagram + foldsText(folds);
 };

@@ -21,7 +21,7 @@ const isUpkeep = ({ data }: TraceEvent): boolean =>
   typeof data === "object" && data !== null && "session" in data && "life" in data && !("message" in data);
 
 /** The binary data of ordinary programs tells a reader nothing. */
-const isOpaque = ({ path, name = "" }: TraceEvent): boolean => path === storyPath && /\d bytes$/.test(name);
+export const isOpaque = ({ path, name = "" }: TraceEvent): boolean => path === storyPath && /\d bytes$/.test(name);
 
 const endsBySend = ({ events }: TraceView): ReadonlyMap<EventId, readonly TraceEvent[]> => {
   const ends = new Map<EventId, TraceEvent[]>();
