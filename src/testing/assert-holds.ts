@@ -8,7 +8,6 @@ import {
   aPath,
   aText,
   checkFields,
-  isObject,
   optional,
   wholeNumber,
 } from "../model/arguments/check-argument.ts";
@@ -17,6 +16,7 @@ import type { SystemModel } from "../model/index.ts";
 import { CliError } from "../runners/cli-error.ts";
 import { codeVersion } from "../runners/code-version.ts";
 import { exitUsage } from "../runners/exit-code.ts";
+import { isSystem } from "../runners/programs/system.ts";
 import { searchInWorker } from "../runners/workers/search-in-worker.ts";
 import type { RunTask } from "../runners/workers/search-task.ts";
 import { searchAndReport } from "../search/campaign-report.ts";
@@ -170,7 +170,7 @@ export function assertHolds(
   options: AssertHoldsOptions = {},
 ): readonly Verdict[] | Promise<readonly Verdict[]> {
   if (isUrl(given)) return assertFile(given, options);
-  if (isObject(given) && given["kind"] === "system")
+  if (isSystem(given))
     throw new UsageError(`each run evaluates a system's file anew, so pass the file's URL: ${fileExample}`);
   return assertScenario(given, options);
 }

@@ -1,6 +1,6 @@
 import { realpathSync } from "node:fs";
 import { basename } from "node:path";
-import { isObject } from "../../model/arguments/check-argument.ts";
+import { pathToFileURL } from "node:url";
 import { type Scenario, UsageError } from "../../simulate/index.ts";
 import { usage } from "../cli-error.ts";
 import { registerLoader } from "../user-files/import-user-file.ts";
@@ -10,13 +10,12 @@ import type { Namespace } from "./modules/namespaces.ts";
 import { loadSharedModules } from "./modules/shared-modules.ts";
 import { installSimulation } from "./node/install.ts";
 import { hostsOf } from "./run/hosts.ts";
-import type { System } from "./system.ts";
+import { isSystem, type System } from "./system.ts";
 import { runCalmly, systemScenario } from "./system-scenario.ts";
 import { inNewTurn } from "./system-tasks.ts";
 
 /** The exports of a file. Those of CommonJS may be one level down. */
 const systemsIn = (exports: Namespace): ReadonlyMap<string, System> => {
-  const isSystem = (value: unknown): boolean => isObject(value) && value["kind"] === "system";
   const all = { ...exports, ...(isSystem(exports["default"]) ? {} : Object(exports["default"])) };
   return new Map(Object.entries(all).filter(([, value]) => isSystem(value)) as [string, System][]);
 };

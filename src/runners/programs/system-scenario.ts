@@ -1,7 +1,8 @@
 // A system of programs as a scenario of the simulator.
 import { network, type SystemModel } from "../../model/index.ts";
 import { type BlackBoxes, blackBoxes } from "../../simulate/engine/black-box.ts";
-import { type HostedBoxes, hostBoxes } from "../../simulate/engine/box-host.ts";
+import { hostBoxes, type StartBoxes } from "../../simulate/engine/box-host.ts";
+import type { InternalRunResult } from "../../simulate/engine/run-input.ts";
 import { type AnyScenario, prepare, runOnce, type Setup, scenario, UsageError } from "../../simulate/index.ts";
 import { drawFaults, faultKinds, faultNames, faultsDefault, type Occasions } from "./run/fault-plan.ts";
 import { propertiesOf } from "./run/properties.ts";
@@ -18,15 +19,15 @@ const editable: ReadonlySet<string> = new Set(["swarm", "fault", settingDecision
 const setupOf = (
   plan: SystemPlan,
   faults: readonly string[],
-  start: BlackBoxes["start"],
-): Setup & { readonly [blackBoxes]: HostedBoxes } => ({
+  start: StartBoxes,
+): Setup & { readonly [blackBoxes]: BlackBoxes } => ({
   processes: plan.hosts.map(({ name }) => ({ name, stack: network() })),
   workload: () => [],
   properties: propertiesOf(plan),
   faults: { crashes: 0, partitions: 0, pauses: 0, slowNodes: 0, slowDisks: 0 },
   windowMs: 1e11,
   dials: { knobs: "as set", gstMs: 0, delayMsMin: 0.2, delayMsMax: 5 },
-  [blackBoxes]: { host: hostBoxes, faults, start, storyOf, mayEdit: ({ name }) => editable.has(name) },
+  [blackBoxes]: { host: hostBoxes(start), faults, storyOf, mayEdit: ({ name }) => editable.has(name) },
 });
 
 /** Runs a system once without faults. */
@@ -40,7 +41,7 @@ export const runCalmly = (
     return run;
   });
   const calm = scenario({ id: "calm", title: "calm", model, parameters: {}, setup: () => setup });
-  const { violations, caveats } = runOnce(prepare(calm), { kind: "seed", seed, edits: [] });
+  const { violations, caveats }: InternalRunResult = runOnce(prepare(calm), { kind: "seed", seed, edits: [] });
   return { run: run!, clause: caveats?.escape ?? violations[0]?.clause };
 };
 
@@ -69,7 +70,7 @@ export const systemScenario = (id: string, given: Omit<SystemPlan, "notTried">):
   const [used, unused] = [true, false].map((isUsed) => faultKinds.filter((kind) => Boolean(budget[kind]) === isUsed));
   const plan = { ...given, notTried: unused!.length === 0 ? [] : [`faults without a budget: ${unused!.join(", ")}`] };
   let occasions: Occasions | undefined;
-  const start: BlackBoxes["start"] = (engine) => {
+  const start: StartBoxes = (engine) => {
     if (used!.length === 0) return new SystemRun(plan, engine, []);
     occasions ??= countOccasions(plan);
     return new SystemRun(plan, engine, drawFaults(engine.choices, budget, occasions));

@@ -106,3 +106,5 @@ export interface System {
 
 /** Describes a system of ordinary Node programs, for `quorate run` and `assertHolds`. */
 export const system = (definition: System): System => ({ ...definition, kind: "system" }) as System;
+
+export const isSystem = (value: unknown): value is System => Object(value).kind === "system";

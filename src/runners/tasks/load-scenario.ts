@@ -8,6 +8,7 @@ import type { Exercise } from "../../textbook/exercise.setup.ts";
 import { upgradeScenario } from "../../verification/replication/upgrade/upgrade.scenario.ts";
 import { usage } from "../cli-error.ts";
 import { isSystemFile } from "../programs/is-system-file.ts";
+import { isSystem } from "../programs/system.ts";
 import { importUserFile, registerLoader } from "../user-files/import-user-file.ts";
 import { isModulePath } from "../user-files/module-path.ts";
 import type { ScenarioReference } from "../workers/search-task.ts";
@@ -68,7 +69,7 @@ const chooseExport = (
   const names = Object.keys(exports).filter((key) => looksLikeScenario(exports[key]));
   const chosen = name ?? (names.includes("scenario") ? "scenario" : names.length === 1 ? names[0] : undefined);
   if (chosen !== undefined && names.includes(chosen)) return exports[chosen] as { readonly [name: string]: unknown };
-  if (names.length === 0 && Object.values(exports).some((value) => isObject(value) && value["kind"] === "system"))
+  if (names.length === 0 && Object.values(exports).some(isSystem))
     throw usage(`${shown} exports a system, but does not import it: add \`import "quorate/programs";\` to this file.`);
   if (names.length === 0 && typeof exports["exercise"] === "string")
     throw usage(`${shown} solves an exercise that the course lacks: add --exercise with the file that defines it.`);

@@ -11,6 +11,7 @@ import { bugNamed, bugReportOf } from "../../search/find-bug.ts";
 import type { RunReport } from "../../search/reports.ts";
 import { withBoxCaveats } from "../../simulate/campaign/box-verdict.ts";
 import { blackBoxesOf } from "../../simulate/engine/black-box.ts";
+import type { InternalRunResult } from "../../simulate/engine/run-input.ts";
 import {
   countEvents,
   type Prepared,
@@ -192,7 +193,10 @@ export const searchReplay = (
   const fair = source.kind === "seed" ? withoutUnfairVerdicts(prepared, source.edits, run) : run;
   // Put the string's own property first, although an invariant may be violated earlier in the run.
   const rankOf = ({ property }: { readonly property: string }): number => (property === replay.property ? 0 : 1);
-  const result = { ...fair, violations: fair.violations.toSorted((one, other) => rankOf(one) - rankOf(other)) };
+  const result: InternalRunResult = {
+    ...fair,
+    violations: fair.violations.toSorted((one, other) => rankOf(one) - rankOf(other)),
+  };
   return {
     scenario: loaded.scenario.id,
     title: loaded.scenario.title,

@@ -1,19 +1,20 @@
 // What changes in a campaign of black boxes, whose determinism the simulator can't enforce.
 import type { Verdict } from "../../check/index.ts";
-import type { BoxCaveats } from "../engine/black-box.ts";
-import type { RunResult } from "../engine/run-input.ts";
+import type { BoxCaveats, InternalRunResult, RunResult } from "../engine/run-input.ts";
 
-/** The caveats of several runs. The earliest reason is kept. */
+/** The caveats of several runs. The earliest reasons are kept, so it doesn't matter how the runs are grouped. */
 export const joinCaveats = (one: BoxCaveats | undefined, other: BoxCaveats): BoxCaveats => ({
   escape: one?.escape ?? other.escape,
   idle: one?.idle ?? other.idle,
-  notTried: [...new Set([...(one?.notTried ?? []), ...other.notTried])].slice(0, notTriedMax),
+  notTried: [...new Set([...(one?.notTried ?? []), ...other.notTried])]
+    .slice(0, notTriedMax + 1)
+    .fill("and more", notTriedMax),
 });
 
 const notTriedMax = 12;
 
 /** A result without its violations, if a second run with the same choices differs. */
-export const ifRepeatable = (result: RunResult, again: RunResult, seed: number): RunResult => {
+export const ifRepeatable = (result: InternalRunResult, again: RunResult, seed: number): InternalRunResult => {
   if (again.hash === result.hash) return result;
   const seen = result.violations[0] === undefined ? "" : ` The first time, ${result.violations[0].clause}`;
   const why = `seed ${seed} gave two different runs, so something escapes the simulation.${seen}`;

@@ -1,6 +1,5 @@
 import { hashWord, type NodeId } from "../../model/index.ts";
-import type { BoxCaveats } from "../engine/black-box.ts";
-import type { RunResult, RunSource } from "../engine/run-input.ts";
+import type { BoxCaveats, InternalRunResult, RunSource } from "../engine/run-input.ts";
 import type { Fault } from "../faults/fault.ts";
 import { joinCaveats } from "./box-verdict.ts";
 
@@ -31,7 +30,7 @@ export class CampaignTotals {
   runs = 0;
   /** Number of runs that were cut short by the event limit. */
   truncatedRuns = 0;
-  /** Whether any run was a message storm; see `RunResult.isStorm`. */
+  /** Whether any run was a message storm; see `InternalRunResult.isStorm`. */
   hasStorm = false;
   caveats: BoxCaveats | undefined;
   hash = 0;
@@ -51,7 +50,7 @@ export class CampaignTotals {
     this.#liveness = new Set(liveness);
   }
 
-  add(source: RunSource, result: RunResult): void {
+  add(source: RunSource, result: InternalRunResult): void {
     this.firstSource ??= source;
     this.hash =
       this.runs === 0

@@ -2,7 +2,7 @@ import type { AnyProperty, Parameters, Verdict } from "../../check/index.ts";
 import { warnOfUnknownOptions } from "../../model/arguments/unknown-options.ts";
 import type { NodeId, SystemModel } from "../../model/index.ts";
 import { runOnce } from "../engine/run.ts";
-import type { RunResult, RunSource } from "../engine/run-input.ts";
+import type { InternalRunResult, RunResult, RunSource } from "../engine/run-input.ts";
 import { searchesByRound } from "../faults/rounds/round-runs.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import { ifRepeatable, withBoxCaveats } from "./box-verdict.ts";
@@ -77,7 +77,7 @@ const runSeeds = (
     const edits = coveringEdits(at, totals, prepared);
     const source: RunSource =
       edits.length > 0 ? { kind: "seed", seed: first + at, edits } : sourceAt(first, at, searchesByRound(prepared));
-    const result = options.computed?.(at) ?? runOnce(prepared, source, options);
+    const result: InternalRunResult = options.computed?.(at) ?? runOnce(prepared, source, options);
     const isRepeated = result.caveats !== undefined && (at === 0 || result.violations.length > 0);
     totals.add(source, isRepeated ? ifRepeatable(result, runOnce(prepared, source, options), first + at) : result);
     options.progress?.(totals.runs, totals.violatingRuns.size, totals.violatingRuns);

@@ -5,6 +5,9 @@
 import type { Choices, ClockKind, Decision, EventId, NodeId, Trace, TraceEvent, TraceKind } from "../../model/index.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Setup } from "../scenario/scenario.ts";
+import type { OutputRouter } from "./output-router.ts";
+import type { BoxCaveats } from "./run-input.ts";
+import type { World } from "./world.ts";
 
 /** What the simulator offers to the black boxes of one run. */
 export interface BoxEngine {
@@ -29,16 +32,6 @@ export interface BoxEngine {
   strike(fault: string): void;
 }
 
-/** What limits the verdicts of a run of black boxes. */
-export interface BoxCaveats {
-  /** Why the run decides nothing, such as a function that can't be simulated. */
-  readonly escape?: string | undefined;
-  /** Why the properties had nothing to check. */
-  readonly idle?: string | undefined;
-  /** What the run has left out. */
-  readonly notTried: readonly string[];
-}
-
 /** The black boxes of one run. */
 export interface BoxRun {
   readonly isOver: boolean;
@@ -54,7 +47,8 @@ export interface BoxRun {
 export interface BlackBoxes {
   /** The faults that the runs may inject, named as in `CampaignResult.struck`. */
   readonly faults: readonly string[];
-  start(engine: BoxEngine): BoxRun;
+  /** Starts a run. The setup brings this function, so that a page without black boxes doesn't load its code. */
+  host(world: World, outputs: OutputRouter, inject: (fault: Fault) => void): BoxRun;
   /** Whether the shrinker may change a decision. */
   mayEdit(decision: Decision): boolean;
   /** The part of a trace that a person can read. */

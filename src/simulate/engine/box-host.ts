@@ -1,5 +1,6 @@
-import { type Instance, type Message, type NodeId, storyPath, type TimerBox } from "../../model/index.ts";
+import { type Instance, type NodeId, storyPath, type TimerBox } from "../../model/index.ts";
 import type { Fault } from "../faults/fault.ts";
+import { messageOf } from "../network/simulated-network.ts";
 import type { BlackBoxes, BoxEngine, BoxRun } from "./black-box.ts";
 import type { OutputRouter } from "./output-router.ts";
 import type { Machine } from "./simulated-node.ts";
@@ -20,18 +21,6 @@ const wakeTimer = (): TimerBox => ({
   event: 0,
 });
 
-const messageOf = (from: NodeId, to: NodeId, body: unknown): Message => ({
-  kind: "message",
-  from,
-  to,
-  channel: 0,
-  keys: null,
-  body,
-  due: 0,
-  order: 0,
-  event: 0,
-});
-
 const engineOf = (world: World, outputs: OutputRouter, inject: (fault: Fault) => void): BoxEngine => {
   const { agenda, nodes, recorder, reporter, input } = world;
   const timers = nodes.map(wakeTimer);
@@ -40,7 +29,7 @@ const engineOf = (world: World, outputs: OutputRouter, inject: (fault: Fault) =>
     isTracing: reporter.isTracing,
     nowUs: () => agenda.now,
     clockMs: (node, which) => nodes[node]!.clock.read(which, agenda.now),
-    send: (from, to, body) => outputs.route(nodes[from]!, messageOf(from, to, body)),
+    send: (from, to, body) => outputs.route(nodes[from]!, messageOf(from, to, { channel: 0, keys: null, body })),
     wakeAt(node, atUs) {
       const box = timers[node]!;
       if (box.armed && box.due === atUs) return;
@@ -89,19 +78,13 @@ const machineOf = (run: BoxRun, node: NodeId): Machine => ({
   instances: [],
 });
 
-/** Replaces the stacks of all nodes by black boxes. */
-export const hostBoxes = (
-  boxes: BlackBoxes,
-  world: World,
-  outputs: OutputRouter,
-  inject: (fault: Fault) => void,
-): BoxRun => {
-  const run = boxes.start(engineOf(world, outputs, inject));
-  for (const node of world.nodes) node.replaceMachine(() => machineOf(run, node.id));
-  return run;
-};
+export type StartBoxes = (engine: BoxEngine) => BoxRun;
 
-/** A setup brings its own host, so that a page without black boxes doesn't load this module. */
-export interface HostedBoxes extends BlackBoxes {
-  readonly host: typeof hostBoxes;
-}
+/** Replaces the stacks of all nodes by black boxes. */
+export const hostBoxes =
+  (start: StartBoxes): BlackBoxes["host"] =>
+  (world, outputs, inject) => {
+    const run = start(engineOf(world, outputs, inject));
+    for (const node of world.nodes) node.replaceMachine(() => machineOf(run, node.id));
+    return run;
+  };

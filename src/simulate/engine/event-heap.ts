@@ -33,11 +33,6 @@ export class EventHeap<T> {
     return this.#size === 0 ? Number.POSITIVE_INFINITY : this.#times[0]!;
   }
 
-  /** The earliest event. */
-  peek(): T | undefined {
-    return this.#size === 0 ? undefined : this.#items[this.#slots[0]!];
-  }
-
   /** Reserves a position in the insertion order for an event that is pushed later. */
   reserve(): number {
     return this.#order++;

@@ -17,7 +17,6 @@ import type { Timescale } from "../harsh/timescale.ts";
 import type { Setup } from "../scenario/scenario.ts";
 import type { Dials } from "../scenario/settings.ts";
 import type { Agenda } from "./agenda.ts";
-import type { BoxCaveats } from "./black-box.ts";
 import type { HashCover, Owed, Violation } from "./recorder.ts";
 import type { Laws } from "./simulated-node.ts";
 
@@ -94,8 +93,6 @@ export interface RunResult {
   readonly deliveries: number;
   /** True if the setup's `roundOf` found a round in a message. */
   readonly hasRounds?: boolean;
-  /** True if the run reached the event limit because its messages keep each other going. */
-  readonly isStorm?: boolean;
   /** Number of disk writes by each process. Exhaustive runs do not count them. */
   readonly writes: readonly number[];
   /** Virtual milliseconds. */
@@ -117,6 +114,22 @@ export interface RunResult {
   readonly marks: ReadonlyMap<string, number>;
   readonly trace: Trace | null;
   readonly plan: readonly Fault[];
+}
+
+/** What limits the verdicts of a run of black boxes. */
+export interface BoxCaveats {
+  /** Why the run decides nothing, such as a function that can't be simulated. */
+  readonly escape?: string | undefined;
+  /** Why the properties had nothing to check. */
+  readonly idle?: string | undefined;
+  /** What the run has left out. */
+  readonly notTried: readonly string[];
+}
+
+/** A result with the fields that are not public. They are optional, so every `RunResult` is one. */
+export interface InternalRunResult extends RunResult {
+  /** True if the run reached the event limit because its messages keep each other going. */
+  readonly isStorm?: boolean;
   /** For a run of ordinary programs: what limits its verdicts. */
   readonly caveats?: BoxCaveats;
 }

@@ -12,7 +12,6 @@ import { SimulatedNetwork } from "../network/simulated-network.ts";
 import { UsageError } from "../scenario/usage-error.ts";
 import type { Item } from "./agenda.ts";
 import { type BoxRun, blackBoxesOf } from "./black-box.ts";
-import type { HostedBoxes } from "./box-host.ts";
 import { CallScheduler } from "./call-scheduler.ts";
 import { createNodes, createTraitors } from "./create-nodes.ts";
 import { InputRouter } from "./input-router.ts";
@@ -83,8 +82,7 @@ export class Simulation {
     this.#outputs = new OutputRouter(world, network, this.#faults, this.#calls);
     this.#inputs = new InputRouter(world, network, this.#outputs, this.#calls);
     if (tactics !== undefined) world.nemesis = new Nemesis(world, tactics, this.#calls, this.#faultControl());
-    const boxes = blackBoxesOf(input.setup) as HostedBoxes | undefined;
-    this.#boxes = boxes?.host(boxes, world, this.#outputs, this.#faultControl().inject);
+    this.#boxes = blackBoxesOf(input.setup)?.host(world, this.#outputs, this.#faultControl().inject);
   }
 
   #faultControl(): FaultControl {

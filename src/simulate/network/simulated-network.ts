@@ -197,7 +197,7 @@ export class SimulatedNetwork {
   }
 }
 
-const messageOf = (from: NodeId, to: NodeId, { channel, keys, body }: Word): Message => ({
+export const messageOf = (from: NodeId, to: NodeId, { channel, keys, body }: Word): Message => ({
   kind: "message",
   from,
   to,

@@ -1,6 +1,8 @@
 import { Buffer } from "node:buffer";
 import type { EventId, NodeId } from "../../../model/index.ts";
 import type { BoxEngine } from "../../../simulate/engine/black-box.ts";
+import { shortened } from "../shortened.ts";
+import { greeting } from "./greeting.ts";
 
 /** A write that the story shows, while it is in flight. */
 interface Said {
@@ -11,11 +13,8 @@ interface Said {
 }
 
 const headBytes = 400;
-const shownLength = 60;
 const requestLine = /^([A-Z]+ \S+) HTTP\/1\.[01]\r\n/;
 const statusLine = /^HTTP\/1\.[01] (\d{3})/;
-
-const shortened = (text: string): string => (text.length > shownLength ? `${text.slice(0, shownLength)}…` : text);
 
 const plainText = (head: string, length: number): string =>
   /^[\t\n\r -~]*$/.test(head) ? JSON.stringify(shortened(head)) : `${length} bytes`;
@@ -40,7 +39,8 @@ export class Conversation {
 
   wrote(side: 0 | 1, bytes: Uint8Array): void {
     this.#written[side] += bytes.length;
-    const text = this.#textOf(side, Buffer.from(bytes.subarray(0, headBytes)).toString("latin1"), bytes.length);
+    const head = Buffer.from(bytes.subarray(0, headBytes)).toString("latin1").replace(greeting, "");
+    const text = head === "" ? undefined : this.#textOf(side, head, bytes.length);
     if (text === undefined) return;
     const send = this.#engine.tell("send", this.#nodes[side], text, { peer: this.#nodes[1 - side]! });
     this.#inFlight[side].push({ end: this.#written[side], send, text });

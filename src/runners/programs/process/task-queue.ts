@@ -5,24 +5,39 @@ export interface Task {
   work: (() => void) | null;
 }
 
+interface QueuedTask extends Task {
+  readonly dueUs: number;
+  readonly order: number;
+}
+
 /** Tasks by time, and then in the order of their arrival. */
 export class TaskQueue {
-  readonly #heap = new EventHeap<Task>();
+  readonly #heap = new EventHeap<QueuedTask>();
+  /** The earliest task, once it has left the heap. It may still be cancelled. */
+  #first: QueuedTask | undefined;
 
   add(dueUs: number, work: () => void): Task {
-    const task = { work };
-    this.#heap.push(dueUs, task);
+    const task = { work, dueUs, order: this.#heap.reserve() };
+    this.#heap.push(dueUs, task, task.order);
+    if (this.#first !== undefined && dueUs < this.#first.dueUs) {
+      this.#heap.push(this.#first.dueUs, this.#first, this.#first.order);
+      this.#first = undefined;
+    }
     return task;
   }
 
   /** When the next task is due, or Infinity. */
   get nextUs(): number {
-    while (this.#heap.peek()?.work === null) this.#heap.pop();
-    return this.#heap.nextTime;
+    this.#first ??= this.#heap.pop();
+    while (this.#first?.work === null) this.#first = this.#heap.pop();
+    return this.#first?.dueUs ?? Number.POSITIVE_INFINITY;
   }
 
   /** Removes the next task, and returns its work if it is due. */
   take(nowUs: number): (() => void) | undefined {
-    return this.nextUs <= nowUs ? this.#heap.pop()!.work! : undefined;
+    if (this.nextUs > nowUs) return undefined;
+    const { work } = this.#first!;
+    this.#first = undefined;
+    return work!;
   }
 }

@@ -1,6 +1,7 @@
 import { dirname } from "node:path";
 import { assert, type EventId, type NodeId } from "../../../model/index.ts";
-import type { BoxCaveats, BoxEngine, BoxRun } from "../../../simulate/engine/black-box.ts";
+import type { BoxEngine, BoxRun } from "../../../simulate/engine/black-box.ts";
+import type { BoxCaveats } from "../../../simulate/engine/run-input.ts";
 import { modules } from "../modules/module-set.ts";
 import type { Namespace } from "../modules/namespaces.ts";
 import { Addresses } from "../network/addresses.ts";

@@ -1,17 +1,14 @@
 // Values and errors of programs, in few words.
 import { inspect } from "node:util";
 import { placeOf } from "../modules/stack-traces.ts";
+import { shortened } from "../shortened.ts";
 
-const valueLengthMax = 60;
 const errorLengthMax = 400;
-
-const shortened = (text: string, lengthMax: number): string =>
-  text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text;
 
 export const valueText = (value: unknown): string => {
   if (Object(value)[Symbol.toStringTag] === "Response") return `status ${(value as Response).status}`;
-  if (typeof value === "string") return shortened(JSON.stringify(value), valueLengthMax);
-  return shortened(inspect(value, { depth: 2, breakLength: Number.POSITIVE_INFINITY, compact: true }), valueLengthMax);
+  if (typeof value === "string") return shortened(JSON.stringify(value));
+  return shortened(inspect(value, { depth: 2, breakLength: Number.POSITIVE_INFINITY, compact: true }));
 };
 
 const messageOf = (error: unknown): string => {
