@@ -86,3 +86,52 @@ it("finds a register that forgets its value in a crash not linearizable", () => 
   expect(search(register, test, `${checked} pauses: 1 }`).status).toBe(0);
   expect(search(register, test, `${checked} crashes: 2 }`, "", 100)).toEqual(says(1, "is killed"));
 });
+
+it("is undecided if the test gives sim.onDisk an async function", () =>
+  expect(search(answers, `${call} await sim.onDisk("api", async () => {});`)).toEqual(
+    says(2, "sim.onDisk takes a synchronous function"),
+  ));
+
+it("names the backlog of listen as not tried", () =>
+  expect(search(answers.replace("listen(80)", "listen(80, 5)"), call)).toEqual(says(0, "the backlog of listen")));
+
+it("says that there is more than it lists as not tried", () => {
+  const test = `${call} for (let at = 0; at < 20; at++) await fetch("http://h" + at).catch(() => {});`;
+  expect(search(answers, test)).toEqual(says(0, "which is no host of the system; and more"));
+});
+
+it("connects HTTPS only to HTTPS, even through a proxy", () => {
+  const program = `${answers}
+  import https from "node:https";
+  import net from "node:net";
+  https.createServer((request, response) => response.end("secure")).listen(443);
+  net.createServer((socket) => socket.pipe(net.connect(443)).pipe(socket)).listen(8443);`;
+  const test = `const { get: getSecurely } = await import("node:https");
+    const outcome = (url) => fetch(url).then((response) => response.text(), (error) => error.cause.code);
+    const status = (url) =>
+      new Promise((done) => getSecurely(url, (r) => done(r.resume().statusCode)).on("error", (e) => done(e.code)));
+    await sim.call("all", async () => {
+      assert.equal(await outcome("https://api"), "secure");
+      assert.equal(await outcome("https://api:8443"), "secure");
+      assert.equal(await status("https://api"), 200);
+      assert.equal(await outcome("https://api:80"), "ERR_SSL_WRONG_VERSION_NUMBER");
+      assert.equal(await status("https://api:80"), "ERR_SSL_WRONG_VERSION_NUMBER");
+      assert.match(await outcome("http://api:443"), /UND_ERR_SOCKET|ECONNRESET/);
+    });`;
+  expect(search(program, test, "faults: {}", "", 30)).toEqual(says(0, "the encryption and the certificates"));
+});
+
+it("checks the options of dns.lookup", () => {
+  const test = `const { lookup } = await import("node:dns"); ${call}
+    assert.throws(() => lookup("api", { family: 5 }, () => {}), { code: "ERR_INVALID_ARG_VALUE" });`;
+  expect(search(answers, test).status).toBe(0);
+});
+
+it("counts the start-up and the heartbeats of a long story instead of drawing them", () => {
+  const program = `${answers} console.log("starting"); setInterval(() => fetch("http://api/beat"), 10);`;
+  const test = `${call} await new Promise((resolve) => setTimeout(resolve, 1_000)); assert.fail("no");`;
+  const { text } = search(program, test, "faults: {}", "", 1);
+  expect(text).toMatch(/\d+ rows before the first call/);
+  expect(text).toMatch(/\d+ rows of GET \/beat/);
+  expect(text).not.toMatch(/starting|GET \/beat → 200/);
+});

@@ -1,3 +1,4 @@
+import dns from "node:dns";
 import { isIP } from "node:net";
 import { perProcess, running } from "../process/simulated-process.ts";
 import { builtin } from "./node-internals.ts";
@@ -17,7 +18,11 @@ const addressOf = (name: string, syscall: string): string => {
   });
 };
 
+/** For an IP address, Node's own function only checks its options. */
+const checkLookup: NodeFunction = dns.lookup;
+
 const lookup = (name: string, options?: number | { readonly all?: boolean; readonly family?: unknown }) => {
+  if (options !== undefined) checkLookup("0.0.0.0", options, () => undefined);
   const { all = false, family = 0 } = typeof options === "number" ? { family: options } : (options ?? {});
   if ((family === 6 || family === "IPv6") && isIP(name) !== 6)
     refuse("a lookup of an IPv6 address", "hosts have IPv4 addresses");

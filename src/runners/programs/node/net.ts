@@ -1,5 +1,6 @@
 import { Buffer } from "node:buffer";
 import { Server, Socket } from "node:net";
+import { running } from "../process/simulated-process.ts";
 import {
   attachHandle,
   connectOptions,
@@ -79,7 +80,8 @@ const simulateSockets = (): void => {
 
 const simulateServers = (): void => {
   const listen = patch(Server.prototype, privateMethods.listen, function (this: ServerInternals, ...args) {
-    const [address, port, , , fd, flags] = args;
+    const [address, port, , backlog, fd, flags] = args;
+    if (backlog) running().machine.leaveOut("the backlog of listen");
     if (fd !== undefined && fd !== null) refuse("the option fd of listen");
     this._handle ??= new ServerHandle(address || "::", port, flags ?? 0);
     return listen.apply(this, args);

@@ -201,9 +201,16 @@ export class SocketHandle extends Handle implements ReadingHandle {
     return 0;
   }
 
-  setKeepAlive(isOn: boolean, seconds: number): number {
+  setKeepAlive(isOn: boolean, seconds: number, intervalSeconds?: number, count?: number): number {
+    if (isOn && (intervalSeconds || count))
+      this.process.machine.leaveOut("the interval and the count of keep-alive probes");
     this.#keepAliveUs = isOn ? (seconds || keepAliveSecondsDefault) * 1e6 : 0;
     if (this.#connection !== null) this.#connection.keepAliveUs = this.#keepAliveUs;
+    return 0;
+  }
+
+  setTypeOfService(type: number): number {
+    if (type !== 0) this.process.machine.leaveOut("the typeOfService of sockets");
     return 0;
   }
 

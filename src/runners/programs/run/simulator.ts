@@ -99,12 +99,19 @@ const healed = async (site: TestSite): Promise<void> => {
   if (faults.list.length > 0) engine.record("note", testNode, "all faults are over");
 };
 
-const onDisk = <Result>({ files }: Machine, work: () => Result): Result => {
+const asyncOnDisk =
+  "sim.onDisk takes a synchronous function, because the host's disk is in use only until it returns: use readFileSync and the like";
+
+const onDisk = <Result>({ misused }: TestSite, { files }: Machine, work: () => Result): Result => {
   const test = running();
   const own = test.files;
   test.files = files;
   try {
-    return work();
+    const result = work();
+    if (!(result instanceof Promise)) return result;
+    // Its rejection would hide the cause.
+    result.catch(() => undefined);
+    return misused(new Error(asyncOnDisk));
   } finally {
     test.files = own;
   }
@@ -140,6 +147,6 @@ export const simulatorOf = (site: TestSite): Simulator => {
     signal: (host, signal) => sendSignal(site, machineOf(site, host), signal),
     exited: (host) => exited(site, machineOf(site, host)),
     output: (host) => machineOf(site, host).output,
-    onDisk: (host, work) => onDisk(machineOf(site, host), work),
+    onDisk: (host, work) => onDisk(site, machineOf(site, host), work),
   };
 };
