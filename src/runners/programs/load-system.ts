@@ -1,6 +1,5 @@
 import { realpathSync } from "node:fs";
 import { basename } from "node:path";
-import { pathToFileURL } from "node:url";
 import { type Scenario, UsageError } from "../../simulate/index.ts";
 import { usage } from "../cli-error.ts";
 import { registerLoader } from "../user-files/import-user-file.ts";
