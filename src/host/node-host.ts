@@ -284,6 +284,8 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
 
   #reportSession(change: SessionNews): void {
     if (change.kind === "ended") this.#gate.ended(change.peer);
+    // Another member may have introduced it.
+    else this.#steps.addMembers([change.peer]);
     if (this.#state !== "running" || !this.#isBooted) return;
     for (const channel of this.#sessionChannels) this.#steps.deliver(this.#options.self, channel, null, change);
   }

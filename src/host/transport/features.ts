@@ -20,6 +20,9 @@ export const usersFeature = "users";
 /** The feature with which a replica answers every request of an operator, also if it loses its leadership. */
 export const endsRequestsFeature = "requests end";
 
+/** The feature with which replicas tell each other of members that have joined or moved. */
+export const introductionsFeature = "introductions";
+
 /**
  * All features of this release. A replica announces them in its greetings, and uses a new message, log entry or
  * snapshot format only with replicas that announce it. ARCHITECTURE.md says how to add one.
@@ -59,6 +62,7 @@ const features: readonly Feature[] = [
     allows: "Replicas may report their disk space. Checkpoints may lack the tombstones of a compacted revision.",
     since: "0.4.0",
   },
+  { name: introductionsFeature, allows: "Peers may send the addresses of new and moved members.", since: "0.4.0" },
 ];
 
 /** The names of all features of this release. */

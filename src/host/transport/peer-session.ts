@@ -2,9 +2,11 @@ import type { Socket } from "node:net";
 import type { NodeId } from "../../model/index.ts";
 import type { TransportLimits } from "../node-host-options.ts";
 import type { FrameSplitter } from "./frame-splitter.ts";
+import { type Introduction, introductionsIn } from "./introductions.ts";
 import { SendBuffer } from "./send-buffer.ts";
 import {
   heartbeatFrame,
+  introductionsChannel,
   lateRefusalIn,
   lateRefusalOf,
   putMessage,
@@ -28,6 +30,8 @@ export interface TransportCounts {
 /** Receives the events of a session. */
 export interface SessionListener {
   message(from: NodeId, channel: number, keys: readonly number[] | null, body: unknown): void;
+  /** The peer's whole list, which replaces its earlier one. */
+  introduced(from: NodeId, members: readonly Introduction[]): void;
   /** Called once, as the last event. */
   ended(session: PeerSession): void;
   /** Too many bytes are waiting for the peer. The session ends. */
@@ -134,6 +138,7 @@ export class PeerSession {
     if (from === to) return;
     const message = readMessage(bytes, from, to);
     const { channel, keys, body } = message;
+    if (channel === introductionsChannel) return this.#listener.introduced(this.peer, introductionsIn(body));
     const own = this.#channels[channel] ?? -1;
     if (own < 0) {
       const refusal = lateRefusalIn(message);

@@ -12,6 +12,7 @@ import type { HostEvent, TransportLimits } from "../node-host-options.ts";
 import { type Credentials, readCredentials } from "../tls/credentials.ts";
 import { type IssuedCertificates, issueCertificates } from "../tls/issue-certificates.ts";
 import { featureNames } from "./features.ts";
+import { type MemberOptions, withIntroduced } from "./introductions.ts";
 import { Transport } from "./transport.ts";
 import { greetingOf, type Hello } from "./wire.ts";
 
@@ -88,6 +89,45 @@ const pair = async (over: Partial<ConstructorParameters<typeof Transport>[0]> = 
 
 afterEach(async () => {
   for (const transport of open.splice(0)) await transport.close(false);
+});
+
+describe("introductions", () => {
+  /** Member 0 knows only member 1, whose log has member 2. */
+  const trio = async (options: MemberOptions, features = featureNames) => {
+    const [behind, other, joined] = [makeTransport(0, { features }), makeTransport(1), makeTransport(2)];
+    const [one, two] = [await other.transport.listen(loopback), await joined.transport.listen(loopback)];
+    const all = new Map([loopback, one, two].entries());
+    joined.transport.setAddresses(all);
+    other.transport.setAddresses(all, { logged: new Set([2]) });
+    behind.transport.setAddresses(new Map([[1, one]]), options);
+    await until(() => other.transport.sessionsOpen === 2);
+    // Messages keep their order, so this one arrives after the introduction.
+    other.transport.send(0, 0, null, "last");
+    other.transport.flush();
+    await until(() => behind.seen.messages.length === 1);
+    return { behind, other, one, two };
+  };
+
+  it("a node connects to an introduced member, until the introduction is taken back", async () => {
+    const { behind, other, one } = await trio({ logged: new Set() });
+    await until(() => behind.transport.sessionsOpen === 2);
+    other.transport.setAddresses(new Map([loopback, one].entries()), { logged: new Set() });
+    await until(() => behind.transport.sessionsOpen === 1);
+  });
+
+  it("an introduction adds a second address to a known member, and can't undo a removal", () => {
+    const [old, moved] = [1, 2].map((port) => ({ host: "a", port }));
+    const introduced = [1, 2].map((id) => ({ id, ...moved }));
+    const own = new Map([[1, old]]);
+    const reachable = withIntroduced(own, { logged: new Set(), removed: new Set([2]) }, introduced);
+    expect(reachable).toEqual({ addresses: own, alternates: new Map([[1, moved]]) });
+    expect(withIntroduced(own, {}, introduced)).toEqual({ addresses: own, alternates: new Map() });
+  });
+
+  it("a node without the feature gets no introduction", async () => {
+    const { behind, other } = await trio({ logged: new Set() }, []);
+    expect([behind.transport.counts.messagesDropped, other.transport.counts.messagesSent]).toEqual([0, 2]);
+  });
 });
 
 describe("the transport", () => {

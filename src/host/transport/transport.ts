@@ -1,20 +1,21 @@
 import type { Socket } from "node:net";
+import { isDeepStrictEqual } from "node:util";
 import type { NodeId } from "../../model/index.ts";
 import type { Address } from "../address.ts";
 import type { HandshakeError } from "../errors.ts";
-import type { AddressOptions } from "../node-host-options.ts";
 import { timerMs } from "../timers/timer-limit.ts";
 import type { Credentials } from "../tls/credentials.ts";
-import { featureNames, featuresAmong } from "./features.ts";
+import { featureNames, featuresAmong, introductionsFeature } from "./features.ts";
 import type { FrameSplitter } from "./frame-splitter.ts";
 import { Handshake, removedRefusal } from "./handshake.ts";
+import { type Introduction, introductionsOf, type MemberOptions, withIntroduced } from "./introductions.ts";
 import { PeerDialer } from "./peer-dialer.ts";
 import { PeerListener } from "./peer-listener.ts";
 import { PeerSession, type TransportCounts } from "./peer-session.ts";
 import { RefusalLog } from "./refusal-log.ts";
 import { RepeatLimiter } from "./repeat-limiter.ts";
 import type { TransportOptions } from "./transport-options.ts";
-import type { Hello } from "./wire.ts";
+import { type Hello, introductionsChannel } from "./wire.ts";
 
 const closeMsMax = 1_000;
 
@@ -43,6 +44,9 @@ export class Transport {
   readonly #unflushed: PeerSession[] = [];
   readonly #heartbeat: NodeJS.Timeout;
   #addresses: ReadonlyMap<NodeId, Address> = new Map();
+  #memberOptions: MemberOptions = {};
+  /** The latest list of each member. */
+  readonly #introduced = new Map<NodeId, readonly Introduction[]>();
   #credentials: Credentials | null;
   readonly #refusals: RefusalLog;
   readonly #tooLarge = new RepeatLimiter();
@@ -104,11 +108,39 @@ export class Transport {
   }
 
   /** Sets the members to connect to. Sessions with other members end. */
-  setAddresses(
-    addresses: ReadonlyMap<NodeId, Address>,
-    { alternates, removed = new Set() }: AddressOptions = {},
-  ): void {
+  setAddresses(addresses: ReadonlyMap<NodeId, Address>, options: MemberOptions = {}): void {
+    const before = this.#introductions;
     this.#addresses = addresses;
+    this.#memberOptions = options;
+    for (const peer of this.#introduced.keys()) if (!addresses.has(peer)) this.#introduced.delete(peer);
+    this.#connectMembers();
+    if (isDeepStrictEqual(before, this.#introductions)) return;
+    for (const session of [...this.#sessions.values()]) this.#introduceTo(session);
+  }
+
+  get #introductions(): readonly Introduction[] {
+    return introductionsOf(this.#addresses, this.#memberOptions);
+  }
+
+  #introduceTo(session: PeerSession): void {
+    if (this.#memberOptions.logged === undefined || !this.featuresOf(session.peer).includes(introductionsFeature))
+      return;
+    session.send(introductionsChannel, null, this.#introductions);
+    session.flush();
+  }
+
+  /** An introduced member can't introduce others, or two removed members could keep each other connected. */
+  #onIntroduced(peer: NodeId, members: readonly Introduction[]): void {
+    const { features = featureNames } = this.#options;
+    if (this.#closed || !this.#addresses.has(peer) || !features.includes(introductionsFeature)) return;
+    this.#introduced.set(peer, members);
+    this.#connectMembers();
+  }
+
+  #connectMembers(): void {
+    const { removed = new Set() } = this.#memberOptions;
+    const introduced = [...this.#introduced.values()].flat();
+    const { addresses, alternates } = withIntroduced(this.#addresses, this.#memberOptions, introduced);
     this.#handshake.setMembers(addresses, removed);
     for (const [peer, session] of [...this.#sessions]) {
       if (addresses.has(peer)) continue;
@@ -185,6 +217,7 @@ export class Transport {
       { peer: from, number, socket, splitter, channels: hello.channels.map((name) => own.get(name) ?? -1) },
       {
         message: onMessage,
+        introduced: (peer, members) => this.#onIntroduced(peer, members),
         ended: (ended) => {
           if (this.#sessions.get(from) === ended) this.#sessions.delete(from);
           onEvent({ kind: "session ended", peer: from, session: number });
@@ -204,6 +237,7 @@ export class Transport {
     onEvent({ kind: "session opened", peer: from, session: number, features });
     onSession("opened", from, number);
     directories.sessionOpened(hello);
+    this.#introduceTo(session);
     return session;
   }
 

@@ -21,6 +21,8 @@ export const helloBytesMax = 65_536;
 const channelsMax = 1_024;
 /** A channel that no stack has. On it, the side that opened a connection sends a late refusal. */
 const refusalChannel = channelsMax;
+/** Another such channel, for the addresses of members. */
+export const introductionsChannel: number = channelsMax + 1;
 /** Maximum nesting of keyed modules. */
 const keysMax = 16;
 const varintBytesMax = 8;

@@ -1,3 +1,4 @@
+import { featureNames, introductionsFeature } from "../../host/transport/features.ts";
 import { network, stack } from "../../model/index.ts";
 import { keyValueMachine } from "../../store/index.ts";
 import { ConfigurationError } from "../../wire/configuration-error.ts";
@@ -60,5 +61,7 @@ export const pbftHostOptions = (
     signing,
     limits: { frameBytesMax },
     admitsForgetful: true,
+    // A replica that lies must not decide whom the others connect to.
+    features: featureNames.filter((name) => name !== introductionsFeature),
   };
 };

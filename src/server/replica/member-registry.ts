@@ -1,7 +1,8 @@
 import { join } from "node:path";
 import type { Configuration } from "../../consensus/raft/index.ts";
-import { type Address, type AddressOptions, nodeFiles } from "../../host/index.ts";
+import { type Address, nodeFiles } from "../../host/index.ts";
 import type { SmallFiles } from "../../host/repair/small-files.ts";
+import type { MemberOptions } from "../../host/transport/introductions.ts";
 import { fieldsOf, listOf, type NodeId, optional, type Shape, wholeNumber } from "../../model/index.ts";
 import { type ClientUrls, withUrls } from "../../replication/client-urls.ts";
 import type { MemberAddress } from "../../replication/index.ts";
@@ -96,7 +97,7 @@ export class MemberRegistry {
   /**
    * The addresses of the other replicas. The configuration file may be newer or older than the log, so both are used.
    */
-  get peers(): { readonly addresses: ReadonlyMap<NodeId, Address> } & Required<AddressOptions> {
+  get peers(): { readonly addresses: ReadonlyMap<NodeId, Address> } & Required<MemberOptions> {
     const addresses = new Map<NodeId, Address>();
     const alternates = new Map<NodeId, Address>();
     for (const id of new Set([...this.#file.keys(), ...this.#known.keys()])) {
@@ -108,7 +109,8 @@ export class MemberRegistry {
       if (inLog !== undefined && inFile !== undefined && addressText(inLog) !== addressText(inFile))
         alternates.set(id, inFile);
     }
-    return { addresses, alternates, removed: this.#removed };
+    const logged = new Set([...this.#known.keys()].filter((id) => id !== this.#self));
+    return { addresses, alternates, removed: this.#removed, logged };
   }
 
   /**

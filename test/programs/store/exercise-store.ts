@@ -66,7 +66,7 @@ const operatorSteps = (sim: Simulator, kv: KeyValueClient, operator: Operator): 
   return [...callsOf(sim, { status: async () => void (await kv.connection.status()) }), ...someOf(sim, optional)];
 };
 
-const checkReplicas = async (kv: KeyValueClient, { running }: Replicas): Promise<void> => {
+export const checkReplicas = async (kv: KeyValueClient, { running }: Replicas): Promise<void> => {
   const reports = await kv.connection.status();
   const commit = Math.max(...[...reports.values()].map((report) => report?.commit ?? 0));
   for (const id of running) {

@@ -7,7 +7,9 @@ import { anyOf } from "./steps.ts";
 /** After a power loss, only a timeout ends a request on the dead connection. */
 const timeoutMs = 5_000;
 
-const faultStatuses = [429, 503, 504];
+/** etcd's gateway answers 500 if the outcome of a write is unknown. */
+const isFault = (status: number, text: string): boolean =>
+  [429, 503, 504].includes(status) || (status === 500 && text.includes("request timed out"));
 
 /** Null stands for a key that doesn't exist. */
 const request = async (
@@ -21,7 +23,7 @@ const request = async (
   const text = await response.text();
   if (response.ok) return text;
   if (response.status === 404 && path.endsWith("?raw")) return null;
-  assert(faultStatuses.includes(response.status), `${url} answers ${response.status}: ${text}`);
+  assert(isFault(response.status, text), `${url} answers ${response.status}: ${text}`);
   throw Object.assign(new Error(`${response.status}: ${text}`), { happened: /"happened": ?"(\w+)"/.exec(text)?.[1] });
 };
 

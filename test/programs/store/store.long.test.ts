@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
+import { assertHolds } from "quorate/testing";
 import { expect, it } from "vitest";
 import { quorate } from "../../e2e/cli/command.ts";
 import { unpack } from "../../released/release.ts";
@@ -9,6 +10,9 @@ const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta
 
 const seedsPerTest = 200;
 const firstSeeds = Array.from({ length: 10 }, (_, at) => 1 + at * seedsPerTest);
+
+it("a replica catches up although it has missed the entry that added the leader", () =>
+  assertHolds(new URL("absent-member.system.ts", import.meta.url), { runs: 5 }));
 
 it.each(firstSeeds)("the store keeps its promises under all faults, from seed %i on", (seed) => {
   const seeds = ["--seed", `${seed}`, "--runs", `${seedsPerTest}`, "--shrink-steps", "1"];
