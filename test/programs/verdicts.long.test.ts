@@ -82,7 +82,7 @@ it("finds a register that forgets its value in a crash not linearizable", () => 
     await sim.call("write", { kind: "write", value }, async () => void (await get(value)));
     await new Promise((resolve) => setTimeout(resolve, 500));
     await sim.call("read", { kind: "read" }, async () => JSON.parse(await get())); }`;
-  const checked = "linearizable: specifications.register(), faults: { durationMsMax: 100,";
+  const checked = "linearizable: specifications.register(null), faults: { durationMsMax: 100,";
   expect(search(register, test, `${checked} pauses: 1 }`).status).toBe(0);
   expect(search(register, test, `${checked} crashes: 2 }`, "", 100)).toEqual(says(1, "is killed"));
 });
@@ -134,4 +134,61 @@ it("counts the start-up and the heartbeats of a long story instead of drawing th
   expect(text).toMatch(/\d+ rows before the first call/);
   expect(text).toMatch(/\d+ rows of GET \/beat/);
   expect(text).not.toMatch(/starting|GET \/beat → 200/);
+});
+
+it("is undecided if one call fails in every run without a fault", () =>
+  expect(search(answers, `${call} await sim.call("check", async () => assert.equals(1, 2));`)).toEqual(
+    says(2, "check(), at system.mjs:6, succeeded in no run"),
+  ));
+
+it.each([
+  ["in the test's last microtask", `${call} [1].forEach(async (one) => assert.equal(one, 2));`],
+  ["in a call whose rejection is caught", `${call} await sim.call("get", () => assert.equal(1, 2)).catch(() => {});`],
+])("is violated by an assertion that fails %s", (_, test) =>
+  expect(search(answers, test)).toEqual(says(1, "the test fails")),
+);
+
+it("is violated by an uncaught exception whose listener exits, but not by one whose listener goes on", () => {
+  const listening = (listener: string): string => `${throwsLater} process.on("uncaughtException", ${listener});`;
+  expect(search(listening("() => process.exit(1)"), callAndWait)).toEqual(says(1, "uncaught exception: late"));
+  expect(search(listening("() => {}"), callAndWait).status).toBe(0);
+});
+
+it("doesn't count the wait for the end of the faults against timeoutMs", () => {
+  const test = `${call} await sim.healed(); await sim.call("get", () => get());`;
+  expect(search(answers, test, "timeoutMs: 1_500, faults: { pauses: 1 }").status).toBe(0);
+});
+
+const withSecondHost = (faults: string): string =>
+  `hosts: { api: { run: "./api.mjs" }, other: { run: "./api.mjs" } }, faults: ${faults}`;
+
+it("crashes a host that is idle in a run without faults", () => {
+  const test = `for (let left = 3; left > 0; left--) {
+    const { status } = await sim.call("get", () => get().catch(() => fetch("http://other")));
+    assert.equal(status, "fulfilled", "both are down"); }`;
+  expect(search(answers, test, withSecondHost("{ crashes: 5 }"), "", 100)).toEqual(says(1, "both are down"));
+});
+
+it("never separates two hosts that faults must not hit", () => {
+  const test = `for (let left = 3; left > 0; left--) { void sim.call("get", () => get());
+    await fetch("http://other", { signal: AbortSignal.timeout(100) }); }`;
+  expect(search(answers, test, withSecondHost('{ partitions: 3, hosts: ["api"] }'), "", 40).status).toBe(0);
+});
+
+it.each([
+  ["register()", '{ kind: "read" }', "1", 64, "a specification with an initial value"],
+  ["register(null)", '{ type: "read" }', "1", 2, "this is no operation of the register"],
+  ["keyValue()", '{ kind: "read", key: 1 }', "1", 2, "this is no operation of the key-value store"],
+  ["queue([1])", '{ kind: "dequeue" }', "undefined", 2, "returns undefined"],
+])("doesn't call %s linearizable if the call %s returns %s", (specification, input, output, status, text) => {
+  const test = `await sim.call("it", ${input}, () => ${output});`;
+  expect(search(answers, test, `faults: {}, linearizable: specifications.${specification}`)).toEqual(
+    says(status, text),
+  );
+});
+
+it("repeats the warning of quorate's client about an unknown option in every run", () => {
+  const program = `${answers} const { connect } = await import("quorate/client");
+    await connect({ cluster: "/none.json", timeout: 1 }).catch(() => {});`;
+  expect(search(program, `${call} assert.match(sim.output("api"), /unknown option/);`).status).toBe(0);
 });

@@ -13,9 +13,12 @@ export interface Introduction extends Address {
   readonly id: NodeId;
 }
 
+/** A symbol, so that it is not among the public options. */
+export const logged: unique symbol = Symbol("logged members");
+
 export interface MemberOptions extends AddressOptions {
   /** The members whose addresses come from the log. Without it, a node neither makes nor follows introductions. */
-  readonly logged?: ReadonlySet<NodeId>;
+  readonly [logged]?: ReadonlySet<NodeId>;
 }
 
 export interface Reachable {
@@ -39,9 +42,9 @@ export const introductionsIn = (body: unknown): readonly Introduction[] => {
 /** What a node tells its peers. */
 export const introductionsOf = (
   addresses: ReadonlyMap<NodeId, Address>,
-  { logged }: MemberOptions,
+  options: MemberOptions,
 ): readonly Introduction[] =>
-  [...addresses].flatMap(([id, { host, port }]) => (logged?.has(id) === true ? { id, host, port } : []));
+  [...addresses].flatMap(([id, { host, port }]) => (options[logged]?.has(id) === true ? { id, host, port } : []));
 
 /** Adds the introduced members to a node's own. What the node knows itself takes precedence, also a removal. */
 export const withIntroduced = (
@@ -50,7 +53,7 @@ export const withIntroduced = (
   introduced: readonly Introduction[],
 ): Reachable => {
   const [addresses, alternates] = [new Map(own), new Map(options.alternates)];
-  for (const { id, host, port } of options.logged === undefined ? [] : introduced) {
+  for (const { id, host, port } of options[logged] === undefined ? [] : introduced) {
     const known = addresses.get(id);
     if (options.removed?.has(id) === true) continue;
     if (known === undefined) addresses.set(id, { host, port });

@@ -12,7 +12,7 @@ import type { HostEvent, TransportLimits } from "../node-host-options.ts";
 import { type Credentials, readCredentials } from "../tls/credentials.ts";
 import { type IssuedCertificates, issueCertificates } from "../tls/issue-certificates.ts";
 import { featureNames } from "./features.ts";
-import { type MemberOptions, withIntroduced } from "./introductions.ts";
+import { logged, type MemberOptions, withIntroduced } from "./introductions.ts";
 import { Transport } from "./transport.ts";
 import { greetingOf, type Hello } from "./wire.ts";
 
@@ -98,7 +98,7 @@ describe("introductions", () => {
     const [one, two] = [await other.transport.listen(loopback), await joined.transport.listen(loopback)];
     const all = new Map([loopback, one, two].entries());
     joined.transport.setAddresses(all);
-    other.transport.setAddresses(all, { logged: new Set([2]) });
+    other.transport.setAddresses(all, { [logged]: new Set([2]) });
     behind.transport.setAddresses(new Map([[1, one]]), options);
     await until(() => other.transport.sessionsOpen === 2);
     // Messages keep their order, so this one arrives after the introduction.
@@ -109,9 +109,9 @@ describe("introductions", () => {
   };
 
   it("a node connects to an introduced member, until the introduction is taken back", async () => {
-    const { behind, other, one } = await trio({ logged: new Set() });
+    const { behind, other, one } = await trio({ [logged]: new Set() });
     await until(() => behind.transport.sessionsOpen === 2);
-    other.transport.setAddresses(new Map([loopback, one].entries()), { logged: new Set() });
+    other.transport.setAddresses(new Map([loopback, one].entries()), { [logged]: new Set() });
     await until(() => behind.transport.sessionsOpen === 1);
   });
 
@@ -119,13 +119,13 @@ describe("introductions", () => {
     const [old, moved] = [1, 2].map((port) => ({ host: "a", port }));
     const introduced = [1, 2].map((id) => ({ id, ...moved }));
     const own = new Map([[1, old]]);
-    const reachable = withIntroduced(own, { logged: new Set(), removed: new Set([2]) }, introduced);
+    const reachable = withIntroduced(own, { [logged]: new Set(), removed: new Set([2]) }, introduced);
     expect(reachable).toEqual({ addresses: own, alternates: new Map([[1, moved]]) });
     expect(withIntroduced(own, {}, introduced)).toEqual({ addresses: own, alternates: new Map() });
   });
 
   it("a node without the feature gets no introduction", async () => {
-    const { behind, other } = await trio({ logged: new Set() }, []);
+    const { behind, other } = await trio({ [logged]: new Set() }, []);
     expect([behind.transport.counts.messagesDropped, other.transport.counts.messagesSent]).toEqual([0, 2]);
   });
 });

@@ -8,7 +8,7 @@ import type { Credentials } from "../tls/credentials.ts";
 import { featureNames, featuresAmong, introductionsFeature } from "./features.ts";
 import type { FrameSplitter } from "./frame-splitter.ts";
 import { Handshake, removedRefusal } from "./handshake.ts";
-import { type Introduction, introductionsOf, type MemberOptions, withIntroduced } from "./introductions.ts";
+import { type Introduction, introductionsOf, logged, type MemberOptions, withIntroduced } from "./introductions.ts";
 import { PeerDialer } from "./peer-dialer.ts";
 import { PeerListener } from "./peer-listener.ts";
 import { PeerSession, type TransportCounts } from "./peer-session.ts";
@@ -123,7 +123,7 @@ export class Transport {
   }
 
   #introduceTo(session: PeerSession): void {
-    if (this.#memberOptions.logged === undefined || !this.featuresOf(session.peer).includes(introductionsFeature))
+    if (this.#memberOptions[logged] === undefined || !this.featuresOf(session.peer).includes(introductionsFeature))
       return;
     session.send(introductionsChannel, null, this.#introductions);
     session.flush();

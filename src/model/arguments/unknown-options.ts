@@ -16,6 +16,10 @@ export type KnownOptions<Options> = {
 declare const process: { readonly emitWarning?: (message: string, options: object) => void } | undefined;
 
 const warned = new Set<string>();
+
+/** Simulated programs share this module, and no run may depend on an earlier one. */
+export const forgetWarnings = (): void => warned.clear();
+
 /** Limits on the warnings. If data is passed as options by mistake, it may have any number of names, of any length. */
 const warningsMax = 1_000;
 const nameLengthMax = 60;

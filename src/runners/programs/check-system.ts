@@ -69,8 +69,11 @@ const systemFields: Fields<System> = {
   faults: optional(anObject),
   timeoutMs: optional(duration),
   linearizable: optional({
-    words: "a specification, such as specifications.register()",
-    accepts: (value) => isObject(value) && typeof value["step"] === "function",
+    words: "a specification with an initial value, such as specifications.register(null)",
+    accepts: (value) =>
+      isObject(value) &&
+      typeof value["step"] === "function" &&
+      !(isObject(value["register"]) && value["register"]["initial"] === undefined),
   }),
   test: aFunction,
 };

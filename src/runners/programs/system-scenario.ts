@@ -8,7 +8,7 @@ import { drawFaults, faultKinds, faultNames, faultsDefault, type Occasions } fro
 import { propertiesOf } from "./run/properties.ts";
 import { drawDecision } from "./run/simulator.ts";
 import { storyOf } from "./run/story.ts";
-import { type SystemPlan, SystemRun, settingDecision } from "./run/system-run.ts";
+import { type SystemPlan, SystemRun, settingDecision, victimsOf } from "./run/system-run.ts";
 
 /** TCP makes the links reliable. Delays are bounded, except for the faults in the budget. */
 const model: SystemModel = { network: "reliable", nodes: "crash-recovery", timing: "eventually-synchronous" };
@@ -73,7 +73,7 @@ export const systemScenario = (id: string, given: Omit<SystemPlan, "notTried">):
   const start: StartBoxes = (engine) => {
     if (used!.length === 0) return new SystemRun(plan, engine, []);
     occasions ??= countOccasions(plan);
-    return new SystemRun(plan, engine, drawFaults(engine.choices, budget, occasions));
+    return new SystemRun(plan, engine, drawFaults(engine.choices, budget, occasions, victimsOf(plan)));
   };
   return scenario({
     id,

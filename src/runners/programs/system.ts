@@ -98,7 +98,7 @@ export interface System {
   readonly faults?: SystemFaults;
   /** How long a call may take after the latest fault. Default: 120,000. */
   readonly timeoutMs?: number;
-  /** Checks the calls that have an input against this specification, such as `specifications.register()`. */
+  /** Checks the calls that have an input against this specification, such as `specifications.register(null)`. */
   readonly linearizable?: Specification<unknown, unknown, unknown>;
   /** Runs on a host of its own, called `test`, a second after the last program has started. */
   test(sim: Simulator): unknown;

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import type { Configuration } from "../../consensus/raft/index.ts";
 import { type Address, nodeFiles } from "../../host/index.ts";
 import type { SmallFiles } from "../../host/repair/small-files.ts";
-import type { MemberOptions } from "../../host/transport/introductions.ts";
+import { logged, type MemberOptions } from "../../host/transport/introductions.ts";
 import { fieldsOf, listOf, type NodeId, optional, type Shape, wholeNumber } from "../../model/index.ts";
 import { type ClientUrls, withUrls } from "../../replication/client-urls.ts";
 import type { MemberAddress } from "../../replication/index.ts";
@@ -109,8 +109,8 @@ export class MemberRegistry {
       if (inLog !== undefined && inFile !== undefined && addressText(inLog) !== addressText(inFile))
         alternates.set(id, inFile);
     }
-    const logged = new Set([...this.#known.keys()].filter((id) => id !== this.#self));
-    return { addresses, alternates, removed: this.#removed, logged };
+    const fromLog = new Set([...this.#known.keys()].filter((id) => id !== this.#self));
+    return { addresses, alternates, removed: this.#removed, [logged]: fromLog };
   }
 
   /**

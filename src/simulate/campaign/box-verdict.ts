@@ -6,6 +6,8 @@ import type { BoxCaveats, InternalRunResult, RunResult } from "../engine/run-inp
 export const joinCaveats = (one: BoxCaveats | undefined, other: BoxCaveats): BoxCaveats => ({
   escape: one?.escape ?? other.escape,
   idle: one?.idle ?? other.idle,
+  succeeded: { ...one?.succeeded, ...other.succeeded },
+  failed: { ...other.failed, ...one?.failed },
   notTried: [...new Set([...(one?.notTried ?? []), ...other.notTried])]
     .slice(0, notTriedMax + 1)
     .fill("and more", notTriedMax),
@@ -24,7 +26,8 @@ export const ifRepeatable = (result: InternalRunResult, again: RunResult, seed: 
 /** Weakens a verdict by what the runs have left out. A violation stands. */
 export const withBoxCaveats = (verdict: Verdict, caveats: BoxCaveats | undefined): Verdict => {
   if (caveats === undefined || verdict.verdict === "violated") return verdict;
-  const why = caveats.escape ?? (verdict.exercised === 0 ? caveats.idle : undefined);
+  const [, broken] = Object.entries(caveats.failed ?? {}).find(([name]) => caveats.succeeded?.[name] !== true) ?? [];
+  const why = caveats.escape ?? (verdict.exercised === 0 ? caveats.idle : undefined) ?? broken;
   if (why !== undefined) {
     const { notTried: _, ...rest } = verdict;
     return { ...rest, verdict: "unknown", clause: why };

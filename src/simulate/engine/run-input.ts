@@ -122,6 +122,10 @@ export interface BoxCaveats {
   readonly escape?: string | undefined;
   /** Why the properties had nothing to check. */
   readonly idle?: string | undefined;
+  /** The names of the calls that have succeeded. */
+  readonly succeeded?: { readonly [name: string]: true };
+  /** By name, the calls that have failed without a fault: why nothing is decided unless they succeed in some run. */
+  readonly failed?: { readonly [name: string]: string };
   /** What the run has left out. */
   readonly notTried: readonly string[];
 }

@@ -84,6 +84,8 @@ export class SimulatedProcess {
   isLoading = false;
   isAlive = true;
   #isExiting = false;
+  /** The latest uncaught exception or rejection that a listener of the program has taken. */
+  #taken: { readonly error: unknown } | undefined;
   readonly #scope = new AsyncResource("Process", { requireManualDestroy: true });
   readonly #cleanups: (() => void)[] = [];
 
@@ -140,6 +142,7 @@ export class SimulatedProcess {
   uncaught(error: unknown, origin: "uncaughtException" | "unhandledRejection"): void {
     if (!this.isAlive) return;
     try {
+      this.#taken = { error };
       this.events.emit("uncaughtExceptionMonitor", error, origin);
       if (this.events.emit("uncaughtException", error, origin)) return;
     } catch (thrown) {
@@ -153,6 +156,7 @@ export class SimulatedProcess {
   /** A promise was rejected, and has no handler. */
   rejected(reason: unknown, promise: unknown): void {
     this.guarded(() => {
+      this.#taken = { error: asError(reason) };
       if (!this.events.emit("unhandledRejection", reason, promise))
         this.uncaught(asError(reason), "unhandledRejection");
     });
@@ -183,7 +187,10 @@ export class SimulatedProcess {
   }
 
   #endWithCode(): void {
-    this.end({ code: Number(this.events.exitCode ?? 0) & 0xff, signal: null });
+    const code = Number(this.events.exitCode ?? 0) & 0xff;
+    // A listener that logs the error and exits has not handled it.
+    if (code !== 0 && this.isAlive && this.#taken !== undefined) this.machine.threw(this.#taken.error);
+    this.end({ code, signal: null });
   }
 
   signal(name: string): void {

@@ -1,6 +1,8 @@
 import type { EventId } from "../../../model/index.ts";
 import type { BoxEngine } from "../../../simulate/engine/black-box.ts";
+import type { BoxCaveats } from "../../../simulate/engine/run-input.ts";
 import type { System } from "../system.ts";
+import { inputFault, needsOutput } from "./operations.ts";
 import type { Findings } from "./properties.ts";
 import { errorText, valueText, withPlace } from "./texts.ts";
 
@@ -8,6 +10,8 @@ import { errorText, valueText, withPlace } from "./texts.ts";
 export const testNode = 0;
 
 export interface PendingCall {
+  /** Its name without the words that have a digit, so that there are only a few groups. */
+  readonly group: string;
   readonly text: string;
   readonly event: EventId;
   readonly atUs: number;
@@ -20,6 +24,10 @@ export interface CallSite {
   readonly engine: BoxEngine;
   readonly linearizable: System["linearizable"];
   escape(why: string): void;
+  /** An assertion has failed. */
+  failed(error: unknown): void;
+  /** Whether no fault has struck yet. */
+  isUndisturbed(): boolean;
 }
 
 /** Those of `node:assert`, chai and Jest's `expect`. */
@@ -34,9 +42,10 @@ export class Calls {
   readonly pending: Map<Promise<unknown>, PendingCall> = new Map();
   /** When a call last began or ended. */
   activeAtUs = 0;
+  readonly #succeeded = new Map<string, true>();
+  readonly #failed = new Map<string, string>();
   readonly #site: CallSite;
   #count = 0;
-  #hasSuccess = false;
   #firstFailure: string | undefined;
 
   constructor(site: CallSite) {
@@ -45,10 +54,19 @@ export class Calls {
 
   /** Why the calls prove nothing; undefined if one has succeeded. */
   get idleText(): string | undefined {
-    if (this.#hasSuccess) return undefined;
+    if (this.#succeeded.size > 0) return undefined;
     return this.#firstFailure === undefined
       ? "the test makes no call, so no fault struck: wrap its requests in sim.call"
       : `no call succeeded. The first to fail was ${this.#firstFailure}`;
+  }
+
+  get outcomes(): Pick<BoxCaveats, "succeeded" | "failed"> {
+    return { succeeded: Object.fromEntries(this.#succeeded), failed: Object.fromEntries(this.#failed) };
+  }
+
+  /** The test is busy now, and for `forUs` more. */
+  noteActivity(forUs = 0): void {
+    this.activeAtUs = Math.max(this.activeAtUs, this.#site.engine.nowUs() + forUs);
   }
 
   #observe<Name extends keyof Findings>(event: EventId, name: Name, ...args: Findings[Name]): void {
@@ -59,17 +77,27 @@ export class Calls {
   make(name: string, inputs: readonly unknown[], work: () => unknown): Promise<PromiseSettledResult<unknown>> {
     const { engine, linearizable } = this.#site;
     const text = `${name}(${inputs.map(valueText)})`;
-    this.activeAtUs = engine.nowUs();
-    const call = { text, event: engine.record("call", testNode, text), atUs: this.activeAtUs, origin: new Error() };
+    this.noteActivity();
+    const group = name.replace(/\S*\d\S*/g, "");
+    const call = {
+      group,
+      text,
+      event: engine.record("call", testNode, text),
+      atUs: engine.nowUs(),
+      origin: new Error(),
+    };
     const number = this.#count++;
     const operation =
       linearizable !== undefined && inputs.length > 0 ? { number, input: structuredClone(inputs[0]) } : undefined;
-    if (operation !== undefined) this.#observe(call.event, "invoked", number, operation.input);
+    const fault = operation && inputFault(linearizable!, operation.input);
+    if (fault !== undefined) this.#site.escape(`${withPlace(text, call.origin)}: ${fault}`);
+    else if (operation !== undefined) this.#observe(call.event, "invoked", number, operation.input);
+    const checked = fault === undefined ? operation : undefined;
     const outcome = Promise.allSettled([(async () => work())()]).then(([settled]) => {
       this.pending.delete(outcome);
-      this.activeAtUs = engine.nowUs();
-      if (settled.status === "fulfilled") this.#returned(call, settled.value, operation);
-      else this.#rejected(call, settled.reason, operation?.number);
+      this.noteActivity();
+      if (settled.status === "fulfilled") this.#returned(call, settled.value, checked);
+      else this.#rejected(call, settled.reason, checked?.number);
       return settled;
     });
     this.pending.set(outcome, call);
@@ -77,30 +105,37 @@ export class Calls {
   }
 
   #returned(
-    { text, origin }: PendingCall,
+    { group, text, origin }: PendingCall,
     value: unknown,
     operation?: { readonly number: number; readonly input: unknown },
   ): void {
     const { engine, linearizable } = this.#site;
-    this.#hasSuccess = true;
+    this.#succeeded.set(group, true);
     const event = engine.record(
       "answer",
       testNode,
       value === undefined ? `${text} returns` : `${text} returns ${valueText(value)}`,
     );
     if (operation === undefined) return;
-    // To a specification, undefined is an output that nobody has seen, and so is always right.
-    if (value === undefined && linearizable!.readOnly?.(operation.input as never, undefined) === true)
+    if (value === undefined && needsOutput(linearizable!, operation.input))
       this.#site.escape(
-        `${withPlace(`the read ${text} returns undefined`, origin)}, which can't be checked: return null for no value`,
+        `${withPlace(`${text} returns undefined`, origin)}, which can't be checked: return its result, or null for no value`,
       );
     this.#observe(event, "returned", operation.number, structuredClone(value));
   }
 
-  #rejected({ text, origin }: PendingCall, error: unknown, number: number | undefined): void {
-    if (isFailedAssertion(error)) throw error;
+  #rejected({ group, text, origin }: PendingCall, error: unknown, number: number | undefined): void {
+    if (isFailedAssertion(error)) {
+      this.#site.failed(error);
+      throw error;
+    }
     const why = errorText(error);
     this.#firstFailure ??= `${withPlace(text, origin)}: ${why}`;
+    if (this.#site.isUndisturbed() && !this.#failed.has(group))
+      this.#failed.set(
+        group,
+        `${withPlace(text, origin)}, succeeded in no run, and fails without any fault: ${why}. If it is meant to fail, catch the error inside the call`,
+      );
     const event = this.#site.engine.record("answer", testNode, `${text} fails: ${why}`);
     if (number !== undefined) this.#observe(event, "rejected", number);
   }

@@ -2,6 +2,7 @@
  * Faults are tied to what hosts do, and not to times, because a test may last a millisecond or a minute. A *moment* is
  * the start of a step, or the instant before a write to a socket or a disk. A run without faults counts the moments and
  * the arriving segments of each host, and a fault picks one of them. So a crash can fall between two synchronous calls.
+ * A host that was idle in that run, such as a standby, goes by the numbers of the busiest host.
  */
 import type { Choices, NodeId } from "../../../model/index.ts";
 import { PlanDraw } from "../../../simulate/faults/fault-plan.ts";
@@ -40,6 +41,8 @@ export const triggerOf = (kind: FaultKind): keyof Occasions =>
 export interface PlannedFault {
   readonly kind: FaultKind;
   readonly node: NodeId;
+  /** The host whose occasions count. */
+  readonly timedBy: NodeId;
   /** The number of the occasion, from 0. */
   readonly occasion: number;
   readonly durationMs: number;
@@ -61,20 +64,33 @@ const drawDurationMs = (draw: PlanDraw, maxMs: number): number => {
 };
 
 /** Each run uses only some kinds of fault, because all at once can hide what one alone would show. */
-export const drawFaults = (choices: Choices, budget: SystemFaults, counted: Occasions): readonly PlannedFault[] =>
+export const drawFaults = (
+  choices: Choices,
+  budget: SystemFaults,
+  counted: Occasions,
+  victims: readonly NodeId[],
+): readonly PlannedFault[] =>
   faultKinds.flatMap((kind, at) => {
     const counts = counted[triggerOf(kind)];
-    const victims = counts.flatMap((count, node) => (count > 0 ? node : []));
+    const busiest = counts.indexOf(Math.max(...counts));
+    // A connection of a victim can be hit at either end.
+    const isAtEnds = triggerOf(kind) === "segments";
+    const nodes = counts.flatMap((count, node) => (victims.includes(node) || (isAtEnds && count > 0) ? node : []));
     const number = firstKindNumber + at;
-    if (!budget[kind] || victims.length === 0 || !choices.chance("swarm", number, 0, kindShare)) return [];
+    if (!budget[kind] || nodes.length === 0 || !choices.chance("swarm", number, 0, kindShare)) return [];
     return Array.from({ length: budget[kind] }).flatMap((_, which) => {
       if (!choices.chance("fault", number, which, faultShare)) return [];
       const draw = new PlanDraw(choices, kind, which);
-      const node = draw.pick(victims);
-      const occasion = Math.floor((counts[node]! * draw.pick(stretches) * draw.below(steps)) / steps);
+      const node = draw.pick(nodes);
+      const isIdle = counts[node] === 0;
+      const timedBy = isIdle && !isAtEnds && draw.chance(0.5) ? busiest : node;
+      const occasion = Math.floor(
+        (counts[isIdle ? busiest : node]! * draw.pick(stretches) * draw.below(steps)) / steps,
+      );
       return {
         kind,
         node,
+        timedBy,
         occasion,
         durationMs: drawDurationMs(draw, budget.durationMsMax ?? durationMsMaxDefault),
         draw,

@@ -32,12 +32,12 @@ export class Faults {
   constructor(
     engine: BoxEngine,
     machines: readonly Machine[],
-    victims: ReadonlySet<NodeId>,
+    victims: readonly NodeId[],
     plan: readonly PlannedFault[],
   ) {
     this.#engine = engine;
     this.#machines = machines;
-    this.#victims = victims;
+    this.#victims = new Set(victims);
     this.counted = { moments: machines.map(() => 0), segments: machines.map(() => 0) };
     this.#plan = plan;
   }
@@ -58,6 +58,10 @@ export class Faults {
     return Math.max(0, ...this.#injected.map(({ untilUs }) => untilUs).filter(Number.isFinite));
   }
 
+  get hasStruck(): boolean {
+    return this.#injected.length > 0;
+  }
+
   get list(): readonly InjectedFault[] {
     return this.#injected.map(({ kind, host, untilUs }) => ({ kind, host, isOver: untilUs <= this.#engine.nowUs() }));
   }
@@ -65,14 +69,20 @@ export class Faults {
   #due(trigger: keyof Occasions, node: NodeId): readonly PlannedFault[] {
     const occasion = this.counted[trigger][node]!++;
     return this.#plan.filter(
-      (fault) => fault.occasion === occasion && fault.node === node && triggerOf(fault.kind) === trigger,
+      (fault) => fault.occasion === occasion && fault.timedBy === node && triggerOf(fault.kind) === trigger,
     );
   }
 
   atMoment(node: NodeId): void {
-    const machine = this.#machines[node]!;
-    if (this.#phase !== "on" || !this.#victims.has(node) || machine.process === null) return;
-    for (const fault of this.#due("moments", node)) if (machine.process !== null) this.#hitMachine(fault, machine);
+    if (this.#phase !== "on" || this.#machines[node]!.process === null) return;
+    for (const fault of this.#due("moments", node)) {
+      const machine = this.#machines[fault.node]!;
+      const hit = (): void => {
+        if (this.#phase === "on" && machine.process !== null) this.#hitMachine(fault, machine);
+      };
+      if (fault.node === node) hit();
+      else machine.after(0, hit);
+    }
   }
 
   beforeData(node: NodeId, connection: Connection): void {
@@ -129,13 +139,15 @@ export class Faults {
   }
 
   #partition({ node, durationMs, draw }: PlannedFault, at: number): void {
-    const others = this.#machines.flatMap((_, other) => (other === node ? [] : other));
-    const apart = draw.pick(others);
+    const nodes = this.#machines.map((_, other) => other);
+    // The hosts that faults must not hit stay together.
+    const spared = nodes.filter((other) => !this.#victims.has(other));
+    const groups = [spared, ...[...this.#victims].flatMap((other) => (other === node ? [] : [[other]]))];
+    const apart = draw.pick(groups);
     const isAlone = draw.chance(0.5);
-    const left = [node, ...others.filter((other) => other !== apart && !isAlone && draw.chance(0.5))].sort(
-      (a, b) => a - b,
-    );
-    const right = others.filter((other) => !left.includes(other));
+    const beside = groups.filter((group) => group !== apart && !isAlone && draw.chance(0.5)).flat();
+    const left = nodes.filter((other) => other === node || beside.includes(other));
+    const right = nodes.filter((other) => !left.includes(other));
     const sides = draw.chance(0.5) ? { left, right } : { left: right, right: left };
     this.#engine.inject({
       kind: "partition",

@@ -90,6 +90,7 @@ const healed = async (site: TestSite): Promise<void> => {
   faults.end();
   // A program may have ended itself at the last moment of a fault.
   const waitUs = faults.list.length === 0 ? 0 : Math.max(0, faults.lastEndUs + restartUs + warmUpUs - engine.nowUs());
+  site.calls.noteActivity(waitUs);
   await waitFor<void>(site, (done) =>
     machines[testNode]!.after(waitUs, () => {
       resetDeadConnections(site);

@@ -1,4 +1,5 @@
 import { dirname } from "node:path";
+import { forgetWarnings } from "../../../model/arguments/unknown-options.ts";
 import { assert, type EventId, type NodeId } from "../../../model/index.ts";
 import type { BoxEngine, BoxRun } from "../../../simulate/engine/black-box.ts";
 import type { BoxCaveats } from "../../../simulate/engine/run-input.ts";
@@ -33,6 +34,12 @@ export interface SystemPlan extends Pick<System, "faults" | "timeoutMs" | "linea
 /** The name of the decisions that vary the network and the disks from run to run. Alternative 0 is the plainest. */
 export const settingDecision = "setting";
 
+/** The hosts that faults may hit. */
+export const victimsOf = ({ hosts, faults: { hosts: named } = {} }: SystemPlan): readonly NodeId[] =>
+  hosts.flatMap(({ name, group }, node) =>
+    node !== testNode && (named?.some((one) => one === name || one === group) ?? true) ? node : [],
+  );
+
 const startGapUs = 100_000;
 const timeoutMsDefault = 120_000;
 
@@ -51,16 +58,20 @@ export class SystemRun implements BoxRun {
 
   constructor(plan: SystemPlan, engine: BoxEngine, planned: readonly PlannedFault[]) {
     assert(canDrain(), "a run of programs must not start inside a microtask");
-    const { hosts, faults: { hosts: named } = {}, linearizable } = plan;
+    const { hosts, linearizable } = plan;
     this.#plan = plan;
     this.#engine = engine;
     this.#notTried = new Set(plan.notTried);
     const site = this.#site();
     this.#machines = hosts.map((host, node) => new Machine(site, node, host));
-    const isVictim = ({ name, group }: Host): boolean => named?.some((one) => one === name || one === group) ?? true;
-    const victims = new Set(hosts.flatMap((host, node) => (node !== testNode && isVictim(host) ? node : [])));
-    this.faults = new Faults(engine, this.#machines, victims, planned);
-    this.#calls = new Calls({ engine, linearizable, escape: site.escape });
+    this.faults = new Faults(engine, this.#machines, victimsOf(plan), planned);
+    this.#calls = new Calls({
+      engine,
+      linearizable,
+      escape: site.escape,
+      failed: (error) => this.#threw(testNode, error),
+      isUndisturbed: () => !this.faults.hasStruck,
+    });
   }
 
   #site(): RunSite {
@@ -91,7 +102,7 @@ export class SystemRun implements BoxRun {
 
   get caveats(): BoxCaveats {
     const why = this.isOver ? this.#escape : "a run reached the limit on events before its end: shorten the test";
-    return { escape: why, idle: this.#idle, notTried: [...this.#notTried] };
+    return { escape: why, idle: this.#idle, ...this.#calls.outcomes, notTried: [...this.#notTried] };
   }
 
   /** Identical hosts that start at the same instant would stay in step, which real ones never do. */
@@ -117,6 +128,7 @@ export class SystemRun implements BoxRun {
     for (const machine of this.#machines) machine.dispose();
     resetGlobals();
     resetShared();
+    forgetWarnings();
   }
 
   #launch(process: SimulatedProcess): void {
@@ -143,7 +155,9 @@ export class SystemRun implements BoxRun {
         exitWaiters: this.#exitWaiters,
       };
       await this.#plan.testOf(exports)(simulatorOf(site));
-      while (calls.pending.size > 0) await Promise.all(calls.pending.keys());
+      // Node reports an unhandled rejection only once the microtasks have run out.
+      do await Promise.all([...calls.pending.keys()]).then(() => new Promise((done) => setImmediate(done)));
+      while (calls.pending.size > 0);
     } catch (error) {
       return this.#threw(testNode, error);
     }
@@ -159,7 +173,7 @@ export class SystemRun implements BoxRun {
     const { timeoutMs = timeoutMsDefault } = this.#plan;
     const calls = this.#calls;
     test.loop.holds++;
-    calls.activeAtUs = this.#engine.nowUs();
+    calls.noteActivity();
     const check = (): void => {
       const [oldest] = calls.pending.values();
       const leftUs =
