@@ -116,7 +116,10 @@ describe("introductions", () => {
   });
 
   it("an introduction adds a second address to a known member, and can't undo a removal", () => {
-    const [old, moved] = [1, 2].map((port) => ({ host: "a", port }));
+    const [old, moved] = [
+      { host: "a", port: 1 },
+      { host: "a", port: 2 },
+    ];
     const introduced = [1, 2].map((id) => ({ id, ...moved }));
     const own = new Map([[1, old]]);
     const reachable = withIntroduced(own, { [logged]: new Set(), removed: new Set([2]) }, introduced);

@@ -1,5 +1,6 @@
 // A system of programs as a scenario of the simulator.
 import { network, type SystemModel } from "../../model/index.ts";
+import { admitRun, withBoxCaveats } from "../../simulate/campaign/box-verdict.ts";
 import { type BlackBoxes, blackBoxes } from "../../simulate/engine/black-box.ts";
 import { hostBoxes, type StartBoxes } from "../../simulate/engine/box-host.ts";
 import type { InternalRunResult } from "../../simulate/engine/run-input.ts";
@@ -27,7 +28,14 @@ const setupOf = (
   faults: { crashes: 0, partitions: 0, pauses: 0, slowNodes: 0, slowDisks: 0 },
   windowMs: 1e11,
   dials: { knobs: "as set", gstMs: 0, delayMsMin: 0.2, delayMsMax: 5 },
-  [blackBoxes]: { host: hostBoxes(start), faults, storyOf, mayEdit: ({ name }) => editable.has(name) },
+  [blackBoxes]: {
+    host: hostBoxes(start),
+    faults,
+    admit: admitRun,
+    weaken: withBoxCaveats,
+    storyOf,
+    mayEdit: ({ name }) => editable.has(name),
+  },
 });
 
 /** Runs a system once without faults. */

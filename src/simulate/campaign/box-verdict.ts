@@ -1,9 +1,10 @@
 // What changes in a campaign of black boxes, whose determinism the simulator can't enforce.
 import type { Verdict } from "../../check/index.ts";
+import type { BlackBoxes } from "../engine/black-box.ts";
 import type { BoxCaveats, InternalRunResult, RunResult } from "../engine/run-input.ts";
 
 /** The caveats of several runs. The earliest reasons are kept, so it doesn't matter how the runs are grouped. */
-export const joinCaveats = (one: BoxCaveats | undefined, other: BoxCaveats): BoxCaveats => ({
+const joinCaveats = (one: BoxCaveats | undefined, other: BoxCaveats): BoxCaveats => ({
   escape: one?.escape ?? other.escape,
   idle: one?.idle ?? other.idle,
   succeeded: { ...one?.succeeded, ...other.succeeded },
@@ -16,11 +17,19 @@ export const joinCaveats = (one: BoxCaveats | undefined, other: BoxCaveats): Box
 const notTriedMax = 12;
 
 /** A result without its violations, if a second run with the same choices differs. */
-export const ifRepeatable = (result: InternalRunResult, again: RunResult, seed: number): InternalRunResult => {
+const ifRepeatable = (result: InternalRunResult, again: RunResult, seed: number): InternalRunResult => {
   if (again.hash === result.hash) return result;
   const seen = result.violations[0] === undefined ? "" : ` The first time, ${result.violations[0].clause}`;
   const why = `seed ${seed} gave two different runs, so something escapes the simulation.${seen}`;
   return { ...result, violations: [], caveats: joinCaveats(result.caveats, { escape: why, notTried: [] }) };
+};
+
+/** Repeats the first run and each failing one, and adds the caveats to those of the earlier runs. */
+export const admitRun: BlackBoxes["admit"] = (totals, result, again, seed) => {
+  const isRepeated = totals.caveats === undefined || result.violations.length > 0;
+  const admitted = isRepeated ? ifRepeatable(result, again(), seed) : result;
+  totals.caveats = joinCaveats(totals.caveats, admitted.caveats!);
+  return admitted;
 };
 
 /** Weakens a verdict by what the runs have left out. A violation stands. */

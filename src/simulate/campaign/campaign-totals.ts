@@ -1,7 +1,6 @@
 import { hashWord, type NodeId } from "../../model/index.ts";
 import type { BoxCaveats, InternalRunResult, RunSource } from "../engine/run-input.ts";
 import type { Fault } from "../faults/fault.ts";
-import { joinCaveats } from "./box-verdict.ts";
 
 /** A run that violated a property, before shrinking. */
 export interface ViolatingRun {
@@ -64,7 +63,6 @@ export class CampaignTotals {
     this.runs++;
     this.events += result.events;
     this.deliveries += result.deliveries;
-    if (result.caveats !== undefined) this.caveats = joinCaveats(this.caveats, result.caveats);
     this.hasStorm ||= result.isStorm === true;
     this.hasRounds ||= result.hasRounds === true;
     for (const [node, count] of result.writes.entries()) this.writes[node] = (this.writes[node] ?? 0) + count;

@@ -1,11 +1,11 @@
 import type { AnyProperty, Parameters, Verdict } from "../../check/index.ts";
 import { warnOfUnknownOptions } from "../../model/arguments/unknown-options.ts";
 import type { NodeId, SystemModel } from "../../model/index.ts";
+import { blackBoxesOf } from "../engine/black-box.ts";
 import { runOnce } from "../engine/run.ts";
-import type { InternalRunResult, RunResult, RunSource } from "../engine/run-input.ts";
+import type { RunResult, RunSource } from "../engine/run-input.ts";
 import { searchesByRound } from "../faults/rounds/round-runs.ts";
 import type { Prepared } from "../scenario/prepare.ts";
-import { ifRepeatable, withBoxCaveats } from "./box-verdict.ts";
 import { type CampaignOptions, knownOptions } from "./campaign-options.ts";
 import { CampaignTotals } from "./campaign-totals.ts";
 import { implicitProperties, verdictOn } from "./campaign-verdict.ts";
@@ -77,9 +77,9 @@ const runSeeds = (
     const edits = coveringEdits(at, totals, prepared);
     const source: RunSource =
       edits.length > 0 ? { kind: "seed", seed: first + at, edits } : sourceAt(first, at, searchesByRound(prepared));
-    const result: InternalRunResult = options.computed?.(at) ?? runOnce(prepared, source, options);
-    const isRepeated = result.caveats !== undefined && (at === 0 || result.violations.length > 0);
-    totals.add(source, isRepeated ? ifRepeatable(result, runOnce(prepared, source, options), first + at) : result);
+    const result = options.computed?.(at) ?? runOnce(prepared, source, options);
+    const again = (): RunResult => runOnce(prepared, source, options);
+    totals.add(source, blackBoxesOf(prepared.setup)?.admit(totals, result, again, first + at) ?? result);
     options.progress?.(totals.runs, totals.violatingRuns.size, totals.violatingRuns);
     if (isDone()) return true;
   }
@@ -165,7 +165,8 @@ const resultOf = (
           code: options.code ?? "unknown",
         }),
       )
-      .map((verdict) => withBoxCaveats(withKnownCounterexample(prepared, verdict), totals.caveats)),
+      .map((verdict) => withKnownCounterexample(prepared, verdict))
+      .map((verdict) => blackBoxesOf(prepared.setup)?.weaken(verdict, totals.caveats) ?? verdict),
     counterexamples,
     struck: totals.faultCounts,
     faulty: totals.faulty,

@@ -2,11 +2,12 @@
  * A black box is a process whose state the simulator can't see, such as an ordinary Node program. The simulator still
  * gives it time, a network and choices, and records what it does. It can't rebuild, inspect or explore it.
  */
+import type { Verdict } from "../../check/index.ts";
 import type { Choices, ClockKind, Decision, EventId, NodeId, Trace, TraceEvent, TraceKind } from "../../model/index.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Setup } from "../scenario/scenario.ts";
 import type { OutputRouter } from "./output-router.ts";
-import type { BoxCaveats } from "./run-input.ts";
+import type { BoxCaveats, InternalRunResult, RunResult } from "./run-input.ts";
 import type { World } from "./world.ts";
 
 /** What the simulator offers to the black boxes of one run. */
@@ -43,12 +44,21 @@ export interface BoxRun {
   end(): void;
 }
 
-/** Makes all processes of a setup black boxes. */
+/** Makes all processes of a setup black boxes. The setup brings these functions, so that other pages don't load them. */
 export interface BlackBoxes {
   /** The faults that the runs may inject, named as in `CampaignResult.struck`. */
   readonly faults: readonly string[];
-  /** Starts a run. The setup brings this function, so that a page without black boxes doesn't load its code. */
+  /** Starts a run. */
   host(world: World, outputs: OutputRouter, inject: (fault: Fault) => void): BoxRun;
+  /** Returns the result that a campaign may count. `again` repeats the run. */
+  admit(
+    totals: { caveats: BoxCaveats | undefined },
+    result: InternalRunResult,
+    again: () => RunResult,
+    seed: number,
+  ): InternalRunResult;
+  /** Limits a verdict by the caveats of its runs. */
+  weaken(verdict: Verdict, caveats: BoxCaveats | undefined): Verdict;
   /** Whether the shrinker may change a decision. */
   mayEdit(decision: Decision): boolean;
   /** The part of a trace that a person can read. */
