@@ -192,3 +192,27 @@ it("repeats the warning of quorate's client about an unknown option in every run
     await connect({ cluster: "/none.json", timeout: 1 }).catch(() => {});`;
   expect(search(program, `${call} assert.match(sim.output("api"), /unknown option/);`).status).toBe(0);
 });
+
+it("is violated by a misspelt name inside a call", () =>
+  expect(search(answers, `${call} await sim.call("get", () => asert(1));`)).toEqual(says(1, "asert is not defined")));
+
+it("is undecided if a host fails at every start, but not if it fails once", () => {
+  const hosts = 'faults: {}, hosts: { api: { run: "./api.mjs" }, other: { run: "./api.mjs", args: ["fails"] } }';
+  const failing = (condition: string): string => `${answers} import fs from "node:fs";
+    if (process.argv[2] && ${condition}) { fs.writeFileSync("/tmp/seen", ""); console.log("no key"); process.exit(1); }`;
+  expect(search(failing("true"), call, hosts)).toEqual(
+    says(2, "other exits with an error at every start. Its last line is: no key"),
+  );
+  expect(search(failing('!fs.existsSync("/tmp/seen")'), call, hosts).status).toBe(0);
+});
+
+it("names a read without an input, and decides nothing from the writes alone", () => {
+  const test = 'await sim.call("write", { kind: "write", value: 1 }, () => {}); await sim.call("read", () => 999);';
+  const { status, text } = search(answers, test, "faults: {}, linearizable: specifications.register(null)");
+  expect([status, text]).toEqual([2, expect.stringContaining("the linearizability of read(), which has no input")]);
+});
+
+it("lets a program listen for the workers of a cluster that it never forks", () =>
+  expect(search(`${answers} import cluster from "node:cluster"; cluster.on("message", () => {});`, call).status).toBe(
+    0,
+  ));

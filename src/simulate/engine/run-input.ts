@@ -122,9 +122,9 @@ export interface BoxCaveats {
   readonly escape?: string | undefined;
   /** Why the properties had nothing to check. */
   readonly idle?: string | undefined;
-  /** The names of the calls that have succeeded. */
+  /** The names of the calls and hosts that have worked. */
   readonly succeeded?: { readonly [name: string]: true };
-  /** By name, the calls that have failed without a fault: why nothing is decided unless they succeed in some run. */
+  /** By name, those that have failed without a fault: why nothing is decided unless they work in some run. */
   readonly failed?: { readonly [name: string]: string };
   /** What the run has left out. */
   readonly notTried: readonly string[];

@@ -1,14 +1,17 @@
 // The built-in modules as a program gets them. Each process has its own copy of their exports, which it may change.
 import { outside, perProcess } from "../process/simulated-process.ts";
 import { builtin } from "./node-internals.ts";
-import { refusing } from "./patch.ts";
+import { itself, refusing } from "./patch.ts";
 import { performanceClasses, performanceFunctions } from "./performance.ts";
-import { isSimulated, ownHost, refusalsFor, Script, TLSSocket } from "./refusals.ts";
+import { isSimulated, refusalsFor, Script, TLSSocket } from "./refusals.ts";
 import { watchShared } from "./shared-objects.ts";
+
+const idleEmitter = { on: itself, once: itself, off: itself, removeListener: itself };
 
 const replacements: { readonly [module: string]: object } = {
   perf_hooks: { ...performanceClasses, ...performanceFunctions },
-  cluster: { isPrimary: true, isMaster: true, isWorker: false, on: refusing("cluster.on", ownHost) },
+  // `fork` is refused, so no event ever comes.
+  cluster: { isPrimary: true, isMaster: true, isWorker: false, ...idleEmitter },
   tls: { TLSSocket },
   vm: { Script, createScript: (code: string, options?: string) => new Script(code, options) },
   worker_threads: {

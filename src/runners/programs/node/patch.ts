@@ -68,6 +68,11 @@ export const refuse = (what: string, remedy?: string): never => {
   throw error;
 };
 
+/** A chainable method that does nothing. */
+export function itself(this: unknown): unknown {
+  return this;
+}
+
 /** A function or class that refuses every use. */
 export const refusing = (what: string, remedy?: string): NodeFunction =>
   function refused() {

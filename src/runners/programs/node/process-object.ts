@@ -9,7 +9,7 @@ import { fail } from "../disk/inode.ts";
 import { perProcess, running, type SimulatedProcess } from "../process/simulated-process.ts";
 import { permissionsOf, systemCall } from "./fs/descriptors.ts";
 import { memoryBytes, usedMemoryBytes } from "./os.ts";
-import { errnoOf, functionsOf, patchAll, patchProperty, refusing, wrongType } from "./patch.ts";
+import { errnoOf, functionsOf, itself, patchAll, patchProperty, refusing, wrongType } from "./patch.ts";
 
 const real = process;
 
@@ -19,9 +19,6 @@ const shared = [
   ...["allowedNodeEnvironmentFlags", "nextTick", "hrtime", "uptime", "cwd"],
 ];
 
-function itself(this: unknown): unknown {
-  return this;
-}
 /** As pipes, the standard streams have these methods. They keep no process alive. */
 const unreferenced = { ref: itself, unref: itself };
 

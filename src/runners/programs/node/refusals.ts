@@ -10,7 +10,7 @@ const simulated =
 
 export const isSimulated = (module: string): boolean => simulated.test(module);
 
-export const ownHost = "make it a host of its own";
+const ownHost = "make it a host of its own";
 const realClock = "another context would have the real clock";
 const remedies: { readonly [module: string]: string } = {
   child_process: ownHost,

@@ -19,21 +19,24 @@ export interface PendingCall {
   readonly origin: Error;
 }
 
+export type Outcomes = Required<Pick<BoxCaveats, "succeeded" | "failed">>;
+
 /** What the calls need of their run. */
 export interface CallSite {
   readonly engine: BoxEngine;
   readonly linearizable: System["linearizable"];
   escape(why: string): void;
-  /** An assertion has failed. */
+  leaveOut(what: string): void;
+  /** The test has failed inside a call. */
   failed(error: unknown): void;
   /** Whether no fault has struck yet. */
   isUndisturbed(): boolean;
 }
 
-/** Those of `node:assert`, chai and Jest's `expect`. */
-const isFailedAssertion = (error: unknown): boolean => {
+/** A failed assertion of `node:assert`, chai or Jest's `expect`, or a misspelt name. No fault explains these. */
+const failsTest = (error: unknown): boolean => {
   const { name, matcherResult } = Object(error);
-  return name === "AssertionError" || matcherResult !== undefined;
+  return name === "AssertionError" || name === "ReferenceError" || matcherResult !== undefined;
 };
 
 /** The calls that a test makes through `sim.call`. */
@@ -60,7 +63,7 @@ export class Calls {
       : `no call succeeded. The first to fail was ${this.#firstFailure}`;
   }
 
-  get outcomes(): Pick<BoxCaveats, "succeeded" | "failed"> {
+  get outcomes(): Outcomes {
     return { succeeded: Object.fromEntries(this.#succeeded), failed: Object.fromEntries(this.#failed) };
   }
 
@@ -116,6 +119,8 @@ export class Calls {
       testNode,
       value === undefined ? `${text} returns` : `${text} returns ${valueText(value)}`,
     );
+    if (operation === undefined && linearizable !== undefined && value !== undefined)
+      this.#site.leaveOut(`the linearizability of ${group.trim()}(), which has no input`);
     if (operation === undefined) return;
     if (value === undefined && needsOutput(linearizable!, operation.input))
       this.#site.escape(
@@ -125,7 +130,7 @@ export class Calls {
   }
 
   #rejected({ group, text, origin }: PendingCall, error: unknown, number: number | undefined): void {
-    if (isFailedAssertion(error)) {
+    if (failsTest(error)) {
       this.#site.failed(error);
       throw error;
     }

@@ -58,6 +58,10 @@ export class Faults {
     return Math.max(0, ...this.#injected.map(({ untilUs }) => untilUs).filter(Number.isFinite));
   }
 
+  get hasBegun(): boolean {
+    return this.#phase !== "before";
+  }
+
   get hasStruck(): boolean {
     return this.#injected.length > 0;
   }
@@ -126,19 +130,20 @@ export class Faults {
 
   #hitMachine(fault: PlannedFault, machine: Machine): void {
     const { kind, node, durationMs, draw } = fault;
-    const at = this.#engine.nowUs() / 1_000;
+    const nowUs = this.#engine.nowUs();
+    const [at, until] = [nowUs / 1_000, (nowUs + durationMs * 1_000) / 1_000];
     if (kind === "damagedDisks") return this.#damage(fault, machine);
     if (kind === "fullDisks") return this.#fillDisk(fault, machine);
     if (kind === "descriptorLimits") return this.#limitDescriptors(fault, machine);
     this.#note(fault, kind === "clockSteps" ? 0 : durationMs);
     if (kind === "crashes") machine.kill("is killed", durationMs * 1_000);
     else if (kind === "powerLosses") this.#cutPower(machine, durationMs * 1_000);
-    else if (kind === "partitions") this.#partition(fault, at);
-    else if (kind === "pauses") this.#engine.inject({ kind: "pause", at, until: at + durationMs, node });
+    else if (kind === "partitions") this.#partition(fault, at, until);
+    else if (kind === "pauses") this.#engine.inject({ kind: "pause", at, until, node });
     else this.#engine.inject({ kind: "clock-step", at, node, byMs: draw.chance(0.5) ? -durationMs : durationMs });
   }
 
-  #partition({ node, durationMs, draw }: PlannedFault, at: number): void {
+  #partition({ node, draw }: PlannedFault, at: number, until: number): void {
     const nodes = this.#machines.map((_, other) => other);
     // The hosts that faults must not hit stay together.
     const spared = nodes.filter((other) => !this.#victims.has(other));
@@ -152,7 +157,7 @@ export class Faults {
     this.#engine.inject({
       kind: "partition",
       at,
-      until: at + durationMs,
+      until,
       form: draw.chance(0.25) ? "one-way" : "full",
       ...sides,
     });

@@ -39,7 +39,9 @@ const linearizableCalls = (specification: NonNullable<System["linearizable"]>): 
   const on: Property["on"] = (state, event, report) => {
     const { name, args } = event;
     if (event.kind !== "indication" || !["invoked", "returned", "rejected"].includes(name)) return;
-    const told: Report = name === "rejected" ? { ...report, premise: () => undefined } : report;
+    // Writes alone are always linearizable.
+    const told: Report =
+      name === "returned" && args[1] !== undefined ? report : { ...report, premise: () => undefined };
     inner.on!(state, { ...event, kind: name === "invoked" ? "request" : "indication", node: args[0] as number }, told);
   };
   return { ...inner, on } as AnyProperty;

@@ -14,6 +14,7 @@ import { resetShared } from "../node/shared-objects.ts";
 import type { SimulatedProcess } from "../process/simulated-process.ts";
 import type { Exit, System } from "../system.ts";
 import { Calls, testNode } from "./calls.ts";
+import { CrashLoops } from "./crash-loops.ts";
 import type { PlannedFault } from "./fault-plan.ts";
 import { Faults } from "./faults.ts";
 import type { Host } from "./hosts.ts";
@@ -52,6 +53,7 @@ export class SystemRun implements BoxRun {
   readonly #machines: readonly Machine[];
   readonly #calls: Calls;
   readonly #exitWaiters: TestSite["exitWaiters"] = new Map();
+  readonly #crashLoops = new CrashLoops();
   readonly #notTried: Set<string>;
   #escape: string | undefined;
   #idle: string | undefined;
@@ -69,6 +71,7 @@ export class SystemRun implements BoxRun {
       engine,
       linearizable,
       escape: site.escape,
+      leaveOut: site.leaveOut,
       failed: (error) => this.#threw(testNode, error),
       isUndisturbed: () => !this.faults.hasStruck,
     });
@@ -102,7 +105,8 @@ export class SystemRun implements BoxRun {
 
   get caveats(): BoxCaveats {
     const why = this.isOver ? this.#escape : "a run reached the limit on events before its end: shorten the test";
-    return { escape: why, idle: this.#idle, ...this.#calls.outcomes, notTried: [...this.#notTried] };
+    const outcomes = this.#crashLoops.addTo(this.#calls.outcomes, this.#machines);
+    return { escape: why, idle: this.#idle, ...outcomes, notTried: [...this.#notTried] };
   }
 
   /** Identical hosts that start at the same instant would stay in step, which real ones never do. */
@@ -202,6 +206,7 @@ export class SystemRun implements BoxRun {
 
   #exited(node: NodeId, exit: Exit): void {
     if (node === testNode) this.#undecided("the test ends its process: return from it instead");
+    this.#crashLoops.exited(this.#machines[node]!, exit, this.faults.hasBegun);
     for (const done of this.#exitWaiters.get(node) ?? []) done(exit);
     this.#exitWaiters.delete(node);
   }
