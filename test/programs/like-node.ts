@@ -29,7 +29,7 @@ const onNode = (file: string) =>
     );
   });
 
-/** A simulated host has one output for stdout and stderr, so only a program that fails may print more. */
+/** A simulated host has one output for stdout and stderr, so it may add only stack frames and lines of the real stderr. */
 const systemText = (expected: unknown): string => `import { system } from "quorate/programs";
 const expected = ${JSON.stringify(expected)};
 const host = ({ file }) => ({ run: file, manual: true, restart: "never", mayThrow: true });
@@ -43,8 +43,11 @@ export default system({
       await sim.start("h" + at);
       const { value } = await sim.call(name, () => sim.exited("h" + at));
       const [wanted, got] = [stdout.split("\\n"), sim.output("h" + at).split("\\n")];
-      for (const [line, text] of (exit.code === 0 || stderr === "" ? wanted : wanted.slice(0, -1)).entries())
-        if (got[line] !== text) differences.push(name + " prints " + got[line] + " in place of " + text);
+      const isOfReport = (text) => text.startsWith("    at ") || stderr.split("\\n").includes(text);
+      if (exit.code !== 0 && stderr !== "")
+        while (got.length > wanted.length && isOfReport(got.at(-2))) got.splice(-2, 1);
+      for (let line = 0; line < Math.max(wanted.length, got.length); line++)
+        if (got[line] !== wanted[line]) differences.push(name + " prints " + got[line] + " in place of " + wanted[line]);
       if (value.code !== exit.code || value.signal !== exit.signal)
         differences.push(name + " ends with " + JSON.stringify(value));
     }
