@@ -21,8 +21,8 @@ const newFolder = (): string => {
   return folder;
 };
 
-const runProgram = async (text: string, folder = newFolder()) => {
-  writeFileSync(join(folder, "system.mjs"), systemText);
+const runProgram = async (text: string, folder = newFolder(), system = systemText) => {
+  writeFileSync(join(folder, "system.mjs"), system);
   writeFileSync(join(folder, "app.cjs"), text);
   writeFileSync(join(folder, "addon.node"), "");
   const args = ["run", join(folder, "system.mjs"), "--runs", "3", "--workers", "1", "--shrink-steps", "1"];
@@ -74,6 +74,17 @@ it.each([
   ["a PerformanceObserver of the type mark", `new PerformanceObserver(() => {}).observe({ type: "mark" })`],
   ["performance.nodeTiming", "performance.nodeTiming"],
   ["Atomics.wait without a timeout", "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)"],
+  ["Atomics.wait for more than 50 ms", "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5000)"],
+  ["a busy wait on the clock", "for (const end = Date.now() + 5000; Date.now() < end; );"],
+  ["a change of process.env.TZ", `process.env.TZ = "Pacific/Chatham"`],
+  ["code from the simulated disk .new.js.", `require("fs").writeFileSync("new.js", ""); require("./new")`],
+  [
+    "code from the simulated disk .system.mjs.",
+    `require("fs").writeFileSync("system.mjs", ""); require("./system.mjs")`,
+  ],
+  ["in eval or new Function", `new Function("name", "return import(name)")("node:path").catch(() => {})`],
+  ["in eval or new Function", `eval("imp" + "ort('node:path')").catch(() => {})`],
+  ["vm.SourceTextModule", `new (require("vm").SourceTextModule)("")`],
   ["Object.freeze of a built-in object", "Object.freeze(Array.prototype)"],
 ])("refuses %s with the user's line, though the program catches the error", async (name, code) => {
   const { status, text } = await runProgram(`try {\n  ${code};\n} catch {}`);
@@ -90,6 +101,80 @@ it("refuses decorators for which tsc would record types", async () => {
   const { status, text } = await runProgram(`require("./service.ts");`, folder);
   expect(text).toMatch(/emitDecoratorMetadata for service\.ts at app\.cjs:1, which is not simulated: compile/);
   expect(status).toBe(2);
+});
+
+it.each(["SIGSTOP", "SIGTSTP", "SIGTTIN", "SIGTTOU"])("refuses %s, which would stop a process", async (signal) => {
+  const { status, text } = await runProgram(`process.kill(process.pid, "${signal}");`);
+  expect(text).toContain(`app gets ${signal}, which is not simulated: use faults: { pauses: 1 }`);
+  expect(status).toBe(2);
+});
+
+it("lets a program set the time zone in force, and read the clock in each of many turns", async () => {
+  const program = `process.env.TZ = Intl.DateTimeFormat().resolvedOptions().timeZone;
+    const turn = (left) => {
+      for (let count = 0; count < 100; count++) Date.now();
+      if (left > 0) setImmediate(turn, left - 1);
+    };
+    turn(1000);`;
+  const { status, text } = await runProgram(program);
+  expect(status, text).toBe(0);
+});
+
+it("keeps an implicit global from other hosts and from the next start", async () => {
+  const system = `import assert from "node:assert";
+    import { system } from "quorate/programs";
+    export default system({
+      hosts: { a: { run: "./app.cjs" }, b: { run: "./app.cjs" } },
+      faults: {},
+      async test(sim) {
+        await sim.start("a");
+        await sim.call("wait", () => sim.exited("a"));
+        assert.equal(sim.output("a") + sim.output("b"), "undefined undefined\\n1 2\\n".repeat(3));
+        assert.throws(() => { undeclared = 1; }, ReferenceError);
+      },
+    });`;
+  const program = `console.log(typeof early, typeof late);
+    early = 0;
+    globalThis.early++;
+    setTimeout(() => { late = 2; }, 200);
+    setTimeout(() => console.log(early, globalThis.late), 400);`;
+  const { status, text } = await runProgram(program, newFolder(), system);
+  expect(status, text).toBe(0);
+});
+
+it("loads JSON from the host's disk", async () => {
+  const folder = newFolder();
+  for (const name of ["changed", "removed", "read"]) writeFileSync(join(folder, `${name}.json`), "1");
+  const program = `const [assert, fs] = [require("assert"), require("fs")];
+    for (const path of ["changed.json", "new.json", "/tmp/imported.json"]) fs.writeFileSync(path, "2");
+    fs.rmSync("removed.json");
+    fs.readFileSync("read.json");
+    assert.deepEqual([require("./changed.json"), require("./new"), require("./read.json")], [2, 2, 1]);
+    assert.throws(() => require("./removed.json"), { code: "MODULE_NOT_FOUND" });
+    import("/tmp/imported.json", { with: { type: "json" } }).then((json) => assert.equal(json.default, 2));`;
+  const { status, text } = await runProgram(program, folder);
+  expect(status, text).toBe(0);
+});
+
+it("ends a loop that retries after its process has ended, and leaves the disk as it was", async () => {
+  const system = systemText.replace(
+    /if \(value.*/,
+    `const fs = await import("node:fs");
+    if (sim.onDisk("app", () => fs.readFileSync("count", "utf8")) !== "1") throw new Error("the file has changed");`,
+  );
+  const program = `const fs = require("fs");
+    fs.writeFileSync("count", "1");
+    try { process.kill(process.pid, "SIGKILL"); } catch {}
+    for (;;) try { fs.writeFileSync("count", String(JSON.parse(fs.readFileSync("count")) + 1)); break; } catch {}`;
+  const { status, text } = await runProgram(program, newFolder(), system);
+  expect(status, text).toBe(0);
+});
+
+it("names the user's line of an endless loop", async () => {
+  const folder = newFolder();
+  writeFileSync(join(folder, "loop.mjs"), "// The compiler drops\n// these lines.\n\nfor (;;);");
+  const { text } = await runProgram(`import("./loop.mjs");`, folder);
+  expect(text).toContain("loops forever at loop.mjs:4 ");
 });
 
 it("lets a program start as got, prom-client and mail packages do", async () => {

@@ -5,6 +5,7 @@ import { WorkerPool } from "./worker-pool.ts";
 /** A pool of search workers. */
 export const searchPool = (size: number): WorkerPool =>
   new WorkerPool(builtFile("runners/workers/search-worker.js"), size, {
-    execArgv: ["--no-warnings"],
+    // Without the second flag, Node ignores the callback by which a simulated program's `eval("import(…)")` is refused.
+    execArgv: ["--no-warnings", "--experimental-vm-modules"],
     resourceLimits: { maxOldGenerationSizeMb: heapMegabytesMax },
   });

@@ -4,6 +4,7 @@ import { dirname, join, resolve } from "node:path";
 import { refuse, wrongType } from "../node/patch.ts";
 import { outside, running } from "../process/simulated-process.ts";
 import { type CompiledFile, resolvedRequire, searchFolders } from "./compiled-files.ts";
+import { resolveOnHost } from "./host-files.ts";
 
 interface CommonJsModule {
   readonly id: string;
@@ -30,7 +31,13 @@ export const noHooks = "hooks can't change how modules are loaded; run the progr
 
 const find = (specifier: unknown, importer: string): string => {
   if (typeof specifier !== "string") throw wrongType("id", "string");
-  return outside(() => resolvedRequire(specifier, importer));
+  try {
+    return outside(() => resolvedRequire(specifier, importer));
+  } catch (error) {
+    const path = resolveOnHost(specifier, importer, ["", ".js", ".json", "/index.js", "/index.json"]);
+    if (path === undefined) throw error;
+    return path;
+  }
 };
 
 const findFrom = (specifier: string, [folder = "/", ...others]: readonly string[]): string => {

@@ -1,4 +1,5 @@
 // Finds and compiles the files of programs, once in a thread. Call these functions outside of any process.
+import { Buffer } from "node:buffer";
 import { createRequire, isBuiltin } from "node:module";
 import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -9,7 +10,7 @@ import { announceCode } from "../../user-files/late-code.ts";
 import { libraryPath } from "../../user-files/library-imports.ts";
 import { callLoader } from "../../user-files/loader-calls.ts";
 import { isInPackage } from "../../user-files/module-path.ts";
-import type { NodeFunction } from "../node/patch.ts";
+import { type NodeFunction, refusing } from "../node/patch.ts";
 import { wantsDecoratorMetadata } from "./decorator-metadata.ts";
 import { remembered } from "./remembered.ts";
 import { scriptNameOf } from "./stack-traces.ts";
@@ -31,7 +32,7 @@ export type ModuleBody = (
 
 export type CompiledFile =
   | { readonly kind: "json"; readonly value: () => unknown }
-  | { readonly kind: "commonjs"; readonly body: NodeFunction }
+  | { readonly kind: "commonjs"; readonly body: NodeFunction; readonly isStrict: boolean }
   | {
       readonly kind: "module";
       readonly requests: readonly ModuleRequest[];
@@ -41,18 +42,30 @@ export type CompiledFile =
 
 const commonJsNames = ["exports", "require", "module", "__filename", "__dirname", "$load$"];
 
+const strictDirective = /^(?:\s|\/\/.*\n|\/\*(?:[^*]|\*(?!\/))*\*\/)*["']use strict["']/;
+
+/** With this comment, the debugger finds the user's line of an endless loop. */
+const mapComment = (map: string | undefined): string =>
+  map === undefined ? "" : `\n//# sourceMappingURL=data:application/json;base64,${Buffer.from(map).toString("base64")}`;
+
+/** The compiler has replaced every `import()` that it could see. */
+const importModuleDynamically = refusing("import() in eval or new Function", "write the import() as plain code");
+
 const functionOf = (path: string, file: ProgramFile): CompiledFile => {
   const filename = scriptNameOf(path, file.map);
-  if (file.kind === "commonjs")
-    return { kind: "commonjs", body: compileFunction(file.code, commonJsNames, { filename }) as NodeFunction };
-  const { requests, awaits, code } = file;
+  const code = file.code + mapComment(file.map);
+  if (file.kind === "commonjs") {
+    const body = compileFunction(code, commonJsNames, { filename, importModuleDynamically }) as NodeFunction;
+    return { kind: "commonjs", body, isStrict: strictDirective.test(code) };
+  }
+  const { requests, awaits } = file;
   const names = ["$define$", "$meta$", "$load$", ...requests.map((_, at) => `$import${at}$`)];
   const head = `"use strict"; return ${awaits ? "async " : ""}function* (${names}) { $define$($exports$()); yield;`;
   return {
     kind: "module",
     requests,
     awaits,
-    body: compileFunction(`${head}\n${code}\n}`, [], { filename, lineOffset: -1 })(),
+    body: compileFunction(`${head}\n${code}\n}`, [], { filename, lineOffset: -1, importModuleDynamically })(),
   };
 };
 

@@ -5,6 +5,7 @@ import { needsCompiler } from "../../user-files/module-path.ts";
 import { outside, running } from "../process/simulated-process.ts";
 import { type CompiledFile, type ImportTarget, resolvedImport } from "./compiled-files.ts";
 import { type Evaluable, evaluate } from "./evaluation.ts";
+import { resolveOnHost } from "./host-files.ts";
 import {
   asRequired,
   defineExports,
@@ -32,6 +33,16 @@ interface Linked extends Evaluable {
   body?: Generator | AsyncGenerator;
   required?: unknown;
 }
+
+const find = (specifier: string, importer: string): ImportTarget => {
+  try {
+    return outside(() => resolvedImport(specifier, importer));
+  } catch (error) {
+    const path = resolveOnHost(specifier.replace(/[?#].*/, ""), importer, [""]);
+    if (path === undefined) throw error;
+    return { path, query: specifier.replace(/^[^?#]*/, "") };
+  }
+};
 
 const metaOf = ({ path, query }: ImportTarget): object => {
   const url = pathToFileURL(path).href + query;
@@ -105,7 +116,7 @@ export class EsModules {
       const text = String(specifier);
       // Node reads the file first.
       await new Promise<void>((resolve) => running().pooled(resolve));
-      return (await this.import(outside(() => resolvedImport(text, importer)))).namespace;
+      return (await this.import(find(text, importer))).namespace;
     };
   }
 
@@ -143,10 +154,7 @@ export class EsModules {
     const module: Linked = { path, namespace, file, dependencies: [], awaits: file?.awaits === true, run };
     added.set(path + query, module);
     if (file === undefined) return module;
-    for (const { specifier } of file.requests) {
-      const imported = outside(() => resolvedImport(specifier, path));
-      module.dependencies.push(this.#link(imported, added));
-    }
+    for (const { specifier } of file.requests) module.dependencies.push(this.#link(find(specifier, path), added));
     this.#instantiate(module, metaOf(target));
     return module;
   }

@@ -1,24 +1,34 @@
 // The modules of one process. They are compiled once in a thread, and evaluated for each start of a program.
-import { dirname } from "node:path";
+import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
-import { packageFolderOf } from "../disk/originals.ts";
 import { builtinOf } from "../node/builtins.ts";
+import { watchImplicitGlobals } from "../node/globals.ts";
 import { builtin } from "../node/node-internals.ts";
 import { refuse, refusing } from "../node/patch.ts";
 import { outside, perProcess, running } from "../process/simulated-process.ts";
 import { CommonJsModules, noHooks } from "./commonjs-modules.ts";
 import { type CompiledFile, compiledFile } from "./compiled-files.ts";
 import { EsModules } from "./es-modules.ts";
+import { hostFileAt } from "./host-files.ts";
 import { exportValue, type Namespace, newNamespace } from "./namespaces.ts";
 import { sharedModules } from "./shared-modules.ts";
+
+const writtenFile = (path: string, text: string): CompiledFile =>
+  path.endsWith(".json")
+    ? { kind: "json", value: () => JSON.parse(text.replace(/^\uFEFF/, "")) }
+    : refuse(`code from the simulated disk (${basename(path)})`, "create the file before you start quorate");
 
 const fileAt = (path: string): CompiledFile | undefined => {
   if (path.startsWith("node:") || sharedModules.has(path)) return undefined;
   if (path.endsWith(".node"))
     refuse(`the native addon ${path.split("/node_modules/").at(-1)}`, "only JavaScript and WebAssembly can run inside");
   if (!path.startsWith("/")) refuse(`an import of ${path.slice(0, 40)}`, "import a file");
-  running().machine.files.mount(outside(() => packageFolderOf(dirname(path))));
+  const onHost = hostFileAt(path);
+  if (onHost.kind === "written") return writtenFile(path, onHost.text);
+  if (onHost.kind === "missing")
+    throw Object.assign(new Error(`Cannot find module '${path}'`), { code: "MODULE_NOT_FOUND" });
   const file = outside(() => compiledFile(path));
+  if (file.kind === "commonjs" && !file.isStrict) watchImplicitGlobals();
   return file.kind === "refused" ? refuse(file.what, file.remedy) : file;
 };
 

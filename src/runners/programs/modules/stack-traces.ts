@@ -112,10 +112,12 @@ const shortPath = (path: string): string => (isInPackage(path) ? path.split("/no
 /** The user's innermost line in a stack trace, as `shop.ts:12`, and the package's line if the error began in one. */
 export const placeOf = (error: unknown): string => {
   const stack = String(Object(error).stack ?? "");
-  const places = [...stack.matchAll(/^\s+at (?:.*? \(|async )?(\/.*):(\d+):\d+\)?$/gm)].map(([, path, line]) => ({
-    isUsers: !isInPackage(path!) && !path!.startsWith(ownFolder),
-    text: `${shortPath(path!)}:${line}`,
-  }));
+  const places = [...stack.matchAll(/^\s+at (?!.*\(eval at )(?:.*? \(|async )?(\/.*):(\d+):\d+\)?$/gm)].map(
+    ([, path, line]) => ({
+      isUsers: !isInPackage(path!) && !path!.startsWith(ownFolder),
+      text: `${shortPath(path!)}:${line}`,
+    }),
+  );
   const [first, users] = [places[0], places.find(({ isUsers }) => isUsers)];
   return users === undefined || users === first ? (first?.text ?? "") : `${users.text} (through ${first!.text})`;
 };

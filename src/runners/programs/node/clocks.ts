@@ -5,7 +5,18 @@ import { patch, patchAll, patchProperty, refuse, refusing } from "./patch.ts";
 
 const readingUs = 1;
 
-const monotonicUs = (): number => running().loop.spend(readingUs);
+/** Only a process's own clock advances while it blocks, so other hosts see its effects too early by up to this time. */
+const blockedMsMax = 50;
+
+const block = (us: number, how: string): number => {
+  const { loop } = running();
+  const nowUs = loop.spend(us);
+  if (loop.aheadUs > blockedMsMax * 1_000)
+    refuse(`${how} for more than ${blockedMsMax} ms`, "await a timer, or stall the host with faults: { pauses: 1 }");
+  return nowUs;
+};
+
+const monotonicUs = (): number => block(readingUs, "a busy wait on the clock");
 const wallMs = (): number => Math.floor((monotonicUs() + running().machine.wallOffsetUs()) / 1_000);
 /** The time of `performance.now`. */
 export const uptimeMs = (): number => (monotonicUs() - running().startedAtUs) / 1_000;
@@ -117,7 +128,7 @@ const blockingWait = (
 ): string => {
   if (array[index] !== value) return "not-equal";
   if (!Number.isFinite(timeoutMs)) refuse("Atomics.wait without a timeout");
-  running().loop.spend(Math.ceil(timeoutMs * 1_000));
+  block(Math.ceil(timeoutMs * 1_000), "Atomics.wait");
   return "timed-out";
 };
 

@@ -9,7 +9,7 @@ import { fail } from "../disk/inode.ts";
 import { perProcess, running, type SimulatedProcess } from "../process/simulated-process.ts";
 import { permissionsOf, systemCall } from "./fs/descriptors.ts";
 import { memoryBytes, usedMemoryBytes } from "./os.ts";
-import { errnoOf, functionsOf, itself, patchAll, patchProperty, refusing, wrongType } from "./patch.ts";
+import { errnoOf, functionsOf, itself, patchAll, patchProperty, refuse, refusing, wrongType } from "./patch.ts";
 
 const real = process;
 
@@ -137,9 +137,26 @@ const methods = {
   loadEnvFile: refusing("process.loadEnvFile", "set env for the host"),
 };
 
+const zoneOf = (timeZone?: string): string => new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
+
+const isZoneInForce = (zone: string): boolean => {
+  try {
+    return zone === real.env["TZ"] || zoneOf(zone) === zoneOf();
+  } catch {
+    // `Intl` doesn't know the zone.
+    return false;
+  }
+};
+
 /** As in Node, every value becomes a string. */
-const environmentOf = (env: object): object =>
-  new Proxy({ ...env }, { set: (target, name, value) => Reflect.set(target, name, `${value}`) });
+const setVariable = (env: object, name: string | symbol, value: unknown): boolean => {
+  const text = `${value}`;
+  if (name === "TZ" && !isZoneInForce(text))
+    refuse("a change of process.env.TZ", `start quorate with TZ=${text}, which then applies to all hosts`);
+  return Reflect.set(env, name, text);
+};
+
+const environmentOf = (env: object): object => new Proxy({ ...env }, { set: setVariable });
 
 const streams: PropertyDescriptorMap = Object.fromEntries(
   Object.entries({ stdout, stderr, stdin }).map(([name, get]) => [name, { get, enumerable: true, configurable: true }]),

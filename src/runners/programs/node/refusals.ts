@@ -34,7 +34,7 @@ const exceptions: { readonly [module: string]: RegExp } = {
   tty: /Stream$/,
   util: /^(?:debounce|throttle|setTraceSigInt)$/,
   v8: /^GCProfiler$/,
-  vm: /^(?:createContext|runInNewContext|measureMemory)$/,
+  vm: /^(?:createContext|runInNewContext|measureMemory|\w*Module)$/,
   zlib: /^zip|Zip/,
 };
 

@@ -29,6 +29,11 @@ export class EventLoop {
     return this.#localUs;
   }
 
+  /** How far the process's time is ahead of the machine's. */
+  get aheadUs(): number {
+    return this.nowUs - this.#machineUs();
+  }
+
   /** Lets time pass within a callback. Each reading of a clock does, so that a busy wait ends. */
   spend(us: number): number {
     this.#localUs = this.nowUs + us;
@@ -64,7 +69,8 @@ export class EventLoop {
   /** Returns false if the immediates have to wait. */
   #runImmediates(run: (work: () => void) => void, turns: number): boolean {
     const nowUs = this.#machineUs();
-    if (this.#immediatesDueUs === 0 && turns >= turnsMax) this.#immediatesDueUs = nowUs + busyTurnUs;
+    const isBusy = turns >= turnsMax || this.aheadUs > busyTurnUs;
+    if (this.#immediatesDueUs === 0 && isBusy) this.#immediatesDueUs = Math.max(nowUs + busyTurnUs, this.nowUs);
     else if (this.#immediatesDueUs === 0 && this.#random.below(slowTurnEvery) === 0)
       this.#immediatesDueUs = nowUs + 1 + this.#random.below(50);
     if (this.#immediatesDueUs > nowUs) return false;

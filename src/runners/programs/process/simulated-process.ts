@@ -57,11 +57,15 @@ const harmlessSignals: ReadonlySet<string> = new Set([
   "SIGUSR1",
   "SIGWINCH",
 ]);
+const stoppingSignals: ReadonlySet<string> = new Set(["SIGSTOP", "SIGTSTP", "SIGTTIN", "SIGTTOU"]);
 /** Node's exit code if the event loop runs empty during a top-level `await`. */
 const unsettledExitCode = 13;
 
 /** The longest time that other work of the thread pool takes. */
 const poolUsMax = 500;
+
+/** A program that has caught the end of its process this often is taken to retry in a loop. */
+const unwindingsMax = 100;
 
 /** One start of a program, from its first line to its exit. */
 export class SimulatedProcess {
@@ -83,9 +87,12 @@ export class SimulatedProcess {
   /** Its first file is an ES module that has not run to its end. */
   isLoading = false;
   isAlive = true;
+  /** Runs after each callback and its microtasks, while the process is still current. */
+  afterCallback: (() => void) | undefined;
   #isExiting = false;
   /** The latest uncaught exception or rejection that a listener of the program has taken. */
   #taken: { readonly error: unknown } | undefined;
+  #unwindings = 0;
   readonly #scope = new AsyncResource("Process", { requireManualDestroy: true });
   readonly #cleanups: (() => void)[] = [];
 
@@ -106,6 +113,7 @@ export class SimulatedProcess {
     current.process = this;
     try {
       enterProgram(this, () => this.#scope.runInAsyncScope(() => this.guarded(work)));
+      this.afterCallback?.();
     } finally {
       current.process = null;
     }
@@ -196,6 +204,8 @@ export class SimulatedProcess {
   signal(name: string): void {
     const isHandled = name !== "SIGKILL" && this.events.listenerCount(name) > 0;
     if (isHandled) this.loop.soon(() => this.events.emit(name, name, constants.signals[name as NodeJS.Signals]));
+    else if (stoppingSignals.has(name))
+      this.machine.escape(`${this.machine.name} gets ${name}, which is not simulated: use faults: { pauses: 1 }`);
     else if (!harmlessSignals.has(name)) this.end({ code: null, signal: name });
   }
 
@@ -206,7 +216,14 @@ export class SimulatedProcess {
   }
 
   assertAlive(): void {
-    if (!this.isAlive) throw ended;
+    if (this.isAlive) return;
+    this.#unwindings++;
+    throw ended;
+  }
+
+  /** The process has ended, but its code catches that and tries again. Only a call that succeeds ends such a loop. */
+  get isRetryingAfterEnd(): boolean {
+    return this.#unwindings >= unwindingsMax;
   }
 
   /** Ends the process at once. */

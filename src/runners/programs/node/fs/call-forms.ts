@@ -19,7 +19,12 @@ function* callsOf(name: string, args: readonly unknown[]): Calls<unknown> {
   return isGeneratorObject(result) ? yield* result as Calls<unknown> : result;
 }
 
+/** The functions that change no disk. Once a process retries after its end, all others succeed without effect. */
+const reading = /^(?:read(?:v|File|dir|link)?|[fl]?stat|statfs|access|realpath|opendir)$/;
+
 export const callSync = (name: string, args: readonly unknown[]): unknown => {
+  if (running().isRetryingAfterEnd && !reading.test(name) && !(name === "open" && (args[1] ?? "r") === "r"))
+    return undefined;
   const calls = callsOf(name, args);
   let step = calls.next();
   while (!step.done) step = calls.next(typeof step.value === "object" ? step.value.value : undefined);

@@ -61,7 +61,7 @@ export const systemCall = <Result>(
   dest: PathLike | undefined,
   call: () => Result,
 ): Result => {
-  running().assertAlive();
+  if (!running().isRetryingAfterEnd) running().assertAlive();
   try {
     return call();
   } catch (thrown) {
