@@ -147,7 +147,8 @@ class Run {
   fail(number: number, why: string, happens: boolean): void {
     const { request, isCommand, claim } = this.#take(number);
     if (isCommand && happens) this.apply(request as StoreCommand);
-    const isFinal = isCommand && (claim?.lease === 0 || why === "too large");
+    const isTrying = claim?.lock?.waits === false && "kind" in request && request.kind === "transaction";
+    const isFinal = isCommand && (claim?.lease === 0 || why === "too large" || (why === "disk full" && isTrying));
     const expected = claim === undefined ? [] : claim.isReleased ? ["released"] : isFinal ? [why] : [];
     this.#step(
       () => this.node.indicate("store", isCommand ? "outcome" : "result", number, { kind: "failed", why }),
@@ -275,4 +276,14 @@ it("whatever becomes of its calls, a client reports its leases and locks truthfu
       "what is left in the end",
     );
   });
+});
+
+it("if the disks fill up after the grant, a claim that must not wait fails, and a waiter keeps trying", () => {
+  for (const waits of [false, true]) {
+    const run = new Run();
+    run.acquire({ prefix, value: "", waits }, true);
+    run.answer([...run.calls.keys()][0]!);
+    run.fail([...run.calls.keys()][0]!, "disk full", false);
+    ensureEqual(run.claims.size, waits ? 1 : 0, "the claims that remain");
+  }
 });

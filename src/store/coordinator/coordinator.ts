@@ -1,8 +1,9 @@
 import type { Module } from "../../model/index.ts";
-import type { CommandOutcome, QueryOutcome } from "../../replication/outcome.ts";
+import type { CommandFailure, CommandOutcome, QueryOutcome } from "../../replication/outcome.ts";
 import type { StoreAnswer, StoreResult } from "../index.ts";
 import { endClaim, extend, onReleased, renew, reportAcquired } from "./claims.ts";
 import {
+  type Claim,
   type CoordinatorIO,
   type CoordinatorRules,
   type CoordinatorSpec,
@@ -30,6 +31,13 @@ const onAnswer = (
   else contend(s, io, id);
 };
 
+/**
+ * Whether a failed command ends its claim. Otherwise it is retried until the lease expires. But full disks still accept
+ * renewals, so that lease would never expire, and a claim that must not wait would wait for space.
+ */
+const isFinal = ({ lease, lock }: Claim, isRenewal: boolean, why: CommandFailure): boolean =>
+  lease === 0 || why === "too large" || (why === "disk full" && !isRenewal && lock?.waits === false);
+
 const onOutcome = (
   s: CoordinatorState,
   io: CoordinatorIO,
@@ -43,8 +51,7 @@ const onOutcome = (
   if (purpose === "user") io.up.outcome(id, outcome);
   else if (purpose === "revoke") onReleased(s, io, id);
   else if (outcome.kind === "answer") onAnswer(s, io, rules, id, outcome.answer);
-  else if (s.claims.get(id)!.lease === 0 || outcome.why === "too large") endClaim(s, io, id, outcome);
-  // Retry the failed call. The retries end at the latest when the lease expires.
+  else if (isFinal(s.claims.get(id)!, purpose === "renew", outcome.why)) endClaim(s, io, id, outcome);
   else if (purpose === "renew") io.timers.renew.set(retryMs, id);
   else io.timers.retry.set(retryMs, id);
 };
