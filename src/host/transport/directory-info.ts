@@ -12,7 +12,8 @@ export interface DirectoryInfo {
 
 type Fields = { readonly [field: string]: unknown };
 
-const isName: Shape = (value) => typeof value === "string" && value.length <= 256;
+/** A name in a message of the transport itself. */
+export const isName = (value: unknown): value is string => typeof value === "string" && value.length <= 256;
 
 const isBoot: Shape = (value) =>
   Array.isArray(value) && value.length === 2 && wholeNumber(value[0]) && isName(value[1]);

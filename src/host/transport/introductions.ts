@@ -7,6 +7,7 @@ import { fieldsOf, listOf, type NodeId, wholeNumber } from "../../model/index.ts
 import type { Address } from "../address.ts";
 import { FrameError } from "../errors.ts";
 import type { AddressOptions } from "../node-host-options.ts";
+import { isName } from "./directory-info.ts";
 
 /** A member that has joined or moved. */
 export interface Introduction extends Address {
@@ -28,9 +29,8 @@ export interface Reachable {
 
 const introductionsMax = 1_024;
 
-const isHost = (value: unknown): boolean => typeof value === "string" && value.length <= 256;
 const isPort = (value: unknown): boolean => wholeNumber(value) && (value as number) <= 65_535;
-const isList = listOf(fieldsOf<Introduction>({ id: wholeNumber, host: isHost, port: isPort }));
+const isList = listOf(fieldsOf<Introduction>({ id: wholeNumber, host: isName, port: isPort }));
 
 /** @throws FrameError unless the body of a message is a list of introductions. */
 export const introductionsIn = (body: unknown): readonly Introduction[] => {

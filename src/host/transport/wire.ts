@@ -1,6 +1,6 @@
 import { decodeWithin, type EncodeTarget, encodeInto, type NodeId, PlainDataError } from "../../model/index.ts";
 import { FrameError, HandshakeError, type RefusalReason } from "../errors.ts";
-import { type DirectoryInfo, isDirectoryInfo } from "./directory-info.ts";
+import { type DirectoryInfo, isDirectoryInfo, isName } from "./directory-info.ts";
 import { frameLengthBytes } from "./frame-splitter.ts";
 
 /*
@@ -187,8 +187,6 @@ export const readMessage = (bytes: Uint8Array, from: number, to: number): WireMe
 };
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
-
-const isName = (value: unknown): value is string => typeof value === "string" && value.length <= 256;
 
 const isHello = (value: { readonly [field: string]: unknown }): boolean =>
   isCount(value["protocol"]) &&
