@@ -121,6 +121,15 @@ it("connects HTTPS only to HTTPS, even through a proxy", () => {
   expect(search(program, test, "faults: {}", "", 30)).toEqual(says(0, "the encryption and the certificates"));
 });
 
+it("ends a silent connection to an HTTPS server after handshakeTimeout", () => {
+  const program = `import https from "node:https"; https.createServer({ handshakeTimeout: 2_000 }).listen(443);`;
+  const test = `const { connect } = await import("node:net");
+    const startMs = performance.now();
+    await sim.call("idle", () => new Promise((done) => connect(443, "api").resume().on("close", done)));
+    assert.equal(Math.round((performance.now() - startMs) / 1_000), 2);`;
+  expect(search(program, test, "faults: {}", "", 1).status).toBe(0);
+});
+
 it("checks the options of dns.lookup", () => {
   const test = `const { lookup } = await import("node:dns"); ${call}
     assert.throws(() => lookup("api", { family: 5 }, () => {}), { code: "ERR_INVALID_ARG_VALUE" });`;

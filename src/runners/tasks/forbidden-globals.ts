@@ -60,11 +60,13 @@ const warnOfConstant = (caller: string, name: string): void => {
   process.emitWarning(text, { code: "QUORATE_LOAD_CONSTANT" });
 };
 
+const programHint = ". To test an ordinary Node program, make it a host of a system: see docs/verify/programs.md";
+
 const refusal = (name: string, remedy: string, standIn: StandIn | undefined = standIns[name]): StandIn => {
   const refuse: StandIn = (...args) => {
     const caller = isLoading ? callingPackage(refuse) : undefined;
     if (caller === undefined || standIn === undefined)
-      throw new ForbiddenGlobalError(`${name} is not available in protocols: ${remedy}`);
+      throw new ForbiddenGlobalError(`${name} is not available in protocols: ${remedy}${isLoading ? programHint : ""}`);
     warnOfConstant(caller, name);
     return standIn(...args);
   };

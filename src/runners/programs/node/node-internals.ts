@@ -110,6 +110,10 @@ export const attachHandle = (socket: SocketInternals, handle: object): void => {
 /** Where a socket keeps the timer of `setTimeout`. Node calls its `refresh` after each read. */
 export const socketTimer: symbol = symbolOf(new Socket(), "timeout");
 
+/** The option `handshakeTimeout` of a TLS server, or else Node's default. */
+export const handshakeTimeoutMsOf = (server: Server): number =>
+  Reflect.get(server, symbolOf(server, "handshake-timeout")) ?? 120_000;
+
 /** The arguments of `socket.connect` as options. */
 export const connectOptions = (args: readonly unknown[]): readonly [Record<string, unknown>, (() => void) | null] =>
   Array.isArray(args[0])

@@ -1,7 +1,7 @@
 import { type Server, Socket } from "node:net";
 import { running } from "../process/simulated-process.ts";
 import { awaitGreeting, greet } from "./handshake.ts";
-import { builtin, connectOptions } from "./node-internals.ts";
+import { builtin, connectOptions, handshakeTimeoutMsOf } from "./node-internals.ts";
 import { type NodeFunction, patch, refuse, refusing } from "./patch.ts";
 
 export const noTls = "TLS is left out, and HTTPS runs without its encryption";
@@ -59,9 +59,6 @@ const connectSecurely: NodeFunction = (...args) => {
   return socket;
 };
 
-/** Node's default. */
-const handshakeTimeoutMs = 120_000;
-
 const acceptSecurely = (server: Server, socket: Socket): void => {
   const fail = (error: Error): void => {
     socket.destroy();
@@ -69,7 +66,7 @@ const acceptSecurely = (server: Server, socket: Socket): void => {
   };
   const expire = (): void =>
     fail(Object.assign(new Error("TLS handshake timeout"), { code: "ERR_TLS_HANDSHAKE_TIMEOUT" }));
-  const timer = setTimeout(expire, handshakeTimeoutMs).unref();
+  const timer = setTimeout(expire, handshakeTimeoutMsOf(server)).unref();
   socket.on("error", fail).once("close", () => clearTimeout(timer));
   awaitGreeting(socket, (error) => {
     if (error !== undefined) return fail(error);

@@ -172,6 +172,7 @@ export class SimulatedProcess {
 
   #fail(error: unknown, code: number): void {
     if (!this.isAlive) return;
+    this.#taken = undefined;
     this.machine.threw(error);
     this.#emitExit(code);
     if (this.isAlive) this.machine.print(`${inspect(error)}\n`);

@@ -39,6 +39,9 @@ const failsTest = (error: unknown): boolean => {
   return name === "AssertionError" || name === "ReferenceError" || matcherResult !== undefined;
 };
 
+const byCall = <Value>(groups: ReadonlyMap<string, Value>): { [name: string]: Value } =>
+  Object.fromEntries([...groups].map(([group, value]) => [`call ${group}`, value]));
+
 /** The calls that a test makes through `sim.call`. */
 export class Calls {
   /** Oldest first. */
@@ -64,7 +67,7 @@ export class Calls {
   }
 
   get outcomes(): Outcomes {
-    return { succeeded: Object.fromEntries(this.#succeeded), failed: Object.fromEntries(this.#failed) };
+    return { succeeded: byCall(this.#succeeded), failed: byCall(this.#failed) };
   }
 
   /** The test is busy now, and for `forUs` more. */

@@ -15,7 +15,7 @@ export class CrashLoops {
     this.#failures.set(node, (this.#failures.get(node) ?? 0) + 1);
   }
 
-  /** Adds the hosts to the outcomes of the calls. Their names have a digit, which that of no group of calls has. */
+  /** Adds the hosts to the outcomes of the calls. */
   addTo(calls: Outcomes, machines: readonly Machine[]): Outcomes {
     const [succeeded, failed] = [{ ...calls.succeeded }, { ...calls.failed }];
     for (const { node, name, starts, output } of machines) {
