@@ -10,7 +10,8 @@ export const addressOf = (text: string): Address | undefined => {
   const match = /^(?:\[([0-9a-fA-F:]+)\]|([^\s:[\]]+)):(\d{1,5})$/.exec(text);
   const port = Number(match?.[3]);
   const host = match?.[1] ?? match?.[2];
-  return host === undefined || port > 65_535 ? undefined : { host, port };
+  // No name in DNS is longer.
+  return host === undefined || host.length > 255 || port > 65_535 ? undefined : { host, port };
 };
 
 /** Formats an address as `host:port`. */

@@ -53,7 +53,7 @@ export class Handshake {
   readonly #events: HandshakeEvents;
   /** The number of the latest session with each member. */
   readonly #lastSessions = new Map<NodeId, number>();
-  #addresses: ReadonlyMap<NodeId, Address> = new Map();
+  #addresses: ReadonlyMap<NodeId, readonly Address[]> = new Map();
   #removed: ReadonlySet<NodeId> = new Set();
   #initiated = 0;
 
@@ -64,7 +64,7 @@ export class Handshake {
   }
 
   /** Sets the members that may connect, and those that are refused as removed. */
-  setMembers(addresses: ReadonlyMap<NodeId, Address>, removed: ReadonlySet<NodeId>): void {
+  setMembers(addresses: ReadonlyMap<NodeId, readonly Address[]>, removed: ReadonlySet<NodeId>): void {
     this.#addresses = addresses;
     this.#removed = removed;
   }

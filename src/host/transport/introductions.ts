@@ -22,15 +22,11 @@ export interface MemberOptions extends AddressOptions {
   readonly [logged]?: ReadonlySet<NodeId>;
 }
 
-export interface Reachable {
-  readonly addresses: ReadonlyMap<NodeId, Address>;
-  readonly alternates: ReadonlyMap<NodeId, Address>;
-}
-
 const introductionsMax = 1_024;
 
 const isPort = (value: unknown): boolean => wholeNumber(value) && (value as number) <= 65_535;
-const isList = listOf(fieldsOf<Introduction>({ id: wholeNumber, host: isName, port: isPort }));
+const isIntroduction = fieldsOf<Introduction>({ id: wholeNumber, host: isName, port: isPort });
+const isList = listOf(isIntroduction);
 
 /** @throws FrameError unless the body of a message is a list of introductions. */
 export const introductionsIn = (body: unknown): readonly Introduction[] => {
@@ -39,25 +35,28 @@ export const introductionsIn = (body: unknown): readonly Introduction[] => {
   return body as Introduction[];
 };
 
-/** What a node tells its peers. */
+/** What a node tells its peers. It leaves out what they would refuse, since that would end every session. */
 export const introductionsOf = (
   addresses: ReadonlyMap<NodeId, Address>,
   options: MemberOptions,
 ): readonly Introduction[] =>
-  [...addresses].flatMap(([id, { host, port }]) => (options[logged]?.has(id) === true ? { id, host, port } : []));
+  [...addresses]
+    .map(([id, { host, port }]) => ({ id, host, port }))
+    .filter((member) => options[logged]?.has(member.id) === true && isIntroduction(member))
+    .slice(0, introductionsMax);
 
-/** Adds the introduced members to a node's own. What the node knows itself takes precedence, also a removal. */
+/** All addresses of each member, those that the node knows itself first. An introduction can't undo a removal. */
 export const withIntroduced = (
   own: ReadonlyMap<NodeId, Address>,
   options: MemberOptions,
   introduced: readonly Introduction[],
-): Reachable => {
-  const [addresses, alternates] = [new Map(own), new Map(options.alternates)];
+): ReadonlyMap<NodeId, readonly Address[]> => {
+  const members = new Map([...own].map(([id, address]) => [id, [address]]));
+  for (const [id, address] of options.alternates ?? []) members.get(id)?.push(address);
   for (const { id, host, port } of options[logged] === undefined ? [] : introduced) {
-    const known = addresses.get(id);
-    if (options.removed?.has(id) === true) continue;
-    if (known === undefined) addresses.set(id, { host, port });
-    else if (!alternates.has(id) && (known.host !== host || known.port !== port)) alternates.set(id, { host, port });
+    const known = members.get(id) ?? [];
+    const isNew = !known.some((address) => address.host === host && address.port === port);
+    if (isNew && options.removed?.has(id) !== true) members.set(id, [...known, { host, port }]);
   }
-  return { addresses, alternates };
+  return members;
 };

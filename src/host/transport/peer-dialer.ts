@@ -3,7 +3,7 @@ import type { NodeId } from "../../model/index.ts";
 import { onAbort } from "../abort-actions.ts";
 import type { Address } from "../address.ts";
 import { HandshakeError } from "../errors.ts";
-import type { AddressOptions, TransportLimits } from "../node-host-options.ts";
+import type { TransportLimits } from "../node-host-options.ts";
 import { timerMs } from "../timers/timer-limit.ts";
 import type { Credentials } from "../tls/credentials.ts";
 import type { Handshake } from "./handshake.ts";
@@ -56,12 +56,10 @@ export class PeerDialer {
   }
 
   /** Connects to new members, and stops reconnecting to former ones. */
-  setAddresses(addresses: ReadonlyMap<NodeId, Address>, alternates: AddressOptions["alternates"]): void {
+  setAddresses(addresses: ReadonlyMap<NodeId, readonly Address[]>): void {
     for (const [peer, target] of [...this.#targets]) if (!addresses.has(peer)) this.#forget(peer, target);
-    for (const [peer, address] of addresses) {
+    for (const [peer, all] of addresses) {
       if (peer <= this.#options.self) continue;
-      const other = alternates?.get(peer);
-      const all = other === undefined ? [address] : [address, other];
       const target = this.#targets.get(peer);
       if (target !== undefined) target.addresses = all;
       else {

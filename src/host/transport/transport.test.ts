@@ -7,12 +7,13 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { connect as connectTls } from "node:tls";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import type { NodeId } from "../../model/index.ts";
+import type { Address } from "../address.ts";
 import { ListenError } from "../errors.ts";
 import type { HostEvent, TransportLimits } from "../node-host-options.ts";
 import { type Credentials, readCredentials } from "../tls/credentials.ts";
 import { type IssuedCertificates, issueCertificates } from "../tls/issue-certificates.ts";
 import { featureNames } from "./features.ts";
-import { logged, type MemberOptions, withIntroduced } from "./introductions.ts";
+import { introductionsIn, introductionsOf, logged, type MemberOptions, withIntroduced } from "./introductions.ts";
 import { Transport } from "./transport.ts";
 import { greetingOf, type Hello } from "./wire.ts";
 
@@ -115,16 +116,19 @@ describe("introductions", () => {
     await until(() => behind.transport.sessionsOpen === 1);
   });
 
-  it("an introduction adds a second address to a known member, and can't undo a removal", () => {
-    const [old, moved] = [
-      { host: "a", port: 1 },
-      { host: "a", port: 2 },
-    ];
-    const introduced = [1, 2].map((id) => ({ id, ...moved }));
+  it("an introduction adds an address to those of a known member, and can't undo a removal", () => {
+    const [old, inFile, moved] = [1, 2, 3].map((port) => ({ host: "a", port })) as [Address, Address, Address];
+    const introduced = [1, 1, 2].map((id) => ({ id, ...moved }));
     const own = new Map([[1, old]]);
-    const reachable = withIntroduced(own, { [logged]: new Set(), removed: new Set([2]) }, introduced);
-    expect(reachable).toEqual({ addresses: own, alternates: new Map([[1, moved]]) });
-    expect(withIntroduced(own, {}, introduced)).toEqual({ addresses: own, alternates: new Map() });
+    const options = { [logged]: new Set<number>(), alternates: new Map([[1, inFile]]), removed: new Set([2]) };
+    expect([...withIntroduced(own, options, introduced)]).toEqual([[1, [old, inFile, moved]]]);
+    expect([...withIntroduced(own, {}, introduced)]).toEqual([[1, [old]]]);
+  });
+
+  it("a node sends no list that its peers would refuse", () => {
+    const ids = Array.from({ length: 2_000 }, (_, id) => id);
+    const addresses = new Map(ids.map((id) => [id, { host: "h".repeat(id === 0 ? 300 : 1), port: 1 }]));
+    expect(introductionsIn(introductionsOf(addresses, { [logged]: new Set(ids) }))).toHaveLength(1_024);
   });
 
   it("a node without the feature gets no introduction", async () => {

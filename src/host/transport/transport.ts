@@ -140,7 +140,7 @@ export class Transport {
   #connectMembers(): void {
     const { removed = new Set() } = this.#memberOptions;
     const introduced = [...this.#introduced.values()].flat();
-    const { addresses, alternates } = withIntroduced(this.#addresses, this.#memberOptions, introduced);
+    const addresses = withIntroduced(this.#addresses, this.#memberOptions, introduced);
     this.#handshake.setMembers(addresses, removed);
     for (const [peer, session] of [...this.#sessions]) {
       if (addresses.has(peer)) continue;
@@ -150,7 +150,7 @@ export class Transport {
     // Forget the features of removed members: a member that is added again may be another process.
     for (const peer of this.#features.keys()) if (!addresses.has(peer)) this.#features.delete(peer);
     for (const peer of [...this.refusals.keys()]) if (!addresses.has(peer)) this.#refusals.forget(peer);
-    this.#dialer.setAddresses(addresses, alternates);
+    this.#dialer.setAddresses(addresses);
   }
 
   /** Sends new greetings in new sessions, after their content has changed. Without `peer`, to all members. */
