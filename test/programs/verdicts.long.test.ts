@@ -210,7 +210,7 @@ it("is undecided if a host fails at every start, but not if it fails once", () =
   const failing = (condition: string): string => `${answers} import fs from "node:fs";
     if (process.argv[2] && ${condition}) { fs.writeFileSync("/tmp/seen", ""); console.log("no key"); process.exit(1); }`;
   expect(search(failing("true"), call, hosts)).toEqual(
-    says(2, "other exits with an error at every start. Its last line is: no key"),
+    says(2, "other exits with an error at every start (its last line is: no key)"),
   );
   expect(search(failing('!fs.existsSync("/tmp/seen")'), call, hosts).status).toBe(0);
 });
@@ -224,4 +224,65 @@ it("names a read without an input, and decides nothing from the writes alone", (
 it("lets a program listen for the workers of a cluster that it never forks", () =>
   expect(search(`${answers} import cluster from "node:cluster"; cluster.on("message", () => {});`, call).status).toBe(
     0,
+  ));
+
+it("crashes a host after its last reply", () => {
+  const program = server('if (request.url === "/put") value = "kept"; response.end(String(value));');
+  const test = `const { status } = await sim.call("put", () => get("put"));
+    await sim.healed();
+    if (status === "fulfilled") assert.equal(await get(), "kept");`;
+  expect(search(program, test, "faults: { crashes: 1 }", "", 100)).toEqual(says(1, "is killed"));
+});
+
+it("tells calls apart whose names have a digit", () => {
+  const test = `await sim.call("GET /v1/items", () => get()); await sim.call("GET /v1/lost", () => fetch("http://api:81"));`;
+  expect(search(answers, test)).toEqual(says(2, "GET /v1/lost(), at system.mjs:6, succeeded in no run"));
+});
+
+it("is undecided if a call after healed never succeeds, although earlier ones of its name do", () =>
+  expect(search(answers, `${call} await sim.healed(); await sim.call("get", () => assert.equl());`)).toEqual(
+    says(2, "succeeded in no run"),
+  ));
+
+it("names a call that sometimes fails without a fault", () =>
+  expect(search(answers, `${call} await sim.call("get", () => { throw new Error("wrong value"); });`)).toEqual(
+    says(0, "whether get(), at system.mjs:6, is right to fail without any fault (wrong value)"),
+  ));
+
+it("is undecided if a host fails at every start, but only after the first call", () => {
+  const program = `${answers} setTimeout(() => process.exit(1), 3_000);`;
+  const test = `${call} await new Promise((resolve) => setTimeout(resolve, 20_000));`;
+  expect(search(program, test, "faults: { crashes: 1 }")).toEqual(says(2, "exits with an error at every start"));
+});
+
+it("is violated by a program that never starts again after a crash", () => {
+  const program = `import { existsSync, writeFileSync } from "node:fs";
+    if (existsSync("/tmp/lock")) { console.log("locked"); process.exit(1); }
+    writeFileSync("/tmp/lock", ""); ${answers}`;
+  expect(search(program, `${call} await sim.healed();`, "faults: { crashes: 1 }")).toEqual(
+    says(1, "the host api exits with an error at every start (its last line is: locked), although all faults are over"),
+  );
+});
+
+it("doesn't blame a handled rejection for an exit on a signal", () => {
+  const program = `${answers} process.on("unhandledRejection", () => {}).on("SIGTERM", () => process.exit(143));
+    Promise.reject(new Error("harmless"));`;
+  expect(search(program, `${call} await sim.stop("api");`).status).toBe(0);
+});
+
+it("lets a call wait for a disk that stays full", () => {
+  const program = `import { appendFileSync } from "node:fs";
+    ${server('try { appendFileSync("/tmp/log", "x".repeat(99_999)); response.end("yes"); } catch { response.end(); }')}`;
+  const test = `await sim.call("save", async () => {
+    while ((await get()) === "") await new Promise((resolve) => setTimeout(resolve, 1_000));
+  });`;
+  expect(search(program, test, "faults: { fullDisks: 1 }", "", 50).status).toBe(0);
+});
+
+it("is violated by a test that sets process.exitCode", () =>
+  expect(search(answers, `${call} process.exitCode = 1;`)).toEqual(says(1, "process.exitCode is 1")));
+
+it("says that calls with operations were not checked without linearizable", () =>
+  expect(search(answers, 'await sim.call("read", { kind: "read" }, () => get());')).toEqual(
+    says(0, "the system has no field linearizable"),
   ));

@@ -15,6 +15,7 @@ const joinCaveats = (one: BoxCaveats | undefined, other: BoxCaveats): BoxCaveats
 });
 
 const notTriedMax = 12;
+const unexplainedMax = 3;
 
 /** A result without its violations, if a second run with the same choices differs. */
 const ifRepeatable = (result: InternalRunResult, again: RunResult, seed: number): InternalRunResult => {
@@ -35,12 +36,15 @@ export const admitRun: BlackBoxes["admit"] = (totals, result, again, seed) => {
 /** Weakens a verdict by what the runs have left out. A violation stands. */
 export const withBoxCaveats = (verdict: Verdict, caveats: BoxCaveats | undefined): Verdict => {
   if (caveats === undefined || verdict.verdict === "violated") return verdict;
-  const [, broken] = Object.entries(caveats.failed ?? {}).find(([name]) => caveats.succeeded?.[name] !== true) ?? [];
+  const { failed = {}, succeeded = {} } = caveats;
+  const names = Object.keys(failed).sort();
+  const [broken] = names.filter((name) => succeeded[name] !== true).map((name) => failed[name]!.always);
   const why = caveats.escape ?? (verdict.exercised === 0 ? caveats.idle : undefined) ?? broken;
   if (why !== undefined) {
     const { notTried: _, ...rest } = verdict;
     return { ...rest, verdict: "unknown", clause: why };
   }
-  const notTried = [verdict.notTried ?? [], caveats.notTried].flat().join("; ");
+  const unexplained = names.slice(0, unexplainedMax).map((name) => failed[name]!.sometimes);
+  const notTried = [unexplained, verdict.notTried ?? [], caveats.notTried].flat().join("; ");
   return verdict.verdict === "holds" && notTried !== "" ? { ...verdict, notTried } : verdict;
 };

@@ -124,8 +124,8 @@ export interface BoxCaveats {
   readonly idle?: string | undefined;
   /** The names of the calls and hosts that have worked. */
   readonly succeeded?: { readonly [name: string]: true };
-  /** By name, those that have failed without a fault: why nothing is decided unless they work in some run. */
-  readonly failed?: { readonly [name: string]: string };
+  /** By name, those that have failed without a fault: what to say if they work in no run, and if they work in some. */
+  readonly failed?: { readonly [name: string]: { readonly always: string; readonly sometimes: string } };
   /** What the run has left out. */
   readonly notTried: readonly string[];
 }

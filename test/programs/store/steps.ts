@@ -31,6 +31,17 @@ export const strictly =
       assert.fail(`a client throws ${error}`);
     });
 
+const callMsMax = 120_000;
+
+/** The simulator lets a call wait for a disk that stays full. The store's calls must end even then. */
+export const withDeadlines = (sim: Simulator): Simulator => ({
+  ...sim,
+  call(name: string, ...rest: readonly unknown[]) {
+    const late = setTimeout(() => assert.fail(`${name}() does not end within ${callMsMax} ms`), callMsMax);
+    return Reflect.apply(sim.call, sim, [name, ...rest]).finally(() => clearTimeout(late));
+  },
+});
+
 /** Takes random steps until the time is up. */
 export const keepBusy = async (
   steps: readonly (() => Promise<unknown>)[],

@@ -5,6 +5,7 @@ import { type BuildName, builds } from "./builds.ts";
 import { exerciseStore } from "./exercise-store.ts";
 import { dataFolder, hostOf, replicaIds } from "./layout.ts";
 import { terminal } from "./operator.ts";
+import { withDeadlines } from "./steps.ts";
 
 const replicaHosts = replicaIds.map(hostOf);
 
@@ -32,7 +33,7 @@ const storeOf = (build: BuildName, busyMs: number): System =>
       durationMsMax: Math.min(busyMs, 6_000),
     },
     linearizable: specifications.keyValue(),
-    test: (sim) => exerciseStore(sim, build, busyMs),
+    test: (sim) => exerciseStore(withDeadlines(sim), build, busyMs),
   });
 
 export const current: System = storeOf("current", 20_000);

@@ -21,7 +21,10 @@ const writtenFile = (path: string, text: string): CompiledFile =>
 const fileAt = (path: string): CompiledFile | undefined => {
   if (path.startsWith("node:") || sharedModules.has(path)) return undefined;
   if (path.endsWith(".node"))
-    refuse(`the native addon ${path.split("/node_modules/").at(-1)}`, "only JavaScript and WebAssembly can run inside");
+    refuse(
+      `the native addon ${path.split("/node_modules/").at(-1)}`,
+      "only JavaScript and WebAssembly can run inside. If the addon is optional, switch it off or uninstall it",
+    );
   if (!path.startsWith("/")) refuse(`an import of ${path.slice(0, 40)}`, "import a file");
   const onHost = hostFileAt(path);
   if (onHost.kind === "written") return writtenFile(path, onHost.text);

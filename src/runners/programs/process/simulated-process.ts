@@ -61,6 +61,9 @@ const stoppingSignals: ReadonlySet<string> = new Set(["SIGSTOP", "SIGTSTP", "SIG
 /** Node's exit code if the event loop runs empty during a top-level `await`. */
 const unsettledExitCode = 13;
 
+/** An exit within this time after an uncaught exception is taken for its consequence. */
+const shutdownUsMax = 30_000_000;
+
 /** The longest time that other work of the thread pool takes. */
 const poolUsMax = 500;
 
@@ -91,7 +94,7 @@ export class SimulatedProcess {
   afterCallback: (() => void) | undefined;
   #isExiting = false;
   /** The latest uncaught exception or rejection that a listener of the program has taken. */
-  #taken: { readonly error: unknown } | undefined;
+  #taken: { readonly error: unknown; readonly atUs: number } | undefined;
   #unwindings = 0;
   readonly #scope = new AsyncResource("Process", { requireManualDestroy: true });
   readonly #cleanups: (() => void)[] = [];
@@ -150,7 +153,7 @@ export class SimulatedProcess {
   uncaught(error: unknown, origin: "uncaughtException" | "unhandledRejection"): void {
     if (!this.isAlive) return;
     try {
-      this.#taken = { error };
+      this.#taken = { error, atUs: this.loop.nowUs };
       this.events.emit("uncaughtExceptionMonitor", error, origin);
       if (this.events.emit("uncaughtException", error, origin)) return;
     } catch (thrown) {
@@ -164,7 +167,7 @@ export class SimulatedProcess {
   /** A promise was rejected, and has no handler. */
   rejected(reason: unknown, promise: unknown): void {
     this.guarded(() => {
-      this.#taken = { error: asError(reason) };
+      this.#taken = { error: asError(reason), atUs: this.loop.nowUs };
       if (!this.events.emit("unhandledRejection", reason, promise))
         this.uncaught(asError(reason), "unhandledRejection");
     });
@@ -198,11 +201,15 @@ export class SimulatedProcess {
   #endWithCode(): void {
     const code = Number(this.events.exitCode ?? 0) & 0xff;
     // A listener that logs the error and exits has not handled it.
-    if (code !== 0 && this.isAlive && this.#taken !== undefined) this.machine.threw(this.#taken.error);
+    const taken = this.#taken;
+    if (code !== 0 && this.isAlive && taken !== undefined && this.loop.nowUs - taken.atUs <= shutdownUsMax)
+      this.machine.threw(taken.error);
     this.end({ code, signal: null });
   }
 
   signal(name: string): void {
+    // An exit that follows has this cause.
+    this.#taken = undefined;
     const isHandled = name !== "SIGKILL" && this.events.listenerCount(name) > 0;
     if (isHandled) this.loop.soon(() => this.events.emit(name, name, constants.signals[name as NodeJS.Signals]));
     else if (stoppingSignals.has(name))

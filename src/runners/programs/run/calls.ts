@@ -10,8 +10,10 @@ import { errorText, valueText, withPlace } from "./texts.ts";
 export const testNode = 0;
 
 export interface PendingCall {
-  /** Its name without the words that have a digit, so that there are only a few groups. */
+  readonly name: string;
   readonly group: string;
+  /** Whether it began after `sim.healed`. */
+  readonly isLate: boolean;
   readonly text: string;
   readonly event: EventId;
   readonly atUs: number;
@@ -39,8 +41,14 @@ const failsTest = (error: unknown): boolean => {
   return name === "AssertionError" || name === "ReferenceError" || matcherResult !== undefined;
 };
 
-const byCall = <Value>(groups: ReadonlyMap<string, Value>): { [name: string]: Value } =>
-  Object.fromEntries([...groups].map(([group, value]) => [`call ${group}`, value]));
+/** Words with a digit are often ids, which would give each call a group of its own. */
+const withoutIds = (name: string): string => name.replace(/[a-z\d]+/gi, (word) => (/\d/.test(word) ? "" : word));
+
+/** Calls that do the same. If one of a group has succeeded, the test can work. */
+const groupOf = (name: string, input: unknown, isLate: boolean): string => {
+  const { kind } = Object(input);
+  return `${isLate ? "late call" : "call"} ${withoutIds(name)} ${typeof kind === "string" ? withoutIds(kind) : ""}`;
+};
 
 /** The calls that a test makes through `sim.call`. */
 export class Calls {
@@ -48,8 +56,10 @@ export class Calls {
   readonly pending: Map<Promise<unknown>, PendingCall> = new Map();
   /** When a call last began or ended. */
   activeAtUs = 0;
+  /** Whether `sim.healed` has resolved. */
+  isHealed = false;
   readonly #succeeded = new Map<string, true>();
-  readonly #failed = new Map<string, string>();
+  readonly #failed = new Map<string, Outcomes["failed"][string]>();
   readonly #site: CallSite;
   #count = 0;
   #firstFailure: string | undefined;
@@ -67,7 +77,7 @@ export class Calls {
   }
 
   get outcomes(): Outcomes {
-    return { succeeded: byCall(this.#succeeded), failed: byCall(this.#failed) };
+    return { succeeded: Object.fromEntries(this.#succeeded), failed: Object.fromEntries(this.#failed) };
   }
 
   /** The test is busy now, and for `forUs` more. */
@@ -84,9 +94,10 @@ export class Calls {
     const { engine, linearizable } = this.#site;
     const text = `${name}(${inputs.map(valueText)})`;
     this.noteActivity();
-    const group = name.replace(/\S*\d\S*/g, "");
     const call = {
-      group,
+      name,
+      group: groupOf(name, inputs[0], this.isHealed),
+      isLate: this.isHealed,
       text,
       event: engine.record("call", testNode, text),
       atUs: engine.nowUs(),
@@ -98,6 +109,8 @@ export class Calls {
     const fault = operation && inputFault(linearizable!, operation.input);
     if (fault !== undefined) this.#site.escape(`${withPlace(text, call.origin)}: ${fault}`);
     else if (operation !== undefined) this.#observe(call.event, "invoked", number, operation.input);
+    else if (typeof Object(inputs[0]).kind === "string")
+      this.#site.leaveOut("linearizability, since the system has no field linearizable");
     const checked = fault === undefined ? operation : undefined;
     const outcome = Promise.allSettled([(async () => work())()]).then(([settled]) => {
       this.pending.delete(outcome);
@@ -111,7 +124,7 @@ export class Calls {
   }
 
   #returned(
-    { group, text, origin }: PendingCall,
+    { name, group, text, origin }: PendingCall,
     value: unknown,
     operation?: { readonly number: number; readonly input: unknown },
   ): void {
@@ -123,7 +136,7 @@ export class Calls {
       value === undefined ? `${text} returns` : `${text} returns ${valueText(value)}`,
     );
     if (operation === undefined && linearizable !== undefined && value !== undefined)
-      this.#site.leaveOut(`the linearizability of ${group.trim()}(), which has no input`);
+      this.#site.leaveOut(`the linearizability of ${withoutIds(name).trim()}(), which has no input`);
     if (operation === undefined) return;
     if (value === undefined && needsOutput(linearizable!, operation.input))
       this.#site.escape(
@@ -132,18 +145,18 @@ export class Calls {
     this.#observe(event, "returned", operation.number, structuredClone(value));
   }
 
-  #rejected({ group, text, origin }: PendingCall, error: unknown, number: number | undefined): void {
+  #rejected({ group, isLate, text, origin }: PendingCall, error: unknown, number: number | undefined): void {
     if (failsTest(error)) {
       this.#site.failed(error);
       throw error;
     }
     const why = errorText(error);
     this.#firstFailure ??= `${withPlace(text, origin)}: ${why}`;
-    if (this.#site.isUndisturbed() && !this.#failed.has(group))
-      this.#failed.set(
-        group,
-        `${withPlace(text, origin)}, succeeded in no run, and fails without any fault: ${why}. If it is meant to fail, catch the error inside the call`,
-      );
+    if ((isLate || this.#site.isUndisturbed()) && !this.#failed.has(group))
+      this.#failed.set(group, {
+        always: `${withPlace(text, origin)}, succeeded in no run, and fails without any fault: ${why}. If it is meant to fail, catch the error inside the call`,
+        sometimes: `whether ${withPlace(text, origin)}, is right to fail without any fault (${why})`,
+      });
     const event = this.#site.engine.record("answer", testNode, `${text} fails: ${why}`);
     if (number !== undefined) this.#observe(event, "rejected", number);
   }

@@ -4,31 +4,59 @@ import type { Exit } from "../system.ts";
 import type { Outcomes } from "./calls.ts";
 import type { Machine } from "./machine.ts";
 
+/** How the processes of one host have ended. */
+interface Exits {
+  errors: number;
+  signals: number;
+  latestErrorAtUs: number;
+  /** Whether it has exited with an error before any fault. */
+  hasFailedUndisturbed: boolean;
+}
+
+const lastLineOf = ({ output }: Machine): string => {
+  const line = output.trimEnd().split("\n").at(-1)!;
+  return line === "" ? "" : ` (its last line is: ${shortened(line)})`;
+};
+
+export const crashLoopText = (machine: Machine): string =>
+  `the host ${machine.name} exits with an error at every start${lastLineOf(machine)}`;
+
 /** Notices programs that fail at every start, since the test then checks a system without them. */
 export class CrashLoops {
-  /** By host: how often it has failed, if it first did so before the faults began. */
-  readonly #failures = new Map<NodeId, number>();
+  readonly #exits = new Map<NodeId, Exits>();
 
-  exited({ node, host }: Machine, { code }: Exit, haveFaultsBegun: boolean): void {
-    const isExpected = host.manual === true || host.mayThrow === true || host.restart === "never";
-    if (isExpected || code === 0 || code === null || (haveFaultsBegun && !this.#failures.has(node))) return;
-    this.#failures.set(node, (this.#failures.get(node) ?? 0) + 1);
+  exited(machine: Machine, { code }: Exit, hasFaultStruck: boolean): void {
+    const { node, host } = machine;
+    if (host.manual === true || host.restart === "never") return;
+    const exits = this.#exits.get(node) ?? { errors: 0, signals: 0, latestErrorAtUs: 0, hasFailedUndisturbed: false };
+    this.#exits.set(node, exits);
+    if (code === null) exits.signals++;
+    if (code === null || code === 0 || machine.isHeldDown) return;
+    exits.errors++;
+    exits.latestErrorAtUs = machine.nowUs();
+    exits.hasFailedUndisturbed ||= !hasFaultStruck && host.mayThrow !== true;
+  }
+
+  hasFailedSince({ node }: Machine, atUs: number): boolean {
+    const exits = this.#exits.get(node);
+    return exits !== undefined && exits.errors > 0 && exits.latestErrorAtUs > atUs;
   }
 
   /** Adds the hosts to the outcomes of the calls. */
-  addTo(calls: Outcomes, machines: readonly Machine[]): Outcomes {
+  addTo(calls: Outcomes, machines: readonly Machine[], hasFaultStruck: boolean): Outcomes {
     const [succeeded, failed] = [{ ...calls.succeeded }, { ...calls.failed }];
-    for (const { node, name, starts, output } of machines) {
-      const failures = this.#failures.get(node) ?? 0;
-      // The latest start may be about to fail too.
-      if (failures === 0 || failures < (failures === 1 ? starts : starts - 1)) succeeded[`host ${node}`] = true;
-      else failed[`host ${node}`] = `the host ${name} exits with an error at every start${lastLineOf(output)}`;
+    for (const machine of machines) {
+      const { node, name, starts } = machine;
+      const { errors = 0, signals = 0, hasFailedUndisturbed = false } = this.#exits.get(node) ?? {};
+      // A fault may have kept a program from failing. After several failures, the latest start may be about to fail too.
+      if (errors === 0 ? !hasFaultStruck : starts - signals - errors > (errors === 1 ? 0 : 1))
+        succeeded[`host ${name}`] = true;
+      if (hasFailedUndisturbed)
+        failed[`host ${name}`] = {
+          always: crashLoopText(machine),
+          sometimes: `whether the host ${name} is right to exit with an error without any fault`,
+        };
     }
     return { succeeded, failed };
   }
 }
-
-const lastLineOf = (output: string): string => {
-  const line = output.trimEnd().split("\n").at(-1)!;
-  return line === "" ? "" : `. Its last line is: ${shortened(line)}`;
-};

@@ -1,8 +1,8 @@
 /*
  * Faults are tied to what hosts do, and not to times, because a test may last a millisecond or a minute. A *moment* is
- * the start of a step, or the instant before a write to a socket or a disk. A run without faults counts the moments and
- * the arriving segments of each host, and a fault picks one of them. So a crash can fall between two synchronous calls.
- * A host that was idle in that run, such as a standby, goes by the numbers of the busiest host.
+ * the start or end of a step, or the instant before a write to a socket or a disk. A run without faults counts the moments
+ * and the arriving segments of each host, and a fault picks one of them. So a crash can fall between two synchronous
+ * calls. A host that was idle in that run, such as a standby, goes by the numbers of the busiest host.
  */
 import type { Choices, NodeId } from "../../../model/index.ts";
 import { PlanDraw } from "../../../simulate/faults/fault-plan.ts";

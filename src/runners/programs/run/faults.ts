@@ -49,17 +49,19 @@ export class Faults {
   /** Injects no more, and ends the faults that would last for good. */
   end(): void {
     this.#phase = "over";
-    for (const fault of this.#injected.filter(({ untilUs }) => untilUs === Number.POSITIVE_INFINITY))
-      this.#freeDisk(this.#machines.find(({ name }) => name === fault.host)!, fault);
+    this.endLasting();
+  }
+
+  /** Ends the faults that would last for good. Returns whether there were any. */
+  endLasting(): boolean {
+    const lasting = this.#injected.filter(({ untilUs }) => untilUs === Number.POSITIVE_INFINITY);
+    for (const fault of lasting) this.#freeDisk(this.#machines.find(({ name }) => name === fault.host)!, fault);
+    return lasting.length > 0;
   }
 
   /** When the latest fault ends, apart from those that last for good. */
   get lastEndUs(): number {
     return Math.max(0, ...this.#injected.map(({ untilUs }) => untilUs).filter(Number.isFinite));
-  }
-
-  get hasBegun(): boolean {
-    return this.#phase !== "before";
   }
 
   get hasStruck(): boolean {

@@ -105,11 +105,14 @@ export class Machine implements MachineSite {
   }
 
   /** Handles one event of the simulator, and all that is due afterwards. */
-  step(work: () => void): void {
+  step(work?: () => void): void {
     activity.beat();
-    work();
+    this.moment();
+    work?.();
     for (let task = this.#tasks.take(this.nowUs()); task !== undefined; task = this.#tasks.take(this.nowUs())) task();
     this.process?.turn();
+    // Without this one, no fault could strike between a host's last reply and its next request.
+    this.moment();
     this.#disposeEnded();
     this.#arm();
   }

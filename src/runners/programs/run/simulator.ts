@@ -6,6 +6,7 @@ import { checkChanges, unknownText } from "../check-system.ts";
 import { running } from "../process/simulated-process.ts";
 import type { Exit, Simulator } from "../system.ts";
 import { type Calls, testNode } from "./calls.ts";
+import { type CrashLoops, crashLoopText } from "./crash-loops.ts";
 import type { Faults } from "./faults.ts";
 import { type Machine, restartUs } from "./machine.ts";
 
@@ -15,6 +16,7 @@ export interface TestSite {
   readonly machines: readonly Machine[];
   readonly calls: Calls;
   readonly faults: Faults;
+  readonly crashLoops: CrashLoops;
   /** By host: who waits for the end of its process. */
   readonly exitWaiters: Map<NodeId, ((exit: Exit) => void)[]>;
   /** Ends the run, because the test has used the simulator wrongly. */
@@ -85,19 +87,39 @@ const resetDeadConnections = ({ machines }: TestSite): void => {
   }
 };
 
-const healed = async (site: TestSite): Promise<void> => {
-  const { faults, engine, machines } = site;
-  faults.end();
-  // A program may have ended itself at the last moment of a fault.
-  const waitUs = faults.list.length === 0 ? 0 : Math.max(0, faults.lastEndUs + restartUs + warmUpUs - engine.nowUs());
+const pass = (site: TestSite, waitUs: number): Promise<void> => {
   site.calls.noteActivity(waitUs);
-  await waitFor<void>(site, (done) =>
-    machines[testNode]!.after(waitUs, () => {
+  return waitFor(site, (done) =>
+    site.machines[testNode]!.after(waitUs, () => {
       resetDeadConnections(site);
       done();
     }),
   );
+};
+
+/** A program that has ended starts again, and is taken to work if it then stays up. */
+const recoveryUs = restartUs + warmUpUs;
+const recoveriesMax = 15;
+
+/** A program is right to refuse a damaged disk. */
+const failingHost = ({ engine, faults, machines, crashLoops }: TestSite): Machine | undefined =>
+  machines.find(
+    (machine) =>
+      crashLoops.hasFailedSince(machine, engine.nowUs() - recoveryUs) &&
+      !faults.list.some(({ kind, host }) => kind === "damagedDisks" && host === machine.name),
+  );
+
+const healed = async (site: TestSite): Promise<void> => {
+  const { faults, engine } = site;
+  faults.end();
+  // A program may have ended itself at the last moment of a fault.
+  await pass(site, faults.list.length === 0 ? 0 : Math.max(0, faults.lastEndUs + recoveryUs - engine.nowUs()));
   if (faults.list.length > 0) engine.record("note", testNode, "all faults are over");
+  for (let tries = 0, failing = failingHost(site); failing !== undefined; tries++, failing = failingHost(site)) {
+    if (tries === recoveriesMax) throw new Error(`${crashLoopText(failing)}, although all faults are over`);
+    await pass(site, recoveryUs);
+  }
+  site.calls.isHealed = true;
 };
 
 const asyncOnDisk =

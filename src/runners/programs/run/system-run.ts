@@ -105,7 +105,7 @@ export class SystemRun implements BoxRun {
 
   get caveats(): BoxCaveats {
     const why = this.isOver ? this.#escape : "a run reached the limit on events before its end: shorten the test";
-    const outcomes = this.#crashLoops.addTo(this.#calls.outcomes, this.#machines);
+    const outcomes = this.#crashLoops.addTo(this.#calls.outcomes, this.#machines, this.faults.hasStruck);
     return { escape: why, idle: this.#idle, ...outcomes, notTried: [...this.#notTried] };
   }
 
@@ -118,14 +118,11 @@ export class SystemRun implements BoxRun {
 
   deliver(node: NodeId, from: NodeId, segment: unknown): void {
     const machine = this.#machines[node]!;
-    machine.step(() => {
-      this.faults.atMoment(node);
-      machine.tcp.receive(from, segment as Segment);
-    });
+    machine.step(() => machine.tcp.receive(from, segment as Segment));
   }
 
   wake(node: NodeId): void {
-    this.#machines[node]!.step(() => this.faults.atMoment(node));
+    this.#machines[node]!.step();
   }
 
   end(): void {
@@ -139,11 +136,11 @@ export class SystemRun implements BoxRun {
     const isTest = process.machine.node === testNode;
     if (isTest) this.#watchTime(process);
     modules().start((exports) => {
-      if (isTest) void this.#test(exports);
+      if (isTest) void this.#test(process, exports);
     });
   }
 
-  async #test(exports: Namespace): Promise<void> {
+  async #test(test: SimulatedProcess, exports: Namespace): Promise<void> {
     const [engine, calls] = [this.#engine, this.#calls];
     const misused = (error: Error): never => {
       this.#undecided(withPlace(error.message, error));
@@ -156,12 +153,14 @@ export class SystemRun implements BoxRun {
         misused,
         machines: this.#machines,
         faults: this.faults,
+        crashLoops: this.#crashLoops,
         exitWaiters: this.#exitWaiters,
       };
       await this.#plan.testOf(exports)(simulatorOf(site));
       // Node reports an unhandled rejection only once the microtasks have run out.
       do await Promise.all([...calls.pending.keys()]).then(() => new Promise((done) => setImmediate(done)));
       while (calls.pending.size > 0);
+      if (Number(test.events.exitCode ?? 0) !== 0) throw new Error(`process.exitCode is ${test.events.exitCode}`);
     } catch (error) {
       return this.#threw(testNode, error);
     }
@@ -183,6 +182,8 @@ export class SystemRun implements BoxRun {
       const leftUs =
         Math.max(oldest?.atUs ?? calls.activeAtUs, this.faults.lastEndUs) + timeoutMs * 1_000 - this.#engine.nowUs();
       if (leftUs > 0) return void this.#machines[testNode]!.after(Math.ceil(leftUs), check);
+      // A call may be right to wait for a disk, which would stay full until the test goes on.
+      if (this.faults.endLasting()) return check();
       const within = `within ${timeoutMs / 1_000} s (timeoutMs)`;
       if (oldest === undefined) this.#violate("calls", testNode, `the test neither ends nor makes a call ${within}`);
       else
@@ -206,7 +207,7 @@ export class SystemRun implements BoxRun {
 
   #exited(node: NodeId, exit: Exit): void {
     if (node === testNode) this.#undecided("the test ends its process: return from it instead");
-    this.#crashLoops.exited(this.#machines[node]!, exit, this.faults.hasBegun);
+    this.#crashLoops.exited(this.#machines[node]!, exit, this.faults.hasStruck);
     for (const done of this.#exitWaiters.get(node) ?? []) done(exit);
     this.#exitWaiters.delete(node);
   }
