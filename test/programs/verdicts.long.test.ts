@@ -234,6 +234,14 @@ it("crashes a host after its last reply", () => {
   expect(search(program, test, "faults: { crashes: 1 }", "", 100)).toEqual(says(1, "is killed"));
 });
 
+it("crashes a host after the last of many calls", () => {
+  const program = server("value++; response.end(String(value));");
+  const test = `for (let count = 0; count < 100; count++) if ((await sim.call("add", () => get())).reason) return;
+    await sim.healed();
+    assert.equal(await get(), "101");`;
+  expect(search(program, test, "faults: { crashes: 1 }", "", 60)).toEqual(says(1, "is killed"));
+});
+
 it("tells calls apart whose names have a digit", () => {
   const test = `await sim.call("GET /v1/items", () => get()); await sim.call("GET /v1/lost", () => fetch("http://api:81"));`;
   expect(search(answers, test)).toEqual(says(2, "GET /v1/lost(), at system.mjs:6, succeeded in no run"));

@@ -71,8 +71,8 @@ export interface Simulator {
   /** The same with an input, which the story shows. With `linearizable`, such calls form the history. */
   call<Output>(name: string, input: unknown, work: () => Output): Promise<PromiseSettledResult<Awaited<Output>>>;
   /**
-   * Injects no further fault, and resolves once all faults are over and the crashed programs run again. Rejects if a
-   * program keeps exiting with an error.
+   * Ends the faults, perhaps with a last crash, power loss or damaged disk. Resolves once all faults are over and the
+   * crashed programs run again. Rejects if a program keeps exiting with an error.
    */
   healed(): Promise<void>;
   /** A whole number from 0 to `below - 1`. Shrinking moves it towards 0. */

@@ -28,6 +28,10 @@ describe("a wrong argument", () => {
         "voters[1] must be the id of a replica, 0 to 1000, not 1.5",
       ],
       [() => connection.setAddress(1, { peer: "a", client: "b:1" }), 'peer must be an address, host:port, not "a"'],
+      [
+        () => connection.setAddress(1, { peer: `${"h".repeat(256)}:1`, client: "b:1" }),
+        "peer must be an address, host:port",
+      ],
       [() => connection.close({ drainMs: Number.NaN }), "drainMs must be a number of at least 0, not NaN"],
     ];
     for (const [call, message] of wrong)

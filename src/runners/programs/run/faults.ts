@@ -16,6 +16,8 @@ interface Injected {
 /** The simulator carries these out, and counts them. */
 const ofSimulator: ReadonlySet<FaultKind> = new Set(["partitions", "pauses", "clockSteps"]);
 
+const losingData: ReadonlySet<FaultKind> = new Set(["crashes", "powerLosses", "damagedDisks"]);
+
 const secondsText = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(1)} s`);
 
 /** Injects the planned faults of one run as their occasions come. */
@@ -46,10 +48,23 @@ export class Faults {
     if (this.#phase === "before") this.#phase = "on";
   }
 
-  /** Injects no more, and ends the faults that would last for good. */
-  end(): void {
+  /**
+   * Ends the occasions, and the faults that would last for good. Returns the faults that can lose data and whose occasion
+   * never came. They should strike now, since a test of durability needs one after its last write.
+   */
+  end(): readonly PlannedFault[] {
+    const isLeft = ({ kind, occasion, timedBy }: PlannedFault): boolean =>
+      losingData.has(kind) && occasion >= this.counted.moments[timedBy]!;
+    const left = this.#phase === "on" ? this.#plan.filter(isLeft) : [];
     this.#phase = "over";
     this.endLasting();
+    return left;
+  }
+
+  /** Call it in a step of the fault's host. */
+  hit(fault: PlannedFault): void {
+    const machine = this.#machines[fault.node]!;
+    if (machine.process !== null) this.#hitMachine(fault, machine);
   }
 
   /** Ends the faults that would last for good. Returns whether there were any. */
@@ -82,12 +97,11 @@ export class Faults {
   atMoment(node: NodeId): void {
     if (this.#phase !== "on" || this.#machines[node]!.process === null) return;
     for (const fault of this.#due("moments", node)) {
-      const machine = this.#machines[fault.node]!;
       const hit = (): void => {
-        if (this.#phase === "on" && machine.process !== null) this.#hitMachine(fault, machine);
+        if (this.#phase === "on") this.hit(fault);
       };
       if (fault.node === node) hit();
-      else machine.after(0, hit);
+      else this.#machines[fault.node]!.after(0, hit);
     }
   }
 

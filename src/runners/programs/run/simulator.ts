@@ -110,8 +110,9 @@ const failingHost = ({ engine, faults, machines, crashLoops }: TestSite): Machin
   );
 
 const healed = async (site: TestSite): Promise<void> => {
-  const { faults, engine } = site;
-  faults.end();
+  const { faults, engine, machines } = site;
+  for (const fault of faults.end())
+    await waitFor<void>(site, (done) => machines[fault.node]!.after(0, () => done(faults.hit(fault))));
   // A program may have ended itself at the last moment of a fault.
   await pass(site, faults.list.length === 0 ? 0 : Math.max(0, faults.lastEndUs + recoveryUs - engine.nowUs()));
   if (faults.list.length > 0) engine.record("note", testNode, "all faults are over");
