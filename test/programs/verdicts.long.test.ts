@@ -294,3 +294,42 @@ it("says that calls with operations were not checked without linearizable", () =
   expect(search(answers, 'await sim.call("read", { kind: "read" }, () => get());')).toEqual(
     says(0, "the system has no field linearizable"),
   ));
+
+it("cuts the power of a host whose program has finished", () => {
+  const program = 'import { writeFileSync } from "node:fs"; writeFileSync("/tmp/out", "done");';
+  const test = `const { existsSync } = await import("node:fs");
+    const { value } = await sim.call("job", () => sim.start("api").then(() => sim.exited("api")));
+    await sim.healed();
+    if (value.code === 0 && sim.output("api") === "") assert(sim.onDisk("api", () => existsSync("/tmp/out")));`;
+  const { status, text } = search(program, test, "faults: { powerLosses: 1 }", "manual: true", 100);
+  expect([status, text]).toEqual([1, expect.stringMatching(/exits with 0.*loses power/)]);
+});
+
+it("is violated by a program that takes seconds to fail at every start after a crash", () => {
+  const program = `import { existsSync, writeFileSync } from "node:fs";
+    if (existsSync("/tmp/lock")) setTimeout(() => process.exit(1), 5_000);
+    writeFileSync("/tmp/lock", ""); ${answers}`;
+  expect(search(program, `${call} await sim.healed();`, "faults: { crashes: 1 }")).toEqual(says(1, "at every start"));
+});
+
+it.each([
+  'process.on("SIGTERM", () => process.exit(1)).kill(process.pid, "SIGTERM")',
+  'process.kill(process.pid, "SIGTERM")',
+  "setTimeout(() => process.exit(1), 5_000)",
+])("is violated by an uncaught exception whose listener runs %s", (shutdown) => {
+  const program = `process.on("uncaughtException", () => ${shutdown}); ${server('response.end(); throw new Error("oops");')}`;
+  expect(search(program, call)).toEqual(says(1, "uncaught exception: oops"));
+});
+
+it("lets concurrent calls of healed wait alike, and says that a later one has no faults before it", () => {
+  const test = `${call} await Promise.all([1, 2].map(() => sim.healed().then(() => get()))); await sim.healed();`;
+  expect(search(answers, test, "faults: { crashes: 1 }", "", 60)).toEqual(says(0, "faults after the first sim.healed"));
+});
+
+it("frees a full disk for a test that keeps making calls", () => {
+  const program = `import { appendFileSync } from "node:fs";
+    ${server('try { appendFileSync("/tmp/log", "x".repeat(99_999)); response.end("yes"); } catch { response.end(); }')}`;
+  const test = `while ((await sim.call("save", () => get())).value !== "yes")
+    await new Promise((resolve) => setTimeout(resolve, 1_000));`;
+  expect(search(program, test, "faults: { fullDisks: 1 }", "", 30).status).toBe(0);
+});

@@ -45,6 +45,7 @@ export const withBoxCaveats = (verdict: Verdict, caveats: BoxCaveats | undefined
     return { ...rest, verdict: "unknown", clause: why };
   }
   const unexplained = names.slice(0, unexplainedMax).map((name) => failed[name]!.sometimes);
+  if (names.length > unexplainedMax) unexplained.push(`${names.length - unexplainedMax} more such failures`);
   const notTried = [unexplained, verdict.notTried ?? [], caveats.notTried].flat().join("; ");
   return verdict.verdict === "holds" && notTried !== "" ? { ...verdict, notTried } : verdict;
 };

@@ -31,7 +31,7 @@ export const strictly =
       assert.fail(`a client throws ${error}`);
     });
 
-const callMsMax = 120_000;
+const callMsMax = 60_000;
 
 /** The simulator lets a call wait for a disk that stays full. The store's calls must end even then. */
 export const withDeadlines = (sim: Simulator): Simulator => ({

@@ -62,7 +62,7 @@ const stoppingSignals: ReadonlySet<string> = new Set(["SIGSTOP", "SIGTSTP", "SIG
 const unsettledExitCode = 13;
 
 /** An exit within this time after an uncaught exception is taken for its consequence. */
-const shutdownUsMax = 30_000_000;
+export const shutdownUsMax = 30_000_000;
 
 /** The longest time that other work of the thread pool takes. */
 const poolUsMax = 500;
@@ -200,21 +200,32 @@ export class SimulatedProcess {
 
   #endWithCode(): void {
     const code = Number(this.events.exitCode ?? 0) & 0xff;
+    this.#endBy({ code, signal: null });
+  }
+
+  /** Whether a listener has lately taken an uncaught exception or a rejection, and may yet end the process. */
+  get mayBeShuttingDown(): boolean {
+    return this.#taken !== undefined && this.loop.nowUs - this.#taken.atUs <= shutdownUsMax;
+  }
+
+  #endBy(exit: Exit): void {
     // A listener that logs the error and exits has not handled it.
-    const taken = this.#taken;
-    if (code !== 0 && this.isAlive && taken !== undefined && this.loop.nowUs - taken.atUs <= shutdownUsMax)
-      this.machine.threw(taken.error);
-    this.end({ code, signal: null });
+    if (exit.code !== 0 && this.isAlive && this.mayBeShuttingDown) this.machine.threw(this.#taken!.error);
+    this.end(exit);
+  }
+
+  /** A signal from the test. An exit that follows has this cause, and not an earlier exception. */
+  signalFromOutside(name: string): void {
+    this.#taken = undefined;
+    this.signal(name);
   }
 
   signal(name: string): void {
-    // An exit that follows has this cause.
-    this.#taken = undefined;
     const isHandled = name !== "SIGKILL" && this.events.listenerCount(name) > 0;
     if (isHandled) this.loop.soon(() => this.events.emit(name, name, constants.signals[name as NodeJS.Signals]));
     else if (stoppingSignals.has(name))
       this.machine.escape(`${this.machine.name} gets ${name}, which is not simulated: use faults: { pauses: 1 }`);
-    else if (!harmlessSignals.has(name)) this.end({ code: null, signal: name });
+    else if (!harmlessSignals.has(name)) this.#endBy({ code: null, signal: name });
   }
 
   /** Comes before an effect on the disk. Throws if the process has ended, by a fault here or earlier. */

@@ -47,7 +47,7 @@ const withoutIds = (name: string): string => name.replace(/[a-z\d]+/gi, (word) =
 /** Calls that do the same. If one of a group has succeeded, the test can work. */
 const groupOf = (name: string, input: unknown, isLate: boolean): string => {
   const { kind } = Object(input);
-  return `${isLate ? "late call" : "call"} ${withoutIds(name)} ${typeof kind === "string" ? withoutIds(kind) : ""}`;
+  return `${isLate ? "after healed" : "call"} ${withoutIds(name)} ${typeof kind === "string" ? withoutIds(kind) : ""}`;
 };
 
 /** The calls that a test makes through `sim.call`. */

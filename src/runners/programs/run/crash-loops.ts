@@ -8,10 +8,14 @@ import type { Machine } from "./machine.ts";
 interface Exits {
   errors: number;
   signals: number;
-  latestErrorAtUs: number;
+  /** When the latest process ended, unless it exited with 0 or was stopped by the test. */
+  failedAtUs: number | undefined;
   /** Whether it has exited with an error before any fault. */
   hasFailedUndisturbed: boolean;
 }
+
+/** A program that has stayed up for this long is taken to work. */
+const provenUs = 10_000_000;
 
 const lastLineOf = ({ output }: Machine): string => {
   const line = output.trimEnd().split("\n").at(-1)!;
@@ -28,18 +32,29 @@ export class CrashLoops {
   exited(machine: Machine, { code }: Exit, hasFaultStruck: boolean): void {
     const { node, host } = machine;
     if (host.manual === true || host.restart === "never") return;
-    const exits = this.#exits.get(node) ?? { errors: 0, signals: 0, latestErrorAtUs: 0, hasFailedUndisturbed: false };
+    const exits = this.#exits.get(node) ?? {
+      errors: 0,
+      signals: 0,
+      failedAtUs: undefined,
+      hasFailedUndisturbed: false,
+    };
     this.#exits.set(node, exits);
+    exits.failedAtUs = code === 0 || machine.isHeldDown ? undefined : machine.nowUs();
     if (code === null) exits.signals++;
     if (code === null || code === 0 || machine.isHeldDown) return;
     exits.errors++;
-    exits.latestErrorAtUs = machine.nowUs();
     exits.hasFailedUndisturbed ||= !hasFaultStruck && host.mayThrow !== true;
   }
 
   hasFailedSince({ node }: Machine, atUs: number): boolean {
-    const exits = this.#exits.get(node);
-    return exits !== undefined && exits.errors > 0 && exits.latestErrorAtUs > atUs;
+    return (this.#exits.get(node)?.failedAtUs ?? 0) > atUs;
+  }
+
+  /** Whether a program has failed, and has not yet shown that it can run again. */
+  isRecovering(machine: Machine): boolean {
+    const { process, isStarting } = machine;
+    const isYoung = process === null ? isStarting : machine.nowUs() - process.startedAtUs < provenUs;
+    return isYoung && this.hasFailedSince(machine, 0);
   }
 
   /** Adds the hosts to the outcomes of the calls. */

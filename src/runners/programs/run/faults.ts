@@ -9,14 +9,15 @@ import { descriptorsMaxUsual, type Machine } from "./machine.ts";
 interface Injected {
   readonly kind: FaultKind;
   readonly host: string;
-  /** Infinity if it lasts until the test asks for its end. */
   untilUs: number;
 }
 
 /** The simulator carries these out, and counts them. */
 const ofSimulator: ReadonlySet<FaultKind> = new Set(["partitions", "pauses", "clockSteps"]);
 
-const losingData: ReadonlySet<FaultKind> = new Set(["crashes", "powerLosses", "damagedDisks"]);
+/** These also hit what a program has left behind. */
+const ofDisks: ReadonlySet<FaultKind> = new Set(["powerLosses", "damagedDisks"]);
+const losingData: ReadonlySet<FaultKind> = new Set(["crashes", ...ofDisks]);
 
 const secondsText = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(1)} s`);
 
@@ -29,6 +30,10 @@ export class Faults {
   readonly #victims: ReadonlySet<NodeId>;
   readonly #plan: readonly PlannedFault[];
   readonly #injected: Injected[] = [];
+  /** How long a disk stays full if the test doesn't ask for the end of the faults. */
+  readonly #lastingMs: number;
+  /** Each of these frees such a disk. */
+  readonly #endsOfLasting: (() => void)[] = [];
   #phase: "before" | "on" | "over" = "before";
 
   constructor(
@@ -36,7 +41,9 @@ export class Faults {
     machines: readonly Machine[],
     victims: readonly NodeId[],
     plan: readonly PlannedFault[],
+    lastingMs: number,
   ) {
+    this.#lastingMs = lastingMs;
     this.#engine = engine;
     this.#machines = machines;
     this.#victims = new Set(victims);
@@ -49,7 +56,7 @@ export class Faults {
   }
 
   /**
-   * Ends the occasions, and the faults that would last for good. Returns the faults that can lose data and whose occasion
+   * Ends the occasions, and the lasting faults. Returns the faults that can lose data and whose occasion
    * never came. They should strike now, since a test of durability needs one after its last write.
    */
   end(): readonly PlannedFault[] {
@@ -57,26 +64,19 @@ export class Faults {
       losingData.has(kind) && occasion >= this.counted.moments[timedBy]!;
     const left = this.#phase === "on" ? this.#plan.filter(isLeft) : [];
     this.#phase = "over";
-    this.endLasting();
+    for (const end of this.#endsOfLasting.splice(0)) end();
     return left;
   }
 
   /** Call it in a step of the fault's host. */
   hit(fault: PlannedFault): void {
     const machine = this.#machines[fault.node]!;
-    if (machine.process !== null) this.#hitMachine(fault, machine);
+    if (machine.process !== null || (machine.hasFinished && ofDisks.has(fault.kind))) this.#hitMachine(fault, machine);
   }
 
-  /** Ends the faults that would last for good. Returns whether there were any. */
-  endLasting(): boolean {
-    const lasting = this.#injected.filter(({ untilUs }) => untilUs === Number.POSITIVE_INFINITY);
-    for (const fault of lasting) this.#freeDisk(this.#machines.find(({ name }) => name === fault.host)!, fault);
-    return lasting.length > 0;
-  }
-
-  /** When the latest fault ends, apart from those that last for good. */
+  /** When the latest fault ends. */
   get lastEndUs(): number {
-    return Math.max(0, ...this.#injected.map(({ untilUs }) => untilUs).filter(Number.isFinite));
+    return Math.max(0, ...this.#injected.map(({ untilUs }) => untilUs));
   }
 
   get hasStruck(): boolean {
@@ -95,7 +95,8 @@ export class Faults {
   }
 
   atMoment(node: NodeId): void {
-    if (this.#phase !== "on" || this.#machines[node]!.process === null) return;
+    const machine = this.#machines[node]!;
+    if (this.#phase !== "on" || (machine.process === null && !machine.hasFinished)) return;
     for (const fault of this.#due("moments", node)) {
       const hit = (): void => {
         if (this.#phase === "on") this.hit(fault);
@@ -197,7 +198,7 @@ export class Faults {
     const what = damage(files, host.disk ?? "/", random);
     if (what === undefined) return;
     this.#note(fault, fault.durationMs);
-    machine.kill(`is killed, and ${what}`, fault.durationMs * 1_000);
+    machine.kill(machine.process === null ? what : `is killed, and ${what}`, fault.durationMs * 1_000);
   }
 
   #isUnder(kind: FaultKind, { name }: Machine): boolean {
@@ -208,16 +209,20 @@ export class Faults {
     if (this.#isUnder("fullDisks", machine)) return;
     const { draw, durationMs, node } = fault;
     const lasts = draw.chance(0.5);
-    const injected = this.#note(fault, lasts ? Number.POSITIVE_INFINITY : durationMs);
+    const fullMs = lasts ? this.#lastingMs : durationMs;
+    const injected = this.#note(fault, fullMs);
     machine.files.fill(draw.pick([0, 0, 1, 16]));
     this.#engine.record("fault", node, "its disk is full");
-    if (!lasts) machine.after(durationMs * 1_000, () => this.#freeDisk(machine, injected));
-  }
-
-  #freeDisk({ files, node }: Machine, fault: Injected): void {
-    fault.untilUs = Math.min(fault.untilUs, this.#engine.nowUs());
-    files.fill(Number.POSITIVE_INFINITY);
-    this.#engine.record("note", node, "its disk has space again");
+    let isFull = true;
+    const free = (): void => {
+      if (!isFull) return;
+      isFull = false;
+      injected.untilUs = Math.min(injected.untilUs, this.#engine.nowUs());
+      machine.files.fill(Number.POSITIVE_INFINITY);
+      this.#engine.record("note", node, "its disk has space again");
+    };
+    machine.after(fullMs * 1_000, free);
+    if (lasts) this.#endsOfLasting.push(free);
   }
 
   #limitDescriptors(fault: PlannedFault, machine: Machine): void {

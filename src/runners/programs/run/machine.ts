@@ -151,6 +151,11 @@ export class Machine implements MachineSite {
     return this.#pendingStart !== null;
   }
 
+  /** Its program has ended, and only the test can start it again. */
+  get hasFinished(): boolean {
+    return this.process === null && this.#starts > 0 && !this.isStarting;
+  }
+
   #start(): void {
     const { args = [], env = {} } = this.#command;
     const [pid, seed] = [100 + this.#starts, hashWord(this.#seed, this.#starts)];
@@ -175,10 +180,11 @@ export class Machine implements MachineSite {
     this.#run.exited(this.node, exit);
   }
 
-  /** Ends the process by a fault, and starts it again after `downUs`. */
+  /** Ends the process by a fault, and starts it again after `downUs`. A program that has finished stays down. */
   kill(text: string, downUs: number): void {
+    if (this.process === null) return void this.#engine.record("fault", this.node, text);
     this.#faultText = text;
-    this.process?.end({ code: null, signal: "SIGKILL" });
+    this.process.end({ code: null, signal: "SIGKILL" });
     this.#faultText = null;
     if (!this.isHeldDown) this.startAfter(downUs);
   }

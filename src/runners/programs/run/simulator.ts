@@ -19,6 +19,7 @@ export interface TestSite {
   readonly crashLoops: CrashLoops;
   /** By host: who waits for the end of its process. */
   readonly exitWaiters: Map<NodeId, ((exit: Exit) => void)[]>;
+  leaveOut(what: string): void;
   /** Ends the run, because the test has used the simulator wrongly. */
   misused(error: Error): never;
 }
@@ -60,7 +61,7 @@ const sendSignal = (site: TestSite, machine: Machine, signal: string): void => {
     site.misused(new Error(`there is no signal ${signal}: use a name such as "SIGTERM"`));
   machine.after(0, () => {
     if (machine.process !== null) site.engine.record("note", machine.node, `gets ${signal}`);
-    machine.process?.signal(signal);
+    machine.process?.signalFromOutside(signal);
   });
 };
 
@@ -97,29 +98,29 @@ const pass = (site: TestSite, waitUs: number): Promise<void> => {
   );
 };
 
-/** A program that has ended starts again, and is taken to work if it then stays up. */
-const recoveryUs = restartUs + warmUpUs;
-const recoveriesMax = 15;
+/** Programs may fail for this long after the faults, for example until a lease has expired. */
+const recoveryUsMax = 30_000_000;
 
-/** A program is right to refuse a damaged disk. */
-const failingHost = ({ engine, faults, machines, crashLoops }: TestSite): Machine | undefined =>
-  machines.find(
-    (machine) =>
-      crashLoops.hasFailedSince(machine, engine.nowUs() - recoveryUs) &&
-      !faults.list.some(({ kind, host }) => kind === "damagedDisks" && host === machine.name),
-  );
+const awaitRecovery = async (site: TestSite): Promise<void> => {
+  const { engine, faults, machines, crashLoops } = site;
+  const untilUs = engine.nowUs() + recoveryUsMax;
+  while (machines.some((machine) => crashLoops.isRecovering(machine))) {
+    const failing = machines.find((machine) => crashLoops.hasFailedSince(machine, untilUs));
+    // A program is right to refuse a damaged disk, and others may depend on it.
+    if (failing !== undefined && faults.list.some(({ kind }) => kind === "damagedDisks")) return;
+    if (failing !== undefined) throw new Error(`${crashLoopText(failing)}, although all faults are over`);
+    await pass(site, restartUs);
+  }
+};
 
 const healed = async (site: TestSite): Promise<void> => {
   const { faults, engine, machines } = site;
   for (const fault of faults.end())
     await waitFor<void>(site, (done) => machines[fault.node]!.after(0, () => done(faults.hit(fault))));
   // A program may have ended itself at the last moment of a fault.
-  await pass(site, faults.list.length === 0 ? 0 : Math.max(0, faults.lastEndUs + recoveryUs - engine.nowUs()));
-  if (faults.list.length > 0) engine.record("note", testNode, "all faults are over");
-  for (let tries = 0, failing = failingHost(site); failing !== undefined; tries++, failing = failingHost(site)) {
-    if (tries === recoveriesMax) throw new Error(`${crashLoopText(failing)}, although all faults are over`);
-    await pass(site, recoveryUs);
-  }
+  await pass(site, faults.hasStruck ? Math.max(0, faults.lastEndUs + restartUs + warmUpUs - engine.nowUs()) : 0);
+  if (faults.hasStruck) engine.record("note", testNode, "all faults are over");
+  await awaitRecovery(site);
   site.calls.isHealed = true;
 };
 
@@ -144,6 +145,7 @@ const onDisk = <Result>({ misused }: TestSite, { files }: Machine, work: () => R
 export const simulatorOf = (site: TestSite): Simulator => {
   const { engine, calls, faults, misused } = site;
   let draws = 0;
+  let healing: Promise<void> | undefined;
   return {
     call(name: string, ...rest: readonly unknown[]) {
       const work = rest.at(-1);
@@ -154,7 +156,11 @@ export const simulatorOf = (site: TestSite): Simulator => {
       faults.begin();
       return calls.make(name, rest.slice(0, -1), work as () => unknown) as Promise<never>;
     },
-    healed: () => healed(site),
+    healed() {
+      if (calls.isHealed) site.leaveOut("faults after the first sim.healed()");
+      healing ??= healed(site);
+      return healing;
+    },
     draw: (below) =>
       Number.isInteger(below) && below >= 1 && below <= 2 ** 32
         ? engine.choices.below(drawDecision, 0, draws++, below)

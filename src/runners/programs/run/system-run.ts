@@ -11,7 +11,7 @@ import type { Network } from "../network/tcp-stack.ts";
 import { resetGlobals } from "../node/globals.ts";
 import { canDrain } from "../node/node-internals.ts";
 import { resetShared } from "../node/shared-objects.ts";
-import type { SimulatedProcess } from "../process/simulated-process.ts";
+import { type SimulatedProcess, shutdownUsMax } from "../process/simulated-process.ts";
 import type { Exit, System } from "../system.ts";
 import { Calls, testNode } from "./calls.ts";
 import { CrashLoops } from "./crash-loops.ts";
@@ -57,6 +57,8 @@ export class SystemRun implements BoxRun {
   readonly #notTried: Set<string>;
   #escape: string | undefined;
   #idle: string | undefined;
+  /** From then on, only the programs can violate a property. */
+  #hasTestEnded = false;
 
   constructor(plan: SystemPlan, engine: BoxEngine, planned: readonly PlannedFault[]) {
     assert(canDrain(), "a run of programs must not start inside a microtask");
@@ -66,7 +68,7 @@ export class SystemRun implements BoxRun {
     this.#notTried = new Set(plan.notTried);
     const site = this.#site();
     this.#machines = hosts.map((host, node) => new Machine(site, node, host));
-    this.faults = new Faults(engine, this.#machines, victimsOf(plan), planned);
+    this.faults = new Faults(engine, this.#machines, victimsOf(plan), planned, plan.timeoutMs ?? timeoutMsDefault);
     this.#calls = new Calls({
       engine,
       linearizable,
@@ -151,6 +153,7 @@ export class SystemRun implements BoxRun {
         engine,
         calls,
         misused,
+        leaveOut: (what: string) => this.#notTried.add(what),
         machines: this.#machines,
         faults: this.faults,
         crashLoops: this.#crashLoops,
@@ -164,11 +167,19 @@ export class SystemRun implements BoxRun {
     } catch (error) {
       return this.#threw(testNode, error);
     }
+    this.#hasTestEnded = true;
+    const isInDoubt = this.#machines.some(({ host, process }) => host.mayThrow !== true && process?.mayBeShuttingDown);
+    if (!isInDoubt) return this.#pass();
+    this.faults.end();
+    this.#machines[testNode]!.after(shutdownUsMax, () => this.#pass());
+  }
+
+  #pass(): void {
     if (this.isOver) return;
     this.isOver = true;
-    const event = engine.record("note", testNode, "the test passes");
-    this.#idle = calls.idleText;
-    if (this.#idle === undefined) engine.observe(event, testNode, "passed", []);
+    const event = this.#engine.record("note", testNode, "the test passes");
+    this.#idle = this.#calls.idleText;
+    if (this.#idle === undefined) this.#engine.observe(event, testNode, "passed", []);
   }
 
   /** Keeps the test's process alive, and ends the run if a call or the test takes too long. */
@@ -182,8 +193,6 @@ export class SystemRun implements BoxRun {
       const leftUs =
         Math.max(oldest?.atUs ?? calls.activeAtUs, this.faults.lastEndUs) + timeoutMs * 1_000 - this.#engine.nowUs();
       if (leftUs > 0) return void this.#machines[testNode]!.after(Math.ceil(leftUs), check);
-      // A call may be right to wait for a disk, which would stay full until the test goes on.
-      if (this.faults.endLasting()) return check();
       const within = `within ${timeoutMs / 1_000} s (timeoutMs)`;
       if (oldest === undefined) this.#violate("calls", testNode, `the test neither ends nor makes a call ${within}`);
       else
@@ -213,7 +222,7 @@ export class SystemRun implements BoxRun {
   }
 
   #violate(property: SystemProperty, node: NodeId, clause: string, ...marked: readonly EventId[]): void {
-    if (this.isOver) return;
+    if (this.isOver || (node === testNode && this.#hasTestEnded)) return;
     this.isOver = true;
     this.#engine.observe(this.#engine.record("note", node, clause), testNode, "violated", [
       property,
