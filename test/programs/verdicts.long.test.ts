@@ -247,10 +247,17 @@ it("tells calls apart whose names have a digit", () => {
   expect(search(answers, test)).toEqual(says(2, "GET /v1/lost(), at system.mjs:6, succeeded in no run"));
 });
 
-it("is undecided if a call after healed never succeeds, although earlier ones of its name do", () =>
-  expect(search(answers, `${call} await sim.healed(); await sim.call("get", () => assert.equl());`)).toEqual(
-    says(2, "succeeded in no run"),
-  ));
+it("is violated by a call that fails after healed, unless a retry succeeds", () => {
+  const test = `${call} await sim.healed(); await sim.call("get", () => fetch("http://api:81"));`;
+  expect(search(answers, test)).toEqual(says(1, "get(), at system.mjs:6, fails although all faults are over"));
+  expect(search(answers, test + call).status).toBe(0);
+});
+
+it("holds for a program that exits several times until it can start", () => {
+  const program = `import { appendFileSync, statSync } from "node:fs";
+    appendFileSync("/tmp/starts", "x"); if (statSync("/tmp/starts").size <= 3) process.exit(1); ${answers}`;
+  expect(search(program, `await new Promise((resolve) => setTimeout(resolve, 3_000)); ${call}`).status).toBe(0);
+});
 
 it("names a call that sometimes fails without a fault", () =>
   expect(search(answers, `${call} await sim.call("get", () => { throw new Error("wrong value"); });`)).toEqual(

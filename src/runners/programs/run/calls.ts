@@ -45,10 +45,12 @@ const failsTest = (error: unknown): boolean => {
 const withoutIds = (name: string): string => name.replace(/[a-z\d]+/gi, (word) => (/\d/.test(word) ? "" : word));
 
 /** Calls that do the same. If one of a group has succeeded, the test can work. */
-const groupOf = (name: string, input: unknown, isLate: boolean): string => {
+const groupOf = (name: string, input: unknown): string => {
   const { kind } = Object(input);
-  return `${isLate ? "after healed" : "call"} ${withoutIds(name)} ${typeof kind === "string" ? withoutIds(kind) : ""}`;
+  return `call ${withoutIds(name)} ${typeof kind === "string" ? withoutIds(kind) : ""}`;
 };
+
+const remedy = "If it is meant to fail, catch the error inside the call";
 
 /** The calls that a test makes through `sim.call`. */
 export class Calls {
@@ -61,6 +63,8 @@ export class Calls {
   readonly #succeeded = new Map<string, true>();
   readonly #failed = new Map<string, Outcomes["failed"][string]>();
   readonly #site: CallSite;
+  /** By group: how the latest call after `sim.healed` failed, unless a later one has succeeded. */
+  readonly #lateFailures = new Map<string, string>();
   #count = 0;
   #firstFailure: string | undefined;
 
@@ -74,6 +78,11 @@ export class Calls {
     return this.#firstFailure === undefined
       ? "the test makes no call, so no fault struck: wrap its requests in sim.call"
       : `no call succeeded. The first to fail was ${this.#firstFailure}`;
+  }
+
+  /** A failure after the faults that no retry has made up for. */
+  get lateFailure(): string | undefined {
+    return this.#lateFailures.values().next().value;
   }
 
   get outcomes(): Outcomes {
@@ -96,7 +105,7 @@ export class Calls {
     this.noteActivity();
     const call = {
       name,
-      group: groupOf(name, inputs[0], this.isHealed),
+      group: groupOf(name, inputs[0]),
       isLate: this.isHealed,
       text,
       event: engine.record("call", testNode, text),
@@ -130,6 +139,7 @@ export class Calls {
   ): void {
     const { engine, linearizable } = this.#site;
     this.#succeeded.set(group, true);
+    this.#lateFailures.delete(group);
     const event = engine.record(
       "answer",
       testNode,
@@ -152,9 +162,14 @@ export class Calls {
     }
     const why = errorText(error);
     this.#firstFailure ??= `${withPlace(text, origin)}: ${why}`;
-    if ((isLate || this.#site.isUndisturbed()) && !this.#failed.has(group))
+    if (isLate)
+      this.#lateFailures.set(
+        group,
+        `${withPlace(text, origin)}, fails although all faults are over: ${why}. ${remedy}`,
+      );
+    else if (this.#site.isUndisturbed() && !this.#failed.has(group))
       this.#failed.set(group, {
-        always: `${withPlace(text, origin)}, succeeded in no run, and fails without any fault: ${why}. If it is meant to fail, catch the error inside the call`,
+        always: `${withPlace(text, origin)}, succeeded in no run, and fails without any fault: ${why}. ${remedy}`,
         sometimes: `whether ${withPlace(text, origin)}, is right to fail without any fault (${why})`,
       });
     const event = this.#site.engine.record("answer", testNode, `${text} fails: ${why}`);

@@ -83,6 +83,11 @@ export class Faults {
     return this.#injected.length > 0;
   }
 
+  /** A program is right to refuse a damaged disk for good, and others may depend on that program. */
+  get hasDamaged(): boolean {
+    return this.#injected.some(({ kind }) => kind === "damagedDisks");
+  }
+
   get list(): readonly InjectedFault[] {
     return this.#injected.map(({ kind, host, untilUs }) => ({ kind, host, isOver: untilUs <= this.#engine.nowUs() }));
   }

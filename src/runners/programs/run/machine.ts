@@ -48,6 +48,8 @@ export class Machine implements MachineSite {
   descriptorsMax: number = descriptorsMaxUsual;
   /** Null while no program runs. */
   process: SimulatedProcess | null = null;
+  /** When the latest process started. */
+  startedAtUs = 0;
   /** How the latest process ended. */
   exit: Exit | null = null;
   /** The test has stopped it, so nothing else starts it again. */
@@ -143,10 +145,6 @@ export class Machine implements MachineSite {
     this.#pendingStart = null;
   }
 
-  get starts(): number {
-    return this.#starts;
-  }
-
   get isStarting(): boolean {
     return this.#pendingStart !== null;
   }
@@ -163,6 +161,7 @@ export class Machine implements MachineSite {
     const process = new SimulatedProcess(this, { file: this.host.run, args, env, folder: this.#run.folder, pid, seed });
     this.#pendingStart = null;
     this.process = process;
+    this.startedAtUs = this.nowUs();
     this.exit = null;
     process.run(() => this.#run.launch(process));
   }

@@ -19,6 +19,8 @@ export interface TestSite {
   readonly crashLoops: CrashLoops;
   /** By host: who waits for the end of its process. */
   readonly exitWaiters: Map<NodeId, ((exit: Exit) => void)[]>;
+  /** Programs may fail for this long after the faults, for example until a lease has expired. */
+  readonly recoveryUsMax: number;
   leaveOut(what: string): void;
   /** Ends the run, because the test has used the simulator wrongly. */
   misused(error: Error): never;
@@ -98,16 +100,12 @@ const pass = (site: TestSite, waitUs: number): Promise<void> => {
   );
 };
 
-/** Programs may fail for this long after the faults, for example until a lease has expired. */
-const recoveryUsMax = 30_000_000;
-
 const awaitRecovery = async (site: TestSite): Promise<void> => {
   const { engine, faults, machines, crashLoops } = site;
-  const untilUs = engine.nowUs() + recoveryUsMax;
+  const untilUs = engine.nowUs() + site.recoveryUsMax;
   while (machines.some((machine) => crashLoops.isRecovering(machine))) {
     const failing = machines.find((machine) => crashLoops.hasFailedSince(machine, untilUs));
-    // A program is right to refuse a damaged disk, and others may depend on it.
-    if (failing !== undefined && faults.list.some(({ kind }) => kind === "damagedDisks")) return;
+    if (failing !== undefined && faults.hasDamaged) return;
     if (failing !== undefined) throw new Error(`${crashLoopText(failing)}, although all faults are over`);
     await pass(site, restartUs);
   }

@@ -153,6 +153,7 @@ export class SystemRun implements BoxRun {
         engine,
         calls,
         misused,
+        recoveryUsMax: (Math.max(timeoutMsDefault, this.#plan.timeoutMs ?? 0) / 4) * 1_000,
         leaveOut: (what: string) => this.#notTried.add(what),
         machines: this.#machines,
         faults: this.faults,
@@ -167,6 +168,16 @@ export class SystemRun implements BoxRun {
     } catch (error) {
       return this.#threw(testNode, error);
     }
+    this.#endTest();
+  }
+
+  /** The test has returned. What it has left behind may still fail it. */
+  #endTest(): void {
+    const { lateFailure } = this.#calls;
+    if (lateFailure !== undefined && this.faults.hasDamaged) this.#notTried.add("calls that fail after a damaged disk");
+    else if (lateFailure !== undefined) this.#violate("test", testNode, lateFailure);
+    for (const { name } of this.#machines.filter((machine) => this.#crashLoops.keepsFailing(machine)))
+      this.#notTried.add(`whether the host ${name} recovers, since it was still failing at the end of a run`);
     this.#hasTestEnded = true;
     const isInDoubt = this.#machines.some(({ host, process }) => host.mayThrow !== true && process?.mayBeShuttingDown);
     if (!isInDoubt) return this.#pass();
