@@ -56,6 +56,23 @@ const routineOf = (rows: readonly Row[], test: number | undefined): readonly Row
   return messages.filter((row) => row.remarks.length === 0 && counts.get(keyOf(row))! > repeatsMax);
 };
 
+/** The rows of a crash loop after its second round: a program starts again, and exits as it did before. */
+const crashLoopsOf = (rows: readonly Row[]): readonly Row[] => {
+  const latest = new Map<
+    number | undefined,
+    { readonly start?: Row; readonly exit?: string; readonly rounds: number }
+  >();
+  return rows.flatMap((row) => {
+    const { kind, node, name = "" } = row.event;
+    const { start, exit, rounds } = latest.get(node) ?? { rounds: 0 };
+    if (kind === "recover") latest.set(node, { ...latest.get(node), start: row, rounds });
+    if (kind !== "crash") return [];
+    const isRepeat = name === exit && /^exits with [1-9]/.test(name);
+    latest.set(node, { exit: name, rounds: isRepeat ? rounds + 1 : 1 });
+    return isRepeat && rounds >= 2 && start !== undefined ? [start, row] : [];
+  });
+};
+
 /** By row: why it is left out of a story that is too long. Marked rows always stay. */
 const foldsOf = (rows: readonly Row[], marked: ReadonlySet<EventId>, rowsMax: number): ReadonlyMap<Row, string> => {
   const folds = new Map<Row, string>();
@@ -65,6 +82,7 @@ const foldsOf = (rows: readonly Row[], marked: ReadonlySet<EventId>, rowsMax: nu
   for (const row of rows.slice(0, Math.max(0, firstCall))) fold(row, "before the first call");
   for (const row of rows) if (isOpaque(row.event) && row.remarks.length === 0) fold(row, "of binary data");
   for (const row of routineOf(rows, rows[firstCall]?.event.node)) fold(row, `of ${oneLine(requestOf(row.event))}`);
+  for (const row of crashLoopsOf(rows)) fold(row, "of further failed starts");
   // Up to half of the room is for the latest faults, and the rest for the latest of the other rows.
   const left = rows.filter((row) => !folds.has(row));
   const chosen = new Set([

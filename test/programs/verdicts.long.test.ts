@@ -274,9 +274,11 @@ it("is violated by a program that never starts again after a crash", () => {
   const program = `import { existsSync, writeFileSync } from "node:fs";
     if (existsSync("/tmp/lock")) { console.log("locked"); process.exit(1); }
     writeFileSync("/tmp/lock", ""); ${answers}`;
-  expect(search(program, `${call} await sim.healed();`, "faults: { crashes: 1 }")).toEqual(
+  const result = search(program, `${call} await sim.healed();`, "faults: { crashes: 1 }");
+  expect(result).toEqual(
     says(1, "the host api exits with an error at every start (its last line is: locked), although all faults are over"),
   );
+  expect(result.text).toMatch(/is killed.*\d+ rows of further failed starts/);
 });
 
 it("doesn't blame a handled rejection for an exit on a signal", () => {
