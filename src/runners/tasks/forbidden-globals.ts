@@ -60,7 +60,7 @@ const warnOfConstant = (caller: string, name: string): void => {
   process.emitWarning(text, { code: "QUORATE_LOAD_CONSTANT" });
 };
 
-const programHint = ". To test an ordinary Node program, make it a host of a system: see docs/verify/programs.md";
+const programHint = ". To test a Node program, see docs/verify/programs.md";
 
 const refusal = (name: string, remedy: string, standIn: StandIn | undefined = standIns[name]): StandIn => {
   const refuse: StandIn = (...args) => {
