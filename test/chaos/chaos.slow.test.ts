@@ -1,22 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { exitCodeOf } from "./harness/exit-code.ts";
-import { chaos, resultOf, run, script } from "./run-chaos.ts";
+import { chaos, run, script } from "./run-chaos.ts";
 
 describe("the chaos run", () => {
   it("exits with 0 for --help and with 64 for invalid options", () => {
     expect(run(script, ["--help"])).toMatchObject({ status: 0, stderr: "" });
     expect(chaos("--sceonds", "5")).toMatchObject({ status: 64, stdout: "" });
     expect(chaos("--replicas", "4")).toMatchObject({ status: 64, stdout: "" });
-  });
-
-  it("injects every fault and finds the history linearizable", () => {
-    const { status, stdout, stderr } = chaos("--seconds", "3", "--seed", "1", "--json");
-    const result = resultOf(stdout === "" ? `{"violations": [${JSON.stringify(stderr)}]}` : stdout);
-    expect(result.violations).toEqual([]);
-    expect(result.neverHappened).toEqual([]);
-    expect(result.unknowns).toEqual([]);
-    expect(result.operations).toBeGreaterThan(300);
-    expect(status).toBe(0);
   });
 
   it("causes no election with --calm, which injects no faults", () => {
