@@ -19,7 +19,10 @@ export const damage = (files: FileSystem, folder: string, random: Random): strin
     ({ inode, path }) => path.startsWith(join(folder, "/")) && usedBytesOf(inode.contents) > 0,
   );
   if (candidates.length === 0) return undefined;
-  const { directory, name, inode, path } = candidates[random.below(candidates.length)]!;
+  // Half of the damage hits the latest write, as with a disk that reports a sync too early.
+  const latest = candidates.reduce((one, other) => (other.inode.modifiedMs > one.inode.modifiedMs ? other : one));
+  const { directory, name, inode, path } =
+    random.below(2) === 0 ? latest : candidates[random.below(candidates.length)]!;
   const used = usedBytesOf(inode.contents);
   // Every order of magnitude of the distance from the end is equally likely.
   const at = used - 1 - random.below(Math.min(used, 4 ** (1 + random.below(9))));
