@@ -287,13 +287,14 @@ it("doesn't blame a handled rejection for an exit on a signal", () => {
   expect(search(program, `${call} await sim.stop("api");`).status).toBe(0);
 });
 
+const appends = `import { appendFileSync } from "node:fs";
+  ${server('try { appendFileSync("/tmp/log", "x".repeat(99_999)); response.end("yes"); } catch { response.end(); }')}`;
+
 it("lets a call wait for a disk that stays full", () => {
-  const program = `import { appendFileSync } from "node:fs";
-    ${server('try { appendFileSync("/tmp/log", "x".repeat(99_999)); response.end("yes"); } catch { response.end(); }')}`;
   const test = `await sim.call("save", async () => {
     while ((await get()) === "") await new Promise((resolve) => setTimeout(resolve, 1_000));
   });`;
-  expect(search(program, test, "faults: { fullDisks: 1 }", "", 50).status).toBe(0);
+  expect(search(appends, test, "faults: { fullDisks: 1 }", "", 50).status).toBe(0);
 });
 
 it("is violated by a test that sets process.exitCode", () =>
@@ -336,9 +337,7 @@ it("lets concurrent calls of healed wait alike, and says that a later one has no
 });
 
 it("frees a full disk for a test that keeps making calls", () => {
-  const program = `import { appendFileSync } from "node:fs";
-    ${server('try { appendFileSync("/tmp/log", "x".repeat(99_999)); response.end("yes"); } catch { response.end(); }')}`;
   const test = `while ((await sim.call("save", () => get())).value !== "yes")
     await new Promise((resolve) => setTimeout(resolve, 1_000));`;
-  expect(search(program, test, "faults: { fullDisks: 1 }", "", 30).status).toBe(0);
+  expect(search(appends, test, "faults: { fullDisks: 1 }", "", 30).status).toBe(0);
 });

@@ -29,11 +29,9 @@ const noExits: Readonly<Exits> = {
   hasFailedUndisturbed: false,
 };
 
-const lifeUsOf = (machine: Machine): number => machine.nowUs() - machine.startedAtUs;
-
 /** Whether a start has got clearly further than those that failed. */
 const hasWorked = (machine: Machine, { hasFinished, failingUsMax, otherUsMax }: Exits): boolean =>
-  hasFinished || Math.max(otherUsMax, machine.process === null ? 0 : lifeUsOf(machine)) > 1.5 * failingUsMax + 10_000;
+  hasFinished || Math.max(otherUsMax, machine.lifeUs) > 1.5 * failingUsMax + 10_000;
 
 /** Leaves out stack frames, and the fields of an error. */
 const lastLineOf = ({ output }: Machine): string => {
@@ -48,7 +46,7 @@ export const crashLoopText = (machine: Machine): string =>
 export class CrashLoops {
   readonly #exits = new Map<NodeId, Exits>();
 
-  exited(machine: Machine, { code }: Exit, hasFaultStruck: boolean): void {
+  exited(machine: Machine, { code }: Exit, lifeUs: number, hasFaultStruck: boolean): void {
     const { node, host } = machine;
     if (host.manual === true || host.restart === "never") return;
     const exits = this.#exits.get(node) ?? { ...noExits };
@@ -56,11 +54,11 @@ export class CrashLoops {
     exits.failedAtUs = code === 0 || machine.isHeldDown ? undefined : machine.nowUs();
     exits.hasFinished ||= code === 0;
     if (code === null || code === 0 || machine.isHeldDown) {
-      exits.otherUsMax = Math.max(exits.otherUsMax, lifeUsOf(machine));
+      exits.otherUsMax = Math.max(exits.otherUsMax, lifeUs);
       return;
     }
     exits.errors++;
-    exits.failingUsMax = Math.max(exits.failingUsMax, lifeUsOf(machine));
+    exits.failingUsMax = Math.max(exits.failingUsMax, lifeUs);
     exits.hasFailedUndisturbed ||= !hasFaultStruck && host.mayThrow !== true;
   }
 
@@ -71,7 +69,7 @@ export class CrashLoops {
   /** Whether a program has failed, and has not yet shown that it can run again. */
   isRecovering(machine: Machine): boolean {
     const { process, isStarting } = machine;
-    const isYoung = process === null ? isStarting : lifeUsOf(machine) < provenUs;
+    const isYoung = process === null ? isStarting : machine.lifeUs < provenUs;
     return isYoung && this.hasFailedSince(machine, 0);
   }
 

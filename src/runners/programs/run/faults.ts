@@ -55,17 +55,18 @@ export class Faults {
     if (this.#phase === "before") this.#phase = "on";
   }
 
-  /**
-   * Ends the occasions, and the lasting faults. Returns the faults that can lose data and whose occasion
-   * never came. They should strike now, since a test of durability needs one after its last write.
-   */
-  end(): readonly PlannedFault[] {
-    const isLeft = ({ kind, occasion, timedBy }: PlannedFault): boolean =>
-      losingData.has(kind) && occasion >= this.counted.moments[timedBy]!;
-    const left = this.#phase === "on" ? this.#plan.filter(isLeft) : [];
+  /** The faults that can lose data and whose occasion has not come. A test of durability needs one after its last write. */
+  get unspent(): readonly PlannedFault[] {
+    if (this.#phase !== "on") return [];
+    return this.#plan.filter(
+      ({ kind, occasion, timedBy }) => losingData.has(kind) && occasion >= this.counted.moments[timedBy]!,
+    );
+  }
+
+  /** Ends the occasions, and the lasting faults. */
+  end(): void {
     this.#phase = "over";
     for (const end of this.#endsOfLasting.splice(0)) end();
-    return left;
   }
 
   /** Call it in a step of the fault's host. */

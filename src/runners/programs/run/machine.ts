@@ -25,7 +25,7 @@ export interface RunSite {
   leaveOut(what: string): void;
   escape(why: string): void;
   threw(node: NodeId, error: unknown): void;
-  exited(node: NodeId, exit: Exit): void;
+  exited(node: NodeId, exit: Exit, lifeUs: number): void;
 }
 
 export const restartUs = 1_000_000;
@@ -48,8 +48,6 @@ export class Machine implements MachineSite {
   descriptorsMax: number = descriptorsMaxUsual;
   /** Null while no program runs. */
   process: SimulatedProcess | null = null;
-  /** When the latest process started. */
-  startedAtUs = 0;
   /** How the latest process ended. */
   exit: Exit | null = null;
   /** The test has stopped it, so nothing else starts it again. */
@@ -149,6 +147,11 @@ export class Machine implements MachineSite {
     return this.#pendingStart !== null;
   }
 
+  /** How long the process has run, or 0 without one. */
+  get lifeUs(): number {
+    return this.process === null ? 0 : this.nowUs() - this.process.startedAtUs;
+  }
+
   /** Its program has ended, and only the test can start it again. */
   get hasFinished(): boolean {
     return this.process === null && this.#starts > 0 && !this.isStarting;
@@ -161,7 +164,6 @@ export class Machine implements MachineSite {
     const process = new SimulatedProcess(this, { file: this.host.run, args, env, folder: this.#run.folder, pid, seed });
     this.#pendingStart = null;
     this.process = process;
-    this.startedAtUs = this.nowUs();
     this.exit = null;
     process.run(() => this.#run.launch(process));
   }
@@ -169,6 +171,7 @@ export class Machine implements MachineSite {
   exited(exit: Exit): void {
     const { restart = "on-failure" } = this.host;
     if (this.#line !== "") this.print("\n");
+    const { lifeUs } = this;
     this.#ended.push(this.process!);
     this.process = null;
     this.exit = exit;
@@ -176,7 +179,7 @@ export class Machine implements MachineSite {
     this.#engine.record("crash", this.node, this.#faultText ?? exitText(exit));
     const restarts = restart === "always" || (restart === "on-failure" && exit.code !== 0);
     if (restarts && this.#faultText === null && !this.isHeldDown) this.startAfter(restartUs);
-    this.#run.exited(this.node, exit);
+    this.#run.exited(this.node, exit, lifeUs);
   }
 
   /** Ends the process by a fault, and starts it again after `downUs`. A program that has finished stays down. */

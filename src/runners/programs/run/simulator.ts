@@ -113,7 +113,9 @@ const awaitRecovery = async (site: TestSite): Promise<void> => {
 
 const healed = async (site: TestSite): Promise<void> => {
   const { faults, engine, machines } = site;
-  for (const fault of faults.end())
+  const { unspent } = faults;
+  faults.end();
+  for (const fault of unspent)
     await waitFor<void>(site, (done) => machines[fault.node]!.after(0, () => done(faults.hit(fault))));
   // A program may have ended itself at the last moment of a fault.
   await pass(site, faults.hasStruck ? Math.max(0, faults.lastEndUs + restartUs + warmUpUs - engine.nowUs()) : 0);

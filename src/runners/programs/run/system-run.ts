@@ -49,6 +49,7 @@ export class SystemRun implements BoxRun {
   isOver = false;
   readonly faults: Faults;
   readonly #plan: SystemPlan;
+  readonly #timeoutMs: number;
   readonly #engine: BoxEngine;
   readonly #machines: readonly Machine[];
   readonly #calls: Calls;
@@ -64,11 +65,12 @@ export class SystemRun implements BoxRun {
     assert(canDrain(), "a run of programs must not start inside a microtask");
     const { hosts, linearizable } = plan;
     this.#plan = plan;
+    this.#timeoutMs = plan.timeoutMs ?? timeoutMsDefault;
     this.#engine = engine;
     this.#notTried = new Set(plan.notTried);
     const site = this.#site();
     this.#machines = hosts.map((host, node) => new Machine(site, node, host));
-    this.faults = new Faults(engine, this.#machines, victimsOf(plan), planned, plan.timeoutMs ?? timeoutMsDefault);
+    this.faults = new Faults(engine, this.#machines, victimsOf(plan), planned, this.#timeoutMs);
     this.#calls = new Calls({
       engine,
       linearizable,
@@ -101,7 +103,7 @@ export class SystemRun implements BoxRun {
       leaveOut: (what) => this.#notTried.add(what),
       escape: (why) => this.#undecided(why),
       threw: (node, error) => this.#threw(node, error),
-      exited: (node, exit) => this.#exited(node, exit),
+      exited: (node, exit, lifeUs) => this.#exited(node, exit, lifeUs),
     };
   }
 
@@ -153,7 +155,7 @@ export class SystemRun implements BoxRun {
         engine,
         calls,
         misused,
-        recoveryUsMax: (Math.max(timeoutMsDefault, this.#plan.timeoutMs ?? 0) / 4) * 1_000,
+        recoveryUsMax: (Math.max(timeoutMsDefault, this.#timeoutMs) / 4) * 1_000,
         leaveOut: (what: string) => this.#notTried.add(what),
         machines: this.#machines,
         faults: this.faults,
@@ -195,8 +197,7 @@ export class SystemRun implements BoxRun {
 
   /** Keeps the test's process alive, and ends the run if a call or the test takes too long. */
   #watchTime(test: SimulatedProcess): void {
-    const { timeoutMs = timeoutMsDefault } = this.#plan;
-    const calls = this.#calls;
+    const [timeoutMs, calls] = [this.#timeoutMs, this.#calls];
     test.loop.holds++;
     calls.noteActivity();
     const check = (): void => {
@@ -225,9 +226,9 @@ export class SystemRun implements BoxRun {
       this.#violate("exceptions", node, `the host ${name} has an uncaught exception: ${text}`);
   }
 
-  #exited(node: NodeId, exit: Exit): void {
+  #exited(node: NodeId, exit: Exit, lifeUs: number): void {
     if (node === testNode) this.#undecided("the test ends its process: return from it instead");
-    this.#crashLoops.exited(this.#machines[node]!, exit, this.faults.hasStruck);
+    this.#crashLoops.exited(this.#machines[node]!, exit, lifeUs, this.faults.hasStruck);
     for (const done of this.#exitWaiters.get(node) ?? []) done(exit);
     this.#exitWaiters.delete(node);
   }
