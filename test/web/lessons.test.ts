@@ -13,6 +13,7 @@ import { stepIdsOf } from "../../src/lesson/step-ids.ts";
 import { exampleLesson, examplePlayground, exampleWithGame } from "../support/example-lesson.ts";
 import { seriousFindings } from "./accessibility.ts";
 import { click, newPage, open, quorate, serve } from "./browser.ts";
+import { lessonSample } from "./lesson-sample.ts";
 import { choose, listed, mouse, playFast, press, settled, spot, standing } from "./playground-controls.ts";
 
 const types: Record<string, string> = {
@@ -71,10 +72,6 @@ const expectToFitProjector = async (page: Page): Promise<void> => {
   await page.setViewportSize(viewport);
 };
 
-/** Each walk takes seconds, so outside the campaign the two sites share the lessons. */
-const lessonsOn = (site: "served" | "static") =>
-  lessons.filter((_, at) => process.env["QUORATE_CAMPAIGN"] === "1" || at % 2 === Number(site === "static"));
-
 describe.each([
   { site: "served", viewport: { width: 1440, height: 900 }, colorScheme: "light" },
   { site: "static", viewport: { width: 390, height: 844 }, colorScheme: "dark" },
@@ -86,7 +83,7 @@ describe.each([
   });
   afterAll(() => shared.page.close());
 
-  it.each(lessonsOn(site))(
+  it.each(lessonSample(site === "served" ? 0 : 3))(
     "walks through $id, with caption and picture on the first screen",
     async ({ id, runs, rule }) => {
       const { page, errors } = shared;

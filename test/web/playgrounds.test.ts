@@ -11,6 +11,7 @@ import type { Goal } from "../../src/lesson/playground/playground.ts";
 import { sessionText } from "../../src/lesson/playground/session-link.ts";
 import { seriousFindings } from "./accessibility.ts";
 import { newPage, open, serve } from "./browser.ts";
+import { lessonSample } from "./lesson-sample.ts";
 import {
   buttonOf,
   choose,
@@ -101,9 +102,9 @@ const solve = async (page: Page, venue: Venue, goal: Goal): Promise<void> => {
 };
 
 describe.each([
-  { name: "desktop", options: desktop, share: 1 },
-  { name: "phone", options: phone, share: 0 },
-])("on a $name", ({ options, share }) => {
+  { name: "desktop", options: desktop, first: 1 },
+  { name: "phone", options: phone, first: 4 },
+])("on a $name", ({ options, first }) => {
   let shared: Awaited<ReturnType<typeof newPage>>;
   beforeAll(async () => {
     shared = await newPage(options);
@@ -112,20 +113,16 @@ describe.each([
   });
   afterAll(() => shared.page.close());
 
-  // Outside the campaign, the two sizes share the lessons.
-  it.each(lessons.filter((_, at) => process.env["QUORATE_CAMPAIGN"] === "1" || at % 2 === share))(
-    "every goal of $id that has a solution is won",
-    async (lesson) => {
-      const [{ page, errors }, venue] = [shared, playgroundOf(lesson)!];
-      const goals = venue.playground.goals.filter(({ solution }) => solution !== undefined);
-      if (goals.length === 0) await follow(page, `${url}#lesson/${lesson.id}/play`);
-      for (const goal of goals) await solve(page, venue, goal);
-      expect(await page.locator(".goal-tabs .is-won").count()).toBe(goals.length);
-      expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(options.viewport.width);
-      expect(await seriousFindings(page)).toEqual([]);
-      expect(errors.splice(0)).toEqual([]);
-    },
-  );
+  it.each(lessonSample(first))("every goal of $id that has a solution is won", async (lesson) => {
+    const [{ page, errors }, venue] = [shared, playgroundOf(lesson)!];
+    const goals = venue.playground.goals.filter(({ solution }) => solution !== undefined);
+    if (goals.length === 0) await follow(page, `${url}#lesson/${lesson.id}/play`);
+    for (const goal of goals) await solve(page, venue, goal);
+    expect(await page.locator(".goal-tabs .is-won").count()).toBe(goals.length);
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(options.viewport.width);
+    expect(await seriousFindings(page)).toEqual([]);
+    expect(errors.splice(0)).toEqual([]);
+  });
 });
 
 const quorums = async (options: typeof desktop | typeof phone = desktop): Promise<Page> => {
