@@ -5,6 +5,7 @@ import { writesUntracked } from "./call-effects.ts";
 import { CallMemory } from "./call-memory.ts";
 import type { CallerClaim, Callers } from "./callers.ts";
 import { RequestPacer } from "./request-pacer.ts";
+import type { MethodName } from "./schema/methods.ts";
 import type { Output, Service, StreamingMethod, UnaryMethod } from "./service.ts";
 import { canceled, noLeader, outcomeUnknown, ownStatus, removed, type Status, tooManyRequests } from "./statuses.ts";
 
@@ -55,9 +56,10 @@ export class Dispatcher {
   }
 
   /**
-   * Registers a new call. The transport must later pass the call to `end`, also when `abort` is called. @throws Status.
+   * Registers a new call. The transport must later pass the call to `end`, also when `abort` is called. The method is
+   * null for a page such as `/health`. @throws Status.
    */
-  begin(connection: object, abort: (status: Status) => void): Call {
+  begin(_method: MethodName | null, connection: object, abort: (status: Status) => void): Call {
     if (this.#calls.size >= callsMax) throw tooManyRequests;
     this.#started++;
     const call = new Call(this.#memory, connection, abort);
@@ -65,7 +67,8 @@ export class Dispatcher {
     return call;
   }
 
-  end(call: Call): void {
+  /** `code` is the status code with which the call ended: `codes.canceled` if the client left before that. */
+  end(call: Call, _code: number): void {
     if (call.isOver) return;
     this.#calls.delete(call);
     call.end();

@@ -65,6 +65,7 @@ export class GrpcCall {
   #pieces: Uint8Array[] | null = null;
   #trailers: OutgoingHttpHeaders = succeeded;
   #isFinished = false;
+  #code: number = codes.canceled;
 
   /** @throws Status if there are too many calls. */
   constructor(stream: ServerHttp2Stream, route: Route, head: CallHead, dispatcher: Dispatcher, uploads: UploadPermits) {
@@ -73,7 +74,7 @@ export class GrpcCall {
     this.#head = head;
     this.#dispatcher = dispatcher;
     this.#uploads = uploads;
-    this.#call = dispatcher.begin(stream.session ?? stream, (status) => this.#abort(status));
+    this.#call = dispatcher.begin(head.method, stream.session ?? stream, (status) => this.#abort(status));
   }
 
   start(timeoutMs: number | undefined): void {
@@ -199,6 +200,7 @@ export class GrpcCall {
     const pieces = this.#pieces;
     const first = pieces === null ? frameOf(this.#route.response, response) : prefixOf(lengthOf(pieces));
     this.#isFinished = true;
+    this.#code = codes.ok;
     this.#pieces = null;
     this.#respond();
     if (pieces === null) stream.end(first);
@@ -224,6 +226,7 @@ export class GrpcCall {
   #finish(status: Status | null): void {
     if (!this.#isOpen) return;
     this.#isFinished = true;
+    this.#code = status?.code ?? codes.ok;
     this.#pieces = null;
     if (status !== null && !this.#stream.headersSent) return refuseStream(this.#stream, status);
     if (status !== null) this.#trailers = trailersOf(status);
@@ -236,6 +239,7 @@ export class GrpcCall {
     // If data is still unsent, reset the stream: trailers would wait behind data that the client does not read.
     if (this.#stream.writableLength > 0) this.#reset();
     else this.#finish(status);
+    this.#code = status.code;
     this.#end();
   }
 
@@ -250,6 +254,6 @@ export class GrpcCall {
 
   #end(): void {
     this.#isFinished = true;
-    this.#dispatcher.end(this.#call);
+    this.#dispatcher.end(this.#call, this.#code);
   }
 }

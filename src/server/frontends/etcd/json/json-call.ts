@@ -2,7 +2,7 @@ import type { Call } from "../call.ts";
 import { type CallHead, type Dispatcher, messageBytesMax } from "../dispatcher.ts";
 import { codecOf, requestFieldsMax } from "../schema/codec.ts";
 import { methods } from "../schema/methods.ts";
-import { ownStatus, requestTooLarge, type Status, statusOf } from "../statuses.ts";
+import { codes, ownStatus, requestTooLarge, type Status, statusOf } from "../statuses.ts";
 import { StreamInput } from "../stream-input.ts";
 import { type Encoder, StreamOutput } from "../stream-output.ts";
 import { deadlineExceeded, idleMsMax, tooSlow } from "../timeouts.ts";
@@ -33,6 +33,7 @@ export class JsonCall {
   #output: StreamOutput | undefined;
   #hasResponded = false;
   #isFinished = false;
+  #code: number = codes.canceled;
 
   /** @throws Status if there are too many calls. */
   constructor(exchange: Exchange, head: CallHead, dispatcher: Dispatcher) {
@@ -40,7 +41,7 @@ export class JsonCall {
     this.#head = head;
     this.#method = methods[head.method];
     this.#dispatcher = dispatcher;
-    this.#call = dispatcher.begin(exchange.connection, (status) => this.#abort(status));
+    this.#call = dispatcher.begin(head.method, exchange.connection, (status) => this.#abort(status));
   }
 
   start(timeoutMs: number | undefined): void {
@@ -104,6 +105,7 @@ export class JsonCall {
     else addPiece(response);
     if (this.#isFinished) return;
     this.#isFinished = true;
+    this.#code = codes.ok;
     sendParts(this.#exchange, 200, { "content-type": jsonType }, pieces?.parts() ?? [text]);
   }
 
@@ -150,6 +152,7 @@ export class JsonCall {
   #finish(status: Status | null): void {
     if (this.#isFinished) return;
     this.#isFinished = true;
+    this.#code = status?.code ?? codes.ok;
     const line = status === null ? "" : `{"error":${statusJson(status)}}\n`;
     if (status !== null && !this.#hasResponded)
       return this.#method[1] === "unary"
@@ -164,11 +167,12 @@ export class JsonCall {
     // If data is still unsent, reset the response: the error would wait behind data that the client does not read.
     if (this.#exchange.output.writableLength > 0) this.#exchange.reset();
     else this.#finish(status);
+    this.#code = status.code;
     this.#end();
   }
 
   #end(): void {
     this.#isFinished = true;
-    this.#dispatcher.end(this.#call);
+    this.#dispatcher.end(this.#call, this.#code);
   }
 }

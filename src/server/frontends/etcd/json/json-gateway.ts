@@ -82,8 +82,8 @@ export class JsonGateway {
     // A page counts as a call, so that the limit on calls also bounds pending pages. `/livez` is exempt: it never
     // waits, and must not fail under load.
     if (!path.startsWith("/livez")) {
-      const call = this.#dispatcher.begin(exchange.connection, () => exchange.reset());
-      exchange.output.once("close", () => this.#dispatcher.end(call));
+      const call = this.#dispatcher.begin(null, exchange.connection, () => exchange.reset());
+      exchange.output.once("close", () => this.#dispatcher.end(call, codes.ok));
     }
     page(query).then(
       (made) => sendPage(exchange, made),
