@@ -1,8 +1,19 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
-import { type AddressInfo, isIP } from "node:net";
+import { type AddressInfo, isIP, type Socket } from "node:net";
 import { descriptorShortage } from "../../host/descriptors.ts";
 import type { Address } from "../../host/index.ts";
 import { listenErrorOf } from "../../host/transport/listen-error.ts";
+
+export interface Page {
+  readonly status: number;
+  readonly type: string;
+  readonly text: string;
+}
+
+export type PageMaker = (query: URLSearchParams) => Promise<Page>;
+
+/** The methods with which load balancers probe. HAProxy uses `OPTIONS` by default. */
+export const probeMethods: readonly string[] = ["GET", "HEAD", "OPTIONS"];
 
 /** The content of the pages for operators. It must never include keys or values of users. */
 export interface AdminPages {
@@ -18,10 +29,18 @@ export interface AdminPages {
   readonly resetMaxima: () => void;
   /** The latest events, as lines of the trace format, without message bodies. */
   readonly trace: () => string;
+  /** etcd's probe at a path; undefined if there is none, or if the replica does not serve etcd's API. */
+  readonly probeAt?: (path: string) => PageMaker | undefined;
 }
 
 const connectionsMax = 64;
 const requestMsMax = 5_000;
+/** Probes of one connection that may be pending. A client that pipelines requests could otherwise start any number. */
+const pendingProbesMax = 8;
+const pendingProbes = new WeakMap<Socket, number>();
+
+const notFoundText =
+  'not found: use /health/live, /health/ready, /metrics or /trace. A replica with an "etcd" section also has /livez, /readyz and /health\n';
 
 /** The host in a `Host` header, without port and brackets; null if it is malformed. */
 const hostIn = (header = ""): string | null => {
@@ -58,17 +77,30 @@ const respond = (response: ServerResponse, status: number, type: string, text: s
   response.end(text);
 };
 
+const answerProbe = async ({ socket }: IncomingMessage, response: ServerResponse, make: () => Promise<Page>) => {
+  const pending = pendingProbes.get(socket) ?? 0;
+  if (pending >= pendingProbesMax) return void socket.destroy();
+  pendingProbes.set(socket, pending + 1);
+  const { status, text } = await make().catch(() => ({ status: 500, text: "internal error\n" }));
+  pendingProbes.set(socket, pendingProbes.get(socket)! - 1);
+  respond(response, status, "text/plain", text);
+};
+
 const answer = (
   request: IncomingMessage,
   response: ServerResponse,
   pages: AdminPages,
   names: ReadonlySet<string>,
 ): void => {
-  if (request.method !== "GET" && request.method !== "HEAD")
+  const [, path = "", search] = /^([^?]*)(.*)$/s.exec(request.url ?? "")!;
+  const probe = pages.probeAt?.(path);
+  const isProbe = probe !== undefined || path.startsWith("/health/");
+  if (!(isProbe ? probeMethods : ["GET", "HEAD"]).includes(request.method ?? ""))
     return respond(response, 405, "text/plain", "only GET is supported\n");
   // Health checks use arbitrary host names, and their result is not secret.
-  const refusal = request.url?.startsWith("/health/") === true ? null : browserRefusalOf(request, names);
+  const refusal = path.startsWith("/health/") ? null : browserRefusalOf(request, isProbe ? null : names);
   if (refusal !== null) return respond(response, 403, "text/plain", refusal);
+  if (probe !== undefined) return void answerProbe(request, response, () => probe(new URLSearchParams(search)));
   switch (request.url) {
     // Liveness depends only on this process, because restarting it would not help if other replicas have failed.
     case "/health/live":
@@ -87,7 +119,7 @@ const answer = (
     case "/trace":
       return respond(response, 200, "application/jsonl", pages.trace());
     default:
-      return respond(response, 404, "text/plain", "not found: use /health/live, /health/ready, /metrics or /trace\n");
+      return respond(response, 404, "text/plain", notFoundText);
   }
 };
 

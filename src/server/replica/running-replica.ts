@@ -212,10 +212,12 @@ export class RunningReplica {
   async #openAdmin(address: Address): Promise<AdminListener> {
     // Loaded on demand: Node's HTTP server accounts for a tenth of the import time of `quorate/node`.
     const { AdminListener } = await import("../admin/admin-listener.ts");
-    return AdminListener.open(address, this.#pages, this.#options.configuration.adminNames);
+    const pages = { ...this.#pages, probeAt: (path: string) => this.#frontEnds.etcd?.probeAt(path) };
+    return AdminListener.open(address, pages, this.#options.configuration.adminNames);
   }
 
   async #close(): Promise<void> {
+    this.#frontEnds.etcd?.announceStop();
     await this.#node.prepareStop();
     await this.#stopServing();
     await this.#node.close();

@@ -1,12 +1,14 @@
 import { expect, it } from "vitest";
-import { methodNames } from "../../../src/server/frontends/etcd/schema/methods.ts";
+import { isHealthMethod, methodNames } from "../../../src/server/frontends/etcd/schema/methods.ts";
 import { guardedKinds } from "../../../src/store/auth/permits.ts";
 import { rows } from "./rows.ts";
 import { runTable } from "./table.ts";
 
 // The types in `rows.ts` demand a row for each operator request, and for each change of and question about users.
 it("has a row for each method of etcd, and for each kind of request to the store", () => {
-  expect(new Set(rows.flatMap(({ etcd }) => etcd?.[0] ?? []))).toEqual(new Set(methodNames));
+  // The health methods need no login.
+  const guarded = methodNames.filter((name) => !isHealthMethod(name));
+  expect(new Set(rows.flatMap(({ etcd }) => etcd?.[0] ?? []))).toEqual(new Set(guarded));
   const natives = JSON.stringify(rows.map(({ native }) => native));
   expect(guardedKinds.filter((kind) => !natives.includes(`"kind":"${kind}"`))).toEqual([]);
 });

@@ -20,6 +20,8 @@ const repeatable: readonly MethodName[] = [
   "RoleGet",
   "RoleList",
   "Leader",
+  "HealthCheck",
+  "HealthList",
 ];
 
 /** Methods that send at most one command. `Backend` sets `Call.mayHaveWritten` when it sends that command. */

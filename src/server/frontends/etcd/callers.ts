@@ -3,7 +3,7 @@ import { serialOf, wrongLogin } from "../../../store/auth/principal.ts";
 import type { Caller } from "../../requests/caller.ts";
 import { anonymous } from "./backend/backend.ts";
 import { consistencyOfCall } from "./call-effects.ts";
-import type { MethodName } from "./schema/methods.ts";
+import { isHealthMethod, type MethodName } from "./schema/methods.ts";
 import { statusOfRefusal } from "./statuses.ts";
 import type { Tokens, Verdict } from "./tokens.ts";
 
@@ -43,8 +43,8 @@ export class Callers {
    */
   identify({ method, certificate, token }: CallerClaim, request: object): Caller | Promise<Caller> {
     const caller = certificate === null ? anonymous : this.#holderOf(certificate);
-    // Clients send their old token when they ask for a new one.
-    if (token === undefined || method === "Authenticate") return caller;
+    // Clients send their old token when they ask for a new one. Health checks need no login.
+    if (token === undefined || method === "Authenticate" || isHealthMethod(method)) return caller;
     const verdict = this.#tokens.check(token.replace(/^Bearer /, ""), consistencyOfCall(method, request));
     if (verdict instanceof Promise) return verdict.then((found) => withToken(caller, found, method));
     return withToken(caller, verdict, method);

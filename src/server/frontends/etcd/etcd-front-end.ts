@@ -19,6 +19,7 @@ import { http2Exchange, sendStatus } from "./json/exchange.ts";
 import { Http1Server } from "./json/http1-server.ts";
 import { JsonGateway } from "./json/json-gateway.ts";
 import { allServices } from "./services/index.ts";
+import { Probes } from "./services/probes.ts";
 import { ownStatus, type Status, tooManyRequests } from "./statuses.ts";
 import { streamWindowBytes } from "./stream-input.ts";
 import { Tokens } from "./tokens.ts";
@@ -57,6 +58,7 @@ const crowdingRefusalOf = (stream: ServerHttp2Stream, crowding: { streams: numbe
 
 /** Serves etcd's v3 API on connections that the listener has accepted. */
 export class EtcdFrontEnd {
+  readonly probes: Probes;
   readonly #backend: Backend;
   readonly #dispatcher: Dispatcher;
   readonly #sessions = new Map<ServerHttp2Session, Socket>();
@@ -69,15 +71,16 @@ export class EtcdFrontEnd {
   constructor(options: EtcdFrontEndOptions) {
     const backend = new Backend(options);
     this.#backend = backend;
+    this.probes = new Probes(backend);
     const tokens = new Tokens(backend);
     const callers = new Callers(options.configuration.cluster, tokens);
     this.#dispatcher = new Dispatcher(
-      allServices(backend, options.progressMs, tokens),
+      allServices(backend, options.progressMs, tokens, this.probes),
       callers,
       backend.replica,
       options.isRemoved,
     );
-    this.#json = new JsonGateway(this.#dispatcher, backend, options.metricsText);
+    this.#json = new JsonGateway(this.#dispatcher, this.probes, options);
     this.#helloMsMax = options.helloMsMax;
   }
 

@@ -89,7 +89,7 @@ describe("bad input over gRPC", () => {
   });
 
   it("answers damaged messages of every method without an internal error", async () => {
-    const waits = ["Watch", "Observe", "Lock", "Campaign"];
+    const waits = ["Watch", "HealthWatch", "Observe", "Lock", "Campaign"];
     const range = { key, range_end: key, limit: 3, revision: 1, sort_order: 2, min_mod_revision: 1 };
     const samples = [
       codecOf("RangeRequest").encode(range),

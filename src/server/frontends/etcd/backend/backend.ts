@@ -93,6 +93,10 @@ export class Backend {
     this.#leaseClients = new ClientPool(poolLimitsFor(() => members().length));
   }
 
+  get hasCaughtUp(): boolean {
+    return this.#isReady;
+  }
+
   /**
    * Waits until every member supports etcd's dialect of requests, and this replica has caught up once. A replica that
    * is still replaying its log would serve an older state than before its restart. A replica in a standstill reads from

@@ -1,14 +1,15 @@
 import type { X509Certificate } from "node:crypto";
-import { browserRefusalOf } from "../../../admin/admin-listener.ts";
+import { browserRefusalOf, type Page, type PageMaker, probeMethods } from "../../../admin/admin-listener.ts";
 import { etcdSecurityOf } from "../../../config/etcd-configuration.ts";
 import type { ReplicaConfiguration } from "../../../config/replica-configuration.ts";
-import type { Backend } from "../backend/backend.ts";
 import type { Dispatcher } from "../dispatcher.ts";
 import { type MethodName, methodNames, methods } from "../schema/methods.ts";
+import type { Probes } from "../services/probes.ts";
 import { codes, ownStatus, Status, statusOf } from "../statuses.ts";
 import { timeoutMsOf } from "../timeouts.ts";
-import { type Exchange, sendParts, sendStatus, textType } from "./exchange.ts";
-import { HealthPages, type Page } from "./health.ts";
+import { etcdVersion } from "../version.ts";
+import { type Exchange, jsonType, sendParts, sendStatus, textType } from "./exchange.ts";
+import { probeAt } from "./health.ts";
 import { JsonCall } from "./json-call.ts";
 
 /** The methods by their paths below `/v3/`. */
@@ -17,7 +18,23 @@ const routes: ReadonlyMap<string, MethodName> = new Map(
 );
 
 const noPage: Page = { status: 404, type: textType, text: "404 page not found\n" };
-const onlyGet: Page = { status: 405, type: textType, text: "Method Not Allowed\n" };
+const wrongMethod: Page = { status: 405, type: textType, text: "Method Not Allowed\n" };
+const emptyPage: Page = { status: 200, type: textType, text: "" };
+const versionPage: Page = {
+  status: 200,
+  type: jsonType,
+  text: JSON.stringify({
+    etcdserver: etcdVersion.server,
+    etcdcluster: etcdVersion.cluster,
+    storage: etcdVersion.storage,
+  }),
+};
+const metricsType = "text/plain; version=0.0.4; charset=utf-8";
+
+interface JsonGatewayOptions {
+  readonly configuration: ReplicaConfiguration;
+  readonly metricsText: () => string;
+}
 
 /** The host names that requests may use; null with TLS, where the certificate verifies the name. */
 const hostNamesOf = (configuration: ReplicaConfiguration): ReadonlySet<string> | null => {
@@ -33,20 +50,25 @@ const hostNamesOf = (configuration: ReplicaConfiguration): ReadonlySet<string> |
 };
 
 const sendPage = (exchange: Exchange, page: Page): void =>
-  sendParts(exchange, page.status, { "content-type": page.type, ...(page === onlyGet && { allow: "GET" }) }, [
-    page.text,
-  ]);
+  sendParts(
+    exchange,
+    page.status,
+    { "content-type": page.type, ...(page === wrongMethod && { allow: probeMethods.join(", ") }) },
+    [page.text],
+  );
 
 /** Serves all requests that are not gRPC: the API's methods in JSON, and the pages for probes and metrics. */
 export class JsonGateway {
   readonly #dispatcher: Dispatcher;
-  readonly #pages: HealthPages;
+  readonly #probes: Probes;
+  readonly #metricsText: () => string;
   readonly #hostNames: ReadonlySet<string> | null;
 
-  constructor(dispatcher: Dispatcher, backend: Backend, metricsText: () => string) {
+  constructor(dispatcher: Dispatcher, probes: Probes, { configuration, metricsText }: JsonGatewayOptions) {
     this.#dispatcher = dispatcher;
-    this.#pages = new HealthPages(backend, metricsText);
-    this.#hostNames = hostNamesOf(backend.options.configuration);
+    this.#probes = probes;
+    this.#metricsText = metricsText;
+    this.#hostNames = hostNamesOf(configuration);
   }
 
   serve(exchange: Exchange, certificate: X509Certificate | null): void {
@@ -75,10 +97,17 @@ export class JsonGateway {
     new JsonCall(exchange, head, this.#dispatcher).start(timeoutMs);
   }
 
+  #pageAt(path: string): PageMaker | undefined {
+    if (path === "/version") return async () => versionPage;
+    if (path === "/metrics") return async () => ({ status: 200, type: metricsType, text: this.#metricsText() });
+    return probeAt(this.#probes, path);
+  }
+
   #servePage(exchange: Exchange, path: string, query: URLSearchParams): void {
-    const page = this.#pages.find(path);
-    if (page === undefined) return sendPage(exchange, noPage);
-    if (exchange.method !== "GET") return sendPage(exchange, onlyGet);
+    const page = this.#pageAt(path);
+    // etcd accepts `OPTIONS` on every path, and HAProxy's default check asks for `/`.
+    if (page === undefined) return sendPage(exchange, exchange.method === "OPTIONS" ? emptyPage : noPage);
+    if (!probeMethods.includes(exchange.method)) return sendPage(exchange, wrongMethod);
     // A page counts as a call, so that the limit on calls also bounds pending pages. `/livez` is exempt: it never
     // waits, and must not fail under load.
     if (!path.startsWith("/livez")) {

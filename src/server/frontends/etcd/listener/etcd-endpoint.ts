@@ -1,9 +1,11 @@
 import type { Address, HostEvent } from "../../../../host/index.ts";
+import type { PageMaker } from "../../../admin/admin-listener.ts";
 import type { EtcdMetrics } from "../../../admin/metrics.ts";
 import type { EtcdConfiguration } from "../../../config/etcd-configuration.ts";
 import type { ReplicaEvent } from "../../../replica/replica-event.ts";
 import { CertificateMonitor } from "../../certificate-monitor.ts";
 import { EtcdFrontEnd, type EtcdFrontEndOptions } from "../etcd-front-end.ts";
+import { probeAt } from "../json/health.ts";
 import { EtcdListener, type EtcdListenerOptions } from "./etcd-listener.ts";
 
 const progressMsDefault = 5_000;
@@ -56,6 +58,16 @@ export class EtcdEndpoint {
       this.#certificates.poll();
     }
     return address;
+  }
+
+  /** etcd's probe at a path, for the admin address. */
+  probeAt(path: string): PageMaker | undefined {
+    return probeAt(this.#frontEnd.probes, path);
+  }
+
+  /** Call this first in a planned stop: the probes then tell load balancers to turn away. */
+  announceStop(): void {
+    this.#frontEnd.probes.announceStop();
   }
 
   /** Call this when the files of the cluster's certificates have changed. */

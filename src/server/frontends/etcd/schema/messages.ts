@@ -12,6 +12,7 @@ export const enums = {
   DowngradeAction: ["VALIDATE", "ENABLE", "CANCEL"],
   EventType: ["PUT", "DELETE"],
   PermissionType: ["READ", "WRITE", "READWRITE"],
+  ServingStatus: ["UNKNOWN", "SERVING", "NOT_SERVING", "SERVICE_UNKNOWN"],
 } as const;
 
 /** Each field has its number and its type. A third element is "repeated", or names the field's oneof. */
@@ -225,4 +226,9 @@ export const messages = {
   LeaderRequest: { name: [1, "bytes"] },
   LeaderResponse: { header: [1, "ResponseHeader"], kv: [2, "KeyValue"] },
   ResignRequest: { leader: [1, "LeaderKey"] },
+  HealthCheckRequest: { service: [1, "string"] },
+  HealthCheckResponse: { status: [1, "ServingStatus"] },
+  // On the wire, a map is a repeated field of its entries.
+  HealthListResponse: { statuses: [1, "HealthListEntry", "repeated"] },
+  HealthListEntry: { key: [1, "string"], value: [2, "HealthCheckResponse"] },
 } as const;

@@ -107,11 +107,19 @@ export const methods = {
   Leader: ["v3electionpb.Election", "unary", "LeaderRequest", "LeaderResponse", "election/leader"],
   Observe: ["v3electionpb.Election", "stream", "LeaderRequest", "LeaderResponse", "election/observe"],
   Resign: ["v3electionpb.Election", "unary", "ResignRequest", "HeaderOnly", "election/resign"],
+  HealthCheck: ["grpc.health.v1.Health", "unary", "HealthCheckRequest", "HealthCheckResponse"],
+  HealthList: ["grpc.health.v1.Health", "unary", "Empty", "HealthListResponse"],
+  HealthWatch: ["grpc.health.v1.Health", "stream", "HealthCheckRequest", "HealthCheckResponse"],
 } as const;
 
 export type MethodName = keyof typeof methods;
 
 export const methodNames: readonly MethodName[] = Object.keys(methods) as MethodName[];
 
+export const isHealthMethod = (name: MethodName): boolean => methods[name][0] === "grpc.health.v1.Health";
+
+/** The name of a method in its gRPC service. Here the health methods have a prefix, since etcd has a `Watch` too. */
+export const grpcNameOf = (name: MethodName): string => (isHealthMethod(name) ? name.slice("Health".length) : name);
+
 /** The path of a method in gRPC. */
-export const grpcPathOf = (name: MethodName): string => `/${methods[name][0]}/${name}`;
+export const grpcPathOf = (name: MethodName): string => `/${methods[name][0]}/${grpcNameOf(name)}`;

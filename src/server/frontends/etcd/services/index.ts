@@ -5,14 +5,16 @@ import { authService } from "./auth.ts";
 import { guarded } from "./auth-guard.ts";
 import { clusterService } from "./cluster.ts";
 import { electionService } from "./election.ts";
+import { healthService } from "./health.ts";
 import { kvService } from "./kv.ts";
 import { leaseService } from "./lease.ts";
 import { lockService } from "./lock.ts";
 import { maintenanceService } from "./maintenance.ts";
+import type { Probes } from "./probes.ts";
 import { watchService } from "./watch/watch.ts";
 
 /** All methods of the API. */
-export const allServices = (backend: Backend, progressMs: number, tokens: Tokens): Service =>
+export const allServices = (backend: Backend, progressMs: number, tokens: Tokens, probes: Probes): Service =>
   guarded(backend, {
     ...authService(backend, tokens),
     ...kvService(backend),
@@ -22,4 +24,5 @@ export const allServices = (backend: Backend, progressMs: number, tokens: Tokens
     ...electionService(backend),
     ...clusterService(backend),
     ...maintenanceService(backend),
+    ...healthService(probes),
   });
