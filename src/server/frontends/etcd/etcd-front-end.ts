@@ -1,58 +1,39 @@
 import type { X509Certificate } from "node:crypto";
-import {
-  type IncomingHttpHeaders,
-  performServerHandshake,
-  type ServerHttp2Session,
-  type ServerHttp2Stream,
-} from "node:http2";
 import type { Socket } from "node:net";
 import { browserRefusalOf } from "../../admin/admin-listener.ts";
-import { AcceptedStreams } from "./accepted-streams.ts";
 import { Backend, type BackendOptions } from "./backend/backend.ts";
 import { Callers } from "./callers.ts";
 import { Dispatcher } from "./dispatcher.ts";
 import { refuseStream } from "./grpc/grpc-call.ts";
 import { isGrpc, serveGrpc } from "./grpc/grpc-server.ts";
 import { UploadPermits } from "./grpc/upload-permits.ts";
-import { readOpening } from "./grpc/url-authority.ts";
+import type { RequestHeaders } from "./http2/fields.ts";
+import { Http2Server, type Http2ServerOptions } from "./http2/http2-server.ts";
+import type { Http2Stream } from "./http2/stream.ts";
 import { http2Exchange, sendStatus } from "./json/exchange.ts";
 import { Http1Server } from "./json/http1-server.ts";
 import { JsonGateway } from "./json/json-gateway.ts";
 import { allServices } from "./services/index.ts";
 import { Probes } from "./services/probes.ts";
 import { ownStatus, type Status, tooManyRequests } from "./statuses.ts";
-import { streamWindowBytes } from "./stream-input.ts";
 import { Tokens } from "./tokens.ts";
 
-export interface EtcdFrontEndOptions extends BackendOptions {
+export interface EtcdFrontEndOptions extends BackendOptions, Http2ServerOptions {
   /** The interval between progress notifications of quiet watches. */
   readonly progressMs: number;
-  /** The time within which a new HTTP/2 connection must send its settings. */
-  readonly helloMsMax: number;
   readonly metricsText: () => string;
 }
 
-const sessionOptions = {
-  settings: { maxConcurrentStreams: 10_000, initialWindowSize: streamWindowBytes },
-  // In megabytes. Node refuses new streams above this limit, so it must exceed the dispatcher's limit for all calls.
-  maxSessionMemory: 1_024,
-  // Clients reset a stream for each watch that ends and each call that times out. Node 20 ignores these two options.
-  streamResetBurst: 50_000,
-  streamResetRate: 10_000,
-};
-const connectionWindowBytes = 4 * 1024 * 1024;
 const crowdingStreamsMax = 100;
-
-const ignore = (): void => undefined;
 
 /**
  * Limits the streams that one connection may open while the replica is near its limit of calls, so that a few
  * connections can't take all remaining room. Returns the refusal, or null.
  */
-const crowdingRefusalOf = (stream: ServerHttp2Stream, crowding: { streams: number }): Status | null => {
+const crowdingRefusalOf = (stream: Http2Stream, crowding: { streams: number }): Status | null => {
   if (crowding.streams >= crowdingStreamsMax) return tooManyRequests;
   crowding.streams++;
-  stream.once("close", () => crowding.streams--);
+  stream.onOver(() => crowding.streams--);
   return null;
 };
 
@@ -61,11 +42,10 @@ export class EtcdFrontEnd {
   readonly probes: Probes;
   readonly #backend: Backend;
   readonly #dispatcher: Dispatcher;
-  readonly #sessions = new Map<ServerHttp2Session, Socket>();
   readonly #uploads = new UploadPermits();
   readonly #json: JsonGateway;
   readonly #http1 = new Http1Server();
-  readonly #helloMsMax: number;
+  readonly #http2: Http2Server;
   #isClosed = false;
 
   constructor(options: EtcdFrontEndOptions) {
@@ -81,7 +61,7 @@ export class EtcdFrontEnd {
       options.isRemoved,
     );
     this.#json = new JsonGateway(this.#dispatcher, this.probes, options);
-    this.#helloMsMax = options.helloMsMax;
+    this.#http2 = new Http2Server(options);
   }
 
   get metrics(): Dispatcher["metrics"] {
@@ -111,39 +91,23 @@ export class EtcdFrontEnd {
     // Let the statuses of the failed calls be sent first. If the connection just ends, a client can't know their
     // outcome.
     await new Promise((resolve) => setTimeout(resolve, 10));
-    for (const socket of this.#sessions.values()) socket.destroy();
+    this.#http2.close();
     this.#http1.close();
   }
 
   #acceptHttp2(socket: Socket, certificate: X509Certificate | null): void {
-    const late = setTimeout(() => socket.destroy(), this.#helloMsMax).unref();
-    readOpening(socket.setNoDelay(true), () => {
-      if (this.#isClosed || socket.destroyed) socket.destroy();
-      else this.#openSession(socket, certificate).once("remoteSettings", () => clearTimeout(late));
+    const crowding = { streams: 0 };
+    this.#http2.accept(socket, (stream, headers) => {
+      const refusal = this.#dispatcher.isCrowded ? crowdingRefusalOf(stream, crowding) : null;
+      if (isGrpc(headers)) this.#serveGrpc(stream, headers, certificate, refusal);
+      else if (refusal !== null) sendStatus(http2Exchange(stream, headers), refusal);
+      else this.#json.serve(http2Exchange(stream, headers), certificate);
     });
   }
 
-  #openSession(socket: Socket, certificate: X509Certificate | null): ServerHttp2Session {
-    const session = performServerHandshake(socket, sessionOptions);
-    const crowding = { streams: 0 };
-    this.#sessions.set(session, socket);
-    session.on("error", ignore).on("close", () => this.#sessions.delete(session));
-    session.once("connect", () => session.destroyed || session.setLocalWindowSize(connectionWindowBytes));
-    const accepted = new AcceptedStreams(session);
-    session.on("stream", (stream, headers) =>
-      accepted.add(stream.on("error", ignore), () => {
-        const refusal = this.#dispatcher.isCrowded ? crowdingRefusalOf(stream, crowding) : null;
-        if (isGrpc(headers)) this.#serveGrpc(stream, headers, certificate, refusal);
-        else if (refusal !== null) sendStatus(http2Exchange(stream, headers), refusal);
-        else this.#json.serve(http2Exchange(stream, headers), certificate);
-      }),
-    );
-    return session;
-  }
-
   #serveGrpc(
-    stream: ServerHttp2Stream,
-    headers: IncomingHttpHeaders,
+    stream: Http2Stream,
+    headers: RequestHeaders,
     certificate: X509Certificate | null,
     refusal: Status | null,
   ): void {

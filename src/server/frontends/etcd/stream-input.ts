@@ -1,36 +1,32 @@
-import type { Readable } from "node:stream";
+import type { RequestBody } from "./bodies.ts";
 import type { Call } from "./call.ts";
+import { streamWindowBytes } from "./http2/limits.ts";
 import { canceled } from "./statuses.ts";
-
-/** The flow-control window of a stream: what a client can send after the server has stopped reading. */
-export const streamWindowBytes: number = 256 * 1024;
 
 /** The approximate memory that a chunk or a pending write takes in addition to its bytes. */
 export const chunkOverheadBytes = 256;
 
-/**
- * Reads the chunks of a request, and counts them in `CallMemory`. The stream is paused only once a flow-control window
- * of bytes has been counted. So the uncounted bytes in the stream's own buffer never exceed the counted ones.
- */
+/** Reads the chunks of a request, and counts them in `CallMemory`. Pauses the client while a window of them waits. */
 export class StreamInput implements AsyncIterable<Buffer> {
-  readonly #stream: Readable;
+  readonly #body: RequestBody;
   readonly #call: Call;
   #chunks: Buffer[] = [];
   #bytes = 0;
+  #hasEnded = false;
   #wake: (() => void) | undefined;
 
-  constructor(stream: Readable, call: Call) {
-    this.#stream = stream;
+  constructor(body: RequestBody, call: Call) {
+    this.#body = body;
     this.#call = call;
-    stream.on("data", this.#add).on("end", () => this.#wake?.());
-    call.onEnd(() => this.#wake?.());
+    body.read(this.#add, this.#end);
+    call.onEnd(this.#end);
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<Buffer, void> {
     try {
       while (!this.#call.isOver) {
         if (this.#chunks.length > 0) yield* this.#take();
-        else if (this.#stream.readableEnded) return;
+        else if (this.#hasEnded) return;
         else
           await new Promise<void>((resolve) => {
             this.#wake = resolve;
@@ -38,7 +34,8 @@ export class StreamInput implements AsyncIterable<Buffer> {
       }
       throw canceled;
     } finally {
-      this.#stream.off("data", this.#add).resume();
+      this.#hasEnded = true;
+      this.#body.resume();
     }
   }
 
@@ -49,14 +46,19 @@ export class StreamInput implements AsyncIterable<Buffer> {
       yield chunk;
       this.#count(-chunk.length - chunkOverheadBytes);
     }
-    if (this.#bytes < streamWindowBytes) this.#stream.resume();
+    if (this.#bytes < streamWindowBytes) this.#body.resume();
   }
 
   readonly #add = (chunk: Buffer): void => {
-    if (this.#call.isOver) return;
-    this.#chunks.push(chunk);
+    if (this.#hasEnded) return;
+    this.#chunks.push(Buffer.from(chunk));
     this.#count(chunk.length + chunkOverheadBytes);
-    if (this.#bytes >= streamWindowBytes) this.#stream.pause();
+    if (this.#bytes >= streamWindowBytes) this.#body.pause();
+    this.#wake?.();
+  };
+
+  readonly #end = (): void => {
+    this.#hasEnded = true;
     this.#wake?.();
   };
 

@@ -1,5 +1,5 @@
-import type { Writable } from "node:stream";
 import { slowBytes } from "../client-limits.ts";
+import type { ResponseBody } from "./bodies.ts";
 import type { Call } from "./call.ts";
 import type { Output } from "./service.ts";
 import { statusOf } from "./statuses.ts";
@@ -14,7 +14,7 @@ export interface Encoder {
 
 /** Writes the responses of a streaming method, and counts the bytes that the client has not read yet. */
 export class StreamOutput implements Output<object> {
-  readonly #stream: Writable;
+  readonly #stream: ResponseBody;
   readonly #call: Call;
   readonly #encoder: Encoder;
   readonly #writesMax: number;
@@ -27,7 +27,7 @@ export class StreamOutput implements Output<object> {
    * While `writesMax` writes are pending, further responses are joined into one write. When a client leaves, Node
    * creates an error for each pending write, which would take seconds without this limit.
    */
-  constructor(stream: Writable, call: Call, writesMax: number, encoder: Encoder) {
+  constructor(stream: ResponseBody, call: Call, writesMax: number, encoder: Encoder) {
     this.#writesMax = writesMax;
     this.#stream = stream;
     this.#call = call;
@@ -72,11 +72,11 @@ export class StreamOutput implements Output<object> {
     const { length } = bytes;
     this.#queued = [];
     this.#writes++;
-    this.#stream.write(bytes, (error) => {
+    this.#stream.write(bytes, () => {
       this.#writes--;
       this.#unsentBytes -= length;
       this.#call.hold(-length - count * chunkOverheadBytes);
-      if (!error) this.flush();
+      this.flush();
       if (!this.isFull) this.#wake();
     });
   }

@@ -18,5 +18,6 @@ export const timeoutMsOf = (headers: IncomingHttpHeaders): number | undefined =>
   if (text === undefined) return undefined;
   const [, count, unit] = /^(\d{1,8})([HMSmun])$/.exec(String(text)) ?? [];
   if (unit === undefined) throw ownStatus("invalidArgument", "Grpc-Timeout must be a number and a unit, such as 5S");
+  if (Number(count) === 0) throw deadlineExceeded;
   return Math.ceil(Number(count) * msByUnit[unit]!);
 };

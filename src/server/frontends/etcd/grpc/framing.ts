@@ -1,10 +1,11 @@
 import protobuf from "protobufjs/light.js";
+import { noBytes } from "../http2/frames.ts";
 import { codes, Status } from "../statuses.ts";
 
 /** A message begins with a flag for compression and its length. */
 const prefixBytes = 5;
-/** Beyond this number, buffered chunks are joined, because a tiny chunk takes far more memory than its bytes. */
-const chunksMax = 256;
+/** A buffer is at most this many times larger than what has arrived, whatever the prefix announces. */
+const growthMax = 16;
 
 export const prefixOf = (length: number): Buffer => {
   const prefix = Buffer.allocUnsafe(prefixBytes);
@@ -53,28 +54,30 @@ export const frameOf = (codec: protobuf.Type, message: object, shared?: object):
   return frame;
 };
 
-/** Splits the bytes of a stream into messages. */
+/** Splits the bytes of a stream into messages. It copies them, since a small chunk may be a view of a large one. */
 export class FrameReader {
   readonly #bytesMax: number;
-  #chunks: Buffer[] = [];
+  #buffer = noBytes;
+  #start = 0;
   /** The bytes that no complete message has taken yet. */
   bytes = 0;
-  /** `next` waits for this many bytes, so that the chunks of a long message are joined only once. */
-  #neededBytes = prefixBytes;
+  /** The size of the incomplete message with its prefix, as far as `next` has seen. */
+  neededBytes: number = prefixBytes;
 
   constructor(bytesMax: number) {
     this.#bytesMax = bytesMax;
   }
 
-  /** The size of the incomplete message with its prefix, as far as `next` has seen. */
-  get neededBytes(): number {
-    return this.#neededBytes;
-  }
-
   add(chunk: Buffer): void {
-    this.#chunks.push(chunk);
-    this.bytes += chunk.length;
-    if (this.#chunks.length > chunksMax) this.#chunks = [Buffer.concat(this.#chunks, this.bytes)];
+    const bytes = this.bytes + chunk.length;
+    if (this.#start + bytes > this.#buffer.length) {
+      const old = this.#buffer;
+      this.#buffer = Buffer.allocUnsafe(Math.max(bytes, Math.min(this.neededBytes, growthMax * bytes)));
+      if (this.bytes > 0) old.copy(this.#buffer, 0, this.#start, this.#start + this.bytes);
+      this.#start = 0;
+    }
+    this.#buffer.set(chunk, this.#start + this.bytes);
+    this.bytes = bytes;
   }
 
   /**
@@ -82,24 +85,21 @@ export class FrameReader {
    * message.
    */
   next(): Buffer | null {
-    if (this.bytes < this.#neededBytes) return null;
-    const all = this.#chunks.length === 1 ? this.#chunks[0]! : Buffer.concat(this.#chunks, this.bytes);
-    const length = all.readUInt32BE(1);
-    if (all[0] !== 0) throw new Status(codes.unimplemented, "grpc: compressed messages are not supported");
+    if (this.bytes < this.neededBytes) return null;
+    const [buffer, start] = [this.#buffer, this.#start];
+    const length = buffer.readUInt32BE(start + 1);
+    if (buffer[start] !== 0) throw new Status(codes.unimplemented, "grpc: compressed messages are not supported");
     if (length > this.#bytesMax)
       throw new Status(
         codes.resourceExhausted,
         `grpc: received message larger than max (${length} vs. ${this.#bytesMax})`,
       );
-    const end = prefixBytes + length;
-    if (all.length < end) {
-      this.#chunks = [all];
-      this.#neededBytes = end;
-      return null;
-    }
-    this.#chunks = all.length === end ? [] : [all.subarray(end)];
-    this.bytes -= end;
-    this.#neededBytes = prefixBytes;
-    return all.subarray(prefixBytes, end);
+    this.neededBytes = prefixBytes + length;
+    if (this.bytes < this.neededBytes) return null;
+    this.bytes -= this.neededBytes;
+    this.#start += this.neededBytes;
+    this.neededBytes = prefixBytes;
+    if (this.bytes === 0) this.#buffer = noBytes;
+    return buffer.subarray(start + prefixBytes, this.#start);
   }
 }

@@ -1,29 +1,30 @@
 import type { X509Certificate } from "node:crypto";
-import type { IncomingHttpHeaders, ServerHttp2Stream } from "node:http2";
 import type { Dispatcher } from "../dispatcher.ts";
+import type { RequestHeaders } from "../http2/fields.ts";
+import type { Http2Stream } from "../http2/stream.ts";
 import { codes, Status, statusOf } from "../statuses.ts";
 import { timeoutMsOf } from "../timeouts.ts";
 import { GrpcCall, refuseStream } from "./grpc-call.ts";
 import { routes } from "./routes.ts";
 import type { UploadPermits } from "./upload-permits.ts";
 
-export const isGrpc = (headers: IncomingHttpHeaders): boolean => {
-  const type = headers["content-type"];
-  return headers[":method"] === "POST" && (type === "application/grpc" || type === "application/grpc+proto");
-};
+const grpcType = /^application\/grpc(?:$|[+;])/;
+
+export const isGrpc = (headers: RequestHeaders): boolean =>
+  headers[":method"] === "POST" && grpcType.test(headers["content-type"] ?? "");
 
 /** Serves a stream for which `isGrpc` holds. */
 export const serveGrpc = (
   dispatcher: Dispatcher,
   uploads: UploadPermits,
-  stream: ServerHttp2Stream,
-  headers: IncomingHttpHeaders,
+  stream: Http2Stream,
+  headers: RequestHeaders,
   certificate: X509Certificate | null,
 ): void => {
   const route = routes.get(headers[":path"] ?? "");
   if (route === undefined)
     return refuseStream(stream, new Status(codes.unimplemented, `unknown method ${headers[":path"]}`));
-  const token = (headers["token"] ?? headers.authorization) as string | undefined;
+  const token = headers["token"] ?? headers["authorization"];
   const head = { method: route.method, certificate, token, requiresLeader: headers["hasleader"] === "true" };
   try {
     const timeoutMs = timeoutMsOf(headers);

@@ -1,7 +1,7 @@
 import { RoundRobinQueue } from "../../in-process/round-robin-queue.ts";
 import type { Call } from "../call.ts";
+import { streamWindowBytes } from "../http2/limits.ts";
 import { timedOut, tooManyRequests } from "../statuses.ts";
-import { streamWindowBytes } from "../stream-input.ts";
 import { idleMsMax } from "../timeouts.ts";
 
 /** No further permit is granted while the requests that hold one add up to this many bytes. */

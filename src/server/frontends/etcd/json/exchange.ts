@@ -1,7 +1,12 @@
-import type { IncomingHttpHeaders, OutgoingHttpHeaders } from "node:http";
-import { constants, type IncomingHttpHeaders as Http2Headers, type ServerHttp2Stream } from "node:http2";
-import type { Readable, Writable } from "node:stream";
+import type { IncomingHttpHeaders } from "node:http";
+import type { RequestBody, ResponseBody } from "../bodies.ts";
+import type { RequestHeaders } from "../http2/fields.ts";
+import { encodeFields } from "../http2/hpack-encoder.ts";
+import type { Http2Stream } from "../http2/stream.ts";
 import { codes, type Status } from "../statuses.ts";
+
+/** Names are in lower case. */
+type ResponseHeaders = { readonly [name: string]: string | number };
 
 /** One request and its response, in either version of HTTP. */
 export interface Exchange {
@@ -10,33 +15,23 @@ export interface Exchange {
   readonly method: string;
   readonly url: string;
   readonly headers: IncomingHttpHeaders;
-  readonly body: Readable;
-  /** The body of the response. It emits `close` when the response is sent, or the client has left. */
-  readonly output: Writable;
-  readonly respond: (status: number, headers: OutgoingHttpHeaders) => void;
+  readonly body: RequestBody;
+  readonly output: ResponseBody;
+  readonly respond: (status: number, headers: ResponseHeaders) => void;
   /** Aborts the response, and discards its unsent bytes. */
   readonly reset: () => void;
 }
 
-export const http2Exchange = (stream: ServerHttp2Stream, headers: Http2Headers): Exchange => {
-  // Tells a client that is still sending to stop.
-  stream.on("finish", () => stream.readableEnded || stream.resume().close());
-  return {
-    connection: stream.session ?? stream,
-    method: headers[":method"] ?? "",
-    url: headers[":path"] ?? "",
-    headers: { ...headers, host: headers[":authority"] ?? headers.host },
-    body: stream,
-    output: stream,
-    respond: (status, more) => {
-      if (!stream.destroyed && !stream.closed) stream.respond({ ":status": status, ...more });
-    },
-    reset: () => {
-      stream.close(constants.NGHTTP2_CANCEL);
-      stream.destroy();
-    },
-  };
-};
+export const http2Exchange = (stream: Http2Stream, headers: RequestHeaders): Exchange => ({
+  connection: stream.connection,
+  method: headers[":method"]!,
+  url: headers[":path"] ?? "",
+  headers: { ...headers, host: headers[":authority"] ?? headers["host"] },
+  body: stream,
+  output: stream,
+  respond: (status, more) => stream.respond(encodeFields({ ":status": status, ...more })),
+  reset: () => stream.reset("cancel"),
+});
 
 export const jsonType = "application/json";
 export const textType = "text/plain; charset=utf-8";
@@ -45,12 +40,12 @@ export const textType = "text/plain; charset=utf-8";
 export const sendParts = (
   { respond, output, method }: Exchange,
   status: number,
-  headers: OutgoingHttpHeaders,
+  headers: ResponseHeaders,
   parts: readonly (string | Buffer)[],
 ): void => {
   const length = parts.reduce((sum, part) => sum + Buffer.byteLength(part), 0);
   respond(status, { ...headers, "content-length": length, "x-content-type-options": "nosniff" });
-  if (method !== "HEAD") for (const part of parts) output.write(part);
+  if (method !== "HEAD") for (const part of parts) output.write(typeof part === "string" ? Buffer.from(part) : part);
   output.end();
 };
 

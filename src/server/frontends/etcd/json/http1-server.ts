@@ -17,8 +17,19 @@ const exchangeOf = (request: IncomingMessage, response: ServerResponse): Exchang
   method: request.method ?? "",
   url: request.url ?? "",
   headers: request.headers,
-  body: request,
-  output: response,
+  body: {
+    read: (onData, onEnd) => void request.on("data", onData).on("end", onEnd),
+    pause: () => void request.pause(),
+    resume: () => void request.resume(),
+  },
+  output: {
+    get unsentBytes() {
+      return response.writableLength;
+    },
+    write: (bytes, onSent) => void response.write(bytes, (error) => error ?? onSent?.()),
+    end: () => void response.end(),
+    onOver: (action) => void response.once("close", action),
+  },
   respond: (status, headers) => void response.writeHead(status, headers),
   reset: () => void response.destroy(),
 });

@@ -45,7 +45,7 @@ export class JsonCall {
   }
 
   start(timeoutMs: number | undefined): void {
-    this.#exchange.output.once("close", () => this.#end());
+    this.#exchange.output.onOver(() => this.#end());
     if (timeoutMs !== undefined) this.#call.abortAfter(timeoutMs, deadlineExceeded);
     (this.#method[1] === "unary" ? this.#runUnary() : this.#runStreaming()).catch((error: unknown) =>
       this.#finish(statusOf(error)),
@@ -160,14 +160,15 @@ export class JsonCall {
         : sendStatus(this.#exchange, status, line);
     this.#respond();
     this.#output?.flush();
-    this.#exchange.output.end(line);
+    if (line !== "") this.#exchange.output.write(Buffer.from(line));
+    this.#exchange.output.end();
   }
 
   #abort(status: Status): void {
     // If data is still unsent, reset the response: the error would wait behind data that the client does not read.
-    if (this.#exchange.output.writableLength > 0) this.#exchange.reset();
-    else this.#finish(status);
     this.#code = status.code;
+    if (this.#exchange.output.unsentBytes > 0) this.#exchange.reset();
+    else this.#finish(status);
     this.#end();
   }
 

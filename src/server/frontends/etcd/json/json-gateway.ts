@@ -112,7 +112,7 @@ export class JsonGateway {
     // waits, and must not fail under load.
     if (!path.startsWith("/livez")) {
       const call = this.#dispatcher.begin(null, exchange.connection, () => exchange.reset());
-      exchange.output.once("close", () => this.#dispatcher.end(call, codes.ok));
+      exchange.output.onOver(() => this.#dispatcher.end(call, codes.ok));
     }
     page(query).then(
       (made) => sendPage(exchange, made),

@@ -11,7 +11,7 @@ import { EtcdListener, type EtcdListenerOptions } from "./etcd-listener.ts";
 const progressMsDefault = 5_000;
 
 export interface EtcdEndpointOptions
-  extends Omit<EtcdFrontEndOptions, "progressMs" | "helloMsMax">,
+  extends Omit<EtcdFrontEndOptions, "progressMs" | "helloMsMax" | "onError">,
     Omit<EtcdListenerOptions, "onConnection"> {
   readonly onEvent: (event: HostEvent | ReplicaEvent) => void;
 }
@@ -40,7 +40,14 @@ export class EtcdEndpoint {
       ...options,
       onConnection: (socket, protocol, certificate) => frontEnd.accept(socket, protocol, certificate),
     });
-    const frontEnd: EtcdFrontEnd = new EtcdFrontEnd({ ...options, progressMs, helloMsMax: listener.helloMsMax });
+    const onError = (cause: unknown): void =>
+      options.onRefused(new Error(`on the etcd address: internal error: ${(cause as Error)?.stack}`, { cause }));
+    const frontEnd: EtcdFrontEnd = new EtcdFrontEnd({
+      ...options,
+      progressMs,
+      helloMsMax: listener.helloMsMax,
+      onError,
+    });
     return new EtcdEndpoint(listener, frontEnd, options);
   }
 

@@ -1,0 +1,132 @@
+// Connects the state machine to sockets and to the clock. No other file of this folder knows either.
+import type { Socket } from "node:net";
+import { Http2Connection } from "./connection.ts";
+import { tickMs } from "./limits.ts";
+import type { Census, StreamHandler } from "./stream-table.ts";
+
+/** What one connection may do in one iteration of the event loop, so that it can't hold up the others, or Raft. */
+const framesPerIterationMax = 1_024;
+const writesPerIterationMax = 16;
+/** How long a client has to read the last bytes. Closing a socket with unread input would discard them. */
+const lingerMs = 1_000;
+
+export interface Http2ServerOptions {
+  /** The time within which a new connection must send its settings. */
+  readonly helloMsMax: number;
+  /** An exception has ended a connection. */
+  readonly onError: (error: unknown) => void;
+}
+
+class Http2Socket {
+  readonly #socket: Socket;
+  readonly #connection: Http2Connection;
+  readonly #onError: (error: unknown) => void;
+  #framesLeft = framesPerIterationMax;
+  #isScheduled = false;
+  #deadline: NodeJS.Timeout;
+  #isLingering = false;
+
+  constructor(socket: Socket, census: Census, onStream: StreamHandler, { helloMsMax, onError }: Http2ServerOptions) {
+    this.#socket = socket;
+    this.#onError = onError;
+    this.#connection = new Http2Connection(census, onStream, this.#schedule);
+    this.#deadline = setTimeout(() => this.#connection.hasGreeted || socket.destroy(), helloMsMax).unref();
+    socket.once("close", () => {
+      this.run((connection) => connection.close("none", ""));
+      clearTimeout(this.#deadline);
+    });
+    socket.setNoDelay(true).on("data", this.#onData).resume();
+  }
+
+  /** An exception ends this connection, and not the process. */
+  run(work: (connection: Http2Connection) => void): void {
+    try {
+      work(this.#connection);
+    } catch (error) {
+      this.#onError(error);
+      this.#socket.destroy();
+    }
+  }
+
+  readonly #onData = (bytes: Buffer): void => {
+    this.#connection.receive(bytes);
+    this.run(this.#read);
+  };
+
+  readonly #read = (connection: Http2Connection): void => {
+    const frames = connection.process(this.#framesLeft);
+    this.#framesLeft -= frames;
+    if (frames > 0) this.#schedule();
+    if (connection.hasInput) this.#socket.pause();
+    else if (this.#socket.isPaused()) this.#socket.resume();
+  };
+
+  /** All responses of one iteration leave in one write. */
+  readonly #schedule = (): void => {
+    if (!this.#isScheduled) setImmediate(() => this.run(this.#endIteration));
+    this.#isScheduled = true;
+  };
+
+  readonly #endIteration = (connection: Http2Connection): void => {
+    const socket = this.#socket;
+    if (socket.destroyed) return;
+    for (let writes = 0; writes < writesPerIterationMax && socket.writableLength === 0 && socket.writable; writes++) {
+      const bytes = connection.takeOutput();
+      if (bytes === null) break;
+      socket.write(bytes, this.#onWritten);
+    }
+    this.#isScheduled = false;
+    this.#framesLeft = framesPerIterationMax;
+    if (socket.isPaused()) this.#read(connection);
+    if (connection.isClosed) this.#linger();
+  };
+
+  readonly #onWritten = (): void => {
+    if (this.#connection.hasOutput) this.#schedule();
+  };
+
+  #linger(): void {
+    if (!this.#connection.hasOutput) this.#socket.end();
+    if (this.#isLingering) return;
+    this.#isLingering = true;
+    clearTimeout(this.#deadline);
+    this.#deadline = setTimeout(() => this.#socket.destroy(), lingerMs).unref();
+  }
+}
+
+/** Serves HTTP/2 on connections that a listener has accepted. */
+export class Http2Server {
+  readonly #options: Http2ServerOptions;
+  readonly #sockets = new Set<Http2Socket>();
+  readonly #census: Census = { streams: 0 };
+  #clock: NodeJS.Timeout | undefined;
+
+  constructor(options: Http2ServerOptions) {
+    this.#options = options;
+  }
+
+  /** Takes over a paused socket, which must have a listener for errors. */
+  accept(socket: Socket, onStream: StreamHandler): void {
+    const served = new Http2Socket(socket, this.#census, onStream, this.#options);
+    if (this.#sockets.size === 0) this.#clock = setInterval(() => this.#each((one) => one.tick()), tickMs).unref();
+    this.#sockets.add(served);
+    socket.once("close", () => {
+      this.#sockets.delete(served);
+      if (this.#sockets.size === 0) clearInterval(this.#clock);
+    });
+  }
+
+  /** Tells all clients to move. Each connection ends after its last response. */
+  goAway(): void {
+    this.#each((connection) => connection.goAway());
+  }
+
+  /** Ends all connections, and discards the data that their streams have not sent. */
+  close(): void {
+    this.#each((connection) => connection.close("none", ""));
+  }
+
+  #each(work: (connection: Http2Connection) => void): void {
+    for (const socket of this.#sockets) socket.run(work);
+  }
+}

@@ -1,0 +1,33 @@
+// What one HTTP/2 connection may use. docs/reference/limits.md explains these limits.
+
+export const streamsMax = 10_000;
+/** Once all connections together have this many streams, each may have only `streamsGuaranteed`. */
+export const sharedStreamsMax = 100_000;
+export const streamsGuaranteed = 10;
+/** The flow-control window of a stream: what a client can send after the server has stopped reading. */
+export const streamWindowBytes: number = 256 * 1024;
+/** Streams take their data at once, so this window holds nothing back. It only has to cover a round trip. */
+export const connectionWindowBytes: number = 16 * 1024 * 1024;
+
+/** The size of a request's fields, both as they are sent and as they are decoded. */
+export const fieldBytesMax: number = 64 * 1024;
+/** The frames of one field block. */
+export const fragmentsMax = 64;
+
+/** The output of one `takeOutput`. No frame is read while more than this waits outside the streams. */
+export const outputBytesMax: number = 64 * 1024;
+
+/** The connection's clock advances by one tick in this time. Ticks don't pile up while the process is paused. */
+export const tickMs = 1_000;
+/** How long an incomplete frame, unread output or a complete response may make no progress. */
+export const stalledTicksMax = 30;
+
+/**
+ * Each frame that neither opens a stream nor carries data spends one unit of an allowance, and so does each stream
+ * error. Time and responses refill it.
+ */
+export const allowanceMax = 50_000;
+export const allowancePerTick = 10_000;
+
+/** How many streams are remembered after this server has reset them, to discard their late frames. */
+export const resetsRememberedMax = 1_024;

@@ -1,0 +1,90 @@
+import {
+  encodeFrames,
+  type Frame,
+  flags,
+  frameHeaderBytes,
+  frameTypes,
+  payloadBytesMax,
+  windowBytesDefault,
+} from "./frames.ts";
+import { tableBytesMax } from "./hpack-decoder.ts";
+import { emptyTable } from "./hpack-encoder.ts";
+import { outputBytesMax } from "./limits.ts";
+
+/** A stream with data that its own window allows. */
+export interface Sender {
+  /** Adds one DATA frame to the outbox. Returns whether it could add another. */
+  sendData(bytesMax: number): boolean;
+}
+
+/**
+ * The output of a connection. Data stays with its stream until the socket can take it, so a reset frees it, and streams
+ * take turns frame by frame.
+ */
+export class Outbox {
+  /** The client's flow-control window for the connection (RFC 9113, section 6.9.1). */
+  windowBytes: number = windowBytesDefault;
+  readonly #onOutput: () => void;
+  readonly #senders = new Set<Sender>();
+  #frames: Frame[] = [];
+  #bytes = 0;
+  #table: "default" | "to be emptied" | "empty" = "default";
+
+  constructor(onOutput: () => void) {
+    this.#onOutput = onOutput;
+  }
+
+  get isFull(): boolean {
+    return this.#bytes >= outputBytesMax;
+  }
+
+  get hasOutput(): boolean {
+    return this.#frames.length > 0 || (this.#senders.size > 0 && this.windowBytes > 0);
+  }
+
+  add(type: number, set: number, streamId: number, payload: Buffer): void {
+    this.#frames.push({ type, flags: set, streamId, payload });
+    this.#bytes += frameHeaderBytes + payload.length;
+    if (type === frameTypes.data) this.windowBytes -= payload.length;
+    this.#onOutput();
+  }
+
+  /** Section 4.3. */
+  addFields(streamId: number, fields: Buffer, endsStream: boolean): void {
+    let rest = fields;
+    if (this.#table === "to be emptied") [rest, this.#table] = [Buffer.concat([emptyTable, fields]), "empty"];
+    let [type, set]: [number, number] = [frameTypes.headers, endsStream ? flags.endStream : 0];
+    for (; rest.length > payloadBytesMax; rest = rest.subarray(payloadBytesMax)) {
+      this.add(type, set, streamId, rest.subarray(0, payloadBytesMax));
+      [type, set] = [frameTypes.continuation, 0];
+    }
+    this.add(type, set | flags.endHeaders, streamId, rest);
+  }
+
+  /** The encoder uses no table, but a client that lowers its size expects to be told (section 4.3.1). */
+  onTableSize(bytes: number): void {
+    if (bytes < tableBytesMax && this.#table === "default") this.#table = "to be emptied";
+  }
+
+  enlist(sender: Sender): void {
+    this.#senders.add(sender);
+    this.#onOutput();
+  }
+
+  withdraw(sender: Sender): void {
+    this.#senders.delete(sender);
+  }
+
+  /** The bytes to write next, or null. */
+  take(): Buffer | null {
+    for (const sender of this.#senders) {
+      if (this.isFull || this.windowBytes <= 0) break;
+      this.#senders.delete(sender);
+      if (sender.sendData(Math.min(payloadBytesMax, this.windowBytes))) this.#senders.add(sender);
+    }
+    const frames = this.#frames;
+    if (frames.length === 0) return null;
+    [this.#frames, this.#bytes] = [[], 0];
+    return encodeFrames(frames);
+  }
+}

@@ -1,0 +1,172 @@
+import type { FieldBlock } from "./field-blocks.ts";
+import { areTrailers, type RequestHeaders, requestHeadersOf } from "./fields.ts";
+import {
+  demand,
+  type ErrorName,
+  errorCodes,
+  frameTypes,
+  noBytes,
+  uint31Max,
+  uint32Of,
+  windowBytesDefault,
+} from "./frames.ts";
+import {
+  allowanceMax,
+  allowancePerTick,
+  resetsRememberedMax,
+  sharedStreamsMax,
+  streamsGuaranteed,
+  streamsMax,
+} from "./limits.ts";
+import type { Outbox } from "./outbox.ts";
+import { Http2Stream, type StreamSite } from "./stream.ts";
+
+export type StreamHandler = (stream: Http2Stream, headers: RequestHeaders) => void;
+
+/** Shared by the connections of a server. */
+export interface Census {
+  streams: number;
+}
+
+/** The streams of a connection, and what a frame means for a stream that is not open (RFC 9113, section 5.1). */
+export class StreamTable implements StreamSite {
+  readonly outbox: Outbox;
+  readonly #census: Census;
+  readonly #onStream: StreamHandler;
+  readonly #streams = new Map<number, Http2Stream>();
+  /** The streams that this server has reset, oldest first. */
+  readonly #reset = new Set<number>();
+  /** Higher streams are idle. */
+  #highestId = 0;
+  /** Higher streams are ignored, as a GOAWAY frame has promised. */
+  #acceptedIdMax = uint31Max;
+  #initialWindowBytes = windowBytesDefault;
+  #allowance = allowanceMax;
+
+  constructor(outbox: Outbox, census: Census, onStream: StreamHandler) {
+    this.#census = census;
+    this.outbox = outbox;
+    this.#onStream = onStream;
+  }
+
+  /** Whether no stream can be opened, and all responses are complete. */
+  get isDrained(): boolean {
+    if (this.#acceptedIdMax === uint31Max) return false;
+    for (const stream of this.#streams.values()) if (!stream.isOver) return false;
+    return true;
+  }
+
+  /** Accepts no further stream. Returns the last one that may have been processed. */
+  seal(): number {
+    this.#acceptedIdMax = Math.min(this.#acceptedIdMax, this.#highestId);
+    return this.#acceptedIdMax;
+  }
+
+  closeAll(): void {
+    for (const stream of this.#streams.values()) stream.close(null);
+  }
+
+  /** @throws Violation once the client has sent too much that serves no request. */
+  spend(units: number): void {
+    this.#allowance -= units;
+    demand(this.#allowance >= 0, "enhanceYourCalm", "too many resets, errors, and frames without data");
+  }
+
+  /** A client may answer each message with a PING and two WINDOW_UPDATE frames, and a long one with more. */
+  onWritten(bytes: number): void {
+    this.#refill(3 + (bytes >> 10));
+  }
+
+  onTick(): void {
+    this.#refill(allowancePerTick);
+    for (const stream of this.#streams.values()) stream.onTick();
+  }
+
+  remove(streamId: number, error: ErrorName | null): void {
+    if (this.#streams.delete(streamId)) this.#census.streams--;
+    if (error === null) return;
+    this.outbox.add(frameTypes.reset, 0, streamId, uint32Of(errorCodes[error]));
+    if (this.#reset.add(streamId).size > resetsRememberedMax) this.#reset.delete(this.#reset.values().next().value!);
+  }
+
+  onFields(block: FieldBlock): void {
+    const { streamId, fields, endsStream, dependsOnItself } = block;
+    if (streamId > this.#highestId) return this.#open(block);
+    const stream = this.#find(streamId);
+    demand(stream !== undefined || this.#isDiscarded(streamId), "streamClosed", "a closed stream is opened again");
+    this.spend(1);
+    if (stream === undefined) return;
+    const isMalformed = !stream.hasRequestEnded && (!endsStream || dependsOnItself || !areTrailers(fields));
+    this.onError(streamId, isMalformed ? "protocol" : stream.onData(noBytes, 0, true));
+  }
+
+  onData(streamId: number, bytes: Buffer, frameBytes: number, endsStream: boolean): void {
+    const stream = this.#find(streamId);
+    if (stream === undefined ? bytes.length < 1_024 : bytes.length === 0 && !endsStream) this.spend(1);
+    this.onError(streamId, stream === undefined ? "streamClosed" : stream.onData(bytes, frameBytes, endsStream));
+  }
+
+  onReset(streamId: number): void {
+    this.#find(streamId)?.close(null);
+  }
+
+  onCredit(streamId: number, bytes: number): void {
+    const stream = this.#find(streamId);
+    if (stream !== undefined) this.onError(streamId, bytes === 0 ? "protocol" : stream.onCredit(bytes));
+  }
+
+  /** Section 6.9.2. */
+  onInitialWindow(bytes: number): void {
+    const change = bytes - this.#initialWindowBytes;
+    this.#initialWindowBytes = bytes;
+    this.spend(this.#streams.size >> 4);
+    for (const stream of this.#streams.values())
+      demand(stream.onCredit(change) === null, "flowControl", "the window of a stream overflows");
+  }
+
+  /** Handles a stream error, if there is one (section 5.4.2). An idle stream can't be reset, so there it ends all. */
+  onError(streamId: number, error: ErrorName | null): void {
+    if (error === null) return;
+    demand(!this.#isIdle(streamId), error, "a frame for an idle stream is invalid");
+    if (this.#isDiscarded(streamId)) return;
+    this.spend(1);
+    const stream = this.#streams.get(streamId);
+    if (stream === undefined) this.remove(streamId, error);
+    else stream.close(error);
+  }
+
+  #open({ streamId, fields, endsStream, dependsOnItself }: FieldBlock): void {
+    demand(streamId % 2 === 1, "protocol", "a client's stream has an even identifier");
+    this.#highestId = streamId;
+    if (streamId > this.#acceptedIdMax) return this.spend(1);
+    const headers = dependsOnItself ? null : requestHeadersOf(fields);
+    const contentLength = Number(headers?.["content-length"]);
+    if (headers === null || (endsStream && contentLength > 0)) return this.onError(streamId, "protocol");
+    const room = this.#census.streams < sharedStreamsMax ? streamsMax : streamsGuaranteed;
+    if (this.#streams.size >= room) return this.onError(streamId, "refusedStream");
+    const stream = new Http2Stream(this, streamId, this.#initialWindowBytes, contentLength);
+    this.#streams.set(streamId, stream);
+    this.#census.streams++;
+    this.#onStream(stream, headers);
+    if (endsStream && this.#streams.has(streamId)) stream.onData(noBytes, 0, true);
+  }
+
+  /** Undefined if the stream is closed. @throws Violation if it is idle. */
+  #find(streamId: number): Http2Stream | undefined {
+    demand(!this.#isIdle(streamId), "protocol", "a frame names a stream that was never opened");
+    return this.#streams.get(streamId);
+  }
+
+  #isIdle(streamId: number): boolean {
+    return streamId > this.#highestId || streamId % 2 === 0;
+  }
+
+  /** The client may have sent frames of such a stream in good faith. */
+  #isDiscarded(streamId: number): boolean {
+    return streamId > this.#acceptedIdMax || this.#reset.has(streamId);
+  }
+
+  #refill(units: number): void {
+    this.#allowance = Math.min(allowanceMax, this.#allowance + units);
+  }
+}
