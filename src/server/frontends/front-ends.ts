@@ -6,12 +6,17 @@ import type { ClusterMember } from "../../wire/cluster-file.ts";
 import { addressOf } from "../../wire/configuration-fields.ts";
 import { pbftMessageBytesMax } from "../../wire/pbft/limits.ts";
 import type { Identity } from "../requests/caller.ts";
+import { waitUntil } from "../wait-until.ts";
+import { Admission } from "./admission/admission.ts";
 import type { EtcdEndpoint, EtcdEndpointOptions } from "./etcd/listener/etcd-endpoint.ts";
 import type { HttpGateway, HttpGatewayOptions } from "./http/http-gateway.ts";
 import { ClientListener } from "./native/client-listener.ts";
 import type { ClientSocketServer } from "./socket-server.ts";
 
-export interface FrontEndsOptions extends Omit<HttpGatewayOptions & EtcdEndpointOptions, "members"> {
+/** How long a planned stop waits for the calls that it has accepted. */
+const drainMsMax = 3_000;
+
+export interface FrontEndsOptions extends Omit<HttpGatewayOptions & EtcdEndpointOptions, "members" | "admission"> {
   /** The client addresses of the current members. */
   readonly endpoints: () => ReplicaReport["endpoints"];
 }
@@ -21,7 +26,7 @@ export interface FrontEndsOptions extends Omit<HttpGatewayOptions & EtcdEndpoint
  * address. The HTTP gateway is loaded on the first HTTP connection, and the etcd front end only if it is configured.
  */
 export class FrontEnds {
-  readonly #options: FrontEndsOptions;
+  readonly #options: FrontEndsOptions & { readonly admission: Admission };
   readonly #listener: ClientListener;
   #address!: Address;
   #gateway: Promise<HttpGateway> | null = null;
@@ -31,12 +36,13 @@ export class FrontEnds {
   constructor(socketServer: ClientSocketServer, options: FrontEndsOptions) {
     const { configuration, handler, limits, onRefused } = options;
     const { cluster, member, pbft } = configuration;
-    this.#options = options;
+    this.#options = { ...options, admission: new Admission() };
     this.#listener = new ClientListener(socketServer, {
       cluster,
       member,
       messages: pbft && isClientMessage,
       handler,
+      writes: this.#options.admission.writes,
       // PBFT needs a higher limit, since a request carries its authentication as well as the commands.
       limits: pbft === undefined ? limits : { messageBytesMax: pbftMessageBytesMax, ...limits },
       onHttp: (socket, identity) => this.#serveHttp(socket, identity),
@@ -63,6 +69,18 @@ export class FrontEnds {
     this.#address = await this.#listener.listen(address);
     await this.#etcd?.listen();
     return this.#address;
+  }
+
+  /**
+   * Turns away the clients of etcd and HTTP, and lets their pending calls finish. Native clients need neither, since they
+   * repeat a command safely at another replica.
+   */
+  async drain(): Promise<void> {
+    this.#isClosed = true;
+    const gateway = await this.#gateway?.catch(() => null);
+    const draining = [this.#etcd, gateway].flatMap((frontEnd) => frontEnd ?? []);
+    for (const frontEnd of draining) frontEnd.beginStop();
+    await waitUntil(() => draining.every(({ isDrained }) => isDrained), drainMsMax);
   }
 
   async close(): Promise<void> {

@@ -10,6 +10,7 @@ import type { MemberAddress, ReplicaStatus, Restore } from "../../replication/in
 import type { ReplicaReport } from "../../wire/client-protocol.ts";
 import { packageVersion } from "../../wire/package-version.ts";
 import { showsAccessControl } from "../requests/rights-gate.ts";
+import { waitUntil } from "../wait-until.ts";
 import { type MemberRegistry, membersIn } from "./member-registry.ts";
 import type { ConsensusOptions } from "./raft-stack.ts";
 import type { Repairs } from "./repairs.ts";
@@ -32,6 +33,8 @@ export interface ReplicaNodeEvents extends ReplicaListener {
 }
 
 const prepareStopMsMax = 2_500;
+/** Writes wait during a handover. If the successor lags, the election that follows the stop is faster. */
+const handOverMsMax = 300;
 
 /**
  * The stack of a replica on its host. Connects the two: the stack learns about disk space and the features of peers, and
@@ -49,6 +52,8 @@ export class ReplicaNode {
   #newUrls: ClientUrls | null = null;
   /** The peers whose latest greeting lacked a feature that the front ends need. */
   readonly #olderPeers = new Set<NodeId>();
+  /** The peers with an open session, oldest session first. */
+  readonly #linkedPeers = new Set<NodeId>();
   #status: ReplicaStatus | null = null;
   #isSpaceLow = false;
   /** The callers of `freeSpace` that wait. */
@@ -255,6 +260,18 @@ export class ReplicaNode {
     clearTimeout(late);
   }
 
+  /** If this replica leads, passes the leadership to the voter that has been connected longest. */
+  async handOver(): Promise<void> {
+    if (!this.acceptsOperations || !this.isRunning || this.#status === null) return;
+    const { role, configuration } = this.status();
+    const linked = [...this.#linkedPeers].filter((peer) => configuration.voters.includes(peer));
+    if (role !== "leader" || 2 * linked.length <= configuration.voters.length) return;
+    const to = linked[0]!;
+    this.requests.operate(0, { kind: "transfer", to });
+    const hasMoved = (): boolean => ![null, this.identity.member].includes(this.status().leader);
+    await waitUntil(() => hasMoved() || !this.#linkedPeers.has(to), handOverMsMax);
+  }
+
   /** Frees the disk space of deleted data now. Resolves when that is done, or after `waitMsMax` while it goes on. */
   async freeSpace(waitMsMax: number): Promise<void> {
     const { requests } = this;
@@ -284,6 +301,7 @@ export class ReplicaNode {
 
   #onHostEvent(event: HostEvent): void {
     if (event.kind === "removed") this.#members.onRemoved(event.peer);
+    else if (event.kind === "session ended") this.#linkedPeers.delete(event.peer);
     else if (event.kind === "space low" || event.kind === "space back") {
       this.#isSpaceLow = event.kind === "space low";
       this.requests.takeCommands(!this.#isSpaceLow);
@@ -293,6 +311,7 @@ export class ReplicaNode {
       if (event.source === "memory") this.requests.freeSpace?.();
     } else if (event.kind === "session opened") {
       const { peer, features } = event;
+      this.#linkedPeers.add(peer);
       this.#members.onSessionOpened(peer);
       if (frontEndFeatures.every((name) => features.includes(name))) this.#olderPeers.delete(peer);
       else this.#olderPeers.add(peer);

@@ -217,8 +217,8 @@ export class RunningReplica {
   }
 
   async #close(): Promise<void> {
-    this.#frontEnds.etcd?.announceStop();
-    await this.#node.prepareStop();
+    const drained = this.#node.isRunning ? this.#frontEnds.drain() : null;
+    await Promise.all([this.#node.prepareStop(), drained?.then(() => this.#node.handOver())]);
     await this.#stopServing();
     await this.#node.close();
   }

@@ -6,7 +6,7 @@ it("at its limit it aborts the calls that keep most, and not the one that asks",
   const memory = new CallMemory(100);
   const aborted: string[] = [];
   const [large, medium, small] = ["large", "medium", "small"].map((name) => ({
-    mayHaveWritten: false,
+    connection: {},
     abort: () => aborted.push(name),
   }));
   memory.add(large!, 60);
@@ -32,13 +32,22 @@ it("does not report a call that may have written as unavailable, which clients r
 
 it("does not abort a large call again and again for the sake of calls that never read", () => {
   const memory = new CallMemory(1_000);
-  for (let count = 0; count < 85; count++) memory.add({ abort: () => undefined }, 10);
+  for (let count = 0; count < 85; count++) memory.add({ connection: {}, abort: () => undefined }, 10);
   const attempt = (): boolean => {
     let isAborted = false;
-    const holder = { abort: () => (isAborted = true) };
+    const holder = { connection: {}, abort: () => (isAborted = true) };
     for (let piece = 0; piece < 30 && !isAborted; piece++) memory.add(holder, 10);
     memory.release(holder);
     return !isAborted;
   };
   expect([attempt(), attempt()]).toEqual([false, true]);
+});
+
+it("aborts the calls of the connection that holds most, although another one has a larger call", () => {
+  const memory = new CallMemory(100);
+  const aborted: object[] = [];
+  const [greedy, other] = [{ name: "greedy" }, { name: "other" }];
+  for (const [connection, bytes] of [[other, 30], ...Array(8).fill([greedy, 10])])
+    memory.add({ connection, abort: () => aborted.push(connection) }, bytes);
+  expect(aborted).toEqual([greedy, greedy]);
 });

@@ -1,12 +1,14 @@
+import { greediestFirst } from "../admission/greediest-first.ts";
 import { ownStatus, type Status } from "./statuses.ts";
 
 interface Holder {
+  readonly connection: object;
   readonly abort: (status: Status) => void;
 }
 
 /**
  * Bounds the memory that all calls hold together: incomplete requests, and responses that are incomplete or unread. At
- * the limit, the calls that hold the most are aborted, so that a client that doesn't read can't take the room of the
+ * the limit, the largest calls of the connections that hold the most are aborted, so that a client that doesn't read can't take the room of the
  * other clients.
  */
 export class CallMemory {
@@ -49,12 +51,13 @@ export class CallMemory {
    */
   #abortLargest(): void {
     const text = `pending messages exceed ${this.#bytesMax / 2 ** 20} MiB: read responses faster, or list in smaller pages`;
-    const all = [...this.#held].sort(([, one], [, other]) => other - one);
-    const stalled = all.filter(([holder]) => this.#stalled.has(holder));
-    const stalledBytes = stalled.reduce((sum, [, bytes]) => sum + bytes, 0);
+    const bytesOf = (holder: Holder): number => this.#held.get(holder)!;
+    const all = greediestFirst(this.#held.keys(), bytesOf);
+    const stalled = all.filter((holder) => this.#stalled.has(holder));
+    const stalledBytes = stalled.reduce((sum, holder) => sum + bytesOf(holder), 0);
     const bytesLeftMax = 0.9 * this.#bytesMax;
     this.#stalled = new Set(this.#held.keys());
-    for (const [holder] of this.#bytes - stalledBytes <= bytesLeftMax ? stalled : all) {
+    for (const holder of this.#bytes - stalledBytes <= bytesLeftMax ? stalled : all) {
       if (this.#bytes <= bytesLeftMax) return;
       this.release(holder);
       this.aborted++;

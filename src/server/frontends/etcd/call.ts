@@ -13,6 +13,8 @@ export class Call {
   mayHaveWritten = false;
   /** The call may cause the removal of this replica, and must still report its result. */
   outlivesRemoval = false;
+  /** The call has no end of its own, or waits for other clients. A planned stop does not wait for it. */
+  isOpenEnded = false;
   /** The call has ended, or its client has left. */
   isOver = false;
   /** Ends the call from outside its method, and frees what its transport holds. */

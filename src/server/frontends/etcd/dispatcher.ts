@@ -1,26 +1,44 @@
 import type { EtcdMetrics } from "../../admin/metrics.ts";
+import { type Admission, waitShare } from "../admission/admission.ts";
+import { greediestFirst } from "../admission/greediest-first.ts";
+import { RequestPacer } from "../admission/request-pacer.ts";
 import type { LocalReplica } from "./backend/local-replica.ts";
 import { Call } from "./call.ts";
 import { writesUntracked } from "./call-effects.ts";
 import { CallMemory } from "./call-memory.ts";
 import type { CallerClaim, Callers } from "./callers.ts";
-import { RequestPacer } from "./request-pacer.ts";
 import type { MethodName } from "./schema/methods.ts";
 import type { Output, Service, StreamingMethod, UnaryMethod } from "./service.ts";
-import { canceled, noLeader, outcomeUnknown, ownStatus, removed, type Status, tooManyRequests } from "./statuses.ts";
+import {
+  canceled,
+  noLeader,
+  outcomeUnknown,
+  ownStatus,
+  removed,
+  type Status,
+  stopped,
+  timedOut,
+  tooManyRequests,
+} from "./statuses.ts";
+import { idleMsMax } from "./timeouts.ts";
 
 /** The largest request that is read. As in etcd, writes have a lower limit. */
 export const messageBytesMax: number = 2 * 1024 * 1024;
 
 const callsMax = 50_000;
-/** Above this number of calls, the remaining room is kept for connections that have few calls. */
-const crowdedCalls = 0.8 * callsMax;
 const heldBytesMax = 512 * 1024 * 1024;
+/** Inflating this many bytes takes about as long as handling a small request. */
+const inflatedBytesPerRequest = 2_048;
 
 /** What a transport has read from the headers of a call. */
 export interface CallHead extends CallerClaim {
   /** The metadata `hasleader`: the call fails while this replica knows no leader. */
   readonly requiresLeader: boolean;
+}
+
+interface DispatcherOptions {
+  readonly admission: Admission;
+  readonly isRemoved: () => boolean;
 }
 
 /** Runs the calls of both transports, gRPC and JSON. */
@@ -30,19 +48,21 @@ export class Dispatcher {
   readonly #replica: LocalReplica;
   readonly #memory = new CallMemory(heldBytesMax);
   readonly #pacer = new RequestPacer();
-  readonly #isRemoved: () => boolean;
+  readonly #options: DispatcherOptions;
   readonly #calls = new Set<Call>();
   #started = 0;
+  /** The calls that must arrive at the limit before room is sought again. */
+  #callsBeforeShedding = 0;
 
-  constructor(service: Service, callers: Callers, replica: LocalReplica, isRemoved: () => boolean) {
-    this.#isRemoved = isRemoved;
+  constructor(service: Service, callers: Callers, replica: LocalReplica, options: DispatcherOptions) {
+    this.#options = options;
     this.#service = service;
     this.#callers = callers;
     this.#replica = replica;
   }
 
-  get isCrowded(): boolean {
-    return this.#calls.size >= crowdedCalls;
+  get isIdle(): boolean {
+    return this.#calls.size === 0;
   }
 
   get metrics(): Omit<EtcdMetrics, "etcdConnections"> {
@@ -60,6 +80,7 @@ export class Dispatcher {
    * null for a page such as `/health`. @throws Status.
    */
   begin(_method: MethodName | null, connection: object, abort: (status: Status) => void): Call {
+    if (this.#calls.size >= callsMax && this.#callsBeforeShedding-- === 0) this.#shed();
     if (this.#calls.size >= callsMax) throw tooManyRequests;
     this.#started++;
     const call = new Call(this.#memory, connection, abort);
@@ -80,6 +101,26 @@ export class Dispatcher {
       if (!call.outlivesRemoval) call.abort(call.mayHaveWritten ? outcomeUnknown : removed);
   }
 
+  /** In a planned stop, ends the calls that would not end by themselves. Their clients resume them elsewhere. */
+  endOpenEnded(): void {
+    for (const call of this.#calls) if (call.isOpenEnded) call.abort(stopped);
+  }
+
+  /** Resolves when a long request may be read, or its call is over. A call that waits too long is aborted. */
+  async awaitUpload(call: Call, bytes: number, timeoutMs: number = Number.POSITIVE_INFINITY): Promise<void> {
+    const ticket = this.#options.admission.uploads.claim(call.connection, bytes);
+    call.onEnd(() => ticket.end());
+    if (ticket.turn === null || call.isOver) return;
+    const late = call.abortAfter(Math.min(idleMsMax, waitShare * timeoutMs), timedOut);
+    await ticket.turn;
+    clearTimeout(late);
+  }
+
+  /** Resolves when a compressed request may be inflated to this size. */
+  awaitInflation({ connection }: Call, bytes: number): Promise<void> {
+    return this.#pacer.awaitTurn(connection, 1 + Math.floor(bytes / inflatedBytesPerRequest));
+  }
+
   /** Runs a unary method. If the promise rejects, pass the error to `statusOf`. */
   async unary(head: CallHead, request: object, call: Call, addPiece: (piece: object) => void): Promise<object> {
     const admitted = this.#admit(head, request, call);
@@ -93,8 +134,23 @@ export class Dispatcher {
   async streaming(head: CallHead, input: object, output: Output<object>, call: Call): Promise<void> {
     await this.#admit(head, input, call);
     if (head.requiresLeader) call.onEnd(this.#replica.onLeaderless(() => call.abort(noLeader)));
-    const paced = Symbol.asyncIterator in input ? this.#pacer.pace(input as AsyncIterable<object>) : input;
+    const isDuplex = Symbol.asyncIterator in input;
+    call.isOpenEnded = isDuplex || head.method === "HealthWatch";
+    const paced = isDuplex ? this.#pacer.pace(call.connection, input as AsyncIterable<object>) : input;
     await (this.#service[head.method] as StreamingMethod<object, object>)(paced, output, call);
+  }
+
+  /**
+   * Frees a tenth of the limit on calls, at the cost of the connections that have the most. Writes that were sent are
+   * spared, since they end soon, and their clients need their outcome.
+   */
+  #shed(): void {
+    const callsLeftMax = 0.9 * callsMax;
+    for (const call of greediestFirst(this.#calls, () => 1)) {
+      if (this.#calls.size <= callsLeftMax) break;
+      if (!call.mayHaveWritten || call.isOpenEnded) call.abort(tooManyRequests);
+    }
+    this.#callsBeforeShedding = Math.max(0, this.#calls.size - callsLeftMax);
   }
 
   /**
@@ -102,7 +158,7 @@ export class Dispatcher {
    * look-up.
    */
   #admit(head: CallHead, request: object, call: Call): Promise<void> | undefined {
-    if (this.#isRemoved()) throw removed;
+    if (this.#options.isRemoved()) throw removed;
     if (this.#service[head.method] === undefined) throw ownStatus("unimplemented", `${head.method} is not offered`);
     if (head.requiresLeader && !this.#replica.hasLeader) throw noLeader;
     const caller = this.#callers.identify(head, request);

@@ -6,16 +6,15 @@ import { Callers } from "./callers.ts";
 import { Dispatcher } from "./dispatcher.ts";
 import { refuseStream } from "./grpc/grpc-call.ts";
 import { isGrpc, serveGrpc } from "./grpc/grpc-server.ts";
-import { UploadPermits } from "./grpc/upload-permits.ts";
 import type { RequestHeaders } from "./http2/fields.ts";
 import { Http2Server, type Http2ServerOptions } from "./http2/http2-server.ts";
 import type { Http2Stream } from "./http2/stream.ts";
-import { http2Exchange, sendStatus } from "./json/exchange.ts";
+import { http2Exchange } from "./json/exchange.ts";
 import { Http1Server } from "./json/http1-server.ts";
 import { JsonGateway } from "./json/json-gateway.ts";
 import { allServices } from "./services/index.ts";
 import { Probes } from "./services/probes.ts";
-import { ownStatus, type Status, tooManyRequests } from "./statuses.ts";
+import { ownStatus } from "./statuses.ts";
 import { Tokens } from "./tokens.ts";
 
 export interface EtcdFrontEndOptions extends BackendOptions, Http2ServerOptions {
@@ -24,28 +23,18 @@ export interface EtcdFrontEndOptions extends BackendOptions, Http2ServerOptions 
   readonly metricsText: () => string;
 }
 
-const crowdingStreamsMax = 100;
-
-/**
- * Limits the streams that one connection may open while the replica is near its limit of calls, so that a few
- * connections can't take all remaining room. Returns the refusal, or null.
- */
-const crowdingRefusalOf = (stream: Http2Stream, crowding: { streams: number }): Status | null => {
-  if (crowding.streams >= crowdingStreamsMax) return tooManyRequests;
-  crowding.streams++;
-  stream.onOver(() => crowding.streams--);
-  return null;
-};
+const stopCheckMs = 10;
 
 /** Serves etcd's v3 API on connections that the listener has accepted. */
 export class EtcdFrontEnd {
   readonly probes: Probes;
   readonly #backend: Backend;
   readonly #dispatcher: Dispatcher;
-  readonly #uploads = new UploadPermits();
   readonly #json: JsonGateway;
   readonly #http1 = new Http1Server();
   readonly #http2: Http2Server;
+  /** Set during a planned stop. */
+  #stopCheck: NodeJS.Timeout | undefined;
   #isClosed = false;
 
   constructor(options: EtcdFrontEndOptions) {
@@ -58,7 +47,7 @@ export class EtcdFrontEnd {
       allServices(backend, options.progressMs, tokens, this.probes),
       callers,
       backend.replica,
-      options.isRemoved,
+      options,
     );
     this.#json = new JsonGateway(this.#dispatcher, this.probes, options);
     this.#http2 = new Http2Server(options);
@@ -75,8 +64,24 @@ export class EtcdFrontEnd {
 
   accept(socket: Socket, protocol: "h2" | "http/1.1", certificate: X509Certificate | null): void {
     if (this.#isClosed || socket.destroyed) socket.destroy();
-    else if (protocol === "h2") this.#acceptHttp2(socket, certificate);
+    else if (protocol === "h2")
+      this.#http2.accept(socket, (stream, headers) => this.#serve(stream, headers, certificate));
     else this.#http1.accept(socket, (exchange) => this.#json.serve(exchange, certificate));
+    // Its handshake began before the stop.
+    if (this.#stopCheck !== undefined) this.#http2.goAway();
+  }
+
+  /** Tells the clients to move, and ends the calls that follow changes. The other calls may finish. */
+  beginStop(): void {
+    this.probes.announceStop();
+    this.#http2.goAway();
+    this.#http1.endKeepAlive();
+    // Streams are still accepted, and a call may begin to wait at any time.
+    this.#stopCheck = setInterval(() => this.#dispatcher.endOpenEnded(), stopCheckMs);
+  }
+
+  get isDrained(): boolean {
+    return this.#dispatcher.isIdle && !this.#backend.isWriting && this.#http2.isDrained;
   }
 
   /** Call this when the replica learns that it was removed from the cluster. */
@@ -87,6 +92,7 @@ export class EtcdFrontEnd {
   /** Fails pending calls, and closes the connections. */
   async close(): Promise<void> {
     this.#isClosed = true;
+    clearInterval(this.#stopCheck);
     await this.#backend.close();
     // Let the statuses of the failed calls be sent first. If the connection just ends, a client can't know their
     // outcome.
@@ -95,25 +101,10 @@ export class EtcdFrontEnd {
     this.#http1.close();
   }
 
-  #acceptHttp2(socket: Socket, certificate: X509Certificate | null): void {
-    const crowding = { streams: 0 };
-    this.#http2.accept(socket, (stream, headers) => {
-      const refusal = this.#dispatcher.isCrowded ? crowdingRefusalOf(stream, crowding) : null;
-      if (isGrpc(headers)) this.#serveGrpc(stream, headers, certificate, refusal);
-      else if (refusal !== null) sendStatus(http2Exchange(stream, headers), refusal);
-      else this.#json.serve(http2Exchange(stream, headers), certificate);
-    });
-  }
-
-  #serveGrpc(
-    stream: Http2Stream,
-    headers: RequestHeaders,
-    certificate: X509Certificate | null,
-    refusal: Status | null,
-  ): void {
+  #serve(stream: Http2Stream, headers: RequestHeaders, certificate: X509Certificate | null): void {
+    if (!isGrpc(headers)) return this.#json.serve(http2Exchange(stream, headers), certificate);
     const fromBrowser = browserRefusalOf({ headers }, null);
-    if (fromBrowser !== null) refuseStream(stream, ownStatus("permissionDenied", fromBrowser.trim()));
-    else if (refusal !== null) refuseStream(stream, refusal);
-    else serveGrpc(this.#dispatcher, this.#uploads, stream, headers, certificate);
+    if (fromBrowser === null) serveGrpc(this.#dispatcher, stream, headers, certificate);
+    else refuseStream(stream, ownStatus("permissionDenied", fromBrowser.trim()));
   }
 }

@@ -10,9 +10,10 @@ import { browserRefusalOf } from "../../admin/admin-listener.ts";
 import type { ReplicaConfiguration } from "../../config/replica-configuration.ts";
 import { type Caller, type Identity, principalOf } from "../../requests/caller.ts";
 import type { LoginHandler } from "../../requests/request-handler.ts";
+import { type Admission, freeUploadBytes } from "../admission/admission.ts";
+import { CommandGate } from "../admission/command-gate.ts";
 import type { ClientLimits } from "../client-limits.ts";
 import { ClientPool, poolLimitsFor } from "../in-process/client-pool.ts";
-import { CommandGate } from "../in-process/command-gate.ts";
 import { handlerConnectors } from "../in-process/handler-connector.ts";
 import { callerWithPassword, unauthorized } from "./basic-login.ts";
 import { headerRefusalOf } from "./header-refusal.ts";
@@ -101,6 +102,7 @@ export interface HttpGatewayOptions {
   readonly configuration: ReplicaConfiguration;
   readonly machineName: string;
   readonly handler: LoginHandler;
+  readonly admission: Admission;
   readonly limits: Partial<ClientLimits> | undefined;
   /** The current members with their client addresses, this replica included. */
   readonly members: () => readonly ClusterMember[];
@@ -121,13 +123,15 @@ export class HttpGateway {
   /** The host names that requests may use. Null with TLS, where the certificate verifies the name. */
   readonly #hostNames: ReadonlySet<string> | null;
   readonly #clients: ClientPool<KeyValueClient>;
-  readonly #gate = new CommandGate(writeMsMax);
+  readonly #gate: CommandGate;
   #requests = 0;
+  #isStopping = false;
   #isClosed = false;
 
   constructor(options: HttpGatewayOptions) {
     const { configuration, machineName, handler, members } = options;
     this.#options = options;
+    this.#gate = new CommandGate(options.admission.writes, writeMsMax);
     this.#isStore = machineName === keyValueMachine().name;
     this.#clients = new ClientPool(poolLimitsFor(() => members().length));
     this.#connectorFor = handlerConnectors(handler, configuration);
@@ -161,6 +165,15 @@ export class HttpGateway {
     // Without a `data` listener, Node's parser reads directly from the operating system, and could overtake buffered
     // bytes.
     socket.on("data", () => undefined).resume();
+  }
+
+  /** Refuses further requests. */
+  beginStop(): void {
+    this.#isStopping = true;
+  }
+
+  get isDrained(): boolean {
+    return this.#requests === 0;
   }
 
   /** Fails pending requests, and closes the connections. */
@@ -221,7 +234,8 @@ export class HttpGateway {
       );
     if (!this.#isStore)
       return refusal(501, "unsupported", "this cluster runs a custom state machine: use quorate/client");
-    if (this.#isClosed) return refusal(503, "unavailable", "this replica is stopping: ask another one");
+    if (this.#isStopping || this.#isClosed)
+      return refusal(503, "unavailable", "this replica is stopping: ask another one");
     if (this.#options.handler.hasStaleRights)
       return refusal(503, "unavailable", "this replica was removed from the cluster: ask another one");
     if (this.#requests > requestsMax) return overloaded;
@@ -246,9 +260,19 @@ export class HttpGateway {
     // A follower relays the write as one native message, whose size the leader limits.
     const { messageBytesMax = Number.POSITIVE_INFINITY } = this.#options.limits ?? {};
     const bytesMax = Math.min(valueBytesMax, Math.max(0, messageBytesMax - 2 * asked.key.length - framingBytesMax));
+    await this.#awaitUpload(request, response, bytesMax);
     const value = await bodyOf(request, response, bytesMax);
     if (value === null) return refusal(413, "value too large", `a value has at most ${bytesMax} bytes: split it`);
     return write(value);
+  }
+
+  /** A body that announces its length waits for a turn, if it is long. */
+  async #awaitUpload(request: IncomingMessage, response: ServerResponse, bytesMax: number): Promise<void> {
+    const bytes = Number(request.headers["content-length"] ?? 0);
+    if (bytes <= freeUploadBytes || bytes > bytesMax) return;
+    const ticket = this.#options.admission.uploads.claim(request.socket, bytes);
+    response.once("close", () => ticket.end());
+    await ticket.turn;
   }
 
   #write(caller: Caller, socket: Socket, asked: KeyRequest, value: Buffer | null): Promise<Reply> {

@@ -2,23 +2,23 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import type { LinkEvents, ReplicaLink } from "../../../client/connection/replica-link.ts";
 import { pacedConnector } from "./paced-connector.ts";
 
-it("makes four attempts at a time for each address, and skips those that were canceled", async () => {
+it("makes four attempts at a time for each member, and skips those that were canceled", async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const started: { member: number; resolve: (link: ReplicaLink) => void; reject: (error: Error) => void }[] = [];
+  const started: { port: number; resolve: (link: ReplicaLink) => void; reject: (error: Error) => void }[] = [];
   const connect = pacedConnector(
-    ({ member }) => new Promise((resolve, reject) => started.push({ member, resolve, reject })),
+    ({ address: { port } }) => new Promise((resolve, reject) => started.push({ port, resolve, reject })),
   );
-  const dial = (member: number, port: number, { signal } = new AbortController()) =>
+  const dial = (port: number, member: number, { signal } = new AbortController()) =>
     connect({ member, address: { host: "127.0.0.1", port }, signal, timeoutMs: undefined }, {} as LinkEvents).catch(
       () => "failed",
     );
   const startedAfter = async (ms: number) => {
     await vi.advanceTimersByTimeAsync(ms);
-    return started.map(({ member }) => member);
+    return started.map(({ port }) => port);
   };
   const closing = new AbortController();
-  const dials = [0, 1, 2, 3, 4, 5, 6].map((member) => dial(member, 1, member === 4 ? closing : undefined));
+  const dials = [0, 1, 2, 3, 4, 5, 6].map((port) => dial(port, 1, port === 4 ? closing : undefined));
   void dial(9, 2);
   closing.abort();
   expect([await dials[4], await startedAfter(0)]).toEqual(["failed", [0, 1, 2, 3, 9]]);

@@ -7,6 +7,7 @@ import { decode, encode, PlainDataError } from "../../../model/index.ts";
 import type { ToReplica } from "../../../replication/index.ts";
 import { clientProtocol, type OperatorRequest, requestShape } from "../../../wire/client-protocol.ts";
 import type { FrontEndHandler, ReplicaResponse } from "../../requests/request-handler.ts";
+import { WriteBudget } from "../admission/write-budget.ts";
 import { ClientListener } from "./client-listener.ts";
 
 const mutations = 100_000;
@@ -86,7 +87,13 @@ const listening = async () => {
   };
   const listener = new ClientListener(
     { server, identify: () => ({ kind: "anonymous" }), reload: async () => undefined, expiresAtMs: () => null },
-    { cluster: "bank", member: 0, handler, onRefused: ({ message }) => seen.refused.push(message) },
+    {
+      cluster: "bank",
+      member: 0,
+      handler,
+      writes: new WriteBudget(),
+      onRefused: ({ message }) => seen.refused.push(message),
+    },
   );
   opened.push(listener);
   await listener.listen({ host: "127.0.0.1", port: 0 });

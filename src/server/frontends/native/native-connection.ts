@@ -13,7 +13,9 @@ import type {
   ReplicaRequest,
   ReplicaResponse,
 } from "../../requests/request-handler.ts";
+import type { WriteBudget } from "../admission/write-budget.ts";
 import { type ClientLimits, slowBytes } from "../client-limits.ts";
+import { BudgetedWrites } from "./budgeted-writes.ts";
 
 const helloBytesMax = 1_024;
 /**
@@ -31,6 +33,7 @@ const isDisconnect = (error: Error): boolean =>
 export interface NativeProtocolOptions {
   readonly cluster: string;
   readonly member: number;
+  readonly writes: WriteBudget;
   /** Validates the messages of clients in a cluster that uses PBFT instead of Raft. */
   readonly messages?: Shape | undefined;
 }
@@ -50,6 +53,8 @@ export class NativeConnection {
   readonly frames: FrameSocket;
   readonly #caller: Caller;
   readonly #options: NativeConnectionOptions;
+  /** Null for a member, whose writes have passed its own budget. */
+  readonly #writes: BudgetedWrites | null;
   /** Null before the greeting is accepted, and after the end. */
   #connection: LocalConnection | null = null;
   /** Set while the client is slow: the timer that disconnects it. */
@@ -64,7 +69,8 @@ export class NativeConnection {
       {
         onValue: (value) => {
           if (this.#connection === null) this.#onHello(value);
-          else options.handler.handle(this.#connection, this.#validated(value));
+          else if (this.#writes === null) this.#pass(this.#validated(value));
+          else this.#writes.onRequest(this.#validated(value));
         },
         onDrained: () => {
           if (this.#clearSlow() && this.#connection !== null) options.handler.setKeepsUp(this.#connection, true);
@@ -73,6 +79,17 @@ export class NativeConnection {
       },
       true,
     );
+    const pass = (request: ReplicaRequest): void => this.#pass(request);
+    this.#writes = identity.kind === "member" ? null : new BudgetedWrites(options.writes, this.frames, pass);
+  }
+
+  /** An exception ends only this connection. */
+  #pass(request: ReplicaRequest): void {
+    try {
+      if (this.#connection !== null) this.#options.handler.handle(this.#connection, request);
+    } catch (error) {
+      this.frames.destroy(error as Error);
+    }
   }
 
   #onHello(hello: unknown): void {
@@ -116,6 +133,7 @@ export class NativeConnection {
   }
 
   #send(response: ReplicaResponse): void {
+    this.#writes?.onResponse(response);
     this.frames.send(response);
     // Sending may have ended the connection.
     if (this.#connection === null || this.frames.waitingBytes < slowBytes || this.#slowTimer !== null) return;
@@ -138,6 +156,7 @@ export class NativeConnection {
     const connection = this.#connection;
     this.#connection = null;
     this.#clearSlow();
+    this.#writes?.close();
     onEnd();
     if (connection !== null) handler.close(connection);
     // A client that crashed or disconnected was not refused.

@@ -15,19 +15,27 @@ import { LocalReplicas } from "../local-replicas.ts";
 
 const key = Buffer.from("a");
 
-it("refuses the streams of connections that have too many, and serves another client", async () => {
+it.each([
+  [6, 9_000],
+  [600, 90],
+])("%i connections with %i idle streams each can't use up the limit of calls", async (connections, streams) => {
   await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
-  const greedy = Array.from({ length: 5 }, () => EtcdClient.of(local.cluster));
-  for (const client of greedy.slice(0, 4))
-    for (let batch = 0; batch < 20; batch++) {
-      await client.call("Range", { key });
-      for (let at = 0; at < 499; at++) client.open("Watch");
-    }
-  await expect.poll(() => etcdMetricsAt(etcdUrlIn(local.cluster))).toMatchObject({ calls_pending: 39_921 });
-  const last = Array.from({ length: 200 }, () => greedy[4]!.open("Watch")).at(-1)!;
-  await expect(last.next()).rejects.toMatchObject({ code: 8, message: "etcdserver: too many requests" });
   using other = EtcdClient.of(local.cluster);
+  const watch = other.open("Watch").send({ create_request: { key } });
+  await watch.next();
+  const greedy = Array.from({ length: connections }, () => EtcdClient.of(local.cluster));
+  const newest = [];
+  for (const client of greedy)
+    for (let at = 1; at <= streams; at++) {
+      const call = client.open("Watch");
+      if (at === streams) newest.push(call);
+      if (at % 90 === 0) await client.call("Range", { key }).catch(({ code }) => expect(code).toBe(8));
+    }
+  await expect(newest[0]!.next()).rejects.toMatchObject({ code: 8, message: "etcdserver: too many requests" });
+  expect((await etcdMetricsAt(etcdUrlIn(local.cluster)))["calls_pending"]).toBeLessThanOrEqual(50_000);
   await other.call("Put", { key });
+  expect((await watch.next())!.events).toHaveLength(1);
+  watch.cancel();
   for (const client of greedy) client[Symbol.dispose]();
   await expect.poll(() => etcdMetricsAt(etcdUrlIn(local.cluster))).toMatchObject({ calls_pending: 1 });
 });

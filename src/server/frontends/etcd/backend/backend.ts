@@ -12,8 +12,9 @@ import type { ReplicaConfiguration } from "../../../config/replica-configuration
 import type { MemberUrls } from "../../../replica/member-urls.ts";
 import { type Caller, principalOf } from "../../../requests/caller.ts";
 import type { FrontEndHandler, LoginHandler } from "../../../requests/request-handler.ts";
+import type { Admission } from "../../admission/admission.ts";
+import { CommandGate } from "../../admission/command-gate.ts";
 import { ClientPool, poolLimitsFor } from "../../in-process/client-pool.ts";
-import { CommandGate } from "../../in-process/command-gate.ts";
 import { handlerConnectors } from "../../in-process/handler-connector.ts";
 import { leaderHandler } from "../../in-process/leader-handler.ts";
 import { Call } from "../call.ts";
@@ -27,6 +28,7 @@ import { LocalReplica } from "./local-replica.ts";
 export interface BackendOptions {
   readonly configuration: ReplicaConfiguration;
   readonly handler: LoginHandler;
+  readonly admission: Admission;
   /** The current members with their client addresses, this replica included. */
   readonly members: () => readonly ClusterMember[];
   /** False while a member is known to run an older release. */
@@ -72,7 +74,7 @@ export class Backend {
   readonly #clients: ClientPool<StoreConnection>;
   /** Lease commands have their own pool, so that grants and renewals never wait for the clients of other commands. */
   readonly #leaseClients: ClientPool<StoreConnection>;
-  readonly #gate = new CommandGate(requestMsMax);
+  readonly #gate: CommandGate;
   readonly #reads = new Map<string, LocalReads<EtcdResult>>();
   /** The highest revision of a write that was answered here. */
   #written = 0;
@@ -87,6 +89,7 @@ export class Backend {
   constructor(options: BackendOptions) {
     const { configuration, handler, members, status } = options;
     this.options = options;
+    this.#gate = new CommandGate(options.admission.writes, requestMsMax);
     this.replica = new LocalReplica(configuration.cluster, configuration.member, status);
     this.#connectorFor = handlerConnectors(handler, configuration);
     this.#clients = new ClientPool(poolLimitsFor(() => members().length));
@@ -95,6 +98,11 @@ export class Backend {
 
   get hasCaughtUp(): boolean {
     return this.#isReady;
+  }
+
+  /** Whether a command is pending. It may outlive its call, as the removal of a lock's waiter does. */
+  get isWriting(): boolean {
+    return this.#gate.isBusy;
   }
 
   /**
@@ -224,6 +232,7 @@ export class Backend {
    */
   feedHandlerFor(call: Call): FrontEndHandler {
     const { source } = this.replica;
+    call.isOpenEnded = true;
     call.onEnd(this.replica.onDoubtfulSource(source, () => call.abort(sourceChanged)));
     return this.handlerFor(call, source);
   }

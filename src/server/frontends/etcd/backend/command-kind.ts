@@ -1,5 +1,5 @@
 import type { EtcdCommand, EtcdCompare, EtcdOperation } from "../../../../store/etcd/etcd-types.ts";
-import type { CommandKind } from "../../in-process/command-gate.ts";
+import type { CommandKind } from "../../admission/command-gate.ts";
 
 /**
  * A transaction with at most this many conditions and writes stays below the work at which replicas throttle a session.

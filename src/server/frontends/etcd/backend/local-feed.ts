@@ -1,8 +1,9 @@
 import type { EtcdEvent, EtcdQuery, EtcdRefused, EtcdResult } from "../../../../store/etcd/etcd-types.ts";
 import type { FrontEndHandler, LocalConnection, ReplicaResponse } from "../../../requests/request-handler.ts";
+import type { Ticket } from "../../admission/fair-queue.ts";
 import type { Call } from "../call.ts";
 import type { Output } from "../service.ts";
-import type { FeedRoom, PermitTaker } from "./feed-room.ts";
+import type { FeedRoom } from "./feed-room.ts";
 import { RevisionAssembly } from "./revision-assembly.ts";
 
 export type ChangesQuery = Extract<EtcdQuery, { readonly kind: "changes" }>;
@@ -67,13 +68,13 @@ export class LocalFeed {
   readonly #asking = new Map<Subscription, "pending" | "refused">();
   /** The subscriptions that need a permit, in order of arrival. */
   readonly #waiting = new Set<Subscription>();
-  readonly #taker: PermitTaker;
   readonly #holds = new Set<Hold>();
   #timer: NodeJS.Timeout | undefined;
   #lastId = 0;
   #pauseMs = 0;
   #awaitsProgress = false;
   #permit: Permit = { kind: "none" };
+  #ticket: Ticket | undefined;
 
   /** `onProgress` reports a revision up to which all subscriptions that are not behind have received their events. */
   constructor(handler: FrontEndHandler, room: FeedRoom, call: Call, onProgress: OnProgress = () => undefined) {
@@ -82,11 +83,10 @@ export class LocalFeed {
     this.#call = call;
     this.#onProgress = onProgress;
     this.#connection = handler.open(call.caller, (response) => this.#onResponse(response));
-    this.#taker = { connection: call.connection, onPermit: () => this.#onPermit() };
     call.onEnd(() => {
       clearTimeout(this.#timer);
       for (const subscription of this.#subscriptions) this.unsubscribe(subscription);
-      room.releasePermit(this.#taker);
+      this.#ticket?.end();
       handler.close(this.#connection);
     });
   }
@@ -189,7 +189,8 @@ export class LocalFeed {
     if (this.#permit.kind !== "none" || this.#waiting.size === 0 || this.#holds.has("full") || this.#call.isOver)
       return;
     this.#permit = { kind: "awaited" };
-    this.#room.awaitPermit(this.#taker);
+    this.#ticket = this.#room.permits.claim(this.#call.connection, 1);
+    void Promise.resolve(this.#ticket.turn).then(() => this.#call.isOver || this.#onPermit());
   }
 
   #onPermit(): void {
@@ -214,7 +215,7 @@ export class LocalFeed {
     if (this.#permit.kind === "collecting") this.#handler.close(this.#permit.connection);
     this.#permit = { kind: sent === undefined ? "none" : "sending" };
     if (sent !== undefined) return void sent.then(() => this.#releasePermit());
-    this.#room.releasePermit(this.#taker);
+    this.#ticket!.end();
     this.#awaitPermit();
   }
 

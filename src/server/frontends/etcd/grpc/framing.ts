@@ -54,17 +54,24 @@ export const frameOf = (codec: protobuf.Type, message: object, shared?: object):
   return frame;
 };
 
+export const tooLarge = (bytes: number, bytesMax: number): Status =>
+  new Status(codes.resourceExhausted, `grpc: received message larger than max (${bytes} vs. ${bytesMax})`);
+
 /** Splits the bytes of a stream into messages. It copies them, since a small chunk may be a view of a large one. */
 export class FrameReader {
   readonly #bytesMax: number;
+  readonly #allowsCompression: boolean;
   #buffer = noBytes;
   #start = 0;
   /** The bytes that no complete message has taken yet. */
   bytes = 0;
   /** The size of the incomplete message with its prefix, as far as `next` has seen. */
   neededBytes: number = prefixBytes;
+  /** Describes the message that `next` has returned last. */
+  isCompressed = false;
 
-  constructor(bytesMax: number) {
+  constructor(bytesMax: number, allowsCompression = false) {
+    this.#allowsCompression = allowsCompression;
     this.#bytesMax = bytesMax;
   }
 
@@ -80,20 +87,15 @@ export class FrameReader {
     this.bytes = bytes;
   }
 
-  /**
-   * The next message, or null if it is incomplete. @throws Status as soon as the prefix shows a compressed or oversized
-   * message.
-   */
+  /** The next message, or null if it is incomplete. @throws Status as soon as its prefix is unacceptable. */
   next(): Buffer | null {
     if (this.bytes < this.neededBytes) return null;
     const [buffer, start] = [this.#buffer, this.#start];
     const length = buffer.readUInt32BE(start + 1);
-    if (buffer[start] !== 0) throw new Status(codes.unimplemented, "grpc: compressed messages are not supported");
-    if (length > this.#bytesMax)
-      throw new Status(
-        codes.resourceExhausted,
-        `grpc: received message larger than max (${length} vs. ${this.#bytesMax})`,
-      );
+    this.isCompressed = buffer[start] === 1;
+    if (buffer[start] !== 0 && !(this.isCompressed && this.#allowsCompression))
+      throw new Status(codes.internal, "grpc: compressed flag set with identity or empty encoding");
+    if (length > this.#bytesMax) throw tooLarge(length, this.#bytesMax);
     this.neededBytes = prefixBytes + length;
     if (this.bytes < this.neededBytes) return null;
     this.bytes -= this.neededBytes;

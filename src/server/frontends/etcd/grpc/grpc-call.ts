@@ -1,18 +1,19 @@
+import { freeUploadBytes } from "../../admission/admission.ts";
 import type { Call } from "../call.ts";
 import { type CallHead, type Dispatcher, messageBytesMax } from "../dispatcher.ts";
 import { encodeFields } from "../http2/hpack-encoder.ts";
-import { streamWindowBytes } from "../http2/limits.ts";
 import type { Http2Stream } from "../http2/stream.ts";
 import { decodeRequest } from "../schema/codec.ts";
-import { codes, Status, statusOf } from "../statuses.ts";
+import { canceled, codes, Status, statusOf } from "../statuses.ts";
 import { StreamInput } from "../stream-input.ts";
 import { StreamOutput } from "../stream-output.ts";
 import { deadlineExceeded, idleMsMax, tooSlow } from "../timeouts.ts";
+import { acceptedEncodings, inflate, inflatedBytesOf } from "./compression.ts";
 import { encodingOf, FrameReader, frameOf, prefixOf } from "./framing.ts";
 import type { Route } from "./routes.ts";
-import type { Upload, UploadPermits } from "./upload-permits.ts";
 
 const responseHeaders = encodeFields({ ":status": 200, "content-type": "application/grpc" });
+const refusalHeaders = Buffer.concat([responseHeaders, encodeFields({ "grpc-accept-encoding": acceptedEncodings })]);
 const succeeded = encodeFields({ "grpc-status": codes.ok });
 
 /**
@@ -43,7 +44,7 @@ const trailersOf = ({ code, message }: Status): Buffer =>
 
 /** Ends a stream on which nothing has been sent. */
 export const refuseStream = (stream: Http2Stream, status: Status): void =>
-  stream.end(Buffer.concat([responseHeaders, trailersOf(status)]));
+  stream.end(Buffer.concat([refusalHeaders, trailersOf(status)]));
 
 /** One call on an HTTP/2 stream. */
 export class GrpcCall {
@@ -52,14 +53,12 @@ export class GrpcCall {
   readonly #head: CallHead;
   readonly #dispatcher: Dispatcher;
   readonly #call: Call;
-  readonly #reader = new FrameReader(messageBytesMax);
-  readonly #uploads: UploadPermits;
-  /** Set if the request is so large that reading it needs a permit (see `UploadPermits`). */
-  #upload: Upload | null = null;
+  readonly #reader: FrameReader;
+  #hasClaimedUpload = false;
   /** Aborts the call if its request is too slow. */
   #late: NodeJS.Timeout | undefined;
   #output: StreamOutput | undefined;
-  #request: object | null = null;
+  #message: Buffer | null = null;
   /** The bytes of the request that are currently counted in `CallMemory`. */
   #heldBytes = 0;
   #pieces: Buffer[] | null = null;
@@ -67,12 +66,12 @@ export class GrpcCall {
   #code: number = codes.canceled;
 
   /** @throws Status if there are too many calls. */
-  constructor(stream: Http2Stream, route: Route, head: CallHead, dispatcher: Dispatcher, uploads: UploadPermits) {
+  constructor(stream: Http2Stream, route: Route, head: CallHead, dispatcher: Dispatcher, allowsCompression: boolean) {
     this.#stream = stream;
     this.#route = route;
     this.#head = head;
     this.#dispatcher = dispatcher;
-    this.#uploads = uploads;
+    this.#reader = new FrameReader(messageBytesMax, allowsCompression);
     this.#call = dispatcher.begin(head.method, stream.connection, (status) => this.#abort(status));
   }
 
@@ -83,49 +82,66 @@ export class GrpcCall {
     if (this.#route.kind === "duplex") return this.#runStreaming(this.#requests(new StreamInput(stream, this.#call)));
     const onData = (chunk: Buffer): void => {
       this.#onData(chunk);
-      // A request that fits into the flow-control window arrives even on a paused stream, so it needs no permit.
-      if (this.#reader.neededBytes > streamWindowBytes && this.#upload === null) this.#awaitPermit(timeoutMs);
+      if (this.#reader.neededBytes > freeUploadBytes && !this.#hasClaimedUpload) void this.#awaitUpload(timeoutMs);
     };
     this.#late = this.#call.abortAfter(idleMsMax, tooSlow);
     stream.read(onData, () => {
       clearTimeout(this.#late);
-      this.#onRequest();
+      if (!this.#isFinished) this.#onRequest().catch((error: unknown) => this.#finish(statusOf(error)));
     });
   }
 
-  #awaitPermit(timeoutMs: number | undefined): void {
-    if (this.#isFinished) return;
-    const start = (): void => {
-      this.#late = this.#call.abortAfter(idleMsMax, tooSlow);
-      this.#stream.resume(this.#reader.neededBytes);
-    };
+  /** Flow control holds back the rest of a long request until its turn. */
+  async #awaitUpload(timeoutMs: number | undefined): Promise<void> {
+    this.#hasClaimedUpload = true;
     clearTimeout(this.#late);
     this.#stream.pause();
-    this.#upload = { call: this.#call, bytes: this.#reader.neededBytes, timeoutMs, start };
-    this.#uploads.add(this.#upload);
+    await this.#dispatcher.awaitUpload(this.#call, this.#reader.neededBytes, timeoutMs);
+    if (this.#isFinished || this.#stream.hasRequestEnded) return;
+    this.#late = this.#call.abortAfter(idleMsMax, tooSlow);
+    this.#stream.resume(this.#reader.neededBytes);
   }
 
-  /** The next complete request, or null. @throws Status. */
-  #next(): object | null {
-    const bytes = this.#reader.next();
-    const heldBytes = this.#reader.bytes + (this.#route.kind === "duplex" ? 0 : (bytes?.length ?? 0));
+  /** The next complete message, or null. @throws Status. */
+  #next(): Buffer | null {
+    const message = this.#reader.next();
+    this.#hold(message);
+    return message;
+  }
+
+  #hold(message: Buffer | null): void {
+    const heldBytes = this.#reader.bytes + (message?.length ?? 0);
     const counted = heldBytes < countedBytesMin ? 0 : heldBytes;
     if (counted !== this.#heldBytes) this.#call.hold(counted - this.#heldBytes);
     this.#heldBytes = counted;
-    if (bytes === null) return null;
-    this.#call.requestBytes = bytes.length;
+  }
+
+  /** @throws Status. */
+  #decode(message: Buffer): object {
+    this.#call.requestBytes = message.length;
     try {
-      return decodeRequest(this.#route.request, bytes);
+      return decodeRequest(this.#route.request, message);
     } catch (error) {
       if (error instanceof Status) throw error;
       throw new Status(codes.internal, `grpc: error unmarshalling request: ${(error as Error).message}`);
     }
   }
 
+  /** @throws Status. */
+  async #inflate(message: Buffer): Promise<Buffer> {
+    const bytes = inflatedBytesOf(message, messageBytesMax);
+    await this.#dispatcher.awaitInflation(this.#call, bytes);
+    if (this.#isFinished) throw canceled;
+    const inflated = inflate(message, bytes);
+    this.#hold(inflated);
+    return inflated;
+  }
+
   async *#requests(input: StreamInput): AsyncGenerator<object, void> {
     for await (const chunk of input) {
       this.#reader.add(chunk);
-      for (let request = this.#next(); request !== null && !this.#isFinished; request = this.#next()) yield request;
+      for (let message = this.#next(); message !== null && !this.#isFinished; message = this.#next())
+        yield this.#decode(this.#reader.isCompressed ? await this.#inflate(message) : message);
       if (this.#isFinished) return;
     }
     if (this.#reader.bytes > 0) throw incomplete;
@@ -133,26 +149,23 @@ export class GrpcCall {
 
   #onData(chunk: Buffer): void {
     if (this.#isFinished) return;
-    if (this.#request !== null) return this.#finish(notOneMessage);
+    if (this.#message !== null) return this.#finish(notOneMessage);
     this.#reader.add(chunk);
     try {
-      this.#request = this.#next();
+      this.#message = this.#next();
     } catch (error) {
       this.#finish(statusOf(error));
     }
   }
 
-  #onRequest(): void {
-    const request = this.#request;
+  /** @throws Status. */
+  async #onRequest(): Promise<void> {
+    if (this.#message === null) throw this.#reader.bytes > 0 ? incomplete : notOneMessage;
+    if (this.#reader.bytes > 0) throw notOneMessage;
+    const request = this.#decode(this.#reader.isCompressed ? await this.#inflate(this.#message) : this.#message);
     if (this.#isFinished) return;
-    if (request === null) return this.#finish(this.#reader.bytes > 0 ? incomplete : notOneMessage);
-    if (this.#reader.bytes > 0) return this.#finish(notOneMessage);
-    if (this.#upload !== null) this.#uploads.onUploaded(this.#upload);
     if (this.#route.kind === "stream") return this.#runStreaming(request);
-    this.#dispatcher
-      .unary(this.#head, request, this.#call, (piece) => this.#addPiece(piece))
-      .then((response) => this.#answer(response))
-      .catch((error: unknown) => this.#finish(statusOf(error)));
+    this.#answer(await this.#dispatcher.unary(this.#head, request, this.#call, (piece) => this.#addPiece(piece)));
   }
 
   #runStreaming(input: object): void {
@@ -187,7 +200,6 @@ export class GrpcCall {
   }
 
   #answer(response: object): void {
-    if (this.#upload !== null) this.#uploads.end(this.#upload);
     if (this.#pieces !== null) this.#addPiece(response);
     if (this.#isFinished) return;
     const stream = this.#stream;

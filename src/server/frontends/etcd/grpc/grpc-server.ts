@@ -4,9 +4,9 @@ import type { RequestHeaders } from "../http2/fields.ts";
 import type { Http2Stream } from "../http2/stream.ts";
 import { codes, Status, statusOf } from "../statuses.ts";
 import { timeoutMsOf } from "../timeouts.ts";
+import { allowsCompression } from "./compression.ts";
 import { GrpcCall, refuseStream } from "./grpc-call.ts";
 import { routes } from "./routes.ts";
-import type { UploadPermits } from "./upload-permits.ts";
 
 const grpcType = /^application\/grpc(?:$|[+;])/;
 
@@ -16,7 +16,6 @@ export const isGrpc = (headers: RequestHeaders): boolean =>
 /** Serves a stream for which `isGrpc` holds. */
 export const serveGrpc = (
   dispatcher: Dispatcher,
-  uploads: UploadPermits,
   stream: Http2Stream,
   headers: RequestHeaders,
   certificate: X509Certificate | null,
@@ -28,7 +27,7 @@ export const serveGrpc = (
   const head = { method: route.method, certificate, token, requiresLeader: headers["hasleader"] === "true" };
   try {
     const timeoutMs = timeoutMsOf(headers);
-    new GrpcCall(stream, route, head, dispatcher, uploads).start(timeoutMs);
+    new GrpcCall(stream, route, head, dispatcher, allowsCompression(headers["grpc-encoding"])).start(timeoutMs);
   } catch (error) {
     refuseStream(stream, statusOf(error));
   }

@@ -38,6 +38,10 @@ class Http2Socket {
     socket.setNoDelay(true).on("data", this.#onData).resume();
   }
 
+  get hasEnded(): boolean {
+    return !this.#socket.writable;
+  }
+
   /** An exception ends this connection, and not the process. */
   run(work: (connection: Http2Connection) => void): void {
     try {
@@ -119,6 +123,11 @@ export class Http2Server {
   /** Tells all clients to move. Each connection ends after its last response. */
   goAway(): void {
     this.#each((connection) => connection.goAway());
+  }
+
+  /** Whether every connection has sent its last byte. */
+  get isDrained(): boolean {
+    return [...this.#sockets].every(({ hasEnded }) => hasEnded);
   }
 
   /** Ends all connections, and discards the data that their streams have not sent. */

@@ -12,7 +12,7 @@ interface Connection {
   requests: number;
 }
 
-const exchangeOf = (request: IncomingMessage, response: ServerResponse): Exchange => ({
+const exchangeOf = (request: IncomingMessage, response: ServerResponse, keepsAlive: () => boolean): Exchange => ({
   connection: request.socket,
   method: request.method ?? "",
   url: request.url ?? "",
@@ -30,7 +30,8 @@ const exchangeOf = (request: IncomingMessage, response: ServerResponse): Exchang
     end: () => void response.end(),
     onOver: (action) => void response.once("close", action),
   },
-  respond: (status, headers) => void response.writeHead(status, headers),
+  respond: (status, headers) =>
+    void response.writeHead(status, keepsAlive() ? headers : { ...headers, connection: "close" }),
   reset: () => void response.destroy(),
 });
 
@@ -41,6 +42,7 @@ export class Http1Server {
   // Node would close idle connections after 5 s, which is less than the interval of many clients.
   readonly #server = createServer({ keepAliveTimeout: 0 }, (request, response) => this.#onRequest(request, response));
   readonly #connections = new Map<Socket, Connection>();
+  #keepsAlive = true;
 
   /** Takes over a paused connection. */
   accept(socket: Socket, serve: (exchange: Exchange) => void): void {
@@ -57,6 +59,11 @@ export class Http1Server {
     socket.on("data", () => undefined).resume();
   }
 
+  /** Each further response closes its connection. */
+  endKeepAlive(): void {
+    this.#keepsAlive = false;
+  }
+
   close(): void {
     for (const socket of this.#connections.keys()) socket.destroy();
   }
@@ -71,7 +78,7 @@ export class Http1Server {
       request.resume();
     });
     const serve = (): void => {
-      if (!request.socket.destroyed) connection.serve(exchangeOf(request, response));
+      if (request.socket.writable) connection.serve(exchangeOf(request, response, () => this.#keepsAlive));
     };
     // A response gets the socket when the previous one is sent.
     if (response.socket !== null) serve();

@@ -1,3 +1,4 @@
+import { freeUploadBytes } from "../../admission/admission.ts";
 import type { Call } from "../call.ts";
 import { type CallHead, type Dispatcher, messageBytesMax } from "../dispatcher.ts";
 import { codecOf, requestFieldsMax } from "../schema/codec.ts";
@@ -31,6 +32,7 @@ export class JsonCall {
   readonly #dispatcher: Dispatcher;
   readonly #call: Call;
   #output: StreamOutput | undefined;
+  #timeoutMs: number | undefined;
   #hasResponded = false;
   #isFinished = false;
   #code: number = codes.canceled;
@@ -46,6 +48,7 @@ export class JsonCall {
 
   start(timeoutMs: number | undefined): void {
     this.#exchange.output.onOver(() => this.#end());
+    this.#timeoutMs = timeoutMs;
     if (timeoutMs !== undefined) this.#call.abortAfter(timeoutMs, deadlineExceeded);
     (this.#method[1] === "unary" ? this.#runUnary() : this.#runStreaming()).catch((error: unknown) =>
       this.#finish(statusOf(error)),
@@ -71,10 +74,17 @@ export class JsonCall {
     for await (const chunk of input) {
       for (const json of splitter.add(chunk)) if (!this.#isFinished) yield this.#decode(json);
       this.#call.hold(splitter.bytes - heldBytes);
+      const hasGrownLong = heldBytes <= freeUploadBytes && splitter.bytes > freeUploadBytes;
       heldBytes = splitter.bytes;
+      if (hasGrownLong) await this.#awaitUpload();
       if (this.#isFinished) return;
     }
     splitter.end();
+  }
+
+  async #awaitUpload(): Promise<void> {
+    const bytes = Math.min(jsonBytesMax, Number(this.#exchange.headers["content-length"] ?? jsonBytesMax));
+    if (this.#method[1] !== "duplex") await this.#dispatcher.awaitUpload(this.#call, bytes, this.#timeoutMs);
   }
 
   /** An empty body stands for an empty request. */

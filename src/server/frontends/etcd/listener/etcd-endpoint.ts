@@ -72,9 +72,14 @@ export class EtcdEndpoint {
     return probeAt(this.#frontEnd.probes, path);
   }
 
-  /** Call this first in a planned stop: the probes then tell load balancers to turn away. */
-  announceStop(): void {
-    this.#frontEnd.probes.announceStop();
+  /** Takes no more connections, and tells the clients to move. */
+  beginStop(): void {
+    void this.listener.stopListening();
+    this.#frontEnd.beginStop();
+  }
+
+  get isDrained(): boolean {
+    return this.#frontEnd.isDrained;
   }
 
   /** Call this when the files of the cluster's certificates have changed. */

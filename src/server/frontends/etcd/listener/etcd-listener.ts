@@ -31,6 +31,7 @@ export class EtcdListener {
   readonly #gate: ConnectionGate;
   /** The TCP connections, including those in their handshake. */
   readonly #sockets = new Set<Socket>();
+  #stopped: Promise<unknown> | null = null;
 
   private constructor(socketServer: EtcdSocketServer, options: EtcdListenerOptions, limits: ClientLimits) {
     this.certificates = socketServer;
@@ -64,12 +65,18 @@ export class EtcdListener {
     return this.#gate.listen(address);
   }
 
+  /** Resolves when all connections have ended. */
+  stopListening(): Promise<unknown> {
+    this.#stopped ??= this.#gate.close();
+    return this.#stopped;
+  }
+
   /** Stops listening, and cuts the connections that do not end by themselves. */
   async close(): Promise<void> {
     const late = setTimeout(() => {
       for (const socket of this.#sockets) socket.destroy();
     }, closeMsMax);
-    await this.#gate.close();
+    await this.stopListening();
     clearTimeout(late);
   }
 

@@ -3,8 +3,11 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { CommandError } from "../../../client/service-errors.ts";
 import { onAbort } from "../../../host/abort-actions.ts";
 import { CommandGate, type GatedCommand } from "./command-gate.ts";
+import { WriteBudget } from "./write-budget.ts";
 
 const MiB = 1024 * 1024;
+/** The largest value, with its request. */
+const large = MiB + 100;
 const [a, b] = [{ name: "a" }, { name: "b" }];
 
 const useFakeClock = (): void => {
@@ -14,7 +17,7 @@ const useFakeClock = (): void => {
 
 /** A gate in front of a client whose commands end when the test says so, or at their deadline. */
 const gated = (timeoutMs = 60_000) => {
-  const gate = new CommandGate(timeoutMs);
+  const gate = new CommandGate(new WriteBudget(), timeoutMs);
   const sent: { readonly connection: object; readonly session: string; readonly end: () => void }[] = [];
   const run = (connection: object, more: Partial<GatedCommand> = {}, { signal } = new AbortController()) =>
     gate
@@ -50,7 +53,7 @@ it("uses four sessions for the costly commands of any number of connections", ()
 
 it.each(["plain", "costly"] as const)("sends one of a connection's 24 large commands at a time (%s)", (kind) => {
   const { run, sent } = gated();
-  for (let at = 0; at < 24; at++) void run(a, { kind, bytes: MiB });
+  for (let at = 0; at < 24; at++) void run(a, { kind, bytes: large });
   expect(sent).toHaveLength(1);
 });
 
@@ -68,7 +71,7 @@ it("lets connections take turns", async () => {
 it("shares one budget among all callers, which take turns", async () => {
   useFakeClock();
   const { run, sent } = gated();
-  for (const principal of "pppqqr") void run({}, { principal, bytes: MiB });
+  for (const principal of "pppqqr") void run({}, { principal, bytes: large });
   for (let at = 0; at < 6; at++) {
     expect(sent).toHaveLength(at + 1);
     sent[at]!.end();
@@ -79,25 +82,25 @@ it("shares one budget among all callers, which take turns", async () => {
 
 it("sends renewals and small commands past the large ones of the same caller and connection", () => {
   const { run, sent } = gated();
-  for (const kind of ["plain", "costly"] as const) for (let at = 0; at < 9; at++) void run(a, { kind, bytes: MiB });
-  expect(sent).toHaveLength(2);
+  for (const kind of ["plain", "costly"] as const) for (let at = 0; at < 9; at++) void run(a, { kind, bytes: large });
+  expect(sent).toHaveLength(1);
   void run(a, { kind: "lease", bytes: 0 });
   for (const kind of ["plain", "costly"] as const) void run(a, { kind, bytes: 64 * 1024 });
-  expect(sent).toHaveLength(5);
+  expect(sent).toHaveLength(4);
 });
 
 it("keeps room for the tiny commands of a caller when others have used up the budget", () => {
   const { run, sent } = gated();
   for (let at = 0; at < 100; at++) void run(a, { principal: String(at), bytes: 64 * 1024 });
-  expect(sent).toHaveLength(16);
+  expect(sent).toHaveLength(32);
   for (let at = 0; at < 100; at++) void run(b, { bytes: 1024 });
-  expect(sent).toHaveLength(20);
+  expect(sent).toHaveLength(36);
 });
 
-it("sends as much as the cluster has recently committed in 100 ms, between 1 and 8 MiB", async () => {
+it("sends as much as the cluster has recently committed in 100 ms, between 2 and 8 MiB", async () => {
   useFakeClock();
   const { run, sent } = gated(1e9);
-  for (let at = 0; at < 2_000; at++) void run(a, { principal: String(at % 16), bytes: MiB });
+  for (let at = 0; at < 2_000; at++) void run(a, { principal: String(at % 16), bytes: large });
   const pendingAt = async (mibPerSecond: number): Promise<number> => {
     for (let at = 0; at < 5 * mibPerSecond; at++) {
       vi.advanceTimersByTime(1_000 / mibPerSecond);
@@ -106,14 +109,14 @@ it("sends as much as the cluster has recently committed in 100 ms, between 1 and
     }
     return sent.length;
   };
-  expect([await pendingAt(40), await pendingAt(200), await pendingAt(4)]).toEqual([5, 8, 1]);
+  expect([await pendingAt(40), await pendingAt(200), await pendingAt(4)]).toEqual([4, 7, 1]);
 });
 
 it("does not send a command that has used three quarters of its time", async () => {
   useFakeClock();
-  const { run, sent } = gated(8_000);
-  const outcomes = [run(a, { bytes: MiB }), run(a, { bytes: MiB })];
-  vi.advanceTimersByTime(6_100);
+  const { run, sent } = gated(2_000);
+  const outcomes = [run(a, { bytes: large }), run(a, { bytes: large })];
+  vi.advanceTimersByTime(1_600);
   sent[0]!.end();
   expect(await Promise.all(outcomes)).toEqual(["ok", "timeout: no"]);
   expect(sent).toHaveLength(1);
@@ -122,17 +125,17 @@ it("does not send a command that has used three quarters of its time", async () 
 it("sends a large command that waited for its session's limit of commands", async () => {
   const { run, sent } = gated();
   for (let at = 0; at < 2_000; at++) void run(a);
-  void run(b, { bytes: MiB });
-  sent[0]!.end();
+  void run(b, { bytes: large });
+  for (const { end } of sent.slice(0, 513)) end();
   await nextIteration();
-  expect(sent.slice(1_024)).toMatchObject([{ connection: b }]);
+  expect(sent.slice(1_024).filter(({ connection }) => connection === b)).toHaveLength(1);
 });
 
 it("drops a canceled command that waits, and counts one that was sent until it ends", async () => {
   const { run, sent } = gated();
   const controller = new AbortController();
-  const outcomes = [run(a, { bytes: 8 * MiB }, controller), run(a, { bytes: MiB }, controller)];
-  void run(b, { bytes: MiB });
+  const outcomes = [run(a, { bytes: 8 * MiB }, controller), run(a, { bytes: large }, controller)];
+  void run(b, { bytes: large });
   controller.abort();
   await nextIteration();
   expect(sent).toHaveLength(1);
@@ -144,7 +147,7 @@ it("drops a canceled command that waits, and counts one that was sent until it e
 
 it("times out commands, and reports those that waited as not applied", async () => {
   const { run, sent } = gated(1);
-  expect(await Promise.all([run(a, { bytes: 8 * MiB }), run(a, { bytes: MiB })])).toEqual([
+  expect(await Promise.all([run(a, { bytes: 8 * MiB }), run(a, { bytes: large })])).toEqual([
     "timeout: maybe",
     "timeout: no",
   ]);

@@ -15,7 +15,7 @@ it("passes on at most 500 requests in a turn, and lets a short stream through be
   let immediate = setImmediate(nextIteration);
   const read = async (count: number): Promise<number> => {
     let expected = 0;
-    for await (const at of pacer.pace(numbers(count))) {
+    for await (const at of pacer.pace({}, numbers(count))) {
       expect(at).toBe(expected++);
       perIteration[perIteration.length - 1]!++;
     }

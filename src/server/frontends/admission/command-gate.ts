@@ -1,6 +1,8 @@
 import { CommandError } from "../../../client/service-errors.ts";
 import { onAbort } from "../../../host/abort-actions.ts";
-import { Lane, SharedQueue } from "./command-gate-queue.ts";
+import { waitShare } from "./admission.ts";
+import { FairQueue, type Ticket } from "./fair-queue.ts";
+import { reservedBytes, type WriteBudget } from "./write-budget.ts";
 
 /**
  * Commands of different kinds never share a session. Only `costly` commands can make the replicas throttle their
@@ -19,17 +21,12 @@ export interface GatedCommand {
 }
 
 const costlySessionsMax = 4;
-/** Commands above this size have their own queues, so that small commands never wait behind them. */
-const smallBytesMax = 64 * 1024;
+/** The bytes that one session may have in flight. A small command counts as its share of `commandsMax`. */
+const sessionBytesMax = 4 * 1024 * 1024;
 /**
  * Commands that arrive within this interval share a deadline, since an `AbortSignal` for each command would be slow.
  */
 const deadlineStepMs = 100;
-/**
- * The share of its timeout for which a command may wait here. Without this limit, an overloaded gate would send every
- * command just before it times out.
- */
-const waitShare = 3 / 4;
 
 /** `sessionsMax` limits the sessions of one principal, and `commandsMax` the unanswered commands of one session. */
 const limitsByKind = {
@@ -37,8 +34,6 @@ const limitsByKind = {
   plain: { sessionsMax: 1, commandsMax: 1_024 },
   costly: { sessionsMax: costlySessionsMax, commandsMax: 256 },
 } as const;
-
-type BySize<T> = Readonly<Record<"small" | "large", T>>;
 
 interface Pending {
   readonly connection: object;
@@ -54,15 +49,15 @@ interface Deadlines {
 /** The commands for one session. */
 class Session {
   readonly name: string;
-  readonly lanes: BySize<Lane>;
+  readonly queue = new FairQueue({ fits: (bytes) => bytes <= sessionBytesMax });
+  /** What is left of its `reservedBytes`. */
+  reserveBytes = reservedBytes;
   /** Waiting and sent commands, oldest first. */
   readonly pending = new Set<Pending>();
   readonly #counts = new Map<object, number>();
 
-  constructor(name: string, commandsMax: number, { small, large }: BySize<SharedQueue>) {
-    const allowance = { commands: commandsMax };
+  constructor(name: string) {
     this.name = name;
-    this.lanes = { small: new Lane(small, allowance), large: new Lane(large, allowance) };
   }
 
   get oldestMs(): number {
@@ -85,16 +80,6 @@ class Session {
     if (count === 0) this.#counts.delete(pending.connection);
     else this.#counts.set(pending.connection, count);
   }
-
-  /**
-   * Sends waiting commands. Large commands go first: the limit on their bytes lets them take only a part of the
-   * session's allowance, whereas small commands could take all of it.
-   */
-  advance(nowMs: number): void {
-    const { small, large } = this.lanes;
-    large.queue.advance(large, nowMs);
-    small.queue.advance(small, nowMs);
-  }
 }
 
 /**
@@ -114,20 +99,12 @@ const sessionFor = (sessions: readonly Session[], connection: object): Session =
   return quickest.pending.size === 0 ? quickest : (used ?? quickest);
 };
 
-/** Waits in a lane. When the promise resolves, the command counts as sent. */
-const waitIn = (lane: Lane, { connection, bytes, onCancel }: GatedCommand, deadline: AbortSignal): Promise<void> => {
-  const withdrawals: (() => void)[] = [];
-  return new Promise<void>((admit, reject) => {
-    const waiter = { connection, bytes, admit };
-    const drop = (why: "cancelled" | "timeout") => (): void => {
-      if (lane.waiting.delete(connection, waiter)) reject(new CommandError(why, "no"));
-    };
-    lane.waiting.add(connection, waiter);
-    withdrawals.push(onCancel(drop("cancelled")), onAbort(deadline, drop("timeout")));
-    lane.queue.advance(lane, performance.now());
-  }).finally(() => {
-    for (const withdraw of withdrawals) withdraw();
-  });
+/** Waits for a ticket's turn. @throws CommandError. */
+const awaitTurn = async (ticket: Ticket, { onCancel }: GatedCommand, deadline: AbortSignal): Promise<void> => {
+  const withdrawals = [onCancel(() => ticket.end()), onAbort(deadline, () => ticket.end())];
+  const isGranted = await ticket.turn;
+  for (const withdraw of withdrawals) withdraw();
+  if (!isGranted) throw new CommandError(deadline.aborted ? "timeout" : "cancelled", "no");
 };
 
 const abortedAfter = (ms: number): AbortSignal => {
@@ -136,25 +113,29 @@ const abortedAfter = (ms: number): AbortSignal => {
   return controller.signal;
 };
 
-const newKind = (): { readonly queues: BySize<SharedQueue>; readonly sessions: Map<string, readonly Session[]> } => ({
-  queues: { small: new SharedQueue(), large: new SharedQueue() },
-  sessions: new Map(),
-});
-
 /**
- * Decides when, and in which session, a front end sends a command. Commands that were sent delay all later ones, so
- * each kind and size of command has a budget of bytes in flight. Commands beyond the budget wait in this gate, which
- * serves sessions and their connections in round-robin order. A command that is canceled or times out while it waits
- * here has certainly not been applied.
+ * Decides when, and in which session, a front end sends a command. A command first waits for room in its session, where
+ * connections take turns, and then for the replica's budget, where sessions take turns. A command that is canceled or
+ * times out while it waits has certainly not been applied.
  */
 export class CommandGate {
+  readonly #budget: WriteBudget;
   readonly #timeoutMs: number;
-  /** `sessions` has an entry for each principal with pending commands of that kind. */
-  readonly #kinds = { lease: newKind(), plain: newKind(), costly: newKind() };
+  /** By kind, the sessions of each principal with pending commands. */
+  readonly #sessions: Record<CommandKind, Map<string, readonly Session[]>> = {
+    lease: new Map(),
+    plain: new Map(),
+    costly: new Map(),
+  };
   #deadlines: Deadlines | null = null;
 
-  constructor(timeoutMs: number) {
+  constructor(budget: WriteBudget, timeoutMs: number) {
+    this.#budget = budget;
     this.#timeoutMs = timeoutMs;
+  }
+
+  get isBusy(): boolean {
+    return Object.values(this.#sessions).some(({ size }) => size > 0);
   }
 
   /**
@@ -170,38 +151,37 @@ export class CommandGate {
     const deadlines = this.#deadlinesAt(pending.arrivedMs);
     const sessions = this.#sessionsOf(command);
     const session = sessionFor(sessions, connection);
-    const lane = bytes > smallBytesMax ? session.lanes.large : session.lanes.small;
-    let stage: "waiting" | "sent" | "answered" = "waiting";
+    const place = session.queue.claim(connection, Math.max(bytes, sessionBytesMax / limitsByKind[kind].commandsMax));
+    let share: Ticket | "reserve" | null = null;
     session.add(pending);
     try {
-      if (!lane.queue.trySend(lane, bytes, pending.arrivedMs)) await waitIn(lane, command, deadlines.wait);
-      stage = "sent";
+      if (place.turn !== null) await awaitTurn(place, command, deadlines.wait);
+      share = bytes <= session.reserveBytes ? "reserve" : this.#budget.claim(session, bytes);
+      if (share === "reserve") session.reserveBytes -= bytes;
+      else if (share.turn !== null) await awaitTurn(share, command, deadlines.wait);
       const answer = await send(session.name, deadlines.answer);
-      if (!deadlines.answer.aborted) stage = "answered";
+      if (share !== "reserve" && !deadlines.answer.aborted) this.#budget.onCommitted(bytes);
       return answer;
     } catch (error) {
       const isLate = error instanceof CommandError && error.why === "cancelled" && deadlines.answer.aborted;
       throw isLate ? new CommandError("timeout", error.happened) : error;
     } finally {
-      const nowMs = performance.now();
       session.remove(pending);
-      if (sessions.every(({ pending }) => pending.size === 0)) this.#kinds[kind].sessions.delete(principal);
-      if (stage !== "waiting") lane.queue.release(lane, bytes);
-      if (stage === "answered") lane.queue.budget.onCommitted(bytes, nowMs);
-      session.advance(nowMs);
+      if (sessions.every(({ pending }) => pending.size === 0)) this.#sessions[kind].delete(principal);
+      if (share === "reserve") session.reserveBytes += bytes;
+      else share?.end();
+      place.end();
     }
   }
 
   #sessionsOf({ kind, principal }: GatedCommand): readonly Session[] {
-    const { queues, sessions } = this.#kinds[kind];
-    let own = sessions.get(principal);
+    let own = this.#sessions[kind].get(principal);
     if (own === undefined) {
-      const { sessionsMax, commandsMax } = limitsByKind[kind];
       own = Array.from(
-        { length: sessionsMax },
-        (_, at) => new Session(`${kind} ${at} ${principal}`, commandsMax, queues),
+        { length: limitsByKind[kind].sessionsMax },
+        (_, at) => new Session(`${kind} ${at} ${principal}`),
       );
-      sessions.set(principal, own);
+      this.#sessions[kind].set(principal, own);
     }
     return own;
   }

@@ -1,0 +1,37 @@
+import { once } from "node:events";
+import { expect, it } from "vitest";
+import { frameOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
+import { codecOf } from "../../../../src/server/frontends/etcd/schema/codec.ts";
+import { EtcdClient } from "../../../support/etcd-client.ts";
+import { LocalReplicas } from "../local-replicas.ts";
+
+const key = Buffer.from("a");
+
+it("a leader that stops finishes its calls, ends its watches, and hands over", async () => {
+  await using local = await LocalReplicas.start({ etcd: "plain" });
+  using first = EtcdClient.of(local.cluster);
+  await first.call("Put", { key });
+  const leader = local.servers.get(0)!.status().leader!;
+  using client = EtcdClient.of(local.cluster, leader);
+  const watch = client.open("Watch").send({ create_request: { key: Buffer.from("quiet") } });
+  const slow = client.open("Put");
+  await watch.next();
+  let [isOpen, written] = [true, 1];
+  const warned = once(client.session, "goaway").then(() => (isOpen = false));
+  const write = async (): Promise<void> => {
+    // Node itself refuses the calls that it had not sent before the GOAWAY frame.
+    const unsent = (error: Error) => expect(error.message).toMatch(/REFUSED_STREAM|GOAWAY/);
+    while (isOpen) await client.call("Put", { key }).then(() => written++, unsent);
+  };
+  const writers = Promise.all(Array.from({ length: 20 }, write));
+  await expect.poll(() => written, { interval: 1 }).toBeGreaterThan(40);
+  const server = local.servers.get(leader)!;
+  const stopped = local.stopOne(leader);
+  await warned;
+  await expect(watch.next()).rejects.toMatchObject({ code: 14, message: "etcdserver: server stopped" });
+  slow.stream.end(frameOf(codecOf("PutRequest"), { key }));
+  await Promise.all([slow.next(), writers, stopped]);
+  expect(server.status().role).toBe("follower");
+  using other = EtcdClient.of(local.cluster, (leader + 1) % 3);
+  expect((await other.call("Range", { key })).kvs[0]!.version.toNumber()).toBe(written + 1);
+});
