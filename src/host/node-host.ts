@@ -5,6 +5,7 @@ import { DiskFullError, HostClosedError } from "./errors.ts";
 import { FoundingGate } from "./founding/founding-gate.ts";
 import { defaultLimits, defaultStorage } from "./host-defaults.ts";
 import { HostMonitor } from "./host-monitor.ts";
+import { timingsOf } from "./host-timings.ts";
 import { checkHostOptions } from "./known-options.ts";
 import type {
   AddressOptions,
@@ -91,7 +92,14 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
       steps: this.#steps,
       onEvent: (event) => this.#emit(event),
     });
-    resources.listenToLog({ onDurable: (position) => this.#steps.durable(position), onFailure: failed });
+    const timings = timingsOf(options);
+    resources.listenToLog({
+      onDurable: (position, syncMs) => {
+        timings?.onSync(syncMs);
+        this.#steps.durable(position);
+      },
+      onFailure: failed,
+    });
   }
 
   /**
@@ -277,6 +285,7 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
       onMessage: (from, channel, keys, body) => {
         if (this.#state === "running" && this.#isBooted) this.#steps.deliver(from, channel, keys, body);
       },
+      timings: timingsOf(this.#options),
       onSession: (kind, peer, session) => this.#reportSession({ kind, peer, session }),
       onEvent: (event) => this.#emit(event),
     });

@@ -13,7 +13,7 @@ import type { WriteAheadLog } from "./wal/write-ahead-log.ts";
 
 /** Receives the events of the log. */
 export interface LogListener {
-  readonly onDurable: (position: number) => void;
+  readonly onDurable: (position: number, syncMs: number) => void;
   readonly onFailure: (error: unknown) => void;
 }
 
@@ -68,7 +68,7 @@ export const acquireResources = async (options: NodeHostOptions, storage: Storag
     });
     log = await guarded.logGuard.open({
       ...storage,
-      onDurable: (position) => listener?.onDurable(position),
+      onDurable: (position, syncMs) => listener?.onDurable(position, syncMs),
       onFailure: (error) => listener?.onFailure(error),
       space,
       onTornTail: (file, bytes) => options.onEvent?.({ kind: "torn tail cut", file, bytes }),

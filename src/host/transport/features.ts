@@ -23,6 +23,9 @@ export const endsRequestsFeature = "requests end";
 /** The feature with which replicas tell each other of members that have joined or moved. */
 export const introductionsFeature = "introductions";
 
+/** The feature with which replicas measure the round-trip time between them. */
+export const pingsFeature = "pings";
+
 /**
  * All features of this release. A replica announces them in its greetings, and uses a new message, log entry or
  * snapshot format only with replicas that announce it. ARCHITECTURE.md says how to add one.
@@ -63,6 +66,7 @@ const features: readonly Feature[] = [
     since: "0.4.0",
   },
   { name: introductionsFeature, allows: "Peers may send the addresses of new and moved members.", since: "0.4.0" },
+  { name: pingsFeature, allows: "Peers may send pings, which the replica answers.", since: "0.4.0" },
 ];
 
 /** The names of all features of this release. */

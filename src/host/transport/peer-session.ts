@@ -9,6 +9,7 @@ import {
   introductionsChannel,
   lateRefusalIn,
   lateRefusalOf,
+  pingChannel,
   putMessage,
   type Refusal,
   readMessage,
@@ -32,6 +33,7 @@ export interface SessionListener {
   message(from: NodeId, channel: number, keys: readonly number[] | null, body: unknown): void;
   /** The peer's whole list, which replaces its earlier one. */
   introduced(from: NodeId, members: readonly Introduction[]): void;
+  pingAnswered(from: NodeId, roundTripMs: number): void;
   /** Called once, as the last event. */
   ended(session: PeerSession): void;
   /** Too many bytes are waiting for the peer. The session ends. */
@@ -66,6 +68,8 @@ export class PeerSession {
   readonly #channels: readonly number[];
   readonly #out: SendBuffer;
   #hasSent = false;
+  /** When the unanswered ping was sent. */
+  #pingedAtMs: number | null = null;
 
   constructor(
     parts: {
@@ -119,6 +123,14 @@ export class PeerSession {
     this.#out.flush();
   }
 
+  /** Sends a ping, unless the last one is still unanswered. It waits behind earlier messages, like any other. */
+  ping(now: number): void {
+    if (this.#pingedAtMs !== null) return;
+    this.#pingedAtMs = now;
+    this.send(pingChannel, null, true);
+    this.flush();
+  }
+
   /** Sends a heartbeat on a quiet session, or ends it after too long a silence. */
   checkLiveness(now: number): void {
     if (now - this.lastReceivedMs > this.#limits.silenceMsMax) return this.end();
@@ -139,6 +151,7 @@ export class PeerSession {
     const message = readMessage(bytes, from, to);
     const { channel, keys, body } = message;
     if (channel === introductionsChannel) return this.#listener.introduced(this.peer, introductionsIn(body));
+    if (channel === pingChannel) return body === true ? this.#answerPing() : this.#onPingAnswered();
     const own = this.#channels[channel] ?? -1;
     if (own < 0) {
       const refusal = lateRefusalIn(message);
@@ -177,6 +190,16 @@ export class PeerSession {
       this.#socket.end();
     });
     this.end();
+  }
+
+  #answerPing(): void {
+    this.send(pingChannel, null, false);
+    this.flush();
+  }
+
+  #onPingAnswered(): void {
+    if (this.#pingedAtMs !== null) this.#listener.pingAnswered(this.peer, performance.now() - this.#pingedAtMs);
+    this.#pingedAtMs = null;
   }
 
   #over(): void {

@@ -5,7 +5,7 @@ import type { Address } from "../address.ts";
 import type { HandshakeError } from "../errors.ts";
 import { timerMs } from "../timers/timer-limit.ts";
 import type { Credentials } from "../tls/credentials.ts";
-import { featureNames, featuresAmong, introductionsFeature } from "./features.ts";
+import { featureNames, featuresAmong, introductionsFeature, pingsFeature } from "./features.ts";
 import type { FrameSplitter } from "./frame-splitter.ts";
 import { Handshake, removedRefusal } from "./handshake.ts";
 import { type Introduction, introductionsOf, logged, type MemberOptions, withIntroduced } from "./introductions.ts";
@@ -218,6 +218,7 @@ export class Transport {
       {
         message: onMessage,
         introduced: (peer, members) => this.#onIntroduced(peer, members),
+        pingAnswered: (peer, ms) => this.#options.timings?.onRoundTrip(peer, ms),
         ended: (ended) => {
           if (this.#sessions.get(from) === ended) this.#sessions.delete(from);
           onEvent({ kind: "session ended", peer: from, session: number });
@@ -243,6 +244,10 @@ export class Transport {
 
   #sendHeartbeats(): void {
     const now = performance.now();
-    for (const session of [...this.#sessions.values()]) session.checkLiveness(now);
+    for (const session of [...this.#sessions.values()]) {
+      if (this.#options.timings !== undefined && this.featuresOf(session.peer).includes(pingsFeature))
+        session.ping(now);
+      session.checkLiveness(now);
+    }
   }
 }

@@ -26,7 +26,7 @@ export interface WriteAheadLogOptions {
   /** Bytes of large entries that each log keeps in memory; absent: all. */
   readonly residentBytesMax?: number | undefined;
   /** All frames up to this position are durable. Positions are those passed to `write`, in ascending order. */
-  readonly onDurable: (position: number) => void;
+  readonly onDurable: (position: number, syncMs: number) => void;
   /** A write or a sync failed. The log accepts nothing more. */
   readonly onFailure: (error: Error) => void;
   /** The number of the first segment, if the log is created. Default: 1. */

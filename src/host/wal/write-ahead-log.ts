@@ -255,12 +255,13 @@ export class WriteAheadLog implements Storage {
     await this.#fullDisk.write(shortage, () => this.#segment.file.writeDurably(batch.bytes, start));
     this.#noteSynced();
     this.#syncs++;
-    this.#syncMsMax = Math.max(this.#syncMsMax, performance.now() - this.#writingSince);
+    const syncMs = performance.now() - this.#writingSince;
+    this.#syncMsMax = Math.max(this.#syncMsMax, syncMs);
     this.#writing = null;
     this.#batch.recycle(batch);
     if (this.#over) return;
     this.#eviction.durable(entries, this.#segment, start);
-    this.#options.onDurable(position);
+    this.#options.onDurable(position, syncMs);
     if (trim > this.#compactor.firstNeeded) {
       this.#removing = this.#compactor.removeBefore(trim);
       await this.#removing;

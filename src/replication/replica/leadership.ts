@@ -45,6 +45,7 @@ export const onLeadership = (
   s.role = role;
   s.term = term;
   s.leader = leader;
+  if (isNew) s.leaderChanges++;
   endTransfers(s, io);
   if (isGone) abandonUnapplied(s, io);
   if (led && role !== "leader") releaseClients(s, io);

@@ -41,6 +41,8 @@ export interface ReplicaStatus {
    * The number of watches and other held queries of the replica's clients. Absent with PBFT, and before release 0.3.0.
    */
   readonly watches?: number;
+  /** How often the replica has learned of a new leader since its start. Absent with PBFT, and before release 0.4.0. */
+  readonly leaderChanges?: number;
   /** The damage that the replica is repairing. Absent if its disk is undamaged. */
   readonly repair?: Repair;
   /** The disk is nearly full. */

@@ -130,6 +130,8 @@ export interface ReplicaState<Query> {
   role: Role;
   term: Term;
   leader: NodeId | null;
+  /** How often this replica has learned of a new leader since its start. */
+  leaderChanges: number;
   /** The service time: the latest time in the log, plus the time that this replica has since counted as leader. */
   timeMs: number;
   /** The service time of the last entry that was committed, or proposed to advance the time. */
@@ -233,6 +235,7 @@ export const newReplica = <Query>(): ReplicaState<Query> => ({
   role: "follower",
   term: 0,
   leader: null,
+  leaderChanges: 0,
   timeMs: 0,
   carriedMs: 0,
   ledMs: 0,
@@ -361,6 +364,7 @@ export const statusOf = (
     waiting: commands,
     divergedAt: hashes.divergedAt,
     spaceLow: s.isFull,
+    leaderChanges: s.leaderChanges,
     ...(s.repair && { repair: s.repair }),
     ...(role === "leader" && (s.isFull || s.space?.isMajorityLow === true) && { refusesWrites: true }),
     ...(isBehindForSpace(s) && { behindForSpace: true }),

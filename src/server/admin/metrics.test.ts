@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import type { NodeHostMetrics } from "../../host/index.ts";
 import type { ReplicaStatus } from "../../replication/index.ts";
 import { metricsText } from "./metrics.ts";
+import { HostHistograms } from "./metrics-host.ts";
 
 const status: ReplicaStatus = {
   role: "leader",
@@ -26,10 +27,14 @@ const status: ReplicaStatus = {
 
 it("metrics have a help text, a type and a value each, and show how full disk and store are", () => {
   const host = { frames: 5, syncMsMax: 2_000, diskFreeBytes: 4_096 } as NodeHostMetrics;
-  const text = metricsText(host, { clients: 1, clientMessages: 2, clientsRefused: 0, spaceLow: 1 }, status);
+  const service = { clients: 1, clientMessages: 2, clientsRefused: 0, spaceLow: 1 };
+  const text = metricsText(host, service, status, { histograms: new HostHistograms(), requests: "" }).replace(
+    /^.*quorate_(sync_duration|peer_round_trip)_seconds.*\n/gm,
+    "",
+  );
   const values = new Map<string, string>();
   for (const [, name = "", type, sample = "", value = ""] of text.matchAll(
-    /^# HELP (\S+) .+\.\n# TYPE \1 (\S+)\n(\w+)\S* (\d+)\n/gm,
+    /^# HELP (\S+) .+\.\n# TYPE \1 (\S+)\n(\w+)\S* ([\d.]+)\n/gm,
   )) {
     expect(sample).toBe(name);
     expect(type).toBe(name.endsWith("_total") ? "counter" : "gauge");
@@ -49,6 +54,7 @@ it("metrics have a help text, a type and a value each, and show how full disk an
     quorate_store_oldest_revision: "4",
     quorate_store_open_orders: "6",
     nodejs_heap_size_used_bytes: expect.stringMatching(/^[1-9]/),
+    process_cpu_seconds_total: expect.stringMatching(/[1-9]/),
     quorate_build_info: "1",
   });
   expect(text).toMatch(/^quorate_build_info\{version="\d+\.\d+\.\d+",node_version="[\d.]+"\} 1$/m);

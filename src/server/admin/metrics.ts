@@ -1,9 +1,11 @@
-import { getHeapStatistics } from "node:v8";
-import { descriptorLimit } from "../../host/descriptors.ts";
 import type { NodeHostMetrics } from "../../host/index.ts";
 import type { ReplicaStatus } from "../../replication/index.ts";
 import { packageVersion } from "../../wire/package-version.ts";
+import { metric } from "./metric-format.ts";
 import { counterHelp, gaugeHelp, storeCountHelp } from "./metric-help.ts";
+import { type EtcdSeries, etcdMetrics } from "./metrics-etcd.ts";
+import type { HostHistograms } from "./metrics-host.ts";
+import { processMetrics } from "./metrics-process.ts";
 
 /** Metrics of the etcd listener. */
 export interface EtcdMetrics {
@@ -12,6 +14,7 @@ export interface EtcdMetrics {
   readonly etcdCallsPending: number;
   readonly etcdCallsAborted: number;
   readonly etcdPendingBytes: number;
+  readonly etcd: EtcdSeries;
 }
 
 /** Metrics of a replica, in addition to those of its host. */
@@ -69,9 +72,6 @@ const storeMetrics = ({
   return { storeEntries: entries, storeBytes: bytes, ...(bytesMax === undefined ? {} : { storeQuotaBytes: bytesMax }) };
 };
 
-const metric = (name: string, help: string, value: number, labels = ""): string =>
-  `# HELP ${name} ${help}\n# TYPE ${name} ${name.endsWith("_total") ? "counter" : "gauge"}\n${name}${labels} ${value}\n`;
-
 /**
  * Whether a count can become a metric: its name must be valid in Prometheus, and must not repeat one of `storeMetrics`.
  */
@@ -88,7 +88,7 @@ const countMetrics = ({ stateSize }: ReplicaStatus): string =>
     .join("");
 
 type Field = keyof (NodeHostMetrics &
-  ServiceMetrics &
+  Omit<ServiceMetrics, "etcd"> &
   ReturnType<typeof raftMetrics> &
   ReturnType<typeof spaceMetrics> &
   ReturnType<typeof storeMetrics>);
@@ -104,26 +104,20 @@ const ownMetric = ([field, value]: readonly [string, number]): string => {
   return metric(inSeconds, help, value / 1_000) + metric(name, `Deprecated: use ${inSeconds}.`, value);
 };
 
-/** Metrics with the standard names of Prometheus client libraries. */
-const processMetrics = (): string => {
-  const limit = descriptorLimit();
-  const heap = getHeapStatistics();
-  return (
-    metric("nodejs_heap_size_used_bytes", "Used part of the JavaScript heap, including garbage.", heap.used_heap_size) +
-    metric("nodejs_heap_size_limit_bytes", "Size of the heap at which the process aborts.", heap.heap_size_limit) +
-    metric("nodejs_external_memory_bytes", "Memory of byte arrays, outside the heap.", heap.external_memory) +
-    metric("process_resident_memory_bytes", "Memory that the process occupies.", process.memoryUsage.rss()) +
-    metric(
-      "process_start_time_seconds",
-      "Unix time at which the process started.",
-      Math.round(performance.timeOrigin / 1_000),
-    ) +
-    (Number.isFinite(limit) ? metric("process_max_fds", "Limit of open files and connections.", limit) : "")
-  );
-};
+/** What the replica has recorded in histograms and in counters with labels. */
+export interface RecordedMetrics {
+  readonly histograms: HostHistograms;
+  /** The metrics of native requests, as text. */
+  readonly requests: string;
+}
 
 /** The metrics of a replica in Prometheus text format. */
-export const metricsText = (host: NodeHostMetrics, service: ServiceMetrics, status: ReplicaStatus): string =>
+export const metricsText = (
+  host: NodeHostMetrics,
+  { etcd, ...service }: ServiceMetrics,
+  status: ReplicaStatus,
+  { histograms, requests }: RecordedMetrics,
+): string =>
   Object.entries({ ...host, ...service, ...raftMetrics(status), ...spaceMetrics(status), ...storeMetrics(status) })
     .map(ownMetric)
     .join("") +
@@ -132,6 +126,10 @@ export const metricsText = (host: NodeHostMetrics, service: ServiceMetrics, stat
     "quorate_build_info",
     "Versions of quorate and Node.",
     1,
-    `{version="${packageVersion}",node_version="${process.versions.node}"}`,
+    `version="${packageVersion}",node_version="${process.versions.node}"`,
   ) +
+  histograms.syncMetric("quorate_sync_duration_seconds") +
+  histograms.roundTripMetric("quorate_peer_round_trip_seconds", (peer) => `peer="${peer}"`) +
+  requests +
+  (etcd === undefined ? "" : etcdMetrics(etcd, host, histograms, status)) +
   processMetrics();

@@ -9,11 +9,13 @@ import { metricsText, type ServiceMetrics } from "./metrics.ts";
 /** A replica is not ready if a write to its disk takes longer than this. */
 const diskMsMax = 3_000;
 
-type ObservedReplica = Pick<ReplicaNode, "host" | "status" | "isSpaceLow" | "removedBy" | "damageFound">;
+type ObservedReplica = Pick<ReplicaNode, "host" | "status" | "isSpaceLow" | "removedBy" | "damageFound" | "histograms">;
 
 export interface FrontEndMetrics extends Omit<ServiceMetrics, "certificateExpiresSeconds" | "spaceLow"> {
   /** Null without TLS. */
   readonly certificateExpiresAtMs: number | null;
+  /** The metrics of native requests, as text. */
+  readonly requests: string;
 }
 
 const isDiskStalled = ({ host }: ObservedReplica): boolean => host.metrics().syncPendingMs > diskMsMax;
@@ -40,7 +42,7 @@ const isReady = (status: ReplicaStatus): boolean => status.leader !== null && !s
  */
 const statusForMetrics = (replica: ObservedReplica): ReplicaStatus => {
   const status = replica.status();
-  return status.role === "leader" && isDiskStalled(replica) ? { ...status, role: "follower" } : status;
+  return status.role === "leader" && isDiskStalled(replica) ? { ...status, role: "follower", leader: null } : status;
 };
 
 /** The health, metrics and trace of a running replica. */
@@ -49,14 +51,15 @@ export const replicaPages = (replica: ObservedReplica, frontEndMetrics: () => Fr
   whyNotReady: () => whyNotReady(replica),
   warnings: () => [...(replica.isSpaceLow ? ["the disk is nearly full"] : []), ...repairLines(replica)],
   metrics: () => {
-    const { certificateExpiresAtMs: expiresAtMs, ...counts } = frontEndMetrics();
+    const { certificateExpiresAtMs: expiresAtMs, requests, ...counts } = frontEndMetrics();
     const service = {
       ...counts,
       damageFound: replica.damageFound,
       spaceLow: replica.isSpaceLow ? 1 : 0,
       ...(expiresAtMs === null ? {} : { certificateExpiresSeconds: Math.floor(expiresAtMs / 1_000) }),
     };
-    return metricsText(replica.host.metrics(), service, statusForMetrics(replica));
+    const { host, histograms } = replica;
+    return metricsText(host.metrics(), service, statusForMetrics(replica), { histograms, requests });
   },
   resetMaxima: () => replica.host.resetMaxima(),
   trace: () => {

@@ -204,6 +204,8 @@ export class RunningReplica {
     return {
       ...this.#handler.counts,
       ...etcd?.metrics,
+      // PBFT has other messages, which are not counted.
+      requests: this.#options.configuration.pbft === undefined ? this.#handler.metrics.text() : "",
       clientsRefused: this.#refusals.count,
       certificateExpiresAtMs: expiries.length === 0 ? null : Math.min(...expiries),
     };

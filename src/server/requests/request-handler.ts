@@ -11,6 +11,7 @@ import { AccessQuestions, type AskedLeader } from "./access-questions.ts";
 import { type Caller, principalOf } from "./caller.ts";
 import { Logins } from "./logins.ts";
 import { isOperatorRequest, type OperatedReplica, OperatorRequests } from "./operator-requests.ts";
+import { PendingRequests, RequestMetrics } from "./request-metrics.ts";
 import { RightsGate } from "./rights-gate.ts";
 import { type SavedReplica, SnapshotStreams } from "./snapshot-streams.ts";
 
@@ -49,6 +50,8 @@ export interface HandledReplica extends OperatedReplica, SavedReplica {
 /** What the handler keeps for a local connection. */
 interface Client {
   readonly respond: (response: ReplicaResponse) => void;
+  /** Null for the etcd front end, which counts its own calls. */
+  readonly pending: PendingRequests | null;
   principal: Principal;
   /** The caller for which a member relays. */
   actsFor?: Principal;
@@ -65,7 +68,7 @@ export class RequestHandler {
   /** Receives the indications of the replica, and routes them to the connections. */
   readonly replicaListener: ReplicaListener = {
     onReply: (connection, message) =>
-      connection === AccessQuestions.client ? this.questions.onReply(message) : this.#respond(connection, message),
+      connection === AccessQuestions.client ? this.questions.onReply(message) : this.#reply(connection, message),
     onStatus: () => this.#operators.onStatus(),
     onOperated: (operation, refusal, leader) => this.#operators.onOperated(operation, refusal, leader),
     onBackup: (connection, step) => this.#snapshots.onStep(connection, step),
@@ -74,6 +77,7 @@ export class RequestHandler {
   readonly logins: Logins;
   readonly gate: RightsGate;
   readonly leader: AskedLeader;
+  readonly metrics: RequestMetrics = new RequestMetrics();
   readonly #replica: HandledReplica;
   readonly #operators: OperatorRequests;
   readonly #snapshots: SnapshotStreams;
@@ -135,7 +139,8 @@ export class RequestHandler {
   /** `respond` may be called from within `handle`. It must copy what it keeps, since a response may share replica state. */
   open(caller: Caller, respond: (response: ReplicaResponse) => void): LocalConnection {
     const id = ++this.#lastId;
-    this.#clients.set(id, { respond, principal: this.#principalOf(caller) });
+    const pending = caller.frontEnd === "etcd" ? null : new PendingRequests();
+    this.#clients.set(id, { respond, pending, principal: this.#principalOf(caller) });
     this.#trust?.opened(id, caller.identity);
     return { kind: "local", caller, id };
   }
@@ -153,8 +158,9 @@ export class RequestHandler {
     if (request.kind === "save snapshot") return this.#snapshots.begin(connection.id, this.#gated(request), principal);
     if (isOperatorRequest(request)) return this.#operators.handle(connection.id, request, principal);
     this.#clientMessages++;
+    if (client.pending !== null) this.metrics.onRequest(client.pending, request);
     if (request.kind === "query" && this.hasStaleRights)
-      return client.respond({ kind: "queries refused", ids: request.ids, why: "not leader", leader: null });
+      return this.#reply(connection.id, { kind: "queries refused", ids: request.ids, why: "not leader", leader: null });
     this.#trust?.received(connection.id, request);
     this.#replica.requests.receive(connection.id, request.kind === "query" ? this.#gated(request) : request, principal);
   }
@@ -171,6 +177,13 @@ export class RequestHandler {
     this.#snapshots.close(id);
     this.#trust?.closed(id);
     this.#replica.requests.left(id);
+  }
+
+  #reply(connection: number, message: ToClient<unknown, unknown>): void {
+    const client = this.#clients.get(connection);
+    if (client === undefined) return;
+    if (client.pending !== null) this.metrics.onResponse(client.pending, message);
+    client.respond(message);
   }
 
   #respond(connection: number, response: ReplicaResponse): void {

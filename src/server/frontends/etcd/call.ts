@@ -1,12 +1,17 @@
 import { timerMs } from "../../../host/timers/timer-limit.ts";
+import type { Instant } from "../../admin/metric-stopwatch.ts";
 import type { Caller } from "../../requests/caller.ts";
 import type { CallMemory } from "./call-memory.ts";
+import type { MethodName } from "./schema/methods.ts";
 import { type Status, withoutRetry } from "./statuses.ts";
 
 /** One call of a method, over gRPC or JSON. */
 export class Call {
   /** Set before the method runs. */
   caller!: Caller;
+  /** Set by the dispatcher, for the metrics. Both stay null for a page such as `/health`. */
+  method: MethodName | null = null;
+  start: Instant | null = null;
   /** The size of the last request on the wire. */
   requestBytes = 0;
   /** Once this is set, an abort has the status `Unknown`, which clients don't retry. */

@@ -1,4 +1,5 @@
 import type { EtcdMetrics } from "../../admin/metrics.ts";
+import type { EtcdSeries } from "../../admin/metrics-etcd.ts";
 import { type Admission, waitShare } from "../admission/admission.ts";
 import { greediestFirst } from "../admission/greediest-first.ts";
 import { RequestPacer } from "../admission/request-pacer.ts";
@@ -6,6 +7,7 @@ import type { LocalReplica } from "./backend/local-replica.ts";
 import { Call } from "./call.ts";
 import { writesUntracked } from "./call-effects.ts";
 import { CallMemory } from "./call-memory.ts";
+import { CallMetrics } from "./call-metrics.ts";
 import type { CallerClaim, Callers } from "./callers.ts";
 import type { MethodName } from "./schema/methods.ts";
 import type { Output, Service, StreamingMethod, UnaryMethod } from "./service.ts";
@@ -41,6 +43,11 @@ interface DispatcherOptions {
   readonly isRemoved: () => boolean;
 }
 
+/** The metrics of the etcd listener, apart from those of its connections. */
+type DispatcherMetrics = Omit<EtcdMetrics, "etcdConnections" | "etcd"> & {
+  readonly etcd: Omit<EtcdSeries, "bytesReceived" | "bytesSent">;
+};
+
 /** Runs the calls of both transports, gRPC and JSON. */
 export class Dispatcher {
   readonly #service: Service;
@@ -50,6 +57,7 @@ export class Dispatcher {
   readonly #pacer = new RequestPacer();
   readonly #options: DispatcherOptions;
   readonly #calls = new Set<Call>();
+  readonly #metrics = new CallMetrics();
   #started = 0;
   /** The calls that must arrive at the limit before room is sought again. */
   #callsBeforeShedding = 0;
@@ -65,13 +73,18 @@ export class Dispatcher {
     return this.#calls.size === 0;
   }
 
-  get metrics(): Omit<EtcdMetrics, "etcdConnections"> {
+  get metrics(): DispatcherMetrics {
     const { bytes, aborted } = this.#memory;
     return {
       etcdCalls: this.#started,
       etcdCallsPending: this.#calls.size,
       etcdCallsAborted: aborted,
       etcdPendingBytes: bytes,
+      etcd: {
+        calls: this.#metrics.text(),
+        proposalsFailed: this.#metrics.proposalsFailed,
+        memberIdOf: (member) => this.#replica.memberIdOf(member).toString(16),
+      },
     };
   }
 
@@ -79,19 +92,25 @@ export class Dispatcher {
    * Registers a new call. The transport must later pass the call to `end`, also when `abort` is called. The method is
    * null for a page such as `/health`. @throws Status.
    */
-  begin(_method: MethodName | null, connection: object, abort: (status: Status) => void): Call {
+  begin(method: MethodName | null, connection: object, abort: (status: Status) => void): Call {
     if (this.#calls.size >= callsMax && this.#callsBeforeShedding-- === 0) this.#shed();
-    if (this.#calls.size >= callsMax) throw tooManyRequests;
+    if (this.#calls.size >= callsMax) {
+      if (method !== null) this.#metrics.end(method, this.#metrics.begin(method), tooManyRequests.code, false);
+      throw tooManyRequests;
+    }
     this.#started++;
     const call = new Call(this.#memory, connection, abort);
+    call.method = method;
+    call.start = method === null ? null : this.#metrics.begin(method);
     this.#calls.add(call);
     return call;
   }
 
   /** `code` is the status code with which the call ended: `codes.canceled` if the client left before that. */
-  end(call: Call, _code: number): void {
+  end(call: Call, code: number): void {
     if (call.isOver) return;
     this.#calls.delete(call);
+    if (call.method !== null) this.#metrics.end(call.method, call.start!, code, call.mayHaveWritten);
     call.end();
   }
 

@@ -6,6 +6,7 @@ import type { ReplicaEvent } from "../../../replica/replica-event.ts";
 import { CertificateMonitor } from "../../certificate-monitor.ts";
 import { EtcdFrontEnd, type EtcdFrontEndOptions } from "../etcd-front-end.ts";
 import { probeAt } from "../json/health.ts";
+import { ClientTraffic } from "./client-traffic.ts";
 import { EtcdListener, type EtcdListenerOptions } from "./etcd-listener.ts";
 
 const progressMsDefault = 5_000;
@@ -22,6 +23,7 @@ export class EtcdEndpoint {
   readonly #frontEnd: EtcdFrontEnd;
   readonly #certificates: CertificateMonitor;
   readonly #etcd: EtcdConfiguration;
+  readonly #traffic = new ClientTraffic();
 
   private constructor(listener: EtcdListener, frontEnd: EtcdFrontEnd, options: EtcdEndpointOptions) {
     this.listener = listener;
@@ -38,7 +40,10 @@ export class EtcdEndpoint {
     const { progressMs = progressMsDefault } = options.configuration.etcd!;
     const listener = await EtcdListener.open({
       ...options,
-      onConnection: (socket, protocol, certificate) => frontEnd.accept(socket, protocol, certificate),
+      onConnection: (socket, protocol, certificate) => {
+        endpoint.#traffic.add(socket);
+        frontEnd.accept(socket, protocol, certificate);
+      },
     });
     const onError = (cause: unknown): void =>
       options.onRefused(new Error(`on the etcd address: internal error: ${(cause as Error)?.stack}`, { cause }));
@@ -48,11 +53,13 @@ export class EtcdEndpoint {
       helloMsMax: listener.helloMsMax,
       onError,
     });
-    return new EtcdEndpoint(listener, frontEnd, options);
+    const endpoint: EtcdEndpoint = new EtcdEndpoint(listener, frontEnd, options);
+    return endpoint;
   }
 
   get metrics(): EtcdMetrics {
-    return { etcdConnections: this.listener.connections, ...this.#frontEnd.metrics };
+    const { etcd, ...counts } = this.#frontEnd.metrics;
+    return { etcdConnections: this.listener.connections, ...counts, etcd: { ...etcd, ...this.#traffic.totals } };
   }
 
   /** Returns the address with the actual port. @throws ListenError. */
