@@ -78,6 +78,21 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Many commands wait to be applied. Reduce the load.
+      - alert: QuorateRequestsFailing
+        # "not leader" only redirects a client.
+        expr: >-
+          sum without (code) (rate(quorate_requests_total{code!~"ok|not leader"}[5m]))
+          > 0.05 * sum without (code) (rate(quorate_requests_total[5m]))
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: More than 5 % of the requests fail. The label "code" of quorate_requests_total gives the reason.
+      - alert: QuorateRequestsSlow
+        expr: histogram_quantile(0.99, rate(quorate_request_duration_seconds_bucket[5m])) > 0.5
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: More than 1 % of the requests take over 0.5 seconds. Check the disk, the network and the load.
       - alert: QuorateSlowDisk
         expr: quorate_sync_pending_seconds > 1
         for: 1m

@@ -56,6 +56,7 @@ const sections = [
       "glossary",
       "errors",
       "limits",
+      "metrics",
       "performance",
       "platforms",
       "etcd-differences",

@@ -92,6 +92,22 @@ afterEach(async () => {
   for (const transport of open.splice(0)) await transport.close(false);
 });
 
+it("pings measure the round trip, and go only to a peer that has the feature", async () => {
+  const answered: NodeId[] = [];
+  const timings = { onRoundTrip: (peer: NodeId) => void answered.push(peer) };
+  const older = makeTransport(1, { features: [] });
+  const newer = makeTransport(2);
+  const addresses = new Map([[0, loopback]]);
+  for (const [at, { transport }] of [older, newer].entries()) {
+    transport.setAddresses(new Map([[0, loopback]]));
+    addresses.set(at + 1, await transport.listen(loopback));
+  }
+  makeTransport(0, { timings }).transport.setAddresses(addresses);
+  await until(() => answered.length >= 2 && older.transport.sessionsOpen === 1);
+  expect(new Set(answered)).toEqual(new Set([2]));
+  expect(newer.seen.messages).toEqual([]);
+});
+
 describe("introductions", () => {
   /** Member 0 knows only member 1, whose log has member 2. */
   const trio = async (options: MemberOptions, features = featureNames) => {
