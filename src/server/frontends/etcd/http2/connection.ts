@@ -43,6 +43,8 @@ export class Http2Connection {
   #phase: "open" | "warned" | "draining" | "closed" = "open";
   /** The data since the last WINDOW_UPDATE frame for the connection. */
   #receivedBytes = 0;
+  /** The frames of the current `process`. */
+  #frames = 0;
   readonly #ticks = { inFrame: 0, unread: 0, warned: 0 };
 
   /** `onOutput` is called whenever `takeOutput` may have something new. It must not call the connection. */
@@ -76,13 +78,17 @@ export class Http2Connection {
     if (this.#phase !== "closed") this.#input.add(bytes);
   }
 
-  /** Handles received frames while their replies have room. Returns how many. Only the application's exceptions escape. */
+  /**
+   * Handles received frames while their replies have room. Returns how many, where a field block counts by its weight.
+   * Only the application's exceptions escape.
+   */
   process(framesMax: number): number {
-    let frames = 0;
+    this.#frames = 0;
     try {
-      for (; frames < framesMax && this.#phase !== "closed" && !this.#outbox.isFull; frames++) {
+      while (this.#frames < framesMax && this.#phase !== "closed" && !this.#outbox.isFull) {
         const frame = this.#input.next();
         if (frame === null) break;
+        this.#frames++;
         this.#onFrame(frame);
         if (!this.#blocks.isInBlock) this.#ticks.inFrame = 0;
       }
@@ -90,7 +96,7 @@ export class Http2Connection {
       if (!(thrown instanceof Violation)) throw thrown;
       this.close(thrown.error, thrown.why);
     }
-    return frames;
+    return this.#frames;
   }
 
   /** The bytes to write next, or null. Call it only when the socket has written the previous ones. */
@@ -187,7 +193,9 @@ export class Http2Connection {
 
   #onFragment(frame: Frame): void {
     const block = this.#blocks.add(frame);
-    if (block !== null) this.#streams.onFields(block);
+    if (block === null) return;
+    this.#frames += block.weight - 1;
+    this.#streams.onFields(block);
   }
 
   /** Section 6.3. */

@@ -1,7 +1,7 @@
 import type { Field } from "./fields.ts";
 import { demand, type Frame, flags, frameTypes, uint31At, unpadded } from "./frames.ts";
 import { HpackDecoder } from "./hpack-decoder.ts";
-import { fieldBytesMax, fragmentsMax } from "./limits.ts";
+import { fieldBytesMax, fieldBytesPerWeight, fragmentsMax } from "./limits.ts";
 
 export const priorityBytes = 5;
 
@@ -11,6 +11,8 @@ export interface FieldBlock {
   /** Priorities are ignored, but RFC 7540 makes this one an error. */
   readonly dependsOnItself: boolean;
   fields: readonly Field[];
+  /** See `fieldBytesPerWeight`. */
+  weight: number;
 }
 
 /** Joins HEADERS and CONTINUATION frames, and decodes them (RFC 9113, sections 4.3, 6.2 and 6.10). */
@@ -40,6 +42,7 @@ export class FieldBlocks {
     const block = this.#open!;
     this.#open = null;
     block.fields = this.#decoder.decode(isOnly ? fragment : Buffer.concat(this.#fragments.splice(0)));
+    block.weight = Math.ceil(block.fields.reduce((sum, { bytes }) => sum + bytes, 0) / fieldBytesPerWeight) || 1;
     return block;
   }
 
@@ -48,7 +51,8 @@ export class FieldBlocks {
     const hasPriority = (frame.flags & flags.priority) !== 0;
     const payload = unpadded(frame, hasPriority ? priorityBytes : 0);
     const dependsOnItself = hasPriority && uint31At(payload, 0) === streamId;
-    this.#open = { streamId, endsStream: (frame.flags & flags.endStream) !== 0, dependsOnItself, fields: [] };
+    const endsStream = (frame.flags & flags.endStream) !== 0;
+    this.#open = { streamId, endsStream, dependsOnItself, fields: [], weight: 1 };
     return hasPriority ? payload.subarray(priorityBytes) : payload;
   }
 

@@ -15,6 +15,14 @@ export type RequestHeaders = { readonly [name: string]: string | undefined };
 const validName = /^(?:[!#$%&'*+.^_`|~\da-z-]+|:(?:method|scheme|authority|path))$/;
 const invalidValue = /[\0\n\r]|^[ \t]|[ \t]$/;
 const ofConnection = new Set(["connection", "proxy-connection", "keep-alive", "transfer-encoding", "upgrade"]);
+/** The authority is not checked, because etcdctl 3.4 sends a whole URL in its place. */
+const validValues = new Map([
+  [":method", /^[!#$%&'*+.^`|~\w-]+$/],
+  [":scheme", /^[a-z][a-z\d+.-]*$/i],
+  [":path", /^(?:\*|\/[!-~\x80-\xff]*)$/],
+  ["te", /^trailers$/i],
+  ["content-length", /^\d{1,15}$/],
+]);
 
 export const fieldOf = (name: string, value: string): Field => ({
   name,
@@ -24,13 +32,11 @@ export const fieldOf = (name: string, value: string): Field => ({
     validName.test(name) &&
     !invalidValue.test(value) &&
     !ofConnection.has(name) &&
-    (name !== "te" || value.toLowerCase() === "trailers") &&
-    (name !== "content-length" || /^\d{1,15}$/.test(value)),
+    (validValues.get(name)?.test(value) ?? true),
 });
 
 const isPseudo = ({ name }: Field): boolean => name.startsWith(":");
 
-/** The authority is not checked, because etcdctl 3.4 sends a whole URL in its place. */
 const hasTarget = (headers: RequestHeaders): boolean =>
   headers[":method"] === "CONNECT"
     ? Boolean(headers[":authority"]) && headers[":scheme"] === undefined && headers[":path"] === undefined

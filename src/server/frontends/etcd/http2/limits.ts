@@ -11,6 +11,11 @@ export const connectionWindowBytes: number = 16 * 1024 * 1024;
 
 /** The size of a request's fields, both as they are sent and as they are decoded. */
 export const fieldBytesMax: number = 64 * 1024;
+/**
+ * A request's weight is the size of its fields in this unit, rounded up. It counts as that many streams, since the
+ * application may keep the fields, and as that many frames, since a short block may expand.
+ */
+export const fieldBytesPerWeight = 2_048;
 /** The frames of one field block. */
 export const fragmentsMax = 64;
 

@@ -11,6 +11,12 @@ import { tableBytesMax } from "./hpack-decoder.ts";
 import { emptyTable } from "./hpack-encoder.ts";
 import { outputBytesMax } from "./limits.ts";
 
+/**
+ * More frames than this are encoded while they wait. As an object, a frame takes ten times its size, and its payload may
+ * keep a block of Node's buffer pool alive.
+ */
+const looseFramesMax = 64;
+
 /** A stream with data that its own window allows. */
 export interface Sender {
   /** Adds one DATA frame to the outbox. Returns whether it could add another. */
@@ -26,6 +32,7 @@ export class Outbox {
   windowBytes: number = windowBytesDefault;
   readonly #onOutput: () => void;
   readonly #senders = new Set<Sender>();
+  readonly #encoded: Buffer[] = [];
   #frames: Frame[] = [];
   #bytes = 0;
   #table: "default" | "to be emptied" | "empty" = "default";
@@ -39,10 +46,11 @@ export class Outbox {
   }
 
   get hasOutput(): boolean {
-    return this.#frames.length > 0 || (this.#senders.size > 0 && this.windowBytes > 0);
+    return this.#bytes > 0 || (this.#senders.size > 0 && this.windowBytes > 0);
   }
 
   add(type: number, set: number, streamId: number, payload: Buffer): void {
+    if (this.#frames.length === looseFramesMax) this.#encoded.push(this.#encode());
     this.#frames.push({ type, flags: set, streamId, payload });
     this.#bytes += frameHeaderBytes + payload.length;
     if (type === frameTypes.data) this.windowBytes -= payload.length;
@@ -82,9 +90,14 @@ export class Outbox {
       this.#senders.delete(sender);
       if (sender.sendData(Math.min(payloadBytesMax, this.windowBytes))) this.#senders.add(sender);
     }
+    if (this.#bytes === 0) return null;
+    this.#bytes = 0;
+    return this.#encoded.length === 0 ? this.#encode() : Buffer.concat([...this.#encoded.splice(0), this.#encode()]);
+  }
+
+  #encode(): Buffer {
     const frames = this.#frames;
-    if (frames.length === 0) return null;
-    [this.#frames, this.#bytes] = [[], 0];
+    this.#frames = [];
     return encodeFrames(frames);
   }
 }

@@ -1,15 +1,6 @@
 import type { FieldBlock } from "./field-blocks.ts";
 import { areTrailers, type RequestHeaders, requestHeadersOf } from "./fields.ts";
-import {
-  demand,
-  type ErrorName,
-  errorCodes,
-  frameTypes,
-  noBytes,
-  uint31Max,
-  uint32Of,
-  windowBytesDefault,
-} from "./frames.ts";
+import { demand, type ErrorName, errorCodes, frameTypes, noBytes, uint32Of, windowBytesDefault } from "./frames.ts";
 import {
   allowanceMax,
   allowancePerTick,
@@ -25,6 +16,7 @@ export type StreamHandler = (stream: Http2Stream, headers: RequestHeaders) => vo
 
 /** Shared by the connections of a server. */
 export interface Census {
+  /** Each counts by its weight. */
   streams: number;
 }
 
@@ -39,7 +31,9 @@ export class StreamTable implements StreamSite {
   /** Higher streams are idle. */
   #highestId = 0;
   /** Higher streams are ignored, as a GOAWAY frame has promised. */
-  #acceptedIdMax = uint31Max;
+  #acceptedIdMax = Number.POSITIVE_INFINITY;
+  /** The sum of the streams' weights. */
+  #weight = 0;
   #initialWindowBytes = windowBytesDefault;
   #allowance = allowanceMax;
 
@@ -51,7 +45,7 @@ export class StreamTable implements StreamSite {
 
   /** Whether no stream can be opened, and all responses are complete. */
   get isDrained(): boolean {
-    if (this.#acceptedIdMax === uint31Max) return false;
+    if (this.#acceptedIdMax === Number.POSITIVE_INFINITY) return false;
     for (const stream of this.#streams.values()) if (!stream.isOver) return false;
     return true;
   }
@@ -62,8 +56,17 @@ export class StreamTable implements StreamSite {
     return this.#acceptedIdMax;
   }
 
+  /** If a handler throws, the other streams are still closed, or their calls would stay pending forever. */
   closeAll(): void {
-    for (const stream of this.#streams.values()) stream.close(null);
+    const errors: unknown[] = [];
+    for (const stream of this.#streams.values()) {
+      try {
+        stream.close(null);
+      } catch (error) {
+        errors.push(error);
+      }
+    }
+    if (errors.length > 0) throw errors[0];
   }
 
   /** @throws Violation once the client has sent too much that serves no request. */
@@ -72,7 +75,7 @@ export class StreamTable implements StreamSite {
     demand(this.#allowance >= 0, "enhanceYourCalm", "too many resets, errors, and frames without data");
   }
 
-  /** A client may answer each message with a PING and two WINDOW_UPDATE frames, and a long one with more. */
+  /** A client may answer each message with a PING and two WINDOW_UPDATE frames, a long one with more, and the end with a reset. */
   onWritten(bytes: number): void {
     this.#refill(3 + (bytes >> 10));
   }
@@ -83,7 +86,8 @@ export class StreamTable implements StreamSite {
   }
 
   remove(streamId: number, error: ErrorName | null): void {
-    if (this.#streams.delete(streamId)) this.#census.streams--;
+    this.#count(-(this.#streams.get(streamId)?.weight ?? 0));
+    this.#streams.delete(streamId);
     if (error === null) return;
     this.outbox.add(frameTypes.reset, 0, streamId, uint32Of(errorCodes[error]));
     if (this.#reset.add(streamId).size > resetsRememberedMax) this.#reset.delete(this.#reset.values().next().value!);
@@ -93,7 +97,7 @@ export class StreamTable implements StreamSite {
     const { streamId, fields, endsStream, dependsOnItself } = block;
     if (streamId > this.#highestId) return this.#open(block);
     const stream = this.#find(streamId);
-    demand(stream !== undefined || this.#isDiscarded(streamId), "streamClosed", "a closed stream is opened again");
+    demand(stream !== undefined || this.#isDiscarded(streamId), "protocol", "a closed stream is opened again");
     this.spend(1);
     if (stream === undefined) return;
     const isMalformed = !stream.hasRequestEnded && (!endsStream || dependsOnItself || !areTrailers(fields));
@@ -135,7 +139,7 @@ export class StreamTable implements StreamSite {
     else stream.close(error);
   }
 
-  #open({ streamId, fields, endsStream, dependsOnItself }: FieldBlock): void {
+  #open({ streamId, fields, weight, endsStream, dependsOnItself }: FieldBlock): void {
     demand(streamId % 2 === 1, "protocol", "a client's stream has an even identifier");
     this.#highestId = streamId;
     if (streamId > this.#acceptedIdMax) return this.spend(1);
@@ -143,10 +147,10 @@ export class StreamTable implements StreamSite {
     const contentLength = Number(headers?.["content-length"]);
     if (headers === null || (endsStream && contentLength > 0)) return this.onError(streamId, "protocol");
     const room = this.#census.streams < sharedStreamsMax ? streamsMax : streamsGuaranteed;
-    if (this.#streams.size >= room) return this.onError(streamId, "refusedStream");
-    const stream = new Http2Stream(this, streamId, this.#initialWindowBytes, contentLength);
+    if (this.#weight >= room) return this.onError(streamId, "refusedStream");
+    const stream = new Http2Stream(this, streamId, weight, this.#initialWindowBytes, contentLength);
     this.#streams.set(streamId, stream);
-    this.#census.streams++;
+    this.#count(weight);
     this.#onStream(stream, headers);
     if (endsStream && this.#streams.has(streamId)) stream.onData(noBytes, 0, true);
   }
@@ -164,6 +168,11 @@ export class StreamTable implements StreamSite {
   /** The client may have sent frames of such a stream in good faith. */
   #isDiscarded(streamId: number): boolean {
     return streamId > this.#acceptedIdMax || this.#reset.has(streamId);
+  }
+
+  #count(weight: number): void {
+    this.#weight += weight;
+    this.#census.streams += weight;
   }
 
   #refill(units: number): void {

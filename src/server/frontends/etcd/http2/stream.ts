@@ -25,6 +25,8 @@ export class Http2Stream implements Sender {
   /** The same object for all streams of a connection. */
   readonly connection: StreamSite;
   readonly id: number;
+  /** See `fieldBytesPerWeight`. */
+  readonly weight: number;
   /** The bytes of `write` that the socket has not taken. */
   unsentBytes = 0;
   hasResponded = false;
@@ -45,9 +47,10 @@ export class Http2Stream implements Sender {
   #trailers: Buffer | null | undefined;
   #stalledTicks = 0;
 
-  constructor(site: StreamSite, id: number, sendWindowBytes: number, contentLength: number) {
+  constructor(site: StreamSite, id: number, weight: number, sendWindowBytes: number, contentLength: number) {
     this.connection = site;
     this.id = id;
+    this.weight = weight;
     this.#sendWindowBytes = sendWindowBytes;
     this.#expectedBytes = contentLength;
   }
@@ -104,6 +107,7 @@ export class Http2Stream implements Sender {
     if (this.isOver || this.#trailers !== undefined) return;
     assert(this.hasResponded || trailers !== null, "a response has headers");
     this.#trailers = trailers;
+    this.connection.onWritten(0);
     if (this.#firstWrite === null) this.#endResponse();
   }
 
