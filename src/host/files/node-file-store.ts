@@ -154,7 +154,7 @@ export class NodeFileStore implements FileStore {
   append(name: string, bytes: Uint8Array, tailSum?: number): void {
     const file = this.#open.get(name) ?? fileOf(0);
     if (file.length === 0) this.#open.set(name, file);
-    file.buffered = extended(file.buffered, bytes);
+    file.buffered = file.buffered.length === 0 ? { bytes, length: bytes.length } : extended(file.buffered, bytes);
     file.length += bytes.length;
     file.tailSum = tailSum;
     this.#bufferedBytes += bytes.length;

@@ -1,8 +1,16 @@
+import type { EncodeTarget } from "../../model/index.ts";
 import { compileFrequentShapes } from "../compiled-shapes.ts";
 import { FrameError } from "../errors.ts";
+import { recycleBuffer, takeBuffer } from "./buffer-pool.ts";
 
 /** Size of the length before each frame. */
 export const frameLengthBytes = 4;
+
+/**
+ * Only longer frames are assembled in a buffer of the pool. Such a buffer may be large, and a connection should not
+ * hold one by sending the start of a short frame, such as a hello.
+ */
+const unpooledBytesMax = frameLengthBytes + 64 * 1024;
 
 /** Receives a frame: the range of `bytes` from `from` to `to`, valid only during the call. */
 export type FrameListener = (bytes: Uint8Array, from: number, to: number) => void;
@@ -13,8 +21,9 @@ export class FrameSplitter {
   frameBytesMax: number;
   #stopped = false;
   /** The start of an incomplete frame, beginning with its length. */
-  #partial: Uint8Array | null = null;
-  #filled = 0;
+  #partial: EncodeTarget | null = null;
+  /** The size of that frame with its length; only the size of the length while that is incomplete. */
+  #neededBytes = 0;
 
   constructor(frameBytesMax: number) {
     this.frameBytesMax = frameBytesMax;
@@ -39,7 +48,7 @@ export class FrameSplitter {
       at = end;
       onFrame(chunk, from, end);
     }
-    if (at < length && !this.#stopped) this.#keep(chunk.subarray(0, length), at);
+    if (at < length && !this.#stopped) this.#keep(chunk.subarray(at, length));
   }
 
   #lengthAt(bytes: Uint8Array, at: number): number {
@@ -49,29 +58,29 @@ export class FrameSplitter {
     return length;
   }
 
-  /** Keeps the rest of a chunk. Allocates the whole frame as soon as its length is known. */
-  #keep(chunk: Uint8Array, at: number): void {
-    const left = chunk.length - at;
-    const known = left >= frameLengthBytes;
-    this.#partial = new Uint8Array(frameLengthBytes + (known ? this.#lengthAt(chunk, at) : 0));
-    this.#partial.set(chunk.subarray(at));
-    this.#filled = left;
+  /** Keeps the start of a frame. Makes room for the whole frame as soon as its length is known. */
+  #keep(start: Uint8Array): void {
+    const size = frameLengthBytes + (start.length >= frameLengthBytes ? this.#lengthAt(start, 0) : 0);
+    this.#neededBytes = size;
+    this.#partial = size > unpooledBytesMax ? takeBuffer(size) : { bytes: new Uint8Array(size), at: 0 };
+    this.#partial.bytes.set(start);
+    this.#partial.at = start.length;
   }
 
   #complete(chunk: Uint8Array, at: number, onFrame: FrameListener): number {
     const partial = this.#partial!;
-    const taken = Math.min(partial.length - this.#filled, chunk.length - at);
-    partial.set(chunk.subarray(at, at + taken), this.#filled);
-    this.#filled += taken;
-    if (this.#filled < partial.length) return at + taken;
-    const length = this.#lengthAt(partial, 0);
-    if (partial.length < frameLengthBytes + length) {
-      this.#partial = new Uint8Array(frameLengthBytes + length);
-      this.#partial.set(partial);
-      return at + taken;
+    const size = this.#neededBytes;
+    const end = Math.min(at + size - partial.at, chunk.length);
+    partial.bytes.set(chunk.subarray(at, end), partial.at);
+    partial.at += end - at;
+    if (partial.at < size) return end;
+    if (size < frameLengthBytes + this.#lengthAt(partial.bytes, 0)) {
+      this.#keep(partial.bytes);
+      return end;
     }
     this.#partial = null;
-    onFrame(partial, frameLengthBytes, partial.length);
-    return at + taken;
+    onFrame(partial.bytes, frameLengthBytes, size);
+    if (size > unpooledBytesMax) recycleBuffer(partial);
+    return end;
   }
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { encodeInto } from "../../model/index.ts";
 import { SendBuffer } from "./send-buffer.ts";
 
 /** Keeps the written arrays without copying them, as a socket does until a write is complete. */
@@ -47,5 +48,15 @@ describe("SendBuffer", () => {
       memory.add(socket.written[0]!.buffer);
     }
     expect(memory.size).toBe(1);
+  });
+
+  it("reuses the buffer of a message with a value of 1.5 MiB", () => {
+    const socket = new HeldWrites();
+    const buffer = new SendBuffer(socket);
+    for (let count = 0; count < 3; count++) {
+      encodeInto(buffer.target, { value: new Uint8Array(1.5 * 2 ** 20), after: count });
+      buffer.flush();
+    }
+    expect(new Set(socket.written.map((bytes) => bytes.buffer)).size).toBe(1);
   });
 });

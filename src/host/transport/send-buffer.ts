@@ -1,32 +1,9 @@
 import type { Socket } from "node:net";
 import type { EncodeTarget } from "../../model/index.ts";
+import { recycleBuffer, takeBuffer } from "./buffer-pool.ts";
 
-const firstBytes = 4 * 1024;
-/** Limits of the pool. A replica may answer this many connections in one iteration of the event loop. */
-const pooledMax = 512;
-const pooledBytesMax = 8 * 1024 * 1024;
-const bufferBytesMax = 1024 * 1024;
 /** A connection keeps at most this many buffers whose writes are pending. Others go to the garbage collector. */
 const lentMax = 4;
-
-/** Shared by all connections, last in, first out: the next message goes into memory that is still in the CPU's cache. */
-const pool: EncodeTarget[] = [];
-let pooledBytes = 0;
-
-const take = (): EncodeTarget => {
-  const buffer = pool.pop();
-  if (buffer === undefined) return { bytes: new Uint8Array(firstBytes), at: 0 };
-  pooledBytes -= buffer.bytes.length;
-  return buffer;
-};
-
-const recycle = (buffer: EncodeTarget): void => {
-  const { length } = buffer.bytes;
-  if (length > bufferBytesMax || pool.length === pooledMax || pooledBytes + length > pooledBytesMax) return;
-  buffer.at = 0;
-  pooledBytes += length;
-  pool.push(buffer);
-};
 
 /**
  * Collects the bytes of the next write to a socket. A socket reads a buffer until its write is complete, so a buffer is
@@ -46,7 +23,7 @@ export class SendBuffer {
   get target(): EncodeTarget {
     if (this.#filling !== null) return this.#filling;
     this.reclaim();
-    this.#filling = take();
+    this.#filling = takeBuffer();
     return this.#filling;
   }
 
@@ -61,7 +38,7 @@ export class SendBuffer {
     if (buffer === null) return;
     this.#filling = null;
     if (buffer.at > 0) this.#socket.write(Buffer.from(buffer.bytes.buffer, 0, buffer.at));
-    if (this.#isWritten) return recycle(buffer);
+    if (this.#isWritten) return recycleBuffer(buffer);
     this.#lent ??= [];
     if (this.#lent.length < lentMax) this.#lent.push(buffer);
   }
@@ -69,7 +46,7 @@ export class SendBuffer {
   /** Returns the buffers of completed writes to the pool. Call it now and then, so that an idle connection holds none. */
   reclaim(): void {
     if (this.#lent === null || !this.#isWritten) return;
-    for (const buffer of this.#lent) recycle(buffer);
+    for (const buffer of this.#lent) recycleBuffer(buffer);
     this.#lent = null;
   }
 

@@ -70,6 +70,26 @@ describe("frames on the wire", () => {
     }
   });
 
+  it("long frames reuse buffers, and stay intact while another connection receives one", () => {
+    const streamOf = (byte: number): Uint8Array => {
+      const target: EncodeTarget = { bytes: new Uint8Array(8), at: 0 };
+      for (let count = 0; count < 5; count++) putMessage(target, 0, null, new Uint8Array(2 ** 20 - count).fill(byte));
+      return target.bytes.subarray(0, target.at);
+    };
+    const peers = [1, 2].map((byte) => ({ byte, stream: streamOf(byte), splitter: new FrameSplitter(2 ** 21) }));
+    const buffers = new Set<ArrayBufferLike>();
+    const received: { readonly byte: number; readonly body: Uint8Array }[] = [];
+    for (let at = 0; at < peers[0]!.stream.length; at += 65_536)
+      for (const { byte, stream, splitter } of peers)
+        splitter.push(stream.subarray(at, at + 65_536), (bytes, from, to) => {
+          buffers.add(bytes.buffer);
+          received.push({ byte, body: readMessage(bytes, from, to).body as Uint8Array });
+        });
+    const isIntact = received.map(({ byte, body }, at) => Buffer.alloc(2 ** 20 - (at >>> 1), byte).equals(body));
+    expect(isIntact).toEqual(new Array(10).fill(true));
+    expect(buffers.size).toBe(2);
+  });
+
   it("frames are refused from their length prefix if they are too long", () => {
     const cutter = new FrameSplitter(100);
     expect(() => cutter.push(new Uint8Array([101, 0, 0, 0]), () => undefined)).toThrow(FrameError);

@@ -50,12 +50,11 @@ export const appendChecked = (store: FileStore, folder: string, head: FileHead, 
   const { file } = head;
   let { length, tailSum } = head;
   if (bytes.length === 0) return head;
-  const size = storedLength(length + bytes.length, blockBytes) - storedLength(length, blockBytes);
-  const stored = size === bytes.length ? bytes : new Uint8Array(size);
+  const stored = new Uint8Array(storedLength(length + bytes.length, blockBytes) - storedLength(length, blockBytes));
   for (let from = 0, to = 0; from < bytes.length; ) {
     const count = Math.min(bytes.length - from, blockBytes - (length % blockBytes));
     tailSum = sumOf(tailSum, bytes, from, from + count);
-    if (stored !== bytes) stored.set(bytes.subarray(from, from + count), to);
+    stored.set(bytes.subarray(from, from + count), to);
     from += count;
     to += count;
     length += count;

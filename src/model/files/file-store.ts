@@ -41,8 +41,9 @@ export interface FileStore {
   /** 0 if there is no such file. */
   lengthOf(name: string): number;
   /**
-   * Copies the bytes to the end of a file, which it creates if needed. They can be read at once. `tailSum` is the
-   * checksum of the file's last, incomplete block, for a host that scans its files.
+   * Appends the bytes to a file, which it creates if needed. They can be read at once. The store may keep the array, so
+   * the caller must not change it. `tailSum` is the checksum of the file's last, incomplete block, for a host that
+   * scans its files.
    */
   append(name: string, bytes: Uint8Array, tailSum?: number): void;
   /** Supplies `tailSum`, as in `append`, for a file that an earlier incarnation wrote. */

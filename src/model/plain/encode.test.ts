@@ -181,6 +181,17 @@ describe("encode", () => {
     expect(decode(encodeCompact([{ leader: 1 }]))).toStrictEqual([{ leader: 1 }]);
   });
 
+  it("a large value is written into one buffer of about its size, which later calls leave unchanged", () => {
+    const large = (byte: number) => ({ value: new Uint8Array(1 << 20).fill(byte), after: "more" });
+    const target: EncodeTarget = { bytes: new Uint8Array(4_096), at: 0 };
+    encodeInto(target, large(1));
+    expect(target.bytes.length).toBeLessThan(1.01 * target.at);
+    const encoded = encode(large(1));
+    encode(large(2));
+    encode("small");
+    expect(Buffer.compare(encoded, target.bytes.subarray(0, target.at))).toBe(0);
+  });
+
   it("encodeInto appends to a growing buffer, and a rejected value leaves it unchanged", () => {
     const target: EncodeTarget = { bytes: new Uint8Array(4), at: 1 };
     encodeInto(target, ["a", 300]);

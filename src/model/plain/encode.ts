@@ -25,7 +25,8 @@ const grow = (count: number): void => {
   if (needed > tag.ENCODED_BYTES_MAX) {
     throw new PlainDataError(`one value takes more than ${tag.ENCODED_BYTES_MAX} bytes; split it into parts`);
   }
-  const wider = new Uint8Array(Math.min(tag.ENCODED_BYTES_MAX, Math.max(needed, 2 * bytes.length)));
+  // Leave room after a large part. Otherwise the next byte would double the buffer again.
+  const wider = new Uint8Array(Math.min(tag.ENCODED_BYTES_MAX, needed + bytes.length));
   wider.set(bytes.subarray(0, at));
   bytes = wider;
 };
@@ -248,7 +249,8 @@ const encodeAlone = (value: unknown, name: string): Uint8Array => {
   } catch (error) {
     throw located(error, value, name);
   }
-  const encoded = bytes.slice(0, at);
+  // A buffer that is too large to keep need not be copied.
+  const encoded = at > SCRATCH_BYTES_KEPT_MAX ? bytes.subarray(0, at) : bytes.slice(0, at);
   if (bytes.length > SCRATCH_BYTES_KEPT_MAX) bytes = new Uint8Array(SCRATCH_BYTES);
   return encoded;
 };

@@ -1,4 +1,5 @@
 import type { CommandFailure, CommandOutcome, Happened } from "../outcome.ts";
+import { plainBytes } from "../plain-bytes.ts";
 import type { Client, ClientIO, Settings } from "./client-options.ts";
 import {
   type Command,
@@ -24,16 +25,20 @@ export const endCommand = (s: Client, io: ClientIO, call: number, outcome: Comma
 export const failCommand = (s: Client, io: ClientIO, call: number, why: CommandFailure, happened: Happened): void =>
   endCommand(s, io, call, { kind: "failed", why, happened });
 
+const sendHalves = (s: Client, io: ClientIO, run: readonly Command<unknown>[]): void => {
+  const middle = run.length >>> 1;
+  sendRun(s, io, run.slice(0, middle));
+  sendRun(s, io, run.slice(middle));
+};
+
 const sendRun = (s: Client, io: ClientIO, run: readonly Command<unknown>[]): void => {
+  // Without this estimate, large commands would be encoded once for each halving.
+  if (run.length > 1 && plainBytes(run[0]!.command) > runBytesMax) return sendHalves(s, io, run);
   const commands = encodingOf(
     run.map(({ command }) => command),
     "commands",
   );
-  if ((commands === null || commands.length > runBytesMax) && run.length > 1) {
-    const middle = run.length >>> 1;
-    sendRun(s, io, run.slice(0, middle));
-    return sendRun(s, io, run.slice(middle));
-  }
+  if ((commands === null || commands.length > runBytesMax) && run.length > 1) return sendHalves(s, io, run);
   // Fail an oversized command here. Every replica would close the connection on receiving it, which would look like an
   // outage.
   if (commands === null || commands.length > commandBytesMax)

@@ -97,6 +97,9 @@ export const writeCell = (bytes: Uint8Array, at: number, cell: Cell): void => {
   writeWord(bytes, at + hashField, cell.hash);
 };
 
+/** From this length on, a `DataView` saves more time than its creation takes. */
+const viewedBytesMin = 1_024;
+
 /**
  * The hash of a value, as all releases compute it. It has two independent lanes, which the CPU can compute in parallel.
  */
@@ -105,9 +108,10 @@ export const hashOfValue = (bytes: Uint8Array): number => {
   let one = hashWord(0x5be0_cd19, length);
   let other = one;
   let at = 0;
+  const view = length < viewedBytesMin ? null : new DataView(bytes.buffer, bytes.byteOffset, length);
   for (; at + 8 <= length; at += 8) {
-    one = hashWord(one, readWord(bytes, at));
-    other = hashWord(other, readWord(bytes, at + 4));
+    one = hashWord(one, view === null ? readWord(bytes, at) : view.getInt32(at, true));
+    other = hashWord(other, view === null ? readWord(bytes, at + 4) : view.getInt32(at + 4, true));
   }
   for (; at < length; at++) one = hashWord(one, bytes[at]!);
   return hashWord(one, other);

@@ -1,6 +1,6 @@
 import type { LinkEvents, ReplicaLink } from "../../../client/connection/replica-link.ts";
 import { featureNames } from "../../../host/transport/features.ts";
-import { decode, encodeCompact } from "../../../model/index.ts";
+import { decode, decodeWithin, encodeCompact } from "../../../model/index.ts";
 import type { Caller } from "../../requests/caller.ts";
 import type {
   FrontEndHandler,
@@ -10,10 +10,16 @@ import type {
 } from "../../requests/request-handler.ts";
 import { slowBytes } from "../client-limits.ts";
 
+/** A run's commands are encoded for this one message, and no side changes them. So they need no further copy. */
+const copyOf = (request: ReplicaRequest): ReplicaRequest =>
+  request.kind === "execute"
+    ? { ...request, run: { ...request.run } }
+    : (decode(encodeCompact(request, "message", true)) as ReplicaRequest);
+
 /**
- * A link from a client in this process to this replica's request handler. Like a socket, the link encodes messages, so
- * that the two sides share no memory. It delivers responses in a later iteration of the event loop, so that neither
- * side is entered recursively.
+ * A link from a client in this process to this replica's request handler. Like a socket, the link copies messages, so
+ * that neither side sees the other's later changes. It delivers responses in a later iteration of the event loop, so
+ * that neither side is entered recursively.
  */
 export class LocalLink implements ReplicaLink {
   readonly #handler: FrontEndHandler;
@@ -35,7 +41,7 @@ export class LocalLink implements ReplicaLink {
 
   send(message: unknown): void {
     if (this.#state === "ended") return;
-    this.#handler.handle(this.#connection, decode(encodeCompact(message, "message", true)) as ReplicaRequest);
+    this.#handler.handle(this.#connection, copyOf(message as ReplicaRequest));
   }
 
   /** Requests are not buffered. */
@@ -100,7 +106,8 @@ export class LocalLink implements ReplicaLink {
     for (let left = this.#responses.length; left > 0 && this.#state === "open" && !this.#isPaused; left--) {
       const bytes = this.#responses.shift()!;
       this.#queuedBytes -= bytes.length;
-      this.#events.onMessage(decode(bytes));
+      // The encoding is a copy already, so byte arrays can be views of it.
+      this.#events.onMessage(decodeWithin(bytes, 0, bytes.length, true));
     }
     if (this.#responses.length === 0) this.#setSlow(false);
   }
