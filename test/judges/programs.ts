@@ -77,6 +77,9 @@ export const newestEtcdctl = (): Promise<string> => goProgram("etcdctl", "go", "
 
 export const newestEtcd = (): Promise<string> => goProgram("etcd", "go", "build", "go.etcd.io/etcd/server/v3");
 
+export const h2spec = (): Promise<string> =>
+  goProgram("h2spec", "h2spec", "build", "github.com/summerwind/h2spec/cmd/h2spec");
+
 export const robustnessDriver = (): Promise<string> => goProgram("robustness", "go", "build", "./robustness");
 
 export const concurrencyTests = (): Promise<string> => goProgram("concurrency", "go", "test", "-c", "./concurrency");
