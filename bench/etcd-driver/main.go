@@ -4,6 +4,8 @@ package main
 
 import (
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"encoding/json"
 	"fmt"
 	"log"
@@ -28,9 +30,16 @@ const (
 	attemptsMax    = 1000
 )
 
+type certificateFiles struct {
+	AuthorityFile   string
+	CertificateFile string
+	KeyFile         string
+}
+
 type task struct {
 	Kind        string
 	Endpoints   []string
+	TLS         *certificateFiles
 	Operation   string
 	Clients     int
 	Outstanding int
@@ -50,6 +59,22 @@ func check(err error) {
 	if err != nil {
 		log.Fatal(err)
 	}
+}
+
+// Returns nil, which selects plain text, if there are no files.
+func tlsConfig(files *certificateFiles) *tls.Config {
+	if files == nil {
+		return nil
+	}
+	certificate, err := tls.LoadX509KeyPair(files.CertificateFile, files.KeyFile)
+	check(err)
+	authority, err := os.ReadFile(files.AuthorityFile)
+	check(err)
+	roots := x509.NewCertPool()
+	if !roots.AppendCertsFromPEM(authority) {
+		log.Fatalf("%s contains no certificate", files.AuthorityFile)
+	}
+	return &tls.Config{Certificates: []tls.Certificate{certificate}, RootCAs: roots}
 }
 
 func retry(attempt func(context.Context) error) {
@@ -197,13 +222,11 @@ func awaitEvents(watch clientv3.WatchChan) int {
 	return 0
 }
 
-// Puts all keys while every watch follows them. Returns the events per second, once each watch has had all of them.
-func fanOut(t task, clients []*clientv3.Client, value string) float64 {
-	ctx, cancel := context.WithTimeout(context.Background(), watchTimeout)
-	defer cancel()
+// Starts watches on all keys. The group is done when each watch has received an event for every key.
+func watchAllKeys(t task, clients []*clientv3.Client) *sync.WaitGroup {
 	var watchers sync.WaitGroup
 	for number := range t.Watches {
-		watch := clients[number%len(clients)].Watch(ctx, "key/", clientv3.WithPrefix(), clientv3.WithCreatedNotify())
+		watch := clients[number%len(clients)].Watch(context.Background(), "key/", clientv3.WithPrefix(), clientv3.WithCreatedNotify())
 		created := <-watch
 		check(created.Err())
 		watchers.Go(func() {
@@ -212,8 +235,13 @@ func fanOut(t task, clients []*clientv3.Client, value string) float64 {
 			}
 		})
 	}
+	return &watchers
+}
+
+// Puts all keys, and returns the events per second once the watchers have received all of them.
+func fanOut(t task, client *clientv3.Client, watchers *sync.WaitGroup, value string) float64 {
 	start := time.Now()
-	fill(t, clients[0], value)
+	fill(t, client, value)
 	watchers.Wait()
 	return float64(t.Keys) * float64(t.Watches) / time.Since(start).Seconds()
 }
@@ -250,14 +278,18 @@ func main() {
 	check(json.Unmarshal([]byte(os.Args[1]), &t))
 	var clients []*clientv3.Client
 	for range t.Clients {
-		client, err := clientv3.New(clientv3.Config{Endpoints: t.Endpoints, Logger: zap.NewNop()})
+		client, err := clientv3.New(clientv3.Config{Endpoints: t.Endpoints, TLS: tlsConfig(t.TLS), Logger: zap.NewNop()})
 		check(err)
 		putUntilDone(client)
 		clients = append(clients, client)
 	}
 	var lastWatch clientv3.WatchChan
-	if t.Kind == "watch" {
+	var watchers *sync.WaitGroup
+	switch t.Kind {
+	case "watch":
 		lastWatch = startWatches(t, clients[0])
+	case "fan-out":
+		watchers = watchAllKeys(t, clients)
 	}
 	fmt.Println("connected")
 	value, out := strings.Repeat("x", t.ValueBytes), json.NewEncoder(os.Stdout)
@@ -269,7 +301,7 @@ func main() {
 	case "watch":
 		check(out.Encode(awaitEvents(lastWatch)))
 	case "fan-out":
-		check(out.Encode(fanOut(t, clients, value)))
+		check(out.Encode(fanOut(t, clients[0], watchers, value)))
 	case "leader":
 		check(out.Encode(leader(t, clients[0])))
 	case "failover":

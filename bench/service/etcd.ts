@@ -2,9 +2,19 @@ import { type ChildProcess, execFileSync } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { type CertificateFiles, issueCertificates } from "quorate/node";
 import { peerProgram } from "../support/options.ts";
 import { awaitApplied } from "./catch-up.ts";
-import { buildDriver, type DrivenCluster, drive, driveFailover, driveLoad, leaderOf } from "./etcd-driver.ts";
+import {
+  buildDriver,
+  type DrivenCluster,
+  drive,
+  driveFailover,
+  driveLoad,
+  leaderOf,
+  type Target,
+  targetAt,
+} from "./etcd-driver.ts";
 import { freePort, start, stopWith, terminate } from "./processes.ts";
 import type { System, SystemOptions, Watches } from "./system.ts";
 import { fillOutstanding, valueBytes } from "./workload.ts";
@@ -13,33 +23,52 @@ interface Member {
   readonly name: string;
   readonly client: number;
   readonly peer: number;
+  /** The port of the JSON gateway, in plain text. Without TLS, this is the client port. */
+  readonly gateway: number;
+  readonly tls: CertificateFiles | undefined;
 }
 
 const founders = ["a", "b", "c"];
 
 const endpointOf = ({ client }: Member): string => `127.0.0.1:${client}`;
 
-const argsOf = (member: Member, members: readonly Member[], { directory, quotaBytes = 0 }: SystemOptions): string[] => [
-  ...["--name", member.name, "--data-dir", join(directory, member.name), "--log-level", "error"],
-  ...["--listen-client-urls", `http://127.0.0.1:${member.client}`],
-  ...["--advertise-client-urls", `http://127.0.0.1:${member.client}`],
-  ...["--listen-peer-urls", `http://127.0.0.1:${member.peer}`],
-  ...["--initial-advertise-peer-urls", `http://127.0.0.1:${member.peer}`],
-  ...["--initial-cluster", members.map(({ name, peer }) => `${name}=http://127.0.0.1:${peer}`).join(",")],
-  ...["--initial-cluster-state", members.length > founders.length ? "existing" : "new"],
-  ...["--quota-backend-bytes", String(Math.max(quotaBytes, 8 * 2 ** 30))],
+const urlOf = ({ tls }: Member, port: number): string => `${tls === undefined ? "http" : "https"}://127.0.0.1:${port}`;
+
+/** Mutual TLS for clients and peers, as quorate has it. */
+const tlsArgsOf = ({ authorityFile, certificateFile, keyFile }: CertificateFiles, gateway: number): string[] => [
+  ...["--", "--peer-"].flatMap((prefix) => [
+    ...[`${prefix}cert-file`, certificateFile, `${prefix}key-file`, keyFile],
+    ...[`${prefix}trusted-ca-file`, authorityFile, `${prefix}client-cert-auth`],
+  ]),
+  // On a TLS port that also serves HTTP, etcd would pass gRPC through Go's slower net/http server.
+  ...["--listen-client-http-urls", `http://127.0.0.1:${gateway}`],
 ];
 
-const memberNamed = async (name: string): Promise<Member> => ({
-  name,
-  client: await freePort(),
-  peer: await freePort(),
-});
+const argsOf = (member: Member, members: readonly Member[], { directory, quotaBytes = 0 }: SystemOptions): string[] => [
+  ...["--name", member.name, "--data-dir", join(directory, member.name), "--log-level", "error"],
+  ...["--listen-client-urls", urlOf(member, member.client)],
+  ...["--advertise-client-urls", urlOf(member, member.client)],
+  ...["--listen-peer-urls", urlOf(member, member.peer)],
+  ...["--initial-advertise-peer-urls", urlOf(member, member.peer)],
+  ...["--initial-cluster", members.map((each) => `${each.name}=${urlOf(each, each.peer)}`).join(",")],
+  ...["--initial-cluster-state", members.length > founders.length ? "existing" : "new"],
+  ...["--quota-backend-bytes", String(Math.max(quotaBytes, 8 * 2 ** 30))],
+  ...(member.tls === undefined ? [] : tlsArgsOf(member.tls, member.gateway)),
+];
+
+const memberNamed = async (name: string, tls: CertificateFiles | undefined): Promise<Member> => {
+  const client = await freePort();
+  return { name, client, peer: await freePort(), gateway: tls === undefined ? client : await freePort(), tls };
+};
+
+/** A member's certificate is valid for servers and for clients, so all members and the driver share one. */
+const issueCertificate = async (directory: string): Promise<CertificateFiles> =>
+  (await issueCertificates({ directory, cluster: "bench", members: [0] })).members.get(0)!;
 
 /** Calls etcd's JSON gateway, for steps that are not measured as calls. Returns null if that fails. */
-const post = async <Answer>({ client }: Member, path: string, body: object = {}): Promise<Answer | null> => {
+const post = async <Answer>({ gateway }: Member, path: string, body: object = {}): Promise<Answer | null> => {
   const request = { method: "POST", body: JSON.stringify(body), signal: AbortSignal.timeout(30_000) };
-  const response = await fetch(`http://127.0.0.1:${client}/v3/${path}`, request).catch(() => null);
+  const response = await fetch(`http://127.0.0.1:${gateway}/v3/${path}`, request).catch(() => null);
   const text = await response?.text().catch(() => undefined);
   return response?.ok === true && text !== undefined ? (JSON.parse(text) as Answer) : null;
 };
@@ -59,9 +88,9 @@ const statusOf = async (member: Member): Promise<Status> => {
 };
 
 /** etcd refuses a new member until the others have been connected for 5 seconds. */
-const addLearner = async (leader: Member, { peer }: Member): Promise<void> => {
+const addLearner = async (leader: Member, added: Member): Promise<void> => {
   for (let attempt = 0; attempt < 30; attempt++) {
-    if (await post(leader, "cluster/member/add", { peerURLs: [`http://127.0.0.1:${peer}`], isLearner: true })) return;
+    if (await post(leader, "cluster/member/add", { peerURLs: [urlOf(added, added.peer)], isLearner: true })) return;
     await sleep(1_000);
   }
   throw new Error("etcd refuses to add a learner");
@@ -74,7 +103,8 @@ const watchAt = (leader: Member, watches: number): Promise<Watches> =>
       await post(leader, "kv/put", { key: btoa(`watched/${watches - 1}`), value: btoa("1") });
       await ended;
     };
-    const ended = drive([endpointOf(leader)], { kind: "watch", watches }, (clientPid) => resolve({ clientPid, close }));
+    const target: Target = { endpoints: [endpointOf(leader)], tls: leader.tls };
+    const ended = drive(target, { kind: "watch", watches }, (clientPid) => resolve({ clientPid, close }));
     ended.catch(reject);
   });
 
@@ -82,8 +112,9 @@ const watchAt = (leader: Member, watches: number): Promise<Watches> =>
 export const startEtcd = async (options: SystemOptions): Promise<System & DrivenCluster> => {
   buildDriver();
   mkdirSync(options.directory, { recursive: true });
+  const tls = options.tls === true ? await issueCertificate(join(options.directory, "certificates")) : undefined;
   const members: Member[] = [];
-  for (const name of founders) members.push(await memberNamed(name));
+  for (const name of founders) members.push(await memberNamed(name, tls));
   const startOne = (member: Member): ChildProcess =>
     start(peerProgram("etcd") ?? "etcd", argsOf(member, members, options));
   const children = members.map(startOne);
@@ -92,9 +123,8 @@ export const startEtcd = async (options: SystemOptions): Promise<System & Driven
   const startAgain = (at: number): void => {
     children[at] = startOne(members[at]!);
   };
-  const driven = { endpoints, pids, startAgain };
+  const driven = { endpoints, tls, pids, startAgain };
   const findLeader = (): Promise<number> => leaderOf(driven);
-  const atLeader = async (): Promise<readonly string[]> => [endpoints[await findLeader()]!];
   return {
     name: "etcd",
     ...driven,
@@ -102,7 +132,7 @@ export const startEtcd = async (options: SystemOptions): Promise<System & Driven
     async fill(filling) {
       if (filling.kind !== "keys") throw new Error("etcd is filled by --keys only");
       const sizes = { keys: filling.count, valueBytes: filling.valueBytes ?? valueBytes };
-      return drive(await atLeader(), { kind: "fill", ...sizes, outstanding: fillOutstanding });
+      return drive(await targetAt(driven, "leader"), { kind: "fill", ...sizes, outstanding: fillOutstanding });
     },
     revision: async () => Number((await statusOf(members[await findLeader()]!)).header.revision),
     watch: async (count) => watchAt(members[await findLeader()]!, count),
@@ -114,7 +144,7 @@ export const startEtcd = async (options: SystemOptions): Promise<System & Driven
       return awaitApplied(children[at], () => appliedAt(members[at]!), index);
     },
     async addEmpty() {
-      const [leader, added] = [members[await findLeader()]!, await memberNamed("d")];
+      const [leader, added] = [members[await findLeader()]!, await memberNamed("d", tls)];
       const index = Number((await statusOf(leader)).raftAppliedIndex);
       await addLearner(leader, added);
       members.push(added);

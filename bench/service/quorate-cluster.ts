@@ -1,7 +1,7 @@
 import type { ChildProcess } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { makeLocalCluster } from "quorate/node";
+import { type CertificateFiles, makeLocalCluster, readLocalCluster } from "quorate/node";
 import { etcdReplicaNodeOptions, replicaNodeOptions } from "#internals";
 import { awaitApplied } from "./catch-up.ts";
 import { freePort, start } from "./processes.ts";
@@ -56,6 +56,12 @@ export class QuorateCluster {
 
   get etcdEndpoints(): readonly string[] {
     return [...this.children.keys()].map((id) => this.#configurationOf(id).etcd!.address);
+  }
+
+  /** The files of a client; undefined for plain text. */
+  get clientTls(): CertificateFiles | undefined {
+    const { security } = readLocalCluster(this.#options.directory).file;
+    return security.kind === "tls" ? security : undefined;
   }
 
   get loopStalls(): readonly LoopStalls[] {
