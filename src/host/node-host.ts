@@ -5,7 +5,7 @@ import { DiskFullError, HostClosedError } from "./errors.ts";
 import { FoundingGate } from "./founding/founding-gate.ts";
 import { defaultLimits, defaultStorage } from "./host-defaults.ts";
 import { HostMonitor } from "./host-monitor.ts";
-import { timingsOf } from "./host-timings.ts";
+import { observerOf } from "./host-observer.ts";
 import { checkHostOptions } from "./known-options.ts";
 import type {
   AddressOptions,
@@ -92,10 +92,10 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
       steps: this.#steps,
       onEvent: (event) => this.#emit(event),
     });
-    const timings = timingsOf(options);
+    const observer = observerOf(options);
     resources.listenToLog({
       onDurable: (position, syncMs) => {
-        timings?.onSync(syncMs);
+        observer?.onSync(syncMs);
         this.#steps.durable(position);
       },
       onFailure: failed,
@@ -285,7 +285,7 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
       onMessage: (from, channel, keys, body) => {
         if (this.#state === "running" && this.#isBooted) this.#steps.deliver(from, channel, keys, body);
       },
-      timings: timingsOf(this.#options),
+      observer: observerOf(this.#options),
       onSession: (kind, peer, session) => this.#reportSession({ kind, peer, session }),
       onEvent: (event) => this.#emit(event),
     });

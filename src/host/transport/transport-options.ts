@@ -1,6 +1,6 @@
 import type { NodeId } from "../../model/index.ts";
 import type { RefusalReason } from "../errors.ts";
-import type { HostTimings } from "../host-timings.ts";
+import type { HostObserver } from "../host-observer.ts";
 import type { HostEvent, TransportLimits } from "../node-host-options.ts";
 import type { Credentials } from "../tls/credentials.ts";
 import type { DirectoryInfo } from "./directory-info.ts";
@@ -23,7 +23,7 @@ export interface TransportOptions {
   readonly credentials: Credentials | null;
   readonly directories: DirectoryGate;
   /** Without it, this node answers pings but sends none. */
-  readonly timings?: Pick<HostTimings, "onRoundTrip"> | undefined;
+  readonly observer?: Omit<HostObserver, "onSync"> | undefined;
   readonly onMessage: (from: NodeId, channel: number, keys: readonly number[] | null, body: unknown) => void;
   readonly onSession: (kind: "opened" | "ended", peer: NodeId, session: number) => void;
   readonly onEvent: (event: HostEvent) => void;

@@ -94,7 +94,7 @@ afterEach(async () => {
 
 it("pings measure the round trip, and go only to a peer that has the feature", async () => {
   const answered: NodeId[] = [];
-  const timings = { onRoundTrip: (peer: NodeId) => void answered.push(peer) };
+  const observer = { onRoundTrip: (peer: NodeId) => void answered.push(peer), onSendFailed: () => undefined };
   const older = makeTransport(1, { features: [] });
   const newer = makeTransport(2);
   const addresses = new Map([[0, loopback]]);
@@ -102,10 +102,17 @@ it("pings measure the round trip, and go only to a peer that has the feature", a
     transport.setAddresses(new Map([[0, loopback]]));
     addresses.set(at + 1, await transport.listen(loopback));
   }
-  makeTransport(0, { timings }).transport.setAddresses(addresses);
+  makeTransport(0, { observer }).transport.setAddresses(addresses);
   await until(() => answered.length >= 2 && older.transport.sessionsOpen === 1);
   expect(new Set(answered)).toEqual(new Set([2]));
   expect(newer.seen.messages).toEqual([]);
+});
+
+it("a message to a peer that is not connected is reported as a failed send", () => {
+  const failed: NodeId[] = [];
+  const observer = { onRoundTrip: () => undefined, onSendFailed: (peer: NodeId) => void failed.push(peer) };
+  makeTransport(0, { observer }).transport.send(2, 0, null, "lost");
+  expect(failed).toEqual([2]);
 });
 
 describe("introductions", () => {

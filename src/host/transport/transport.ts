@@ -162,8 +162,10 @@ export class Transport {
   /** Sends a message in the session with `to`. Without a session the message is lost. */
   send(to: NodeId, channel: number, keys: readonly number[] | null, body: unknown): void {
     const session = this.#sessions.get(to);
-    if (session === undefined) this.counts.messagesDropped++;
-    else if (session.send(channel, keys, body)) this.#unflushed.push(session);
+    if (session === undefined) {
+      this.counts.messagesDropped++;
+      this.#options.observer?.onSendFailed(to);
+    } else if (session.send(channel, keys, body)) this.#unflushed.push(session);
   }
 
   /** Sends the messages of this iteration of the event loop. */
@@ -218,7 +220,7 @@ export class Transport {
       {
         message: onMessage,
         introduced: (peer, members) => this.#onIntroduced(peer, members),
-        pingAnswered: (peer, ms) => this.#options.timings?.onRoundTrip(peer, ms),
+        pingAnswered: (peer, ms) => this.#options.observer?.onRoundTrip(peer, ms),
         ended: (ended) => {
           if (this.#sessions.get(from) === ended) this.#sessions.delete(from);
           onEvent({ kind: "session ended", peer: from, session: number });
@@ -245,7 +247,7 @@ export class Transport {
   #sendHeartbeats(): void {
     const now = performance.now();
     for (const session of [...this.#sessions.values()]) {
-      if (this.#options.timings !== undefined && this.featuresOf(session.peer).includes(pingsFeature))
+      if (this.#options.observer !== undefined && this.featuresOf(session.peer).includes(pingsFeature))
         session.ping(now);
       session.checkLiveness(now);
     }

@@ -2,7 +2,7 @@ import type { NodeHostMetrics } from "../../host/index.ts";
 import type { NodeId } from "../../model/index.ts";
 import type { ReplicaStatus } from "../../replication/index.ts";
 import { heading, metric, sample } from "./metric-format.ts";
-import type { HostHistograms } from "./metrics-host.ts";
+import type { HostSeries } from "./metrics-host.ts";
 
 /** What the etcd listener contributes to the metrics with etcd's names. */
 export interface EtcdSeries {
@@ -50,6 +50,10 @@ const trafficMetrics = (clients: EtcdSeries, peers: NodeHostMetrics): string =>
   metric("etcd_network_peer_received_bytes_total", "Bytes received from other replicas.", peers.bytesReceived) +
   metric("etcd_network_peer_sent_bytes_total", "Bytes sent to other replicas.", peers.bytesSent);
 
+const peerMetrics = (series: HostSeries, labelsOf: (peer: NodeId) => string): string =>
+  series.roundTripMetric("etcd_network_peer_round_trip_time_seconds", labelsOf) +
+  series.sendFailureMetric("etcd_network_peer_sent_failures_total", labelsOf);
+
 /**
  * The metrics that etcd's alerts and dashboard use (`contrib/mixin` in its repository). A metric that has no meaning
  * here is left out, and docs/reference/metrics.md gives the reason.
@@ -57,12 +61,12 @@ const trafficMetrics = (clients: EtcdSeries, peers: NodeHostMetrics): string =>
 export const etcdMetrics = (
   etcd: EtcdSeries,
   host: NodeHostMetrics,
-  histograms: HostHistograms,
+  series: HostSeries,
   status: ReplicaStatus,
 ): string =>
   serverMetrics(status, etcd.proposalsFailed) +
   sizeMetrics(status) +
   trafficMetrics(etcd, host) +
-  histograms.syncMetric("etcd_disk_wal_fsync_duration_seconds") +
-  histograms.roundTripMetric("etcd_network_peer_round_trip_time_seconds", (peer) => `To="${etcd.memberIdOf(peer)}"`) +
+  series.syncMetric("etcd_disk_wal_fsync_duration_seconds") +
+  peerMetrics(series, (peer) => `To="${etcd.memberIdOf(peer)}"`) +
   etcd.calls;

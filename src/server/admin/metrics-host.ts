@@ -1,19 +1,28 @@
-import type { HostTimings } from "../../host/host-timings.ts";
+import type { HostObserver } from "../../host/host-observer.ts";
 import type { NodeId } from "../../model/index.ts";
+import { heading, sample } from "./metric-format.ts";
 import { Histogram, histogramMetric } from "./metric-histogram.ts";
 
-/** The histograms of a replica's disk and network. They are served under quorate's names and under etcd's. */
-export class HostHistograms implements HostTimings {
+interface PeerSeries {
+  readonly roundTrips: Histogram;
+  sendFailures: number;
+}
+
+/** The series of a replica's disk and peers. The caller names them, since quorate and etcd have different names. */
+export class HostSeries implements HostObserver {
   readonly #syncs = new Histogram();
-  readonly #roundTrips = new Map<NodeId, Histogram>();
+  readonly #peers = new Map<NodeId, PeerSeries>();
 
   onSync(ms: number): void {
     this.#syncs.record(ms);
   }
 
   onRoundTrip(peer: NodeId, ms: number): void {
-    if (!this.#roundTrips.has(peer)) this.#roundTrips.set(peer, new Histogram());
-    this.#roundTrips.get(peer)!.record(ms);
+    this.#seriesOf(peer).roundTrips.record(ms);
+  }
+
+  onSendFailed(peer: NodeId): void {
+    this.#seriesOf(peer).sendFailures++;
   }
 
   syncMetric(name: string): string {
@@ -21,7 +30,17 @@ export class HostHistograms implements HostTimings {
   }
 
   roundTripMetric(name: string, labelsOf: (peer: NodeId) => string): string {
-    const series = Array.from(this.#roundTrips, ([peer, histogram]) => [labelsOf(peer), histogram] as const);
+    const series = Array.from(this.#peers, ([peer, { roundTrips }]) => [labelsOf(peer), roundTrips] as const);
     return histogramMetric(name, "Time until another replica answers a ping.", series);
+  }
+
+  sendFailureMetric(name: string, labelsOf: (peer: NodeId) => string): string {
+    const samples = Array.from(this.#peers, ([peer, { sendFailures }]) => sample(name, labelsOf(peer), sendFailures));
+    return heading(name, "Messages dropped because a replica was not connected.", "counter") + samples.join("");
+  }
+
+  #seriesOf(peer: NodeId): PeerSeries {
+    if (!this.#peers.has(peer)) this.#peers.set(peer, { roundTrips: new Histogram(), sendFailures: 0 });
+    return this.#peers.get(peer)!;
   }
 }

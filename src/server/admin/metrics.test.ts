@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { NodeHostMetrics } from "../../host/index.ts";
 import type { ReplicaStatus } from "../../replication/index.ts";
 import { metricsText } from "./metrics.ts";
-import { HostHistograms } from "./metrics-host.ts";
+import { HostSeries } from "./metrics-host.ts";
 
 const status: ReplicaStatus = {
   role: "leader",
@@ -28,7 +28,7 @@ const status: ReplicaStatus = {
 it("metrics have a help text, a type and a value each, and show how full disk and store are", () => {
   const host = { frames: 5, syncMsMax: 2_000, diskFreeBytes: 4_096 } as NodeHostMetrics;
   const service = { clients: 1, clientMessages: 2, clientsRefused: 0, spaceLow: 1 };
-  const text = metricsText(host, service, status, { histograms: new HostHistograms(), requests: "" }).replace(
+  const text = metricsText(host, service, status, { series: new HostSeries(), requests: "" }).replace(
     /^.*quorate_(sync_duration|peer_round_trip)_seconds.*\n/gm,
     "",
   );

@@ -4,7 +4,7 @@ import { packageVersion } from "../../wire/package-version.ts";
 import { metric } from "./metric-format.ts";
 import { counterHelp, gaugeHelp, storeCountHelp } from "./metric-help.ts";
 import { type EtcdSeries, etcdMetrics } from "./metrics-etcd.ts";
-import type { HostHistograms } from "./metrics-host.ts";
+import type { HostSeries } from "./metrics-host.ts";
 import { processMetrics } from "./metrics-process.ts";
 
 /** Metrics of the etcd listener. */
@@ -106,7 +106,7 @@ const ownMetric = ([field, value]: readonly [string, number]): string => {
 
 /** What the replica has recorded in histograms and in counters with labels. */
 export interface RecordedMetrics {
-  readonly histograms: HostHistograms;
+  readonly series: HostSeries;
   /** The metrics of native requests, as text. */
   readonly requests: string;
 }
@@ -116,7 +116,7 @@ export const metricsText = (
   host: NodeHostMetrics,
   { etcd, ...service }: ServiceMetrics,
   status: ReplicaStatus,
-  { histograms, requests }: RecordedMetrics,
+  { series, requests }: RecordedMetrics,
 ): string =>
   Object.entries({ ...host, ...service, ...raftMetrics(status), ...spaceMetrics(status), ...storeMetrics(status) })
     .map(ownMetric)
@@ -128,8 +128,8 @@ export const metricsText = (
     1,
     `version="${packageVersion}",node_version="${process.versions.node}"`,
   ) +
-  histograms.syncMetric("quorate_sync_duration_seconds") +
-  histograms.roundTripMetric("quorate_peer_round_trip_seconds", (peer) => `peer="${peer}"`) +
+  series.syncMetric("quorate_sync_duration_seconds") +
+  series.roundTripMetric("quorate_peer_round_trip_seconds", (peer) => `peer="${peer}"`) +
   requests +
-  (etcd === undefined ? "" : etcdMetrics(etcd, host, histograms, status)) +
+  (etcd === undefined ? "" : etcdMetrics(etcd, host, series, status)) +
   processMetrics();

@@ -9,7 +9,7 @@ import { metricsText, type ServiceMetrics } from "./metrics.ts";
 /** A replica is not ready if a write to its disk takes longer than this. */
 const diskMsMax = 3_000;
 
-type ObservedReplica = Pick<ReplicaNode, "host" | "status" | "isSpaceLow" | "removedBy" | "damageFound" | "histograms">;
+type ObservedReplica = Pick<ReplicaNode, "host" | "status" | "isSpaceLow" | "removedBy" | "damageFound" | "series">;
 
 export interface FrontEndMetrics extends Omit<ServiceMetrics, "certificateExpiresSeconds" | "spaceLow"> {
   /** Null without TLS. */
@@ -58,8 +58,8 @@ export const replicaPages = (replica: ObservedReplica, frontEndMetrics: () => Fr
       spaceLow: replica.isSpaceLow ? 1 : 0,
       ...(expiresAtMs === null ? {} : { certificateExpiresSeconds: Math.floor(expiresAtMs / 1_000) }),
     };
-    const { host, histograms } = replica;
-    return metricsText(host.metrics(), service, statusForMetrics(replica), { histograms, requests });
+    const { host, series } = replica;
+    return metricsText(host.metrics(), service, statusForMetrics(replica), { series, requests });
   },
   resetMaxima: () => replica.host.resetMaxima(),
   trace: () => {

@@ -1,5 +1,5 @@
 import type { Repair } from "../../consensus/raft/index.ts";
-import { withTimings } from "../../host/host-timings.ts";
+import { withObserver } from "../../host/host-observer.ts";
 import { type HostEvent, NodeHost } from "../../host/index.ts";
 import { withRepair } from "../../host/repair/repair-options.ts";
 import type { TimerSource } from "../../host/timers/timer-source.ts";
@@ -10,7 +10,7 @@ import { type ClientUrls, isEtcdFeature } from "../../replication/client-urls.ts
 import type { MemberAddress, ReplicaStatus, Restore } from "../../replication/index.ts";
 import type { ReplicaReport } from "../../wire/client-protocol.ts";
 import { packageVersion } from "../../wire/package-version.ts";
-import { HostHistograms } from "../admin/metrics-host.ts";
+import { HostSeries } from "../admin/metrics-host.ts";
 import { showsAccessControl } from "../requests/rights-gate.ts";
 import { waitUntil } from "../wait-until.ts";
 import { type MemberRegistry, membersIn } from "./member-registry.ts";
@@ -43,7 +43,7 @@ const handOverMsMax = 300;
  * the host learns the addresses that the log records.
  */
 export class ReplicaNode {
-  readonly histograms: HostHistograms = new HostHistograms();
+  readonly series: HostSeries = new HostSeries();
   readonly #options: ReplicaServerOptions;
   readonly #members: MemberRegistry;
   readonly #repairs: Repairs;
@@ -173,7 +173,7 @@ export class ReplicaNode {
     this.#events = events;
     this.#host = await NodeHost.start({
       ...(storage === undefined ? {} : { storage }),
-      ...withRepair(withTimings(withTimerSource(consensus, timers), this.histograms), {
+      ...withRepair(withObserver(withTimerSource(consensus, timers), this.series), {
         ...this.#repairs.takeOptions(),
         isAlone: this.#options.raft?.isSurvivor === true || this.#members.isAlone,
         onFailing: () => this.detach(),
