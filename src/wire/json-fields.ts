@@ -26,6 +26,10 @@ export class JsonFields {
     return this.#fields[name] !== undefined;
   }
 
+  isList(name: string): boolean {
+    return Array.isArray(this.#fields[name]);
+  }
+
   text(name: string): string {
     const value = this.#take(name);
     if (typeof value !== "string" || value === "") throw this.wrong(name, "a non-empty string");

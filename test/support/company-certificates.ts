@@ -53,6 +53,19 @@ export const issue = async (name: string, { issuer, owner, days = 90, usages }: 
   return { certificate, key: keys.privateKey, chain: pemOf({ certificate }) + (issuer?.chain ?? "") };
 };
 
+/** A revocation list in DER. It is out of date, which etcd ignores. */
+export const revocationListOf = async (issuer: Issued, revoked: readonly Issued[]): Promise<Buffer> => {
+  const list = await x509.X509CrlGenerator.create({
+    issuer: issuer.certificate.subjectName,
+    thisUpdate: inDays(-9),
+    nextUpdate: inDays(-1),
+    entries: revoked.map(({ certificate }) => ({ serialNumber: certificate.serialNumber })),
+    signingAlgorithm: algorithm,
+    signingKey: issuer.key,
+  });
+  return Buffer.from(list.rawData);
+};
+
 /** Writes a certificate without its issuers, its key, and an authority file with one certificate. */
 export const writeFiles = (files: CertificateFiles, authority: Issued, own: Issued): CertificateFiles => {
   writeFileSync(files.authorityFile, pemOf(authority));

@@ -10,6 +10,8 @@ const certificateFaults: { readonly [code: string]: string } = {
   UNABLE_TO_GET_ISSUER_CERT_LOCALLY: otherAuthority,
   UNABLE_TO_VERIFY_LEAF_SIGNATURE: otherAuthority,
   CERT_SIGNATURE_FAILURE: otherAuthority,
+  INVALID_PURPOSE:
+    "its certificate, or that of its CA, does not permit this use: a client needs the extended key usage clientAuth, a server serverAuth, and both the key usage digitalSignature",
 };
 
 /** Reasons for which the peer rejected this certificate, by the code of its TLS alert. */

@@ -1,11 +1,14 @@
 import { isIPv4 } from "node:net";
+import { resolve } from "node:path";
 import type { Address, Security } from "../../host/index.ts";
-import { addressAt, addressText, securityAt } from "../../wire/configuration-fields.ts";
+import { addressAt, addressOf, addressText, securityAt } from "../../wire/configuration-fields.ts";
 import type { JsonFields } from "../../wire/json-fields.ts";
 
 /** The listener for etcd's v3 API. */
 export interface EtcdConfiguration {
   readonly address: Address;
+  /** Further addresses to listen on, with the same security. In the file, `address` is then a list. */
+  readonly moreAddresses?: readonly Address[];
   /** The URL that `MemberList` reports for this replica. By default it is made from `address`. */
   readonly url?: string;
   /** Interval of the progress notifications of watches; 5,000 by default. */
@@ -14,6 +17,8 @@ export interface EtcdConfiguration {
   readonly security?: Security;
   /** Whether a client needs a certificate; `required` by default. A certificate that a client presents is verified. */
   readonly clientCertificates?: "required" | "optional";
+  /** A certificate revocation list. Clients that present one of its serial numbers are refused. */
+  readonly revocationListFile?: string;
   /** Permits plain text on an address other than loopback. */
   readonly allowRemotePlaintext?: boolean;
 }
@@ -34,6 +39,15 @@ export const isLoopback = (host: string): boolean =>
 
 const isWildcard = (host: string): boolean => /^[0:.]+$/.test(host);
 
+export const etcdAddressesOf = ({ address, moreAddresses = [] }: EtcdConfiguration): readonly Address[] => [
+  address,
+  ...moreAddresses,
+];
+
+/** The first address of the listener that is not loopback. */
+export const remoteAddressOf = (etcd: EtcdConfiguration): Address | undefined =>
+  etcdAddressesOf(etcd).find(({ host }) => !isLoopback(host));
+
 /** The security of the etcd listener. */
 export const etcdSecurityOf = ({ security, etcd }: Served): Security => etcd?.security ?? security;
 
@@ -46,7 +60,10 @@ export const urlOf = (address: Address, { kind }: Security): string | undefined 
 /** The URL at which clients reach the etcd listener; undefined if there is none, or the configuration does not tell. */
 export const etcdUrlOf = (configuration: Served): string | undefined => {
   const { etcd } = configuration;
-  return etcd && (etcd.url ?? urlOf(etcd.address, etcdSecurityOf(configuration)));
+  if (etcd === undefined) return undefined;
+  // Lists often begin with loopback, which other machines cannot reach.
+  const address = remoteAddressOf(etcd) ?? etcd.address;
+  return etcd.url ?? urlOf(address, etcdSecurityOf(configuration));
 };
 
 const urlAt = (fields: JsonFields): string => {
@@ -56,16 +73,26 @@ const urlAt = (fields: JsonFields): string => {
   return url;
 };
 
+const addressesAt = (fields: JsonFields): Pick<EtcdConfiguration, "address" | "moreAddresses"> => {
+  if (!fields.isList("address")) return { address: addressAt(fields, "address") };
+  const expected = "an address, host:port, or a list of at least one";
+  const texts = fields.texts("address", (text) => addressOf(text) !== undefined, expected);
+  const [address, ...moreAddresses] = texts.map((text) => addressOf(text)!);
+  if (address === undefined) throw fields.wrong("address", expected);
+  return { address, moreAddresses };
+};
+
 /** Reads the `etcd` section. Paths are relative to `folder`. */
 export const etcdAt = (fields: JsonFields, folder: string): EtcdConfiguration => {
   const etcd: EtcdConfiguration = {
-    address: addressAt(fields, "address"),
+    ...addressesAt(fields),
     ...(fields.has("url") && { url: urlAt(fields) }),
     ...(fields.has("progressMs") && { progressMs: fields.number("progressMs", progressMsMin, progressMsMax) }),
     ...(fields.has("security") && { security: securityAt(fields.object("security"), folder) }),
     ...(fields.has("clientCertificates") && {
       clientCertificates: fields.choice("clientCertificates", ["required", "optional"]),
     }),
+    ...(fields.has("revocationList") && { revocationListFile: resolve(folder, fields.text("revocationList")) }),
     ...(fields.has("allowRemotePlaintext") && { allowRemotePlaintext: fields.boolean("allowRemotePlaintext") }),
   };
   fields.noOthers();
@@ -80,8 +107,10 @@ export const etcdFault = (configuration: Served & { readonly pbft?: unknown }, i
     return 'with PBFT a single replica may lie, and etcd\'s clients would believe it: remove "etcd", or use Raft';
   if (!isStore) return 'a custom state machine cannot serve etcd\'s API: remove "etcd"';
   if (etcdSecurityOf(configuration).kind === "tls") return null;
-  if (etcd.clientCertificates !== undefined)
-    return 'etcd.clientCertificates needs TLS: give "etcd" a "security" with certificates, or remove the field';
-  if (isLoopback(etcd.address.host) || etcd.allowRemotePlaintext === true) return null;
-  return `etcd.address is ${addressText(etcd.address)}, but the listener has no TLS, so the network could read and change every key. Use certificates or a loopback address, or set etcd.allowRemotePlaintext to true`;
+  const needsTls = 'needs TLS: give "etcd" a "security" with certificates, or remove the field';
+  if (etcd.clientCertificates !== undefined) return `etcd.clientCertificates ${needsTls}`;
+  if (etcd.revocationListFile !== undefined) return `etcd.revocationList ${needsTls}`;
+  const remote = remoteAddressOf(etcd);
+  if (remote === undefined || etcd.allowRemotePlaintext === true) return null;
+  return `etcd.address is ${addressText(remote)}, but the listener has no TLS, so the network could read and change every key. Use certificates or a loopback address, or set etcd.allowRemotePlaintext to true`;
 };

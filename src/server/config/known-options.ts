@@ -61,10 +61,12 @@ export const configurationOptions: KnownOptions<ReplicaConfiguration> = {
   admin: { host: true, port: true },
   etcd: {
     address: { host: true, port: true },
+    moreAddresses: true,
     url: true,
     progressMs: true,
     security: securityOptions,
     clientCertificates: true,
+    revocationListFile: true,
     allowRemotePlaintext: true,
   },
   security: { ...anObject, options: securityOptions },

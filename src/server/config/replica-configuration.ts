@@ -8,7 +8,7 @@ import { ConfigurationError } from "../../wire/configuration-error.ts";
 import { addressAt, addressText, isPbft, memberMax, securityAt } from "../../wire/configuration-fields.ts";
 import { JsonFields } from "../../wire/json-fields.ts";
 import { pbftReplicasMin, pbftStoreBytesMax, tooFewForPbft } from "../../wire/pbft/limits.ts";
-import { type EtcdConfiguration, etcdAt, etcdFault } from "./etcd-configuration.ts";
+import { type EtcdConfiguration, etcdAddressesOf, etcdAt, etcdFault } from "./etcd-configuration.ts";
 import { parseRetention, retentionSyntax } from "./retention-text.ts";
 
 /** The addresses of a member, for other members and for clients. */
@@ -130,7 +130,9 @@ const memberAt = (fields: JsonFields): MemberAddresses => {
  */
 const checkOwnAddresses = ({ file, member, members, admin, etcd }: ReplicaConfiguration): void => {
   const { peer, client } = members.find(({ id }) => id === member)!;
-  const own = [peer, client, admin, etcd?.address].flatMap((address) => (address?.port ? [addressText(address)] : []));
+  const own = [peer, client, admin, ...(etcd ? etcdAddressesOf(etcd) : [])].flatMap((address) =>
+    address?.port ? [addressText(address)] : [],
+  );
   const twice = own.find((address, at) => own.indexOf(address) !== at);
   if (twice !== undefined)
     throw new ConfigurationError(

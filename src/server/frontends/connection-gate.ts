@@ -10,6 +10,8 @@ const dropReportMs = 10_000;
 
 export interface ConnectionGateOptions {
   readonly connectionsMax: number;
+  /** If several gates share the limit, the number of all their connections, including a new one. */
+  readonly sharedConnections?: () => number;
   /** If true, a client that disconnects during its handshake does not count as refused. */
   readonly ignoresHangUps?: boolean;
   /** Called for each connection that is within the limits, after its TLS handshake if it has one. */
@@ -36,10 +38,11 @@ export class ConnectionGate {
   /** Returns the address with the actual port. @throws ListenError. */
   listen(address: Address): Promise<Address> {
     const server = this.#server;
-    const { connectionsMax, ignoresHangUps = false, onConnection, onRefused } = this.#options;
+    const { connectionsMax, sharedConnections, ignoresHangUps = false, onConnection, onRefused } = this.#options;
+    const limitReached = `limit of ${connectionsMax} connections reached`;
     server.maxConnections = connectionsMax;
     server.on("connection", (socket: Socket) => {
-      const why = descriptorShortage(socket, "client");
+      const why = (sharedConnections?.() ?? 0) > connectionsMax ? limitReached : descriptorShortage(socket, "client");
       if (why === null) return;
       socket.destroy();
       this.#drop(why);
@@ -53,7 +56,7 @@ export class ConnectionGate {
       // Node leaves a connection open after its handshake has timed out.
       socket.destroy();
     });
-    server.on("drop", () => this.#drop(`limit of ${connectionsMax} connections reached`));
+    server.on("drop", () => this.#drop(limitReached));
     return new Promise((resolve, reject) => {
       server.once("error", (cause) => reject(listenErrorOf(address, cause)));
       server.listen(address.port, address.host, () => {

@@ -1,7 +1,7 @@
 import { ConfigurationError } from "../../wire/configuration-error.ts";
 import { addressText } from "../../wire/configuration-fields.ts";
 import { readJsonFile } from "../../wire/json-file.ts";
-import { isLoopback } from "../config/etcd-configuration.ts";
+import { remoteAddressOf } from "../config/etcd-configuration.ts";
 import { readReplicaConfiguration } from "../config/replica-configuration.ts";
 import { freePorts } from "./free-ports.ts";
 import { configureReplica, type LocalCluster } from "./local-cluster.ts";
@@ -19,11 +19,17 @@ const sectionFor = async (file: string, mode: "tls" | "plain"): Promise<object> 
   if (isPlain === (mode === "plain")) return written;
   if (mode === "tls" && security.kind === "open")
     throw new ConfigurationError(`${file} has no certificates: use --etcd plain.`);
-  if (mode === "plain" && etcd !== undefined && !isLoopback(etcd.address.host))
+  const remote = etcd && remoteAddressOf(etcd);
+  if (mode === "plain" && remote !== undefined)
     throw new ConfigurationError(
-      `${file}: etcd.address is ${addressText(etcd.address)}, but --etcd plain serves only loopback: change the address.`,
+      `${file}: etcd.address is ${addressText(remote)}, but --etcd plain serves only loopback: change the address.`,
     );
-  const dropped = { url: undefined, clientCertificates: undefined, allowRemotePlaintext: undefined };
+  const dropped = {
+    url: undefined,
+    clientCertificates: undefined,
+    revocationList: undefined,
+    allowRemotePlaintext: undefined,
+  };
   return { ...written, ...dropped, security: mode === "plain" ? { kind: "open" } : undefined };
 };
 

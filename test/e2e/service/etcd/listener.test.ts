@@ -1,13 +1,23 @@
 import { once } from "node:events";
-import { copyFileSync, readFileSync } from "node:fs";
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { connect as connectPlain } from "node:net";
 import { join } from "node:path";
 import { type ConnectionOptions, connect } from "node:tls";
 import { describe, expect, it } from "vitest";
 import { issueCertificates } from "../../../../src/host/index.ts";
 import { eventText, readReplicaConfiguration } from "../../../../src/server/index.ts";
+import { freePorts } from "../../../../src/server/local-cluster/free-ports.ts";
 import { configureReplica } from "../../../../src/server/local-cluster/local-cluster.ts";
 import { configureEtcd } from "../../../../src/server/local-cluster/local-etcd.ts";
+import {
+  type Issued,
+  issue as issueBy,
+  keyOf,
+  pemOf,
+  revocationListOf,
+  serverAuth,
+  writeFiles,
+} from "../../../support/company-certificates.ts";
 import { EtcdClient, etcdUrlIn, tlsOptionsOf } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 
@@ -95,6 +105,58 @@ describe("the etcd listener", () => {
     expect(await put(url, { ca: readFileSync(second.authorityFile) })).toBe(true);
   });
 
+  it("refuses the certificates and intermediate CAs of a revocation list, and reloads it", async () => {
+    await using replica = await prepare();
+    const { local, log, url, port, configure } = replica;
+    const root = await issueBy("root");
+    const team = await issueBy("team", { issuer: root });
+    const owner = { kind: "client", cluster: "x", client: "a" } as const;
+    const [own, alice, bob, carol] = await Promise.all([
+      issueBy("server", { issuer: root, owner, usages: [serverAuth] }),
+      issueBy("alice", { issuer: root, owner }),
+      issueBy("bob", { issuer: root, owner }),
+      issueBy("carol", { issuer: team, owner }),
+    ]);
+    const [authority = "", certificate = "", key = "", list = ""] = ["ca", "crt", "key", "crl"].map((name) =>
+      join(local.cluster.directory, name),
+    );
+    writeFiles({ authorityFile: authority, certificateFile: certificate, keyFile: key }, root, own);
+    await configure({ security: { kind: "tls", authority, certificate, key }, revocationList: "crl" });
+    await expect(local.startOne(0)).rejects.toThrow(`cannot read the revocation list ${list}: ENOENT`);
+    writeFileSync(list, await revocationListOf(root, [alice]));
+    const server = await local.startOne(0);
+    const tlsOf = (client: Issued) => ({ ca: pemOf(root), cert: client.chain, key: keyOf(client) });
+    const admitted = () => Promise.all([alice, bob, carol].map((client) => put(url, tlsOf(client))));
+    expect(await admitted()).toEqual([false, true, true]);
+    expect(log.join()).toMatch(/its certificate, with the serial number [0-9A-F]+, is revoked in /);
+
+    const open = connect({ port, host: "127.0.0.1", ...tlsOf(carol) }).resume();
+    const [session] = await once(open, "session");
+    const closed = once(open, "close");
+    writeFileSync(list, await revocationListOf(root, [alice, team]));
+    await server.reloadCertificates();
+    await closed;
+    expect(await put(url, { ...tlsOf(carol), session })).toBe(false);
+    writeFileSync(list, pemOf(root));
+    await expect(server.reloadCertificates()).rejects.toThrow("it is not a certificate revocation list");
+    expect(await admitted()).toEqual([false, true, false]);
+
+    expect(await put(url, tlsOf(own))).toBe(false);
+    await expect.poll(() => log.join()).toContain("a client needs the extended key usage clientAuth");
+  });
+
+  it("listens on several addresses, with one limit of connections", async () => {
+    await using replica = await prepare();
+    const { local, log, port, configure } = replica;
+    const [other] = await freePorts(1);
+    await configure({ address: [`127.0.0.1:${port}`, `127.0.0.1:${other}`], security: { kind: "open" } });
+    await local.startOne(0);
+    for (const each of [port, other]) expect(await put(`http://127.0.0.1:${each}`, {})).toBe(true);
+    const silent = Array.from({ length: 10 }, (_, at) => connectPlain(at % 2 ? port : other!, "127.0.0.1").resume());
+    await expect.poll(() => log).toContain("client refused: on the etcd address: limit of 8 connections reached");
+    for (const socket of silent) socket.destroy();
+  });
+
   it.each(["tls", "plain"] as const)("with %s, closes silent and surplus connections", async (mode) => {
     await using replica = await prepare();
     const { local, log, port } = replica;
@@ -124,6 +186,13 @@ describe("the etcd listener", () => {
     await read({ security, address: "0.0.0.0:2379", allowRemotePlaintext: true });
     expect(etcdUrlIn(local.cluster)).toBeUndefined();
     await expect(read({ security, clientCertificates: "required" })).rejects.toThrow("needs TLS");
+    await expect(read({ security, revocationList: "crl" })).rejects.toThrow("etcd.revocationList needs TLS");
+    const address = ["127.0.0.1:2379", "10.0.0.1:2379"];
+    await expect(read({ security, address })).rejects.toThrow("etcd.address is 10.0.0.1:2379, but");
+    await read({ address });
+    expect(etcdUrlIn(local.cluster)).toBe("https://10.0.0.1:2379");
+    for (const wrong of [[], ["2379"]]) await expect(read({ address: wrong })).rejects.toThrow("or a list of at least");
+    await expect(read({ address: [...address, address[1]] })).rejects.toThrow("twice");
     await expect(read({ progressMs: 99 })).rejects.toThrow("etcd.progressMs must be a whole number from 100");
     await expect(read({ url: "10.0.0.1:2379" })).rejects.toThrow("etcd.url must be a URL");
     await expect(read({ adress: "" })).rejects.toThrow("unknown field etcd.adress");

@@ -1,6 +1,6 @@
 import type { X509Certificate } from "node:crypto";
 import { browserRefusalOf, type Page, type PageMaker, probeMethods } from "../../../admin/admin-listener.ts";
-import { etcdSecurityOf } from "../../../config/etcd-configuration.ts";
+import { etcdAddressesOf, etcdSecurityOf } from "../../../config/etcd-configuration.ts";
 import type { ReplicaConfiguration } from "../../../config/replica-configuration.ts";
 import type { Dispatcher } from "../dispatcher.ts";
 import { type MethodName, methodNames, methods } from "../schema/methods.ts";
@@ -39,11 +39,11 @@ interface JsonGatewayOptions {
 /** The host names that requests may use; null with TLS, where the certificate verifies the name. */
 const hostNamesOf = (configuration: ReplicaConfiguration): ReadonlySet<string> | null => {
   if (etcdSecurityOf(configuration).kind === "tls") return null;
-  const { address, url } = configuration.etcd!;
+  const etcd = configuration.etcd!;
   const names = [
     "localhost",
-    address.host,
-    ...(url ? [new URL(url).hostname] : []),
+    ...etcdAddressesOf(etcd).map(({ host }) => host),
+    ...(etcd.url ? [new URL(etcd.url).hostname] : []),
     ...(configuration.adminNames ?? []),
   ];
   return new Set(names.map((name) => name.toLowerCase()));

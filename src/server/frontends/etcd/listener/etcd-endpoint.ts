@@ -1,4 +1,4 @@
-import type { Address, HostEvent } from "../../../../host/index.ts";
+import type { HostEvent } from "../../../../host/index.ts";
 import type { PageMaker } from "../../../admin/admin-listener.ts";
 import type { EtcdMetrics } from "../../../admin/metrics.ts";
 import type { EtcdConfiguration } from "../../../config/etcd-configuration.ts";
@@ -62,16 +62,14 @@ export class EtcdEndpoint {
     return { etcdConnections: this.listener.connections, ...counts, etcd: { ...etcd, ...this.#traffic.totals } };
   }
 
-  /** Returns the address with the actual port. @throws ListenError. */
-  async listen(): Promise<Address> {
-    const address = await this.listener.listen(this.#etcd.address);
+  /** @throws ListenError. */
+  async listen(): Promise<void> {
+    await this.listener.listen();
     this.#frontEnd.start();
-    // Only the etcd listener's own certificates need monitoring here. The replica already watches those of the cluster.
-    if (this.#etcd.security?.kind === "tls") {
-      this.#certificates.start();
-      this.#certificates.poll();
-    }
-    return address;
+    // Only the etcd listener's own files need monitoring here. The replica already watches those of the cluster.
+    const hasOwnCertificates = this.#etcd.security?.kind === "tls";
+    if (hasOwnCertificates) this.#certificates.start();
+    if (hasOwnCertificates || this.#etcd.revocationListFile !== undefined) this.#certificates.poll();
   }
 
   /** etcd's probe at a path, for the admin address. */

@@ -1,8 +1,8 @@
 import type { X509Certificate } from "node:crypto";
-import type { Socket } from "node:net";
+import type { Server, Socket } from "node:net";
 import type { TLSSocket } from "node:tls";
-import type { Address } from "../../../../host/index.ts";
 import { timerMs } from "../../../../host/timers/timer-limit.ts";
+import { etcdAddressesOf } from "../../../config/etcd-configuration.ts";
 import type { ReplicaConfiguration } from "../../../config/replica-configuration.ts";
 import { type ClientLimits, defaultClientLimits } from "../../client-limits.ts";
 import { ConnectionGate } from "../../connection-gate.ts";
@@ -22,13 +22,13 @@ export interface EtcdListenerOptions {
   readonly onRefused: (error: Error, count?: number) => void;
 }
 
-/** Listens on the etcd address. Authenticates each connection, and finds out which version of HTTP it speaks. */
+/** Listens on the etcd addresses. Authenticates each connection, and finds out which version of HTTP it speaks. */
 export class EtcdListener {
   readonly certificates: Pick<EtcdSocketServer, "reload" | "expiresAtMs">;
   readonly helloMsMax: number;
   readonly #verify: EtcdSocketServer["verify"];
   readonly #options: EtcdListenerOptions;
-  readonly #gate: ConnectionGate;
+  readonly #gates: readonly ConnectionGate[];
   /** The TCP connections, including those in their handshake. */
   readonly #sockets = new Set<Socket>();
   #stopped: Promise<unknown> | null = null;
@@ -38,16 +38,7 @@ export class EtcdListener {
     this.#verify = socketServer.verify;
     this.#options = options;
     this.helloMsMax = timerMs(limits.helloMsMax);
-    this.#gate = new ConnectionGate(socketServer.server, {
-      connectionsMax: limits.connectionsMax,
-      // etcdctl connects to every endpoint, and exits once the first has answered.
-      ignoresHangUps: true,
-      onConnection: (socket) => this.#accept(socket),
-      onRefused: (error, count) => this.#refuse(error.message, count),
-    });
-    socketServer.server.on("connection", (socket: Socket) => {
-      this.#sockets.add(socket.setKeepAlive(true, keepAliveMs).once("close", () => this.#sockets.delete(socket)));
-    });
+    this.#gates = socketServer.servers.map((server) => this.#gateOf(server, limits));
   }
 
   /** Reads the certificates. @throws CertificateError. */
@@ -60,14 +51,15 @@ export class EtcdListener {
     return this.#sockets.size;
   }
 
-  /** Returns the address with the actual port. @throws ListenError. */
-  listen(address: Address): Promise<Address> {
-    return this.#gate.listen(address);
+  /** @throws ListenError. */
+  async listen(): Promise<void> {
+    const addresses = etcdAddressesOf(this.#options.configuration.etcd!);
+    for (const [at, gate] of this.#gates.entries()) await gate.listen(addresses[at]!);
   }
 
   /** Resolves when all connections have ended. */
   stopListening(): Promise<unknown> {
-    this.#stopped ??= this.#gate.close();
+    this.#stopped ??= Promise.all(this.#gates.map((gate) => gate.close()));
     return this.#stopped;
   }
 
@@ -78,6 +70,20 @@ export class EtcdListener {
     }, closeMsMax);
     await this.stopListening();
     clearTimeout(late);
+  }
+
+  #gateOf(server: Server, { connectionsMax }: ClientLimits): ConnectionGate {
+    server.on("connection", (socket: Socket) => {
+      this.#sockets.add(socket.setKeepAlive(true, keepAliveMs).once("close", () => this.#sockets.delete(socket)));
+    });
+    return new ConnectionGate(server, {
+      connectionsMax,
+      sharedConnections: () => this.connections,
+      // etcdctl connects to every endpoint, and exits once the first has answered.
+      ignoresHangUps: true,
+      onConnection: (socket) => this.#accept(socket),
+      onRefused: (error, count) => this.#refuse(error.message, count),
+    });
   }
 
   #accept(socket: Socket): void {

@@ -1,33 +1,46 @@
-import type { X509Certificate } from "node:crypto";
+import { constants, type X509Certificate } from "node:crypto";
 import { createServer, type Server, type Socket } from "node:net";
-import { createServer as createTlsServer, type TLSSocket } from "node:tls";
+import { createServer as createTlsServer, type SecureContextOptions, type TLSSocket } from "node:tls";
 import { nameIn, readCredentials } from "../../../../host/index.ts";
 import { type Credentials, readServerCredentials } from "../../../../host/tls/credentials.ts";
 import { handshakeFailureText } from "../../../../host/transport/handshake-failure.ts";
-import { etcdSecurityOf } from "../../../config/etcd-configuration.ts";
+import { etcdAddressesOf, etcdSecurityOf } from "../../../config/etcd-configuration.ts";
 import type { ReplicaConfiguration } from "../../../config/replica-configuration.ts";
+import { Revocations } from "./revocations.ts";
 
 type Verification =
   | { readonly kind: "accepted"; readonly certificate: X509Certificate | null }
   | { readonly kind: "refused"; readonly why: string };
 
-/** A server for etcd's clients, with its authentication. */
+/** The servers for etcd's clients, with their authentication. */
 export interface EtcdSocketServer {
-  readonly server: Server;
+  /** One for each of `etcdAddressesOf`. */
+  readonly servers: readonly Server[];
   readonly verify: (socket: Socket) => Verification;
-  /** Reloads the certificate files. Existing connections are not affected. @throws CertificateError. */
+  /** Reloads the files. Only the connections of revoked certificates are affected. @throws CertificateError. */
   readonly reload: () => Promise<void>;
   /** When the certificates expire, in milliseconds since 1970. Null without TLS. */
   readonly expiresAtMs: () => number | null;
 }
 
-/** Allows TLS 1.2. The native protocol demands TLS 1.3, but many clients of etcd don't support that version. */
-const contextOf = ({ ca, cert, key }: Credentials) => ({ ca, cert, key, minVersion: "TLSv1.2" }) as const;
+const contextOf = ({ ca, cert, key }: Credentials, revocations: Revocations | null): SecureContextOptions => ({
+  ca,
+  cert,
+  key,
+  // The native protocol demands TLS 1.3, but many clients of etcd don't support that version.
+  minVersion: "TLSv1.2",
+  // A resumed session lacks the client's chain, so it would hide a revoked intermediate authority.
+  ...(revocations !== null && { secureOptions: constants.SSL_OP_NO_TICKET }),
+});
 
 const isSame = (one: Credentials, other: Credentials): boolean =>
   one.ca.equals(other.ca) && one.cert.equals(other.cert) && one.key.equals(other.key);
 
-const verify = (socket: TLSSocket, { cluster, etcd }: ReplicaConfiguration): Verification => {
+const verify = (
+  socket: TLSSocket,
+  { cluster, etcd }: ReplicaConfiguration,
+  revocations: Revocations | null,
+): Verification => {
   const certificate = socket.getPeerX509Certificate();
   if (certificate === undefined)
     return etcd?.clientCertificates === "optional"
@@ -37,19 +50,21 @@ const verify = (socket: TLSSocket, { cluster, etcd }: ReplicaConfiguration): Ver
   // Check the cluster's name too, since one authority may issue the certificates of several clusters.
   if (etcd?.security === undefined && nameIn(certificate.subjectAltName)?.cluster !== cluster)
     return { kind: "refused", why: `its certificate does not name a client of cluster ${cluster}` };
-  return { kind: "accepted", certificate };
+  const why = revocations?.admit(socket, certificate) ?? null;
+  return why === null ? { kind: "accepted", certificate } : { kind: "refused", why };
 };
 
-/** Creates a server that does not listen yet. @throws CertificateError if the files are invalid. */
+/** Creates servers that do not listen yet. @throws CertificateError if the files are invalid. */
 export const openEtcdServer = async (
   configuration: ReplicaConfiguration,
   handshakeMsMax: number,
 ): Promise<EtcdSocketServer> => {
   const { cluster, member, etcd } = configuration;
   const security = etcdSecurityOf(configuration);
+  const addresses = etcdAddressesOf(etcd!);
   if (security.kind === "open")
     return {
-      server: createServer({ noDelay: true }),
+      servers: addresses.map(() => createServer({ noDelay: true })),
       verify: () => ({ kind: "accepted", certificate: null }),
       reload: async () => {},
       expiresAtMs: () => null,
@@ -57,24 +72,31 @@ export const openEtcdServer = async (
   const read = (): Promise<Credentials> =>
     etcd?.security === undefined ? readCredentials(security, cluster, member) : readServerCredentials(security);
   let credentials = await read();
-  const server = createTlsServer({
-    ...contextOf(credentials),
-    ALPNProtocols: ["h2", "http/1.1"],
-    requestCert: true,
-    rejectUnauthorized: etcd?.clientCertificates !== "optional",
-    handshakeTimeout: handshakeMsMax,
-    noDelay: true,
-  });
+  const revocations = etcd?.revocationListFile === undefined ? null : new Revocations(etcd.revocationListFile);
+  await revocations?.reload();
+  const servers = addresses.map(() =>
+    createTlsServer({
+      ...contextOf(credentials, revocations),
+      ALPNProtocols: ["h2", "http/1.1"],
+      requestCert: true,
+      rejectUnauthorized: etcd?.clientCertificates !== "optional",
+      handshakeTimeout: handshakeMsMax,
+      noDelay: true,
+    }),
+  );
+  const reloadCredentials = async (): Promise<void> => {
+    const fresh = await read();
+    // Replace the context only if the files have changed: a new context has new keys for session tickets, so clients
+    // could not resume their TLS sessions.
+    if (!isSame(fresh, credentials))
+      for (const server of servers) server.setSecureContext(contextOf(fresh, revocations));
+    credentials = fresh;
+  };
   return {
-    server,
-    verify: (socket) => verify(socket as TLSSocket, configuration),
-    reload: async () => {
-      const fresh = await read();
-      // Replace the context only if the files have changed: a new context has new keys for session tickets, so clients
-      // could not resume their TLS sessions.
-      if (!isSame(fresh, credentials)) server.setSecureContext(contextOf(fresh));
-      credentials = fresh;
-    },
+    servers,
+    verify: (socket) => verify(socket as TLSSocket, configuration, revocations),
+    // A faulty certificate must not hold back a revocation, nor the other way round.
+    reload: () => reloadCredentials().finally(() => revocations?.reload()),
     expiresAtMs: () => credentials.expiresAtMs,
   };
 };
