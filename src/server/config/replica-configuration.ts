@@ -164,16 +164,9 @@ export const checkEtcd = (configuration: ReplicaConfiguration, isStore: boolean)
   if (fault !== null) throw new ConfigurationError(`${configuration.file}: ${fault}.`);
 };
 
-/**
- * Reads the configuration file of a replica. Paths in it are relative to its folder.
- *
- * @throws ConfigurationError that names the field and the expected value.
- */
-export const readReplicaConfiguration = (path: string): ReplicaConfiguration => {
-  checkValue("readReplicaConfiguration", path, aPath, 'readReplicaConfiguration("replica-0.json")');
-  const file = resolve(path);
+/** Reads the content of a configuration file. @throws ConfigurationError. */
+export const replicaConfigurationIn = (fields: JsonFields, file: string): ReplicaConfiguration => {
   const folder = dirname(file);
-  const fields = JsonFields.of(file);
   fields.format();
   const members = fields.objects("members").map(memberAt);
   const member = fields.number("member", 0, memberMax);
@@ -212,4 +205,15 @@ export const readReplicaConfiguration = (path: string): ReplicaConfiguration => 
   checkEtcd(configuration, configuration.machine === undefined);
   checkAddressesOfMembers(configuration);
   return configuration;
+};
+
+/**
+ * Reads the configuration file of a replica. Paths in it are relative to its folder.
+ *
+ * @throws ConfigurationError that names the field and the expected value.
+ */
+export const readReplicaConfiguration = (path: string): ReplicaConfiguration => {
+  checkValue("readReplicaConfiguration", path, aPath, 'readReplicaConfiguration("replica-0.json")');
+  const file = resolve(path);
+  return replicaConfigurationIn(JsonFields.of(file), file);
 };

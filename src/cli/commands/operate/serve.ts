@@ -108,10 +108,18 @@ export const serve = async (flags: ServeFlags): Promise<number> => {
   }
 };
 
+const hasOwnRequest = (word: string): boolean => /^(--config(=|$)|--help$|-h$)/.test(word);
+
 export const declareServe = (command: Command, finish: Finish): void => {
+  // This hook runs before commander refuses the missing `--config`, and etcd's flags as unknown.
+  command.parent?.hook("preSubcommand", async ({ args }, called) => {
+    if (called !== command || args.some(hasOwnRequest)) return;
+    const { explainEtcdFlags } = await import("./etcd-flags/explain-flags.ts");
+    explainEtcdFlags(args.slice(1), process.env);
+  });
   command
     .description(
-      "Runs one replica until SIGTERM or SIGINT, which stop it cleanly. SIGHUP reloads the certificates; they are also reloaded when their files change.",
+      "Runs one replica until SIGTERM or SIGINT, which stop it cleanly. SIGHUP reloads the certificates; they are also reloaded when their files change. Given etcd's flags or ETCD_* variables instead of --config, prints the matching configuration and exits with 64.",
     )
     .requiredOption("--config <FILE>", "the configuration file of the replica, such as `quorate up` creates")
     .option("--stop-on-stdin-end", "stop when standard input closes; for programs that start replicas")

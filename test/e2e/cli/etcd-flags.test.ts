@@ -1,0 +1,82 @@
+import { rmSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { afterAll, afterEach, expect, it, vi } from "vitest";
+import { readReplicaConfiguration } from "../../../src/server/index.ts";
+import { quorateHere, scratchFolder } from "./command.ts";
+
+const folder = scratchFolder();
+afterAll(() => rmSync(folder, { recursive: true }));
+afterEach(() => vi.unstubAllEnvs());
+
+const translate = async (line: string) => {
+  const { status, stdout, stderr } = await quorateHere(["serve", ...line.split(/\s+/).filter(Boolean)]);
+  expect(status).toBe(64);
+  const file = join(folder, "replica.json");
+  writeFileSync(file, stdout);
+  return { stdout, stderr, load: () => readReplicaConfiguration(file) };
+};
+
+it("prints a configuration that loads for the flags of kubeadm's manifest", async () => {
+  const { load, stderr } = await translate(`etcd --advertise-client-urls=https://10.0.0.2:2379
+    --cert-file=/pki/server.crt --client-cert-auth=true --data-dir=/var/lib/etcd
+    --experimental-initial-corrupt-check=true --experimental-watch-progress-notify-interval=5s
+    --initial-advertise-peer-urls=https://10.0.0.2:2380 --initial-cluster-state=existing
+    --initial-cluster=b=https://10.0.0.2:2380,a=https://10.0.0.1:2380 --key-file=/pki/server.key
+    --listen-client-urls=https://127.0.0.1:2379,https://10.0.0.2:2379 --listen-metrics-urls=http://127.0.0.1:2381
+    --listen-peer-urls=https://10.0.0.2:2380 --name=b --peer-cert-file=/pki/peer.crt --peer-client-cert-auth=true
+    --snapshot-count=10000 --trusted-ca-file=/pki/ca.crt`);
+  expect(load()).toMatchObject({
+    member: 1,
+    voters: [0, 1],
+    directory: resolve("/var/lib/etcd-quorate"),
+    members: [{ peer: { host: "10.0.0.1", port: 2380 } }, { client: { host: "10.0.0.2", port: 7700 } }],
+    admin: { port: 2381 },
+    security: { certificateFile: join(folder, "member-1.crt") },
+    retention: "off",
+    etcd: {
+      address: { host: "127.0.0.1" },
+      moreAddresses: [{ host: "10.0.0.2" }],
+      url: "https://10.0.0.2:2379",
+      security: { authorityFile: resolve("/pki/ca.crt") },
+      clientCertificates: "required",
+      progressMs: 5_000,
+    },
+  });
+  expect(stderr).toContain("No counterpart: --experimental-initial-corrupt-check.");
+  expect(stderr).toContain("No counterpart: --peer-cert-file, --peer-client-cert-auth.");
+});
+
+it("reads etcd's variables, lets flags override them, and prints no secret", async () => {
+  vi.stubEnv("ETCD_PORT", "tcp://10.0.0.1:2379");
+  expect((await translate("")).stderr).toContain("required option '--config");
+  vi.stubEnv("ETCD_LISTEN_CLIENT_URLS", "http://0.0.0.0:2379");
+  vi.stubEnv("ETCD_AUTO_COMPACTION_RETENTION", "8");
+  vi.stubEnv("ETCD_DISCOVERY_PASSWORD", "secret");
+  const { load, stdout, stderr } = await translate("");
+  expect(load()).toMatchObject({ retention: { ms: 28_800_000 }, etcd: { allowRemotePlaintext: true } });
+  expect(stderr).toContain("No counterpart: ETCD_DISCOVERY_PASSWORD.");
+  expect(stdout + stderr).not.toContain("secret");
+  expect((await translate("-auto-compaction-retention 1h30m")).load().retention).toEqual({ ms: 5_400_000 });
+  expect((await translate("--auto-compaction-mode revision")).load().retention).toEqual({ revisions: 8 });
+  expect((await translate(`--config=${join(folder, "none.json")}`)).stderr).toContain("cannot be read");
+});
+
+it("does not serve native clients in plain text on the network if etcd served its clients only on loopback", async () => {
+  expect((await translate("--name a")).load().security.kind).toBe("open");
+  expect((await translate("--listen-peer-urls http://10.0.0.1:2380")).load().security.kind).toBe("tls");
+});
+
+it.each([
+  [
+    "--listen-client-urls http://127.0.0.1:2379,https://10.0.0.1:2379",
+    "http://127.0.0.1:2379 of --listen-client-urls is left out",
+  ],
+  ["--listen-client-urls 10.0.0.1:2379", "--listen-client-urls must be made of URLs with ports"],
+  ["--initial-cluster a=http://a:2380", 'includes this member\'s --name, "default"'],
+  ["--election-timeout 100", "Correct this before use: electionTimeoutMs must be"],
+  ["--watch-progress-notify-interval 5", "must be a duration"],
+  ["--name a --dta-dir x", "unknown to etcd: --dta-dir."],
+  ["--config-file etcd.yml", "The file is not read"],
+])("explains what is lost or wrong in %s", async (line, text) => {
+  expect((await translate(line)).stderr).toContain(text);
+});
