@@ -8,6 +8,13 @@ import { listenErrorOf } from "../../host/transport/listen-error.ts";
 /** Interval between two reports of connections closed because there were too many. */
 const dropReportMs = 10_000;
 
+/**
+ * A client hangs up if the certificate names another member than it expects. The other replicas do so as long as they
+ * have a dead member whose address this replica has taken over.
+ */
+const hangUpText =
+  "it closed the connection during the TLS handshake: it may look for another member at this address, such as a replaced member that is not removed yet, or it may trust another CA";
+
 export interface ConnectionGateOptions {
   readonly connectionsMax: number;
   /** If several gates share the limit, the number of all their connections, including a new one. */
@@ -52,7 +59,8 @@ export class ConnectionGate {
     });
     server.on("tlsClientError", (cause: NodeJS.ErrnoException, socket: TLSSocket) => {
       const hasHungUp = cause.code === "ECONNRESET" && !socket.authorizationError;
-      if (!(hasHungUp && ignoresHangUps)) onRefused(new Error(handshakeFailureText(cause, socket), { cause }));
+      const why = hasHungUp ? hangUpText : handshakeFailureText(cause, socket);
+      if (!(hasHungUp && ignoresHangUps)) onRefused(new Error(why, { cause }));
       // Node leaves a connection open after its handshake has timed out.
       socket.destroy();
     });

@@ -1,14 +1,14 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { afterAll, afterEach, expect, it, vi } from "vitest";
+import { afterAll, expect, it, vi } from "vitest";
 import { readReplicaConfiguration } from "../../../src/server/index.ts";
 import { quorateHere, scratchFolder } from "./command.ts";
 
 const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true }));
-afterEach(() => vi.unstubAllEnvs());
 
-const translate = async (line: string) => {
+const translate = async (line: string, variables: Readonly<Record<string, string>> = {}) => {
+  for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
   const { status, stdout, stderr } = await quorateHere(["serve", ...line.split(/\s+/).filter(Boolean)]);
   expect(status).toBe(64);
   const file = join(folder, "replica.json");
@@ -47,18 +47,20 @@ it("prints a configuration that loads for the flags of kubeadm's manifest", asyn
 });
 
 it("reads etcd's variables, lets flags override them, and prints no secret", async () => {
-  vi.stubEnv("ETCD_PORT", "tcp://10.0.0.1:2379");
-  expect((await translate("")).stderr).toContain("required option '--config");
-  vi.stubEnv("ETCD_LISTEN_CLIENT_URLS", "http://0.0.0.0:2379");
-  vi.stubEnv("ETCD_AUTO_COMPACTION_RETENTION", "8");
-  vi.stubEnv("ETCD_DISCOVERY_PASSWORD", "secret");
-  const { load, stdout, stderr } = await translate("");
+  expect((await translate("", { ETCD_PORT: "tcp://10.0.0.1:2379" })).stderr).toContain("required option '--config");
+  const variables = {
+    ETCD_LISTEN_CLIENT_URLS: "http://0.0.0.0:2379",
+    ETCD_AUTO_COMPACTION_RETENTION: "8",
+    ETCD_DISCOVERY_PASSWORD: "secret",
+  };
+  const { load, stdout, stderr } = await translate("", variables);
   expect(load()).toMatchObject({ retention: { ms: 28_800_000 }, etcd: { allowRemotePlaintext: true } });
   expect(stderr).toContain("No counterpart: ETCD_DISCOVERY_PASSWORD.");
   expect(stdout + stderr).not.toContain("secret");
-  expect((await translate("-auto-compaction-retention 1h30m")).load().retention).toEqual({ ms: 5_400_000 });
-  expect((await translate("--auto-compaction-mode revision")).load().retention).toEqual({ revisions: 8 });
-  expect((await translate(`--config=${join(folder, "none.json")}`)).stderr).toContain("cannot be read");
+  const retentionWith = async (line: string) => (await translate(line, variables)).load().retention;
+  expect(await retentionWith("-auto-compaction-retention 1h30m")).toEqual({ ms: 5_400_000 });
+  expect(await retentionWith("--auto-compaction-mode revision")).toEqual({ revisions: 8 });
+  expect((await translate(`--config=${join(folder, "none.json")}`, variables)).stderr).toContain("cannot be read");
 });
 
 it("does not serve native clients in plain text on the network if etcd served its clients only on loopback", async () => {

@@ -3,7 +3,7 @@ import { dirname } from "node:path";
 import { describe, expect, it } from "vitest";
 import { KeyValueClient } from "../../../src/client/index.ts";
 import { issueCertificates, type Security } from "../../../src/host/index.ts";
-import type { ReplicaEvent } from "../../../src/server/index.ts";
+import { eventText, type ReplicaEvent } from "../../../src/server/index.ts";
 import { readClusterFile } from "../../../src/wire/index.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
@@ -37,6 +37,20 @@ describe("the certificate of a client", () => {
     cpSync(other, directory, { recursive: true });
     await restart(replicas);
     expect(await client.put("a", "3")).toBe(4);
+  });
+
+  it("a replica explains clients that look for another member at its address", async () => {
+    const log: (string | null)[] = [];
+    await using replicas = await LocalReplicas.start({
+      replicas: 1,
+      open: false,
+      onEvent: (event) => log.push(eventText(event)),
+    });
+    const file = readClusterFile(replicas.cluster.clusterFile);
+    const members = file.members.map((member) => ({ ...member, id: 7 }));
+    await using client = await KeyValueClient.open({ cluster: { ...file, members }, timeoutMs: 500 });
+    await expect(client.put("a", "1")).rejects.toThrow();
+    await expect.poll(() => log.join()).toContain("it may look for another member at this address");
   });
 
   it("a client certificate from another CA is refused, and the replica reports the reason", async () => {
