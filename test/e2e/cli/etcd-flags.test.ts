@@ -1,15 +1,14 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { afterAll, expect, it, vi } from "vitest";
+import { afterAll, expect, it } from "vitest";
 import { readReplicaConfiguration } from "../../../src/server/index.ts";
 import { quorateHere, scratchFolder } from "./command.ts";
 
 const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const translate = async (line: string, variables: Readonly<Record<string, string>> = {}) => {
-  for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
-  const { status, stdout, stderr } = await quorateHere(["serve", ...line.split(/\s+/).filter(Boolean)]);
+const translate = async (line: string, env: NodeJS.ProcessEnv = {}) => {
+  const { status, stdout, stderr } = await quorateHere(["serve", ...line.split(/\s+/).filter(Boolean)], { env });
   expect(status).toBe(64);
   const file = join(folder, "replica.json");
   writeFileSync(file, stdout);
