@@ -27,6 +27,16 @@ export const issuerOf = (
     .filter((authority) => isIssuedBy(certificate, authority) && (authority.ca || isRoot(authority)))
     .sort((a, b) => endOf(b) - endOf(a))[0];
 
+/** The issuer of a certificate, the issuer of that, and so on, as far as they are among the authorities. */
+export const issuersOf = (
+  certificate: X509Certificate,
+  authorities: readonly X509Certificate[],
+): readonly X509Certificate[] => {
+  const issuer = issuerOf(certificate, authorities);
+  const others = authorities.filter((other) => other !== issuer);
+  return issuer === undefined ? [] : [issuer, ...issuersOf(issuer, others)];
+};
+
 /**
  * Whether an authority is a root, or has a chain to a root in which no certificate expires before the authority does.
  */

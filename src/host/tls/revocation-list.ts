@@ -1,5 +1,5 @@
-// Reads certificate revocation lists (RFC 5280, section 5.1) as etcd does: only the serial numbers count. OpenSSL's own
-// check would refuse every client once a list is out of date, or if any authority of the chain has no list.
+// Reads certificate revocation lists (RFC 5280, section 5.1) and, like etcd, ignores their signatures and dates.
+// OpenSSL's own check would refuse every client once a list is out of date, or if any CA of the chain has no list.
 import type { X509Certificate } from "node:crypto";
 
 interface Element {
@@ -35,36 +35,46 @@ const membersOf = (sequence: Element | undefined): readonly Element[] => {
 const isTime = (element: Element | undefined): boolean =>
   element?.tag === utcTimeTag || element?.tag === generalizedTimeTag;
 
-const serialIn = (entry: Element): bigint => {
-  const [serial] = membersOf(entry);
-  if (serial?.tag !== integerTag || serial.content.length === 0) throw notAList();
-  return BigInt.asIntN(8 * serial.content.length, BigInt(`0x${serial.content.toString("hex")}`));
+const integerIn = (element: Element | undefined): bigint => {
+  if (element?.tag !== integerTag || element.content.length === 0) throw notAList();
+  return BigInt.asIntN(8 * element.content.length, BigInt(`0x${element.content.toString("hex")}`));
 };
 
-const serialsOfList = (list: Element): readonly bigint[] => {
+/** A distinguished name without its string types, which some tools change when they copy a name into a list. */
+const nameIn = (name: Element | undefined): string =>
+  membersOf(name)
+    .flatMap(({ content }) => elementsIn(content).flatMap(membersOf))
+    .map(({ content }) => content.toString("hex"))
+    .join();
+
+/** Identifies a certificate. */
+export interface CertificateId {
+  readonly issuer: string;
+  readonly serial: bigint;
+}
+
+const revokedBy = (list: Element): readonly CertificateId[] => {
   const fields = membersOf(membersOf(list)[0]);
-  // The optional version, the algorithm and the issuer precede `thisUpdate`. A certificate has no time in that place.
-  const [thisUpdate, ...rest] = fields.slice(fields[0]?.tag === integerTag ? 3 : 2);
+  // The version is optional. A certificate has no time after its issuer.
+  const [, name, thisUpdate, ...rest] = fields.slice(fields[0]?.tag === integerTag ? 1 : 0);
   if (!isTime(thisUpdate)) throw notAList();
+  const issuer = nameIn(name);
   const entries = rest.find(({ tag }) => tag === sequenceTag);
-  return entries === undefined ? [] : membersOf(entries).map(serialIn);
+  return (entries ? membersOf(entries) : []).map((entry) => ({ issuer, serial: integerIn(membersOf(entry)[0]) }));
 };
 
-/** The serial numbers that the lists in a file revoke. @throws if the file has no list, or a damaged one. */
-export const revokedSerialsIn = (file: Buffer): ReadonlySet<bigint> => {
+/** The certificates that the lists in a file revoke. @throws if the file has no list, or a damaged one. */
+export const revokedIn = (file: Buffer): readonly CertificateId[] => {
   const blocks = file.toString("latin1").split("-----BEGIN X509 CRL-----").slice(1);
   const bodies = blocks.map((block) => Buffer.from(/^([^-]*)-----END/.exec(block)?.[1] ?? "", "base64"));
   const ders = blocks.length === 0 ? [file] : bodies;
   if (ders.some((der) => der.length === 0)) throw notAList();
-  return new Set(ders.flatMap(elementsIn).flatMap(serialsOfList));
+  return ders.flatMap(elementsIn).flatMap(revokedBy);
 };
 
-/** The serial numbers of a peer's certificate, and of the intermediate authorities that the peer has sent with it. */
-export const serialsOfChain = (certificate: X509Certificate): readonly bigint[] => {
-  const serials: bigint[] = [];
-  for (let one: X509Certificate | undefined = certificate; one !== undefined; one = one.issuerCertificate) {
-    const { serialNumber } = one;
-    serials.push(serialNumber.startsWith("-") ? -BigInt(`0x${serialNumber.slice(1)}`) : BigInt(`0x${serialNumber}`));
-  }
-  return serials;
+/** @throws if the certificate is not valid DER. OpenSSL also accepts some other encodings. */
+export const idOf = ({ raw }: X509Certificate): CertificateId => {
+  const fields = membersOf(membersOf(elementsIn(raw)[0])[0]);
+  const [serial, , name] = fields.slice(fields[0]?.tag === integerTag ? 0 : 1);
+  return { issuer: nameIn(name), serial: integerIn(serial) };
 };

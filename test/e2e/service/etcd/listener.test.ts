@@ -123,10 +123,15 @@ describe("the etcd listener", () => {
     writeFiles({ authorityFile: authority, certificateFile: certificate, keyFile: key }, root, own);
     await configure({ security: { kind: "tls", authority, certificate, key }, revocationList: "crl" });
     await expect(local.startOne(0)).rejects.toThrow(`cannot read the revocation list ${list}: ENOENT`);
-    writeFileSync(list, await revocationListOf(root, [alice]));
+    // A list of the intermediate CA that has the CA's own serial number means another certificate.
+    writeFileSync(list, Buffer.concat([await revocationListOf(root, [alice]), await revocationListOf(team, [team])]));
     const server = await local.startOne(0);
     const tlsOf = (client: Issued) => ({ ca: pemOf(root), cert: client.chain, key: keyOf(client) });
     const admitted = () => Promise.all([alice, bob, carol].map((client) => put(url, tlsOf(client))));
+    expect(await admitted()).toEqual([false, true, false]);
+    expect(log.join()).toContain("its CA, CN=team, cannot be checked against the revocation list: append");
+    writeFileSync(authority, team.chain);
+    await server.reloadCertificates();
     expect(await admitted()).toEqual([false, true, true]);
     expect(log.join()).toMatch(/its certificate, with the serial number [0-9A-F]+, is revoked in /);
 

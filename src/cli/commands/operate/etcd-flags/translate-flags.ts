@@ -63,10 +63,15 @@ const listenerTlsOf = (flags: FlagValues) => {
   if (!hasFiles) flags.notes.push("Without --cert-file, the etcd listener uses the certificates of the cluster.");
   else if (authority === undefined)
     flags.notes.push("Without --trusted-ca-file, the cluster's authority verifies the certificates of clients.");
+  const revocationList = flags.path("client-crl-file");
+  if (revocationList !== undefined)
+    flags.notes.push(
+      "With a revocation list, the authority file must contain each CA that issues client certificates.",
+    );
   return {
     security: hasFiles ? { kind: "tls", authority: authority ?? "authority.crt", certificate, key } : undefined,
     clientCertificates: isRequired ? "required" : "optional",
-    revocationList: flags.path("client-crl-file"),
+    revocationList,
   };
 };
 

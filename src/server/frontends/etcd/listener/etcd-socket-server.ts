@@ -1,7 +1,8 @@
-import { constants, type X509Certificate } from "node:crypto";
+import type { X509Certificate } from "node:crypto";
 import { createServer, type Server, type Socket } from "node:net";
-import { createServer as createTlsServer, type SecureContextOptions, type TLSSocket } from "node:tls";
+import { createServer as createTlsServer, type TLSSocket } from "node:tls";
 import { nameIn, readCredentials } from "../../../../host/index.ts";
+import { authoritiesIn } from "../../../../host/tls/authorities.ts";
 import { type Credentials, readServerCredentials } from "../../../../host/tls/credentials.ts";
 import { handshakeFailureText } from "../../../../host/transport/handshake-failure.ts";
 import { etcdAddressesOf, etcdSecurityOf } from "../../../config/etcd-configuration.ts";
@@ -23,15 +24,8 @@ export interface EtcdSocketServer {
   readonly expiresAtMs: () => number | null;
 }
 
-const contextOf = ({ ca, cert, key }: Credentials, revocations: Revocations | null): SecureContextOptions => ({
-  ca,
-  cert,
-  key,
-  // The native protocol demands TLS 1.3, but many clients of etcd don't support that version.
-  minVersion: "TLSv1.2",
-  // A resumed session lacks the client's chain, so it would hide a revoked intermediate authority.
-  ...(revocations !== null && { secureOptions: constants.SSL_OP_NO_TICKET }),
-});
+/** Allows TLS 1.2. The native protocol demands TLS 1.3, but many clients of etcd don't support that version. */
+const contextOf = ({ ca, cert, key }: Credentials) => ({ ca, cert, key, minVersion: "TLSv1.2" }) as const;
 
 const isSame = (one: Credentials, other: Credentials): boolean =>
   one.ca.equals(other.ca) && one.cert.equals(other.cert) && one.key.equals(other.key);
@@ -40,6 +34,7 @@ const verify = (
   socket: TLSSocket,
   { cluster, etcd }: ReplicaConfiguration,
   revocations: Revocations | null,
+  { ca }: Credentials,
 ): Verification => {
   const certificate = socket.getPeerX509Certificate();
   if (certificate === undefined)
@@ -50,7 +45,7 @@ const verify = (
   // Check the cluster's name too, since one authority may issue the certificates of several clusters.
   if (etcd?.security === undefined && nameIn(certificate.subjectAltName)?.cluster !== cluster)
     return { kind: "refused", why: `its certificate does not name a client of cluster ${cluster}` };
-  const why = revocations?.admit(socket, certificate) ?? null;
+  const why = revocations?.admit(socket, certificate, authoritiesIn(ca)) ?? null;
   return why === null ? { kind: "accepted", certificate } : { kind: "refused", why };
 };
 
@@ -76,7 +71,7 @@ export const openEtcdServer = async (
   await revocations?.reload();
   const servers = addresses.map(() =>
     createTlsServer({
-      ...contextOf(credentials, revocations),
+      ...contextOf(credentials),
       ALPNProtocols: ["h2", "http/1.1"],
       requestCert: true,
       rejectUnauthorized: etcd?.clientCertificates !== "optional",
@@ -88,13 +83,12 @@ export const openEtcdServer = async (
     const fresh = await read();
     // Replace the context only if the files have changed: a new context has new keys for session tickets, so clients
     // could not resume their TLS sessions.
-    if (!isSame(fresh, credentials))
-      for (const server of servers) server.setSecureContext(contextOf(fresh, revocations));
+    if (!isSame(fresh, credentials)) for (const server of servers) server.setSecureContext(contextOf(fresh));
     credentials = fresh;
   };
   return {
     servers,
-    verify: (socket) => verify(socket as TLSSocket, configuration, revocations),
+    verify: (socket) => verify(socket as TLSSocket, configuration, revocations, credentials),
     // A faulty certificate must not hold back a revocation, nor the other way round.
     reload: () => reloadCredentials().finally(() => revocations?.reload()),
     expiresAtMs: () => credentials.expiresAtMs,

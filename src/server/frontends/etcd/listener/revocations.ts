@@ -2,29 +2,45 @@ import type { X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import type { Socket } from "node:net";
 import { CertificateError } from "../../../../host/errors.ts";
-import { revokedSerialsIn, serialsOfChain } from "../../../../host/tls/revocation-list.ts";
+import { issuersOf } from "../../../../host/tls/authorities.ts";
+import { type CertificateId, idOf, revokedIn } from "../../../../host/tls/revocation-list.ts";
+
+const idsOf = (chain: readonly X509Certificate[]): readonly CertificateId[] | undefined => {
+  try {
+    return chain.map(idOf);
+  } catch {
+    return undefined;
+  }
+};
 
 /** Applies a certificate revocation list to new and to open connections. */
 export class Revocations {
   readonly #file: string;
-  readonly #connections = new Map<Socket, readonly bigint[]>();
+  readonly #chains = new Map<Socket, readonly CertificateId[]>();
   #bytes: Buffer | null = null;
-  #revoked: ReadonlySet<bigint> = new Set();
+  /** The issuers that have revoked each serial number. */
+  #revoked: ReadonlyMap<bigint, readonly string[]> = new Map();
 
   constructor(file: string) {
     this.#file = file;
   }
 
-  /** Why a client is refused, or null. In that case, a later list that revokes the client closes its connection. */
-  admit(socket: Socket, certificate: X509Certificate): string | null {
-    const serials = serialsOfChain(certificate);
-    const revoked = serials.find((serial) => this.#revoked.has(serial));
+  /** Why a client is refused, or null. If a later list revokes an admitted client, its connection is closed. */
+  admit(socket: Socket, certificate: X509Certificate, authorities: readonly X509Certificate[]): string | null {
+    // Node shows a server the CAs that a client has sent neither in version 24 nor in a resumed session. So a CA can be
+    // checked only if it is in the authority file.
+    const issuers = issuersOf(certificate, authorities);
+    if (issuers.length === 0)
+      return `its CA, ${certificate.issuer?.replaceAll("\n", ", ")}, cannot be checked against the revocation list: append that CA's certificate to the authority file`;
+    const chain = idsOf([certificate, ...issuers]);
+    if (chain === undefined) return "its certificate is not valid DER";
+    const revoked = this.#revokedIn(chain);
     if (revoked !== undefined) {
-      const whose = revoked === serials[0] ? "its certificate" : "the certificate of its CA";
-      return `${whose}, with the serial number ${revoked.toString(16).toUpperCase()}, is revoked in ${this.#file}`;
+      const whose = revoked === chain[0] ? "its certificate" : "the certificate of its CA";
+      return `${whose}, with the serial number ${revoked.serial.toString(16).toUpperCase()}, is revoked in ${this.#file}`;
     }
-    this.#connections.set(socket, serials);
-    socket.once("close", () => this.#connections.delete(socket));
+    this.#chains.set(socket, chain);
+    socket.once("close", () => this.#chains.delete(socket));
     return null;
   }
 
@@ -33,14 +49,22 @@ export class Revocations {
     try {
       const bytes = await readFile(this.#file);
       if (this.#bytes?.equals(bytes) === true) return;
-      this.#revoked = revokedSerialsIn(bytes);
+      const revoked = new Map<bigint, readonly string[]>();
+      for (const { serial, issuer } of revokedIn(bytes)) revoked.set(serial, [...(revoked.get(serial) ?? []), issuer]);
+      this.#revoked = revoked;
       this.#bytes = bytes;
     } catch (cause) {
-      throw new CertificateError(`cannot read the revocation list ${this.#file}: ${(cause as Error).message}`, {
-        cause,
-      });
+      const message = `cannot read the revocation list ${this.#file}: ${(cause as Error).message}`;
+      throw new CertificateError(message, { cause });
     }
-    for (const [socket, serials] of this.#connections)
-      if (serials.some((serial) => this.#revoked.has(serial))) socket.destroy();
+    for (const [socket, chain] of this.#chains) if (this.#revokedIn(chain) !== undefined) socket.destroy();
+  }
+
+  /**
+   * As in etcd, the serial number alone revokes a client's own certificate. For a CA, the issuer must match too: with
+   * sequential numbers, a CA often has the same number as a certificate that it has revoked.
+   */
+  #revokedIn(chain: readonly CertificateId[]): CertificateId | undefined {
+    return chain.find(({ serial, issuer }, at) => this.#revoked.get(serial)?.some((by) => at === 0 || by === issuer));
   }
 }
