@@ -119,7 +119,7 @@ export const methodNames: readonly MethodName[] = Object.keys(methods) as Method
 export const isHealthMethod = (name: MethodName): boolean => methods[name][0] === "grpc.health.v1.Health";
 
 /** The name of a method in its gRPC service. Here the health methods have a prefix, since etcd has a `Watch` too. */
-export const grpcNameOf = (name: MethodName): string => (isHealthMethod(name) ? name.slice("Health".length) : name);
+const grpcNameOf = (name: MethodName): string => (isHealthMethod(name) ? name.slice("Health".length) : name);
 
 /** The path of a method in gRPC. */
 export const grpcPathOf = (name: MethodName): string => `/${methods[name][0]}/${grpcNameOf(name)}`;
