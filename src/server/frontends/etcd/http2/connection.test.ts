@@ -161,7 +161,12 @@ describe("a request", () => {
   it.each([
     ...[":scheme=http|:path=/", ":method=GET|:path=/", ":method=GET|:scheme=http", ":method=GET|:scheme=http|:path="],
     ...[":method=G T|:scheme=http|:path=/", ":method=GET|:scheme=1|:path=/", ":method=GET|:scheme=http|:path=a"],
-    ...[":method=GET|:scheme=http|:path=/a b", ":method=CONNECT", ":method=CONNECT|:authority=a:1|:path=/"],
+    ...[
+      ":method=GET|:scheme=http|:path=/a b",
+      ":method=GET|:scheme=http|:path=*",
+      ":method=CONNECT",
+      ":method=CONNECT|:authority=a:1|:path=/",
+    ],
   ])("for %j is malformed (8.3.1, 8.5)", (fields) => expect(deliveryOf(fields)).toBe("RST 1 protocol"));
 
   it.each([

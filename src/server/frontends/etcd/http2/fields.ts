@@ -40,7 +40,8 @@ const isPseudo = ({ name }: Field): boolean => name.startsWith(":");
 const hasTarget = (headers: RequestHeaders): boolean =>
   headers[":method"] === "CONNECT"
     ? Boolean(headers[":authority"]) && headers[":scheme"] === undefined && headers[":path"] === undefined
-    : Boolean(headers[":method"] && headers[":scheme"] && headers[":path"]);
+    : Boolean(headers[":method"] && headers[":scheme"] && headers[":path"]) &&
+      (headers[":path"] !== "*" || headers[":method"] === "OPTIONS");
 
 /** Null if the request is malformed. */
 export const requestHeadersOf = (fields: readonly Field[]): RequestHeaders | null => {

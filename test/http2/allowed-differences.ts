@@ -1,0 +1,183 @@
+// Where our server and Node's may react differently, and which section of RFC 9113 allows ours.
+import { isDeepStrictEqual } from "node:util";
+import { FieldBlocks } from "../../src/server/frontends/etcd/http2/field-blocks.ts";
+import { type Frame, uint31At, Violation } from "../../src/server/frontends/etcd/http2/frames.ts";
+import type { Fields } from "./raw-frames.ts";
+
+type Request = { readonly [name: string]: string };
+
+export interface Reaction {
+  readonly kind: "served" | "reset" | "closed";
+  readonly error: string;
+  readonly events: readonly string[];
+  readonly request: Request | null;
+}
+
+type State = "connection" | "idle" | "open" | "half-closed" | "closed" | "reset by the server";
+
+export interface Step {
+  readonly frames: readonly Frame[];
+  /** The first frame's type. */
+  readonly type: number;
+  /** The state of the first frame's stream before the step. */
+  readonly state: State;
+  /** Null unless the frames are a field block that our decoder accepts. */
+  readonly fields: Fields | null;
+  readonly ours: Reaction;
+  readonly node: Reaction;
+}
+
+/** Follows the states of the streams and the dynamic table, to explain differences. */
+export class StepReader {
+  readonly #blocks = new FieldBlocks();
+  readonly #states = new Map<number, State>([[0, "connection"]]);
+  #highestId = 0;
+
+  read(frames: readonly Frame[], ours: Reaction, node: Reaction): Step {
+    const { type, flags, streamId: id } = frames[0]!;
+    const state = this.#states.get(id) ?? (id > this.#highestId || id % 2 === 0 ? "idle" : "closed");
+    const isOpen = state === "open" || (state === "idle" && type === 1);
+    if (type === 1) this.#highestId = Math.max(this.#highestId, id);
+    if (ours.kind === "reset") this.#states.set(id, "reset by the server");
+    else if (type === 3 && state !== "reset by the server") this.#states.set(id, "closed");
+    else if (isOpen && type <= 1) this.#states.set(id, flags & 1 ? (id % 4 === 1 ? "closed" : "half-closed") : "open");
+    return { frames, type, state, fields: type === 1 ? this.#fieldsOf(frames) : null, ours, node };
+  }
+
+  #fieldsOf(frames: readonly Frame[]): Fields | null {
+    try {
+      const blocks = frames.map((frame) => {
+        this.#blocks.checkOrder(frame);
+        return frame.type === 1 || frame.type === 9 ? this.#blocks.add(frame) : null;
+      });
+      return blocks.at(-1)?.fields.map(({ name, value }) => [name, value]) ?? null;
+    } catch (thrown) {
+      if (thrown instanceof Violation) return null;
+      throw thrown;
+    }
+  }
+}
+
+interface Difference {
+  readonly section: string;
+  readonly why: string;
+  readonly applies: (step: Step) => boolean;
+}
+
+/** A request's fields by name, in the order of their names. Node's own object drops some repeated fields. */
+export const joined = (fields: Fields): Request => {
+  const valuesOf = (name: string): string[] => fields.filter(([other]) => other === name).map(([, value]) => value);
+  const names = fields.map(([name]) => name).sort();
+  return Object.fromEntries(names.map((name) => [name, valuesOf(name).join(name === "cookie" ? "; " : ", ")]));
+};
+
+const isInvalid = ([name, value]: Fields[number]): boolean =>
+  !/^:?[!#$%&'*+.^_`|~\da-z-]+$/.test(name) || /[\0\n\r]|^[ \t]|[ \t]$/.test(value);
+const isDroppedByNode = (field: Fields[number]): boolean => isInvalid(field) || /[^\t -~\x80-\xff]/.test(field[1]);
+
+/** This keeps a wrong result of our decoder from passing as an invalid field. */
+const hasNodeTheRest = ({ fields, node }: Step): boolean =>
+  node.request === null || isDeepStrictEqual(node.request, joined(fields!.filter((field) => !isDroppedByNode(field))));
+
+const isOneOf = ({ kind, error }: Reaction, ...texts: readonly string[]): boolean => texts.includes(`${kind} ${error}`);
+
+const isNodeStricter = ({ ours, node }: Step): boolean =>
+  ours.kind === "served" && isOneOf(node, "reset protocol", "closed protocol");
+
+const hasOddAuthority = ({ state, fields }: Step): boolean => {
+  const values = fields!.filter(([name]) => name === ":authority" || name === "host");
+  const isMissing = values.length === 0 && state === "idle";
+  const isRepeated = values.filter(([name]) => name === "host").length > 1;
+  return isMissing || isRepeated || values.some(([, value]) => !/^[\w!$%&'()*+,.:;=@[\]~-]+$/.test(value));
+};
+
+export const allowedDifferences: readonly Difference[] = [
+  {
+    section: "5.4",
+    why: "a generic code may replace a specific one",
+    applies: ({ ours, node }) =>
+      ours.kind === node.kind &&
+      ours.error !== node.error &&
+      isOneOf(node, "closed internal", "closed protocol", "reset protocol"),
+  },
+  {
+    section: "5.4",
+    why: "of several errors, either may be reported",
+    applies: ({ type, state, frames, ours, node }) =>
+      isOneOf(ours, "closed protocol") &&
+      node.kind === "closed" &&
+      (frames.length > 1 ||
+        [5, 9].includes(type) ||
+        [4, 6, 7].includes(type) !== (state === "connection") ||
+        (state === "idle" && type !== 1)),
+  },
+  {
+    section: "5.4.1",
+    why: "Node treats a stream error as a connection error",
+    applies: ({ ours, node }) =>
+      ours.kind === "reset" && isOneOf(node, "closed internal", "closed protocol", `closed ${ours.error}`),
+  },
+  {
+    section: "5.1",
+    why: "frames for a stream that the server has reset are discarded",
+    applies: ({ state, type, ours }) =>
+      state === "reset by the server" && [2, 8].includes(type) && ours.kind === "served",
+  },
+  {
+    section: "5.1.1 and 6.1",
+    why: "Node ignores HEADERS and DATA for a closed stream",
+    applies: ({ state, type, ours, node }) =>
+      state === "closed" &&
+      node.kind === "served" &&
+      isOneOf(ours, ["reset streamClosed", "closed protocol"][type] ?? ""),
+  },
+  {
+    section: "4.2 and 6.1",
+    why: "Node does not check the padding of data that it discards",
+    applies: ({ state, type, frames, ours, node }) =>
+      ["closed", "reset by the server"].includes(state) &&
+      type === 0 &&
+      (frames[0]!.flags & 8) !== 0 &&
+      ours.kind === "closed" &&
+      node.kind === "served",
+  },
+  {
+    section: "8.2.1",
+    why: "Node drops an invalid field, although it makes the request malformed",
+    applies: (step) =>
+      isOneOf(step.ours, "reset protocol") &&
+      step.node.kind === "served" &&
+      step.fields?.some(isInvalid) === true &&
+      hasNodeTheRest(step),
+  },
+  {
+    section: "8.2.1",
+    why: "Node drops a value with a control character, although only NUL, CR and LF must be refused",
+    applies: (step) =>
+      step.ours.kind === "served" &&
+      isDeepStrictEqual(step.ours.events, step.node.events) &&
+      step.fields?.some(isInvalid) === false &&
+      isDeepStrictEqual(step.ours.request, joined(step.fields)) &&
+      hasNodeTheRest(step),
+  },
+  {
+    section: "8.3.1",
+    why: "the authority is optional, and our server does not check it",
+    applies: (step) => isNodeStricter(step) && step.fields !== null && hasOddAuthority(step),
+  },
+  {
+    section: "6.7",
+    why: "Node refuses an acknowledgment of a PING frame that it has not sent",
+    applies: ({ type, frames, ours }) => type === 6 && (frames[0]!.flags & 1) === 1 && ours.kind === "served",
+  },
+  {
+    section: "5.3.1 of RFC 7540",
+    why: "Node lets trailers make a stream depend on itself",
+    applies: ({ type, state, frames: [first], ours }) =>
+      type === 1 &&
+      state === "open" &&
+      isOneOf(ours, "reset protocol") &&
+      (first!.flags & 0x20) !== 0 &&
+      uint31At(first!.payload, first!.flags & 8 ? 1 : 0) === first!.streamId,
+  },
+];
