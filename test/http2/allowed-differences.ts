@@ -171,13 +171,14 @@ export const allowedDifferences: readonly Difference[] = [
     applies: ({ type, frames, ours }) => type === 6 && (frames[0]!.flags & 1) === 1 && ours.kind === "served",
   },
   {
-    section: "5.3.1 of RFC 7540",
-    why: "Node lets trailers make a stream depend on itself",
-    applies: ({ type, state, frames: [first], ours }) =>
-      type === 1 &&
-      state === "open" &&
-      isOneOf(ours, "reset protocol") &&
-      (first!.flags & 0x20) !== 0 &&
-      uint31At(first!.payload, first!.flags & 8 ? 1 : 0) === first!.streamId,
+    section: "5.3.2",
+    why: "Node may ignore priorities, even if a stream depends on itself",
+    applies: ({ type, frames: [first], ours, node }) => {
+      const { flags, payload, streamId } = first!;
+      const at = type === 1 && flags & 8 ? 1 : 0;
+      const hasPriority = (type === 2 || (type === 1 && (flags & 0x20) !== 0)) && payload.length >= at + 5;
+      const isLoop = hasPriority && uint31At(payload, at) === streamId;
+      return isLoop && node.kind === "served" && ours.error === "protocol";
+    },
   },
 ];

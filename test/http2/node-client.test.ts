@@ -178,7 +178,7 @@ const run = async (draw: Draw): Promise<void> => {
       calls.every(({ atClient, atServer }) => atClient.isOver!() && atServer.isOver?.() !== false),
     );
     server.goAway();
-    await until("the connection ends", () => far.destroyed);
+    await until("the connection ends", () => far.writableEnded || far.destroyed);
     calls.forEach(check);
   } catch (error) {
     (error as Error).message += `\n${calls.map(describeCall).join("\n")}`;
