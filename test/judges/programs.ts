@@ -82,6 +82,8 @@ export const h2spec = (): Promise<string> =>
 
 export const robustnessDriver = (): Promise<string> => goProgram("robustness", "go", "build", "./robustness");
 
+export const steadyClient = (): Promise<string> => goProgram("steady", "go", "build", "./steady");
+
 export const concurrencyTests = (): Promise<string> => goProgram("concurrency", "go", "test", "-c", "./concurrency");
 
 /** Without optimization, the build takes half the time. */

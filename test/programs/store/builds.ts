@@ -13,8 +13,10 @@ export interface Build {
   readonly command: string;
   /** Whether a replica repairs a damaged disk. Otherwise it may stop. */
   readonly repairs: boolean;
+  /** Whether it has an HTTP/2 server that can run under the simulator, and so a planned stop. */
+  readonly hasGrpc: boolean;
   connect(options: Client.ConnectOptions): Promise<Client.KeyValueClient>;
-  serve(options: ReplicaOptions): Promise<unknown>;
+  serve(options: ReplicaOptions): Promise<Pick<Node.ReplicaServer, "close">>;
 }
 
 /** Where the tests unpack release 0.3.0. */
@@ -27,6 +29,7 @@ const load = <Exports>(specifier: string): Promise<Exports> => import(specifier)
 const current: Build = {
   command: fileURLToPath(new URL("../../../dist/cli/main.js", import.meta.url)),
   repairs: true,
+  hasGrpc: true,
   connect: async (options) => (await load<typeof Client>("quorate/client")).connect(options),
   async serve({ configuration, ...options }) {
     const { keyValueMachine, replicatedService } = await load<typeof Machines>("quorate/machines");
@@ -39,6 +42,7 @@ const current: Build = {
 const released: Build = {
   command: `${releasedFolder}/dist/cli/main.js`,
   repairs: false,
+  hasGrpc: false,
   connect: async (options) => (await load<typeof Client>(`${releasedFolder}/dist/client.js`)).connect(options),
   async serve(options) {
     const chunks = `${releasedFolder}/dist/chunks`;

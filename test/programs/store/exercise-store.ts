@@ -5,6 +5,7 @@ import type { KeyValueClient } from "../../../src/entries/client.ts";
 import type { Simulator } from "../../../src/entries/programs.ts";
 import { type BuildName, builds } from "./builds.ts";
 import { Coordination } from "./coordination.ts";
+import { grpcAccess } from "./grpc-access.ts";
 import { gatewayAccess, httpAccess, readAdminPage } from "./http-clients.ts";
 import { clusterFile, founders, hostOf } from "./layout.ts";
 import { startMirror } from "./mirror.ts";
@@ -56,6 +57,19 @@ const clientSteps = ({ sim, replicas, registers, coordination }: Run, kv: KeyVal
   return [() => registers.put(native), ...someOf(sim, optional)];
 };
 
+/** Its calls overlap, so that faults and planned stops meet some in flight. */
+const grpcSteps = ({ sim, replicas, registers }: Run, operator: Operator): readonly Step[] => {
+  const grpc = grpcAccess(replicas.running);
+  const some = (): Promise<unknown> =>
+    Promise.all(
+      Array.from({ length: 1 + below(6) }, () =>
+        sleep(below(20)).then(() => (below(3) === 0 ? registers.get(grpc) : registers.put(grpc))),
+      ),
+    );
+  const besideStop = () => Promise.all([some(), sleep(below(20)).then(() => operator.restartReplica())]);
+  return [some, some, some, some, ...someOf(sim, [besideStop])];
+};
+
 const operatorSteps = (sim: Simulator, kv: KeyValueClient, operator: Operator): readonly Step[] => {
   const optional = callsOf(sim, {
     "transfer the leadership": () => operator.transferLeadership(),
@@ -101,12 +115,13 @@ export const exerciseStore = async (sim: Simulator, build: BuildName, busyMs: nu
   // The faults begin with the first `sim.call`, and the promises about disks hold for a cluster that has been founded.
   await first.put("first", "write");
   const operator = new Operator(sim, ofOperator, replicas);
-  const checkMirror = startMirror(second);
+  const checkMirror = startMirror(second, (value) => registers.onApplied(value));
   const pace = { forMs: busyMs, pauseMsMax: drawOf(sim, [3_000, 1_000, 300]) };
   await Promise.all([
     ...[first, second].map((kv) => keepBusy(clientSteps(run, kv), pace)),
+    builds[build].hasGrpc && keepBusy(grpcSteps(run, operator), { forMs: busyMs, pauseMsMax: busyMs / 8 }),
     keepBusy(operatorSteps(sim, ofOperator, operator), { forMs: busyMs, pauseMsMax: 5_000 }),
-    keepReading(sim, registers, nativeAccess(first), 2 * busyMs),
+    keepReading(sim, registers, nativeAccess(first), operator, 2 * busyMs),
   ]);
   await sim.healed();
   await operator.finish();

@@ -13,7 +13,7 @@ const read = async (kv: KeyValueClient): Promise<{ readonly versions: Versions; 
 };
 
 /** Starts to watch. The result waits until the watch has caught up. */
-export const startMirror = (kv: KeyValueClient): (() => Promise<void>) => {
+export const startMirror = (kv: KeyValueClient, onApplied: (value: string) => void): (() => Promise<void>) => {
   let versions: Versions = new Map();
   const follow = async (): Promise<void> => {
     const start = await read(kv);
@@ -22,6 +22,7 @@ export const startMirror = (kv: KeyValueClient): (() => Promise<void>) => {
       const name = textOf(key);
       assert.equal(entry?.version, (versions.get(name) ?? 0) + 1, `a watch skips or repeats a change of ${name}`);
       versions.set(name, entry!.version);
+      onApplied(textOf(entry!.value));
     }
   };
   // A compaction may overtake the watch, which then starts anew.

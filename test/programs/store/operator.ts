@@ -12,6 +12,8 @@ import { anyOf, below, eventually } from "./steps.ts";
 export const terminal = "terminal";
 
 export class Operator {
+  /** When it last restarted a replica. */
+  restartedAtMs: number = Number.NEGATIVE_INFINITY;
   readonly #sim: Simulator;
   readonly #kv: KeyValueClient;
   readonly #replicas: Replicas;
@@ -28,6 +30,12 @@ export class Operator {
 
   transferLeadership(): Promise<void> {
     return this.#kv.connection.transferLeadership(anyOf([...this.#replicas.running]));
+  }
+
+  /** A planned stop. */
+  restartReplica(): void {
+    this.restartedAtMs = performance.now();
+    this.#sim.signal(hostOf(anyOf([...this.#replicas.running])), "SIGTERM");
   }
 
   async compact(): Promise<void> {

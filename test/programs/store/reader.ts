@@ -1,4 +1,4 @@
-// A client that reads all the time, and expects an answer unless a fault other than a full disk is recent.
+// A client that reads all the time, and expects an answer unless a restart, or a fault other than a full disk, is recent.
 import assert from "node:assert";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Simulator } from "../../../src/entries/programs.ts";
@@ -12,6 +12,7 @@ export const keepReading = async (
   sim: Simulator,
   registers: Registers,
   access: Access,
+  operator: { readonly restartedAtMs: number },
   forMs: number,
 ): Promise<void> => {
   let [disturbedAtMs, faultsOver] = [Number.NEGATIVE_INFINITY, 0];
@@ -25,7 +26,7 @@ export const keepReading = async (
     const fromMs = performance.now();
     const outcome = await registers.get(access);
     look();
-    if (outcome.status === "fulfilled" || fromMs < disturbedAtMs + graceMs) continue;
+    if (outcome.status === "fulfilled" || fromMs < Math.max(disturbedAtMs, operator.restartedAtMs) + graceMs) continue;
     const full = sim.faults().flatMap(({ kind, host, isOver }) => (kind === "fullDisks" && !isOver ? host : []));
     const state = full.length === 0 ? "no fault is active" : `only disks are full (${full.sort().join(", ")})`;
     assert.fail(`a read fails while ${state}: ${outcome.reason.message}`);

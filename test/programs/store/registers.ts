@@ -32,6 +32,8 @@ export class Registers {
   readonly #sizes: RegisterSizes;
   /** The values of which the store has said that they did not take effect. */
   readonly #refused = new Set<string>();
+  /** The values that a watch has seen. */
+  readonly #applied = new Set<string>();
   readonly #lastRead = new Map<string, string | null>();
   #values = 0;
 
@@ -68,6 +70,12 @@ export class Registers {
     );
   }
 
+  onApplied(value: string): void {
+    assert(!this.#applied.has(value), `the write of ${value} is applied twice`);
+    assert(!this.#refused.has(value), `the write of ${value} is applied, although it was refused`);
+    this.#applied.add(value);
+  }
+
   #pad(value: string): string {
     return value.padEnd(this.#sizes.valueBytes);
   }
@@ -79,6 +87,8 @@ export class Registers {
     const value = `v${++this.#values}`;
     this.written.add(input.key);
     const outcome = await this.#sim.call(input.kind, { ...input, value }, () => write(input.key, this.#pad(value)));
-    if (outcome.status === "rejected" && outcome.reason.happened === "no") this.#refused.add(value);
+    if (outcome.status === "fulfilled" || outcome.reason.happened !== "no") return;
+    assert(!this.#applied.has(value), `the write of ${value} is refused, although it was applied`);
+    this.#refused.add(value);
   }
 }

@@ -1,5 +1,6 @@
 // The program of a replica. It ends as `quorate serve` does, which has no setting for the size of segments.
 import { failureOf } from "../../../src/runners/cli-error.ts";
+import { exitUnavailable } from "../../../src/runners/exit-code.ts";
 import { builds } from "./builds.ts";
 import { configurationOf, type ReplicaSettings, startedLine } from "./layout.ts";
 
@@ -12,5 +13,8 @@ const fail = (error: unknown): never => {
 };
 
 const storage = { segmentBytes: settings.segmentBytes };
-await builds[settings.build].serve({ configuration: configurationOf(settings), storage, onFailure: fail }).catch(fail);
+const build = builds[settings.build];
+const server = await build.serve({ configuration: configurationOf(settings), storage, onFailure: fail }).catch(fail);
+// This exit code makes the simulator start the replica again, unless the test has stopped it.
+if (build.hasGrpc) process.on("SIGTERM", () => server.close().then(() => process.exit(exitUnavailable), fail));
 console.log(startedLine);
