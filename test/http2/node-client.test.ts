@@ -178,7 +178,8 @@ const run = async (draw: Draw): Promise<void> => {
       calls.every(({ atClient, atServer }) => atClient.isOver!() && atServer.isOver?.() !== false),
     );
     server.goAway();
-    await until("the connection ends", () => far.writableEnded || far.destroyed);
+    // An idle client of Node 24 may stop reading here, and then only a real timer ends the connection.
+    await until("the client receives GOAWAY", () => session.closed || session.destroyed);
     calls.forEach(check);
   } catch (error) {
     (error as Error).message += `\n${calls.map(describeCall).join("\n")}`;
