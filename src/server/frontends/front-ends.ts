@@ -31,6 +31,7 @@ export class FrontEnds {
   #address!: Address;
   #gateway: Promise<HttpGateway> | null = null;
   #etcd: EtcdEndpoint | null = null;
+  #isStopping = false;
   #isClosed = false;
 
   constructor(socketServer: ClientSocketServer, options: FrontEndsOptions) {
@@ -76,7 +77,7 @@ export class FrontEnds {
    * repeat a command safely at another replica.
    */
   async drain(): Promise<void> {
-    this.#isClosed = true;
+    this.#isStopping = true;
     const gateway = await this.#gateway?.catch(() => null);
     const draining = [this.#etcd, gateway].flatMap((frontEnd) => frontEnd ?? []);
     for (const frontEnd of draining) frontEnd.beginStop();
@@ -98,7 +99,10 @@ export class FrontEnds {
       (http) => new http.HttpGateway({ ...this.#options, members: () => this.members() }),
     );
     this.#gateway.then(
-      (gateway) => gateway.accept(socket, identity),
+      (gateway) => {
+        if (this.#isStopping) gateway.beginStop();
+        gateway.accept(socket, identity);
+      },
       () => socket.destroy(),
     );
   }

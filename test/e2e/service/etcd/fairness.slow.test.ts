@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { frameOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
+import { frameOf, prefixOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
 import { codecOf } from "../../../../src/server/frontends/etcd/schema/codec.ts";
 import { EtcdClient, etcdMetricsAt, etcdUrlIn } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
@@ -55,6 +55,16 @@ it("serves small calls beside paused uploads, and large ones beside stalled uplo
   expect(await calls[0]!.next()).toHaveProperty("header");
   for (const call of calls) call.cancel();
   await expect.poll(metrics).toMatchObject({ calls_pending: 1, pending_bytes: 0 });
+});
+
+it("refuses an upload that has waited for three quarters of its timeout, as not applied", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  using client = EtcdClient.of(local.cluster);
+  for (let at = 0; at < 30; at++) client.open("Put").stream.write(prefixOf(2_000_000));
+  await client.call("Range", { key });
+  const late = client.open("Put", { "grpc-timeout": "1S" });
+  late.stream.write(prefixOf(2_000_000));
+  await expect(late.next()).rejects.toMatchObject({ code: 14, message: "etcdserver: request timed out" });
 });
 
 it("answers more ranges at once than may wait on connections of their own", async () => {

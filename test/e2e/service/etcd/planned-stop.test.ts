@@ -1,8 +1,9 @@
 import { once } from "node:events";
+import { type IncomingMessage, request } from "node:http";
 import { expect, it } from "vitest";
 import { frameOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
 import { codecOf } from "../../../../src/server/frontends/etcd/schema/codec.ts";
-import { EtcdClient } from "../../../support/etcd-client.ts";
+import { EtcdClient, etcdUrlIn } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 
 const key = Buffer.from("a");
@@ -34,4 +35,24 @@ it("a leader that stops finishes its calls, ends its watches, and hands over", a
   expect(server.status().role).toBe("follower");
   using other = EtcdClient.of(local.cluster, (leader + 1) % 3);
   expect((await other.call("Range", { key })).kvs[0]!.version.toNumber()).toBe(written + 1);
+});
+
+it("a replica that stops finishes long uploads in JSON and HTTP, and refuses further HTTP requests", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  const keyUrl = `http://127.0.0.1:${local.servers.get(0)!.clientAddress.port}/kv/a`;
+  const value = "x".repeat(400_000);
+  /** Sends the headers, and waits until the replica has read them. */
+  const begin = async (method: string, url: string, body: string) => {
+    const sent = request(url, { method, headers: { expect: "100-continue", "content-length": body.length } });
+    await once(sent, "continue");
+    return async () => ((await once(sent.end(body), "response"))[0] as IncomingMessage).resume();
+  };
+  const json = JSON.stringify({ key: btoa("b"), value: btoa(value) });
+  const endJson = await begin("POST", `${etcdUrlIn(local.cluster)}/v3/kv/put`, json);
+  const endHttp = await begin("PUT", keyUrl, value);
+  const stopped = local.stopOne(0);
+  expect((await fetch(keyUrl)).status).toBe(503);
+  expect(await endJson()).toMatchObject({ statusCode: 200, headers: { connection: "close" } });
+  expect((await endHttp()).statusCode).toBeLessThan(300);
+  await stopped;
 });
