@@ -249,8 +249,7 @@ const encodeAlone = (value: unknown, name: string): Uint8Array => {
   } catch (error) {
     throw located(error, value, name);
   }
-  // A buffer that is too large to keep need not be copied.
-  const encoded = at > SCRATCH_BYTES_KEPT_MAX ? bytes.subarray(0, at) : bytes.slice(0, at);
+  const encoded = bytes.slice(0, at);
   if (bytes.length > SCRATCH_BYTES_KEPT_MAX) bytes = new Uint8Array(SCRATCH_BYTES);
   return encoded;
 };
