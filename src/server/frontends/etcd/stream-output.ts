@@ -5,6 +5,13 @@ import type { Output } from "./service.ts";
 import { statusOf } from "./statuses.ts";
 import { chunkOverheadBytes } from "./stream-input.ts";
 
+/**
+ * While this many writes are pending, further responses are joined into one write. When an HTTP/1.1 client leaves, Node
+ * creates an error for each pending write, which would take seconds without this limit. It is not lower because some
+ * clients parse each HTTP chunk as one response.
+ */
+const writesMax = 256;
+
 export interface Encoder {
   /** Encodes and keeps a part of the next response. */
   readonly addPiece: (piece: object) => void;
@@ -17,18 +24,12 @@ export class StreamOutput implements Output<object> {
   readonly #stream: ResponseBody;
   readonly #call: Call;
   readonly #encoder: Encoder;
-  readonly #writesMax: number;
   #queued: Buffer[] = [];
   #writes = 0;
   #unsentBytes = 0;
   #drained: { readonly promise: Promise<void>; readonly resolve: () => void } | null = null;
 
-  /**
-   * While `writesMax` writes are pending, further responses are joined into one write. When a client leaves, Node
-   * creates an error for each pending write, which would take seconds without this limit.
-   */
-  constructor(stream: ResponseBody, call: Call, writesMax: number, encoder: Encoder) {
-    this.#writesMax = writesMax;
+  constructor(stream: ResponseBody, call: Call, encoder: Encoder) {
     this.#stream = stream;
     this.#call = call;
     this.#encoder = encoder;
@@ -60,7 +61,7 @@ export class StreamOutput implements Output<object> {
     if (bytes === null) return;
     this.#unsentBytes += bytes.length;
     this.#queued.push(bytes);
-    if (this.#writes < this.#writesMax) this.flush();
+    if (this.#writes < writesMax) this.flush();
     this.#call.hold(bytes.length + chunkOverheadBytes);
   }
 

@@ -20,7 +20,6 @@ const succeeded = encodeFields({ "grpc-status": codes.ok });
  * Requests and unary responses below this size don't count towards `CallMemory`. The limit on calls bounds their total.
  */
 const countedBytesMin = 4_096;
-const writesMax = 256;
 /** A status may quote the request, and clients limit the size of trailers. */
 const messageLengthMax = 500;
 /**
@@ -169,7 +168,7 @@ export class GrpcCall {
   }
 
   #runStreaming(input: object): void {
-    this.#output = new StreamOutput(this.#stream, this.#call, writesMax, {
+    this.#output = new StreamOutput(this.#stream, this.#call, {
       addPiece: (piece) => this.#addPiece(piece),
       encode: (response, shared) => {
         if (this.#isFinished) return null;

@@ -16,11 +16,6 @@ import { JsonPieces, toJson } from "./to-json.ts";
 const jsonBytesMax = 3 * 1024 * 1024;
 /** Each level of a nested transaction takes three levels of JSON. */
 const jsonDepthMax = 64;
-/**
- * Responses are joined into one write only when this many writes are pending, because some clients parse each HTTP
- * chunk as one response.
- */
-const writesMax = 256;
 
 const notOneObject = ownStatus("invalidArgument", "this method takes one request: send one object");
 
@@ -124,7 +119,7 @@ export class JsonCall {
     const input =
       kind === "duplex" ? this.#requests(new StreamInput(this.#exchange.body, this.#call)) : await this.#onlyRequest();
     if (this.#isFinished) return;
-    this.#output = new StreamOutput(this.#exchange.output, this.#call, writesMax, this.#encoder());
+    this.#output = new StreamOutput(this.#exchange.output, this.#call, this.#encoder());
     await this.#dispatcher.streaming(this.#head, input, this.#output, this.#call);
     this.#finish(null);
   }
