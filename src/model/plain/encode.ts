@@ -7,7 +7,8 @@ import { Shapes } from "./shapes.ts";
 import { utf8Length, writeAscii, writeUtf8 } from "./utf8.ts";
 
 const SCRATCH_BYTES = 4_096;
-const SCRATCH_BYTES_KEPT_MAX = 1 << 20;
+/** Has room for a command with the largest value of the store. */
+const SCRATCH_BYTES_KEPT_MAX = 4 << 20;
 const VARINT_BYTES_MAX = 8;
 
 // One buffer for all calls: `encode` runs no user code (accessors are rejected unread), so calls never overlap. A
