@@ -80,6 +80,9 @@ export const newestEtcd = (): Promise<string> => goProgram("etcd", "go", "build"
 export const h2spec = (): Promise<string> =>
   goProgram("h2spec", "h2spec", "build", "github.com/summerwind/h2spec/cmd/h2spec");
 
+export const grpcInteropClient = (): Promise<string> =>
+  goProgram("grpc-interop", "grpc-interop", "build", "google.golang.org/grpc/interop/client");
+
 export const robustnessDriver = (): Promise<string> => goProgram("robustness", "go", "build", "./robustness");
 
 export const steadyClient = (): Promise<string> => goProgram("steady", "go", "build", "./steady");
