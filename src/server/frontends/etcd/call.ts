@@ -1,9 +1,26 @@
-import { timerMs } from "../../../host/timers/timer-limit.ts";
 import type { Instant } from "../../admin/metric-stopwatch.ts";
 import type { Caller } from "../../requests/caller.ts";
 import type { CallMemory } from "./call-memory.ts";
 import type { MethodName } from "./schema/methods.ts";
 import { type Status, withoutRetry } from "./statuses.ts";
+
+/** Aborts a call at a time, unless it is lifted before. */
+export class TimeLimit {
+  readonly status: Status;
+  /** The next limit of the same call. */
+  readonly next: TimeLimit | null;
+  atMs: number;
+
+  constructor(atMs: number, status: Status, next: TimeLimit | null) {
+    this.atMs = atMs;
+    this.status = status;
+    this.next = next;
+  }
+
+  lift(): void {
+    this.atMs = Number.POSITIVE_INFINITY;
+  }
+}
 
 /** One call of a method, over gRPC or JSON. */
 export class Call {
@@ -22,12 +39,17 @@ export class Call {
   isOpenEnded = false;
   /** The call has ended, or its client has left. */
   isOver = false;
+  /** The time that the client has given the call. */
+  timeoutMs: number = Number.POSITIVE_INFINITY;
+  /** These three belong to `PendingCalls`. */
+  older: Call | null = null;
+  newer: Call | null = null;
+  limits: TimeLimit | null = null;
   /** Ends the call from outside its method, and frees what its transport holds. */
   readonly abort: (status: Status) => void;
   /** Identifies the connection of the client. */
   readonly connection: object;
   readonly #memory: CallMemory;
-  readonly #timers: NodeJS.Timeout[] = [];
   #endActions: Set<() => void> | undefined;
 
   constructor(memory: CallMemory, connection: object, abort: (status: Status) => void) {
@@ -44,13 +66,6 @@ export class Call {
     return () => this.#endActions!.delete(action);
   }
 
-  /** Aborts the call after a time, unless it is over by then, or the returned timer is cleared. */
-  abortAfter(ms: number, status: Status): NodeJS.Timeout {
-    const timer = setTimeout(this.abort, timerMs(ms), status);
-    this.#timers.push(timer);
-    return timer;
-  }
-
   /**
    * Counts bytes that the call holds in memory; a negative number releases them. Exceeding the limit may abort the
    * call.
@@ -59,15 +74,11 @@ export class Call {
     if (!this.isOver) this.#memory.add(this, bytes);
   }
 
-  /**
-   * Releases the call's memory and timers, and runs its `onEnd` actions. The transport calls this through the
-   * dispatcher.
-   */
+  /** Releases the call's memory, and runs its `onEnd` actions. The transport calls this through the dispatcher. */
   end(): void {
     if (this.isOver) return;
     this.isOver = true;
     this.#memory.release(this);
-    for (const timer of this.#timers) clearTimeout(timer);
     if (this.#endActions !== undefined) for (const action of this.#endActions) action();
   }
 }

@@ -4,15 +4,17 @@ import { type Admission, waitShare } from "../admission/admission.ts";
 import { greediestFirst } from "../admission/greediest-first.ts";
 import { RequestPacer } from "../admission/request-pacer.ts";
 import type { LocalReplica } from "./backend/local-replica.ts";
-import { Call } from "./call.ts";
+import { Call, type TimeLimit } from "./call.ts";
 import { writesUntracked } from "./call-effects.ts";
 import { CallMemory } from "./call-memory.ts";
 import { CallMetrics } from "./call-metrics.ts";
 import type { CallerClaim, Callers } from "./callers.ts";
+import { PendingCalls } from "./pending-calls.ts";
 import type { MethodName } from "./schema/methods.ts";
 import type { Output, Service, StreamingMethod, UnaryMethod } from "./service.ts";
 import {
   canceled,
+  codes,
   noLeader,
   outcomeUnknown,
   ownStatus,
@@ -22,7 +24,7 @@ import {
   timedOut,
   tooManyRequests,
 } from "./statuses.ts";
-import { idleMsMax } from "./timeouts.ts";
+import { deadlineExceeded, idleMsMax } from "./timeouts.ts";
 
 /** The largest request that is read. As in etcd, writes have a lower limit. */
 export const messageBytesMax: number = 2 * 1024 * 1024;
@@ -31,6 +33,9 @@ const callsMax = 50_000;
 const heldBytesMax = 512 * 1024 * 1024;
 /** Inflating this many bytes takes about as long as handling a small request. */
 const inflatedBytesPerRequest = 2_048;
+
+/** A client's timer starts before the call arrives. A call that is canceled after this share of its timeout has timed out. */
+const timedOutShare = 0.9;
 
 /** What a transport has read from the headers of a call. */
 export interface CallHead extends CallerClaim {
@@ -56,7 +61,7 @@ export class Dispatcher {
   readonly #memory = new CallMemory(heldBytesMax);
   readonly #pacer = new RequestPacer();
   readonly #options: DispatcherOptions;
-  readonly #calls = new Set<Call>();
+  readonly #calls = new PendingCalls();
   readonly #metrics = new CallMetrics();
   #started = 0;
   /** The calls that must arrive at the limit before room is sought again. */
@@ -94,10 +99,7 @@ export class Dispatcher {
    */
   begin(method: MethodName | null, connection: object, abort: (status: Status) => void): Call {
     if (this.#calls.size >= callsMax && this.#callsBeforeShedding-- === 0) this.#shed();
-    if (this.#calls.size >= callsMax) {
-      if (method !== null) this.#metrics.end(method, this.#metrics.begin(method), tooManyRequests.code, false);
-      throw tooManyRequests;
-    }
+    if (this.#calls.size >= callsMax) throw tooManyRequests;
     this.#started++;
     const call = new Call(this.#memory, connection, abort);
     call.method = method;
@@ -106,33 +108,54 @@ export class Dispatcher {
     return call;
   }
 
+  /** Counts a call that was refused before it began. */
+  onRefused(method: MethodName, { code }: Status): void {
+    this.#metrics.end(method, this.#metrics.begin(method), code, false);
+  }
+
+  /** Aborts a call after a time, unless it is over by then. */
+  abortAfter(call: Call, ms: number, status: Status): TimeLimit {
+    return this.#calls.abortAfter(call, ms, status);
+  }
+
+  /** Applies the timeout of a call's client, if it has one. The call is aborted `graceMs` later. */
+  setTimeout(call: Call, timeoutMs: number | undefined, graceMs = 0): void {
+    if (timeoutMs === undefined) return;
+    call.timeoutMs = timeoutMs;
+    this.abortAfter(call, timeoutMs + graceMs, deadlineExceeded);
+  }
+
   /** `code` is the status code with which the call ended: `codes.canceled` if the client left before that. */
   end(call: Call, code: number): void {
     if (call.isOver) return;
     this.#calls.delete(call);
-    if (call.method !== null) this.#metrics.end(call.method, call.start!, code, call.mayHaveWritten);
+    const { method, start, timeoutMs, mayHaveWritten } = call;
+    if (method !== null) {
+      const hasTimedOut = code === codes.canceled && performance.now() - start!.ms >= timedOutShare * timeoutMs;
+      this.#metrics.end(method, start!, hasTimedOut ? codes.deadlineExceeded : code, mayHaveWritten);
+    }
     call.end();
   }
 
   /** Ends the pending calls, so that their clients turn to another replica. */
   onRemoved(): void {
-    for (const call of this.#calls)
+    for (const call of this.#calls.list())
       if (!call.outlivesRemoval) call.abort(call.mayHaveWritten ? outcomeUnknown : removed);
   }
 
   /** In a planned stop, ends the calls that would not end by themselves. Their clients resume them elsewhere. */
   endOpenEnded(): void {
-    for (const call of this.#calls) if (call.isOpenEnded) call.abort(stopped);
+    for (const call of this.#calls.list()) if (call.isOpenEnded) call.abort(stopped);
   }
 
   /** Resolves when a long request may be read, or its call is over. A call that waits too long is aborted. */
-  async awaitUpload(call: Call, bytes: number, timeoutMs: number = Number.POSITIVE_INFINITY): Promise<void> {
+  async awaitUpload(call: Call, bytes: number): Promise<void> {
     const ticket = this.#options.admission.uploads.claim(call.connection, bytes);
     call.onEnd(() => ticket.end());
     if (ticket.turn === null || call.isOver) return;
-    const late = call.abortAfter(Math.min(idleMsMax, waitShare * timeoutMs), timedOut);
+    const late = this.abortAfter(call, Math.min(idleMsMax, waitShare * call.timeoutMs), timedOut);
     await ticket.turn;
-    clearTimeout(late);
+    late.lift();
   }
 
   /** Resolves when a compressed request may be inflated to this size. */
@@ -140,13 +163,11 @@ export class Dispatcher {
     return this.#pacer.awaitTurn(connection, 1 + Math.floor(bytes / inflatedBytesPerRequest));
   }
 
-  /** Runs a unary method. If the promise rejects, pass the error to `statusOf`. */
-  async unary(head: CallHead, request: object, call: Call, addPiece: (piece: object) => void): Promise<object> {
+  /** Runs a unary method. If it throws, or its promise rejects, pass the error to `statusOf`. */
+  unary(head: CallHead, request: object, call: Call, addPiece: (piece: object) => void): Promise<object> {
     const admitted = this.#admit(head, request, call);
-    if (admitted !== undefined) await admitted;
-    call.mayHaveWritten = writesUntracked(head.method);
-    call.outlivesRemoval = head.method === "MemberRemove";
-    return await (this.#service[head.method] as UnaryMethod<object, object>)(request, call, addPiece);
+    if (admitted === undefined) return this.#run(head.method, request, call, addPiece);
+    return admitted.then(() => this.#run(head.method, request, call, addPiece));
   }
 
   /** `input` is the request of a `stream`, or the requests of a `duplex`. */
@@ -159,13 +180,19 @@ export class Dispatcher {
     await (this.#service[head.method] as StreamingMethod<object, object>)(paced, output, call);
   }
 
+  #run(method: MethodName, request: object, call: Call, addPiece: (piece: object) => void): Promise<object> {
+    call.mayHaveWritten = writesUntracked(method);
+    call.outlivesRemoval = method === "MemberRemove";
+    return (this.#service[method] as UnaryMethod<object, object>)(request, call, addPiece);
+  }
+
   /**
    * Frees a tenth of the limit on calls, at the cost of the connections that have the most. Writes that were sent are
    * spared, since they end soon, and their clients need their outcome.
    */
   #shed(): void {
     const callsLeftMax = 0.9 * callsMax;
-    for (const call of greediestFirst(this.#calls, () => 1)) {
+    for (const call of greediestFirst(this.#calls.list(), () => 1)) {
       if (this.#calls.size <= callsLeftMax) break;
       if (!call.mayHaveWritten || call.isOpenEnded) call.abort(tooManyRequests);
     }

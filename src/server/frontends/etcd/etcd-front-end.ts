@@ -67,8 +67,6 @@ export class EtcdFrontEnd {
     else if (protocol === "h2")
       this.#http2.accept(socket, (stream, headers) => this.#serve(stream, headers, certificate));
     else this.#http1.accept(socket, (exchange) => this.#json.serve(exchange, certificate));
-    // Its handshake began before the stop.
-    if (this.#stopCheck !== undefined) this.#http2.goAway();
   }
 
   /** Tells the clients to move, and ends the calls that follow changes. The other calls may finish. */

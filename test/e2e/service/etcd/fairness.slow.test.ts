@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { frameOf, prefixOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
 import { codecOf } from "../../../../src/server/frontends/etcd/schema/codec.ts";
+import { readClusterFile } from "../../../../src/wire/index.ts";
 import { EtcdClient, etcdMetricsAt, etcdUrlIn } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 
@@ -65,6 +66,38 @@ it("refuses an upload that has waited for three quarters of its timeout, as not 
   const late = client.open("Put", { "grpc-timeout": "1S" });
   late.stream.write(prefixOf(2_000_000));
   await expect(late.next()).rejects.toMatchObject({ code: 14, message: "etcdserver: request timed out" });
+});
+
+it("lets long requests in JSON and HTTP wait behind stalled uploads, and then serves them", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  using stalled = EtcdClient.of(local.cluster);
+  const stall = async (): Promise<void> => {
+    for (let at = 0; at < 30; at++) stalled.open("Put").stream.write(prefixOf(2_000_000));
+    await stalled.call("Range", { key });
+  };
+  const value = Buffer.alloc(1024 * 1024, "v");
+  const json = { method: "POST", body: JSON.stringify({ key: btoa("json"), value: value.toString("base64") }) };
+  const jsonUrl = `${etcdUrlIn(local.cluster)}/v3/kv/put`;
+  const { host, port } = readClusterFile(local.cluster.clusterFile).members[0]!.client;
+  await stall();
+  const hurried = await fetch(jsonUrl, { ...json, headers: { "grpc-timeout": "200m" } });
+  expect(await hurried.json()).toEqual({ code: 14, message: "etcdserver: request timed out" });
+  const puts = [fetch(jsonUrl, json), fetch(`http://${host}:${port}/kv/http`, { method: "PUT", body: value })];
+  expect((await Promise.all(puts)).map(({ ok }) => ok)).toEqual([true, true]);
+  const { kvs } = await stalled.call("Range", { key, range_end: Buffer.from("z") });
+  expect(kvs.map((one) => value.equals(one.value))).toEqual([true, true]);
+});
+
+it("answers a read before most of the large reads that another connection has sent earlier", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  using busy = EtcdClient.of(local.cluster);
+  using other = EtcdClient.of(local.cluster);
+  const metrics = () => etcdMetricsAt(etcdUrlIn(local.cluster));
+  await other.call("Put", { key, value: Buffer.alloc(1_000_000) });
+  for (let at = 0; at < 300; at++) busy.open("Range").send({ key }).end();
+  await expect.poll(async () => (await metrics())["calls_total"], { interval: 1 }).toBeGreaterThan(300);
+  await other.call("Range", { key: Buffer.from("other") });
+  expect((await metrics())["pending_bytes"]).toBeLessThan(200 * 1_000_000);
 });
 
 it("answers more ranges at once than may wait on connections of their own", async () => {

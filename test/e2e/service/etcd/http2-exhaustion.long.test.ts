@@ -29,7 +29,7 @@ import { ReplicaProcesses } from "../../processes/replica-processes.ts";
 
 const heapMiBMax = 512;
 const residentMiBMax = 1_024;
-const callMsMax = 10_000;
+const callMsMax = 5_000;
 const key = Buffer.from("a");
 
 let replicas: ReplicaProcesses;
@@ -179,11 +179,11 @@ it.each<[string, number, Misbehave]>([
   ["never read", 2, neverReads],
   [
     "keep their windows shut",
-    2,
+    4,
     stalls(
       "RST internal",
       setting(4, 0),
-      repeated(50, (id) => get(id, "L")),
+      repeated(200, (id) => get(id, "L")),
     ),
   ],
   [

@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { KeyValueClient } from "../../../../src/client/index.ts";
 import { EtcdClient, etcdUrlIn } from "../../../support/etcd-client.ts";
@@ -66,4 +67,18 @@ it("a replica serves what etcd's alerts and dashboard need, and counts the calls
   expect(mixinNames.filter(isMissing)).toEqual(namesIn(absent));
   expect(namesIn(served)).toEqual(expect.arrayContaining(mixinNames.filter((name) => !isMissing(name))));
   if (process.platform === "linux") expect(namesIn(served).filter(isMissing)).toEqual([]);
+});
+
+it("counts a call that its client gives up at its deadline, and one that is refused at once", async () => {
+  await using replicas = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  using etcd = EtcdClient.of(replicas.cluster);
+  const [patient, hurried] = [etcd.open("Put", { "grpc-timeout": "1H" }), etcd.open("Put", { "grpc-timeout": "200m" })];
+  await expect(etcd.call("Put", {}, { "grpc-timeout": "soon" })).rejects.toMatchObject({ code: 3 });
+  await sleep(200);
+  for (const call of [patient, hurried]) call.cancel();
+  const lines = async () => (await (await fetch(`${etcdUrlIn(replicas.cluster)}/metrics`)).text()).split("\n");
+  const counted = ["Canceled", "DeadlineExceeded", "InvalidArgument"].map(
+    (code) => `grpc_server_handled_total{grpc_code="${code}",${put}} 1`,
+  );
+  await expect.poll(lines).toEqual(expect.arrayContaining(counted));
 });

@@ -58,6 +58,20 @@ const catchUpPauseMs = 1_000;
  */
 const waitingRangesMax = 64;
 
+/**
+ * The reads of one caller share a connection to the replica, which answers them in order. A client with more pending
+ * reads than this gets a connection of its own for the rest. The replica serves its connections in turns.
+ */
+const sharedReadsMax = 4;
+
+/** The pending short reads of one client. */
+interface Reader {
+  readonly number: number;
+  reads: number;
+}
+
+type ReadOrigin = Pick<Call, "caller"> & Partial<Pick<Call, "connection">>;
+
 const ignore = (): void => undefined;
 
 /**
@@ -76,6 +90,8 @@ export class Backend {
   readonly #leaseClients: ClientPool<StoreConnection>;
   readonly #gate: CommandGate;
   readonly #reads = new Map<string, LocalReads<EtcdResult>>();
+  readonly #readers = new WeakMap<object, Reader>();
+  #readerCount = 0;
   /** The highest revision of a write that was answered here. */
   #written = 0;
   /** The range reads that have opened a connection, but have not received the first part of their result. */
@@ -163,9 +179,9 @@ export class Backend {
   }
 
   /** Runs a query whose result has one part. */
-  async query(query: EtcdQuery, consistency: Consistency, { caller }: Pick<Call, "caller">): Promise<EtcdResult> {
-    if (!this.#isReady) await this.ready(caller);
-    return this.#queryAt(this.replica.source, query, consistency, caller);
+  query(query: EtcdQuery, consistency: Consistency, origin: ReadOrigin): Promise<EtcdResult> {
+    if (this.#isReady) return this.#queryAt(this.replica.source, query, consistency, origin);
+    return this.ready(origin.caller).then(() => this.#queryAt(this.replica.source, query, consistency, origin));
   }
 
   /** The members of the cluster, as the source knows them. */
@@ -189,7 +205,7 @@ export class Backend {
     const { source } = this.replica;
     const needsProbe =
       consistency === "linearizable" ? this.#waitingRanges.size >= waitingRangesMax : this.#written > 0;
-    if (needsProbe) await this.#queryAt(source, probe, consistency, call.caller);
+    if (needsProbe) await this.#queryAt(source, probe, consistency, call);
     if (call.isOver) throw canceled;
     // A long result can be stopped only by closing its connection, so each such query gets its own connection.
     const reads: LocalReads<EtcdResult> = this.#readsAt(source, call.caller, () => reads.close(sourceChanged), ignore);
@@ -272,7 +288,7 @@ export class Backend {
       await sleep(probePauseMs);
     }
     try {
-      await this.#read(this.#self, probe, "linearizable", caller);
+      await this.#read(this.#self, probe, "linearizable", caller, 0);
       this.#isReady = true;
     } catch (error) {
       // The failure doesn't matter if this replica has entered a standstill in the meantime: reads then go to the
@@ -287,17 +303,29 @@ export class Backend {
     return report;
   }
 
-  async #queryAt(source: NodeId, query: EtcdQuery, consistency: Consistency, caller: Caller): Promise<EtcdResult> {
+  async #queryAt(source: NodeId, query: EtcdQuery, consistency: Consistency, origin: ReadOrigin): Promise<EtcdResult> {
     const written = this.#written;
-    const result = await this.#read(source, query, consistency, caller);
-    // etcd answers a write only after the contacted member has applied it, so clients expect to read the write at that
-    // member. If this result is older than a write that was answered here, repeat the read as a linearizable one.
-    return result.revision >= written ? result : this.#read(source, query, "linearizable", caller);
+    const reader = this.#readerOf(origin.connection ?? this);
+    const lane = ++reader.reads > sharedReadsMax ? reader.number : 0;
+    try {
+      const result = await this.#read(source, query, consistency, origin.caller, lane);
+      // etcd answers a write only after the contacted member has applied it, so clients expect to read the write at
+      // that member. If this result is older than a write that was answered here, repeat the read as a linearizable one.
+      return result.revision >= written ? result : await this.#read(source, query, "linearizable", origin.caller, lane);
+    } finally {
+      reader.reads--;
+    }
   }
 
-  #read(source: NodeId, query: EtcdQuery, consistency: Consistency, caller: Caller): Promise<EtcdResult> {
+  #readerOf(connection: object): Reader {
+    if (!this.#readers.has(connection)) this.#readers.set(connection, { number: ++this.#readerCount, reads: 0 });
+    return this.#readers.get(connection)!;
+  }
+
+  /** Lane 0 is the shared connection of the caller. */
+  #read(source: NodeId, query: EtcdQuery, consistency: Consistency, caller: Caller, lane: number): Promise<EtcdResult> {
     if (this.#isClosed) throw stopped;
-    const key = `${source} ${principalOf(caller)}`;
+    const key = `${source} ${lane} ${principalOf(caller)}`;
     const reads = this.#reads.get(key) ?? this.#openReads(key, caller, source);
     return new Promise((onPart, onFailure) => reads.add({ query, consistency, onPart, onFailure }));
   }

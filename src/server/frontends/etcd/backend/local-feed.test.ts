@@ -91,6 +91,18 @@ beforeEach(() => {
 
 afterEach(() => void vi.useRealTimers());
 
+it("asks for progress again soon, until a report is complete", async () => {
+  const reports = [false, true, true];
+  const requests = vi.spyOn(replica, "handle");
+  const call = new Call(replica.memory, {}, () => call.end());
+  new LocalFeed(replica, replica.room, call, () => reports.pop()!).askProgress();
+  for (let left = reports.length; left > 0; left--) {
+    replica.readers.get(1)!.respond({ kind: "progress", position: 1, behind: [] });
+    await vi.advanceTimersByTimeAsync(stepMs);
+  }
+  expect(requests.mock.calls.map(([, { kind }]) => kind)).toEqual(times(3, "ask progress"));
+});
+
 const times = (count: number, key: string): string[] => Array.from({ length: count }, () => key);
 const never = 2 ** 30;
 

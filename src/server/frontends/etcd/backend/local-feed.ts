@@ -35,7 +35,8 @@ export interface Subscription {
   id: number;
 }
 
-type OnProgress = (revision: number, isCurrent: (subscription: Subscription) => boolean) => void;
+/** Returns whether a further report is needed. */
+type OnProgress = (revision: number, isCurrent: (subscription: Subscription) => boolean) => boolean;
 type Hold = "full" | "paused" | Promise<void>;
 
 /**
@@ -48,6 +49,7 @@ type Permit =
   | { readonly kind: "collecting"; readonly subscription: Subscription; readonly connection: LocalConnection };
 
 const resendMs = 200;
+const progressRetryMs = 25;
 /** The bytes of an incomplete revision that a subscription may keep without a permit. */
 const freeBytesMax = 65_536;
 const revisionBytesMax = 134_217_728;
@@ -70,6 +72,7 @@ export class LocalFeed {
   readonly #waiting = new Set<Subscription>();
   readonly #holds = new Set<Hold>();
   #timer: NodeJS.Timeout | undefined;
+  #progressTimer: NodeJS.Timeout | undefined;
   #lastId = 0;
   #pauseMs = 0;
   #awaitsProgress = false;
@@ -77,7 +80,7 @@ export class LocalFeed {
   #ticket: Ticket | undefined;
 
   /** `onProgress` reports a revision up to which all subscriptions that are not behind have received their events. */
-  constructor(handler: FrontEndHandler, room: FeedRoom, call: Call, onProgress: OnProgress = () => undefined) {
+  constructor(handler: FrontEndHandler, room: FeedRoom, call: Call, onProgress: OnProgress = () => false) {
     this.#handler = handler;
     this.#room = room;
     this.#call = call;
@@ -85,6 +88,7 @@ export class LocalFeed {
     this.#connection = handler.open(call.caller, (response) => this.#onResponse(response));
     call.onEnd(() => {
       clearTimeout(this.#timer);
+      clearTimeout(this.#progressTimer);
       for (const subscription of this.#subscriptions) this.unsubscribe(subscription);
       this.#ticket?.end();
       handler.close(this.#connection);
@@ -115,6 +119,7 @@ export class LocalFeed {
 
   /** Requests a progress report. Even without a request, a report arrives about once a second. */
   askProgress(): void {
+    clearTimeout(this.#progressTimer);
     this.#awaitsProgress = true;
     if (!this.#call.isOver) this.#handler.handle(this.#connection, { kind: "ask progress" });
   }
@@ -131,8 +136,12 @@ export class LocalFeed {
     });
   }
 
-  /** Holds back further results for `ms`, starting after the current iteration of the event loop. */
+  /**
+   * Holds back further results for `ms`, starting after the current iteration of the event loop. A feed that awaits a
+   * progress report never pauses, since the report is complete only when no subscription is behind.
+   */
   pause(ms: number): void {
+    if (this.#awaitsProgress) return;
     const isPending = this.#pauseMs > 0;
     this.#pauseMs = ms;
     if (isPending) return;
@@ -255,11 +264,13 @@ export class LocalFeed {
     else if (response.kind === "queries refused")
       for (const id of response.ids) this.#onQueryRefused(this.#byId.get(id), response.why === "overloaded");
     else if (response.kind === "unfollowed" && this.#byId.has(response.id)) this.#follow(this.#byId.get(response.id)!);
-    else if (response.kind === "progress") {
-      const behind = new Set(response.behind);
-      this.#awaitsProgress &&= behind.size > 0;
-      this.#onProgress(response.position, (each) => this.#isFollowed(each) && !behind.has(each.id));
-    }
+    else if (response.kind === "progress") this.#onReport(response.position, new Set(response.behind));
+  }
+
+  #onReport(position: number, behind: ReadonlySet<number>): void {
+    clearTimeout(this.#progressTimer);
+    this.#awaitsProgress = this.#onProgress(position, (each) => this.#isFollowed(each) && !behind.has(each.id));
+    if (this.#awaitsProgress) this.#progressTimer = setTimeout(() => this.askProgress(), progressRetryMs).unref();
   }
 
   /** Whether the progress reports cover a subscription. */

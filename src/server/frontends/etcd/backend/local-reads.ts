@@ -47,6 +47,9 @@ export class LocalReads<Result> {
   readonly #timer = setInterval(() => this.#tick(), tickMs).unref();
   #unsent: Pending<Result>[] = [];
   #lastId = 0;
+  /** The highest id that was answered, and whether it has grown since the last tick. */
+  #answeredId = 0;
+  #hasAdvanced = false;
   #isClosed = false;
 
   /** `onIdle` is called from time to time while no read is pending, and `onTurnedAway` before a refused read is repeated. */
@@ -116,6 +119,8 @@ export class LocalReads<Result> {
   #onPart(id: number, result: Result, isLast: boolean): void {
     const pending = this.#attempts.get(id);
     if (pending === undefined) return;
+    this.#hasAdvanced ||= id > this.#answeredId;
+    this.#answeredId = Math.max(this.#answeredId, id);
     this.#forget(pending);
     if (!isLast) {
       pending.ids = [id];
@@ -143,6 +148,13 @@ export class LocalReads<Result> {
     for (const pending of this.#waiting)
       if (nowMs > pending.untilMs) this.#fail(pending, timedOut);
       else if (nowMs > pending.resendAtMs) this.#resend(pending);
+      else if (this.#isQueued(pending)) pending.resendAtMs = nowMs + resendMs;
+    this.#hasAdvanced = false;
+  }
+
+  /** A read that waits behind others is not lost, and a repetition would only lengthen the queue. */
+  #isQueued({ ids }: Pending<Result>): boolean {
+    return this.#hasAdvanced && (ids.at(-1) ?? 0) > this.#answeredId;
   }
 
   #forget(pending: Pending<Result>): void {

@@ -90,7 +90,8 @@ export class FrameReader {
   /** The next message, or null if it is incomplete. @throws Status as soon as its prefix is unacceptable. */
   next(): Buffer | null {
     if (this.bytes < this.neededBytes) return null;
-    const [buffer, start] = [this.#buffer, this.#start];
+    const buffer = this.#buffer;
+    const start = this.#start;
     const length = buffer.readUInt32BE(start + 1);
     this.isCompressed = buffer[start] === 1;
     if (buffer[start] !== 0 && !(this.isCompressed && this.#allowsCompression))

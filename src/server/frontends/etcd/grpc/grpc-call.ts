@@ -1,5 +1,5 @@
 import { freeUploadBytes } from "../../admission/admission.ts";
-import type { Call } from "../call.ts";
+import type { Call, TimeLimit } from "../call.ts";
 import { type CallHead, type Dispatcher, messageBytesMax } from "../dispatcher.ts";
 import { encodeFields } from "../http2/hpack-encoder.ts";
 import type { Http2Stream } from "../http2/stream.ts";
@@ -7,7 +7,7 @@ import { decodeRequest } from "../schema/codec.ts";
 import { canceled, codes, Status, statusOf } from "../statuses.ts";
 import { StreamInput } from "../stream-input.ts";
 import { StreamOutput } from "../stream-output.ts";
-import { deadlineExceeded, idleMsMax, tooSlow } from "../timeouts.ts";
+import { idleMsMax, tooSlow } from "../timeouts.ts";
 import { acceptedEncodings, inflate, inflatedBytesOf } from "./compression.ts";
 import { encodingOf, FrameReader, frameOf, prefixOf } from "./framing.ts";
 import type { Route } from "./routes.ts";
@@ -36,9 +36,9 @@ const lengthOf = (pieces: readonly Buffer[]): number => pieces.reduce((sum, { le
 const trailersOf = ({ code, message }: Status): Buffer =>
   encodeFields({
     "grpc-status": code,
-    "grpc-message": Buffer.from(message.slice(0, messageLengthMax).trim())
+    "grpc-message": Buffer.from(message.slice(0, messageLengthMax))
       .toString("latin1")
-      .replace(/[^ -$&-~]/g, (byte) => `%${byte.charCodeAt(0).toString(16).padStart(2, "0").toUpperCase()}`),
+      .replace(/[^ -$&-~]|^ | $/g, (byte) => `%${byte.charCodeAt(0).toString(16).padStart(2, "0").toUpperCase()}`),
   });
 
 /** Ends a stream on which nothing has been sent. */
@@ -55,7 +55,7 @@ export class GrpcCall {
   readonly #reader: FrameReader;
   #hasClaimedUpload = false;
   /** Aborts the call if its request is too slow. */
-  #late: NodeJS.Timeout | undefined;
+  #late: TimeLimit | undefined;
   #output: StreamOutput | undefined;
   #message: Buffer | null = null;
   /** The bytes of the request that are currently counted in `CallMemory`. */
@@ -77,27 +77,27 @@ export class GrpcCall {
   start(timeoutMs: number | undefined): void {
     const stream = this.#stream;
     stream.onOver(() => this.#end());
-    if (timeoutMs !== undefined) this.#call.abortAfter(timeoutMs + deadlineGraceMs, deadlineExceeded);
+    this.#dispatcher.setTimeout(this.#call, timeoutMs, deadlineGraceMs);
     if (this.#route.kind === "duplex") return this.#runStreaming(this.#requests(new StreamInput(stream, this.#call)));
     const onData = (chunk: Buffer): void => {
       this.#onData(chunk);
-      if (this.#reader.neededBytes > freeUploadBytes && !this.#hasClaimedUpload) void this.#awaitUpload(timeoutMs);
+      if (this.#reader.neededBytes > freeUploadBytes && !this.#hasClaimedUpload) void this.#awaitUpload();
     };
-    this.#late = this.#call.abortAfter(idleMsMax, tooSlow);
+    this.#late = this.#dispatcher.abortAfter(this.#call, idleMsMax, tooSlow);
     stream.read(onData, () => {
-      clearTimeout(this.#late);
-      if (!this.#isFinished) this.#onRequest().catch((error: unknown) => this.#finish(statusOf(error)));
+      this.#late!.lift();
+      if (!this.#isFinished) void this.#onRequest();
     });
   }
 
   /** Flow control holds back the rest of a long request until its turn. */
-  async #awaitUpload(timeoutMs: number | undefined): Promise<void> {
+  async #awaitUpload(): Promise<void> {
     this.#hasClaimedUpload = true;
-    clearTimeout(this.#late);
+    this.#late!.lift();
     this.#stream.pause();
-    await this.#dispatcher.awaitUpload(this.#call, this.#reader.neededBytes, timeoutMs);
+    await this.#dispatcher.awaitUpload(this.#call, this.#reader.neededBytes);
     if (this.#isFinished || this.#stream.hasRequestEnded) return;
-    this.#late = this.#call.abortAfter(idleMsMax, tooSlow);
+    this.#late = this.#dispatcher.abortAfter(this.#call, idleMsMax, tooSlow);
     this.#stream.resume(this.#reader.neededBytes);
   }
 
@@ -157,14 +157,24 @@ export class GrpcCall {
     }
   }
 
-  /** @throws Status. */
   async #onRequest(): Promise<void> {
-    if (this.#message === null) throw this.#reader.bytes > 0 ? incomplete : notOneMessage;
+    try {
+      const request = this.#decode(this.#reader.isCompressed ? await this.#inflate(this.#take()) : this.#take());
+      if (this.#isFinished) return;
+      if (this.#route.kind === "stream") return this.#runStreaming(request);
+      this.#answer(await this.#dispatcher.unary(this.#head, request, this.#call, (piece) => this.#addPiece(piece)));
+    } catch (error) {
+      this.#finish(statusOf(error));
+    }
+  }
+
+  /** The only message of a complete request. @throws Status. */
+  #take(): Buffer {
+    const message = this.#message;
+    if (message === null) throw this.#reader.bytes > 0 ? incomplete : notOneMessage;
     if (this.#reader.bytes > 0) throw notOneMessage;
-    const request = this.#decode(this.#reader.isCompressed ? await this.#inflate(this.#message) : this.#message);
-    if (this.#isFinished) return;
-    if (this.#route.kind === "stream") return this.#runStreaming(request);
-    this.#answer(await this.#dispatcher.unary(this.#head, request, this.#call, (piece) => this.#addPiece(piece)));
+    this.#message = null;
+    return message;
   }
 
   #runStreaming(input: object): void {

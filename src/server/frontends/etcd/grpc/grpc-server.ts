@@ -29,6 +29,8 @@ export const serveGrpc = (
     const timeoutMs = timeoutMsOf(headers);
     new GrpcCall(stream, route, head, dispatcher, allowsCompression(headers["grpc-encoding"])).start(timeoutMs);
   } catch (error) {
-    refuseStream(stream, statusOf(error));
+    const status = statusOf(error);
+    dispatcher.onRefused(route.method, status);
+    refuseStream(stream, status);
   }
 };

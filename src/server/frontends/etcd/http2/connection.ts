@@ -69,6 +69,10 @@ export class Http2Connection {
     return this.#outbox.hasOutput;
   }
 
+  get hasOnlyPingReply(): boolean {
+    return this.#outbox.hasOnlyPingReply;
+  }
+
   /** Close the socket once the remaining output is written. */
   get isClosed(): boolean {
     return this.#phase === "closed" || this.#streams.isDrained;

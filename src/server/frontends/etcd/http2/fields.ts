@@ -9,7 +9,7 @@ export interface Field {
   readonly isValid: boolean;
 }
 
-/** By name. It has no prototype, and repeated fields are joined. */
+/** By name. It inherits nothing, and repeated fields are joined. */
 export type RequestHeaders = { readonly [name: string]: string | undefined };
 
 const validName = /^(?:[!#$%&'*+.^_`|~\da-z-]+|:(?:method|scheme|authority|path))$/;
@@ -43,9 +43,12 @@ const hasTarget = (headers: RequestHeaders): boolean =>
     : Boolean(headers[":method"] && headers[":scheme"] && headers[":path"]) &&
       (headers[":path"] !== "*" || headers[":method"] === "OPTIONS");
 
+/** V8 keeps an object without any prototype as a dictionary, which takes five times the memory. */
+const nothing: object = Object.create(null);
+
 /** Null if the request is malformed. */
 export const requestHeadersOf = (fields: readonly Field[]): RequestHeaders | null => {
-  const headers: { [name: string]: string | undefined } = Object.create(null);
+  const headers: { [name: string]: string | undefined } = Object.create(nothing);
   let hasRegular = false;
   for (const field of fields) {
     const { name, value, isValid } = field;

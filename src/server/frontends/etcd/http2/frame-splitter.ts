@@ -29,7 +29,8 @@ export class FrameSplitter {
   next(): Frame | null {
     while (this.#prefaceBytes < preface.length && this.hasInput)
       demand(this.#chunk[this.#at++] === preface[this.#prefaceBytes++], "protocol", "the preface is not HTTP/2's");
-    const [chunk, at] = [this.#chunk, this.#at];
+    const chunk = this.#chunk;
+    const at = this.#at;
     if (this.#partial === null && at + frameHeaderBytes <= chunk.length && at + sizeAt(chunk, at) <= chunk.length) {
       const frame = frameAt(chunk, at);
       this.#at += frameHeaderBytes + frame.payload.length;

@@ -74,7 +74,7 @@ export class HpackDecoder {
   #integer(prefixBits: number): number {
     const prefixMax = (1 << prefixBits) - 1;
     let value = this.#byte() & prefixMax;
-    for (let [shift, goesOn] = [0, value === prefixMax]; goesOn; shift += 7) {
+    for (let shift = 0, goesOn = value === prefixMax; goesOn; shift += 7) {
       demand(shift <= shiftMax, "compression", "an integer is too long");
       const byte = this.#byte();
       value += (byte & 0x7f) << shift;

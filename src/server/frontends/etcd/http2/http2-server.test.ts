@@ -86,6 +86,30 @@ it("handles a burst over several iterations of the event loop, and serves anothe
   expect(order.indexOf("other")).toBeLessThanOrEqual(1_024);
 });
 
+it("sends the reply to a PING frame with the next response, or alone after 50 ms", async () => {
+  const { client, output } = serving().connect((stream) => answer(stream, 1), greeting);
+  const repliesTo = async (bytes: Buffer, waitMs = 0): Promise<readonly string[]> => {
+    const before = output().length;
+    client.write(bytes);
+    await iterations();
+    vi.advanceTimersByTime(waitMs);
+    await iterations();
+    return output().slice(before);
+  };
+  await iterations();
+  expect(await repliesTo(ping("12345678"), 49)).toEqual([]);
+  expect(await repliesTo(request(1))).toEqual(["PING 12345678 ack", "HEADERS 1", "DATA 1 1", "HEADERS 1 end"]);
+  expect(await repliesTo(ping("87654321"), 50)).toEqual(["PING 87654321 ack"]);
+});
+
+it("tells a client that connects during a planned stop to move", async () => {
+  const { server, connect } = serving();
+  server.goAway();
+  const { output } = connect(ignore, greeting);
+  await iterations();
+  expect(output()).toContain("GOAWAY 2147483647 none");
+});
+
 it("stops reading from a client that does not read, and closes its socket", async () => {
   const { client, socket } = serving().connect(ignore, greeting, Buffer.alloc(17 * 20_000, ping()));
   client.pause();

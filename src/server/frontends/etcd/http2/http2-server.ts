@@ -1,5 +1,6 @@
 // Connects the state machine to sockets and to the clock. No other file of this folder knows either.
 import type { Socket } from "node:net";
+import { atIterationEnd } from "../../../../host/timers/iteration-end.ts";
 import { Http2Connection } from "./connection.ts";
 import { tickMs } from "./limits.ts";
 import type { Census, StreamHandler } from "./stream-table.ts";
@@ -9,6 +10,11 @@ const framesPerIterationMax = 1_024;
 const writesPerIterationMax = 16;
 /** How long a client has to read the last bytes. Closing a socket with unread input would discard them. */
 const lingerMs = 1_000;
+/**
+ * How long the reply to a PING frame may wait for other output. gRPC's clients send one after each response, to size
+ * their windows, so a prompt reply would double the writes. The row "gets, 256 separate clients" measures this.
+ */
+const pingDelayMsMax = 50;
 
 export interface Http2ServerOptions {
   /** The time within which a new connection must send its settings. */
@@ -25,6 +31,8 @@ class Http2Socket {
   #isScheduled = false;
   #deadline: NodeJS.Timeout;
   #isLingering = false;
+  #pingTimer: NodeJS.Timeout | undefined;
+  #ping: "none" | "delayed" | "due" = "none";
 
   constructor(socket: Socket, census: Census, onStream: StreamHandler, { helloMsMax, onError }: Http2ServerOptions) {
     this.#socket = socket;
@@ -34,6 +42,7 @@ class Http2Socket {
     socket.once("close", () => {
       this.run((connection) => connection.close("none", ""));
       clearTimeout(this.#deadline);
+      clearTimeout(this.#pingTimer);
     });
     socket.setNoDelay(true).on("data", this.#onData).resume();
   }
@@ -67,22 +76,43 @@ class Http2Socket {
 
   /** All responses of one iteration leave in one write. */
   readonly #schedule = (): void => {
-    if (!this.#isScheduled) setImmediate(() => this.run(this.#endIteration));
+    if (!this.#isScheduled) atIterationEnd(this.#onIterationEnd);
     this.#isScheduled = true;
   };
+
+  readonly #onIterationEnd = (): void => this.run(this.#endIteration);
 
   readonly #endIteration = (connection: Http2Connection): void => {
     const socket = this.#socket;
     if (socket.destroyed) return;
+    if (connection.hasOnlyPingReply && this.#ping !== "due") this.#delayPing();
+    else this.#write(connection);
+    this.#isScheduled = false;
+    this.#framesLeft = framesPerIterationMax;
+    if (socket.isPaused()) this.#read(connection);
+    if (connection.isClosed) this.#linger();
+  };
+
+  #write(connection: Http2Connection): void {
+    const socket = this.#socket;
+    this.#ping = "none";
     for (let writes = 0; writes < writesPerIterationMax && socket.writableLength === 0 && socket.writable; writes++) {
       const bytes = connection.takeOutput();
       if (bytes === null) break;
       socket.write(bytes, this.#onWritten);
     }
-    this.#isScheduled = false;
-    this.#framesLeft = framesPerIterationMax;
-    if (socket.isPaused()) this.#read(connection);
-    if (connection.isClosed) this.#linger();
+  }
+
+  #delayPing(): void {
+    if (this.#ping === "delayed") return;
+    this.#ping = "delayed";
+    this.#pingTimer = this.#pingTimer?.refresh() ?? setTimeout(this.#onPingDue, pingDelayMsMax).unref();
+  }
+
+  readonly #onPingDue = (): void => {
+    if (this.#ping !== "delayed") return;
+    this.#ping = "due";
+    this.#schedule();
   };
 
   readonly #onWritten = (): void => {
@@ -104,6 +134,7 @@ export class Http2Server {
   readonly #sockets = new Set<Http2Socket>();
   readonly #census: Census = { streams: 0 };
   #clock: NodeJS.Timeout | undefined;
+  #isGoingAway = false;
 
   constructor(options: Http2ServerOptions) {
     this.#options = options;
@@ -114,14 +145,16 @@ export class Http2Server {
     const served = new Http2Socket(socket, this.#census, onStream, this.#options);
     if (this.#sockets.size === 0) this.#clock = setInterval(() => this.#each((one) => one.tick()), tickMs).unref();
     this.#sockets.add(served);
+    if (this.#isGoingAway) served.run((connection) => connection.goAway());
     socket.once("close", () => {
       this.#sockets.delete(served);
       if (this.#sockets.size === 0) clearInterval(this.#clock);
     });
   }
 
-  /** Tells all clients to move. Each connection ends after its last response. */
+  /** Tells all clients to move, also those whose handshake is not complete. Each connection ends after its last response. */
   goAway(): void {
+    this.#isGoingAway = true;
     this.#each((connection) => connection.goAway());
   }
 

@@ -49,6 +49,11 @@ export class Outbox {
     return this.#bytes > 0 || (this.#senders.size > 0 && this.windowBytes > 0);
   }
 
+  get hasOnlyPingReply(): boolean {
+    const only = this.#frames.length === 1 && this.#encoded.length + this.#senders.size === 0 ? this.#frames[0]! : null;
+    return only?.type === frameTypes.ping && only.flags === flags.ack;
+  }
+
   add(type: number, set: number, streamId: number, payload: Buffer): void {
     if (this.#frames.length === looseFramesMax) this.#encoded.push(this.#encode());
     this.#frames.push({ type, flags: set, streamId, payload });
@@ -61,7 +66,8 @@ export class Outbox {
   addFields(streamId: number, fields: Buffer, endsStream: boolean): void {
     let rest = fields;
     if (this.#table === "to be emptied") [rest, this.#table] = [Buffer.concat([emptyTable, fields]), "empty"];
-    let [type, set]: [number, number] = [frameTypes.headers, endsStream ? flags.endStream : 0];
+    let type: number = frameTypes.headers;
+    let set = endsStream ? flags.endStream : 0;
     for (; rest.length > payloadBytesMax; rest = rest.subarray(payloadBytesMax)) {
       this.add(type, set, streamId, rest.subarray(0, payloadBytesMax));
       [type, set] = [frameTypes.continuation, 0];

@@ -1,7 +1,6 @@
 import type { Page, PageMaker } from "../../../admin/admin-listener.ts";
 import type { Check, Probes } from "../services/probes.ts";
-
-const type = "text/plain; charset=utf-8";
+import { textType as type } from "./exchange.ts";
 
 const healthPage = async (probes: Probes, query: URLSearchParams): Promise<Page> => {
   const reason = await probes.whyUnhealthy(query.getAll("exclude"), query.get("serializable") === "true");

@@ -6,7 +6,7 @@ import { methods } from "../schema/methods.ts";
 import { codes, ownStatus, requestTooLarge, type Status, statusOf } from "../statuses.ts";
 import { StreamInput } from "../stream-input.ts";
 import { type Encoder, StreamOutput } from "../stream-output.ts";
-import { deadlineExceeded, idleMsMax, tooSlow } from "../timeouts.ts";
+import { idleMsMax, tooSlow } from "../timeouts.ts";
 import { type Exchange, jsonType, sendParts, sendStatus, statusJson } from "./exchange.ts";
 import { fromJson } from "./from-json.ts";
 import { JsonSplitter } from "./json-splitter.ts";
@@ -27,7 +27,6 @@ export class JsonCall {
   readonly #dispatcher: Dispatcher;
   readonly #call: Call;
   #output: StreamOutput | undefined;
-  #timeoutMs: number | undefined;
   #hasResponded = false;
   #isFinished = false;
   #code: number = codes.canceled;
@@ -43,8 +42,7 @@ export class JsonCall {
 
   start(timeoutMs: number | undefined): void {
     this.#exchange.output.onOver(() => this.#end());
-    this.#timeoutMs = timeoutMs;
-    if (timeoutMs !== undefined) this.#call.abortAfter(timeoutMs, deadlineExceeded);
+    this.#dispatcher.setTimeout(this.#call, timeoutMs);
     (this.#method[1] === "unary" ? this.#runUnary() : this.#runStreaming()).catch((error: unknown) =>
       this.#finish(statusOf(error)),
     );
@@ -79,19 +77,19 @@ export class JsonCall {
 
   async #awaitUpload(): Promise<void> {
     const bytes = Math.min(jsonBytesMax, Number(this.#exchange.headers["content-length"] ?? jsonBytesMax));
-    if (this.#method[1] !== "duplex") await this.#dispatcher.awaitUpload(this.#call, bytes, this.#timeoutMs);
+    if (this.#method[1] !== "duplex") await this.#dispatcher.awaitUpload(this.#call, bytes);
   }
 
   /** An empty body stands for an empty request. */
   async #onlyRequest(): Promise<object> {
-    const late = this.#call.abortAfter(idleMsMax, tooSlow);
+    const late = this.#dispatcher.abortAfter(this.#call, idleMsMax, tooSlow);
     let only: object | undefined;
     for await (const request of this.#requests(new StreamInput(this.#exchange.body, this.#call))) {
       if (only !== undefined) throw notOneObject;
       only = request;
       this.#call.hold(this.#call.requestBytes);
     }
-    clearTimeout(late);
+    late.lift();
     return only ?? this.#decode({});
   }
 

@@ -91,10 +91,15 @@ export class JsonGateway {
     const method = routes.get(path);
     if (method === undefined) throw new Status(codes.notFound, "Not Found");
     if (exchange.method !== "POST") throw new Status(codes.unimplemented, "Method Not Allowed");
-    const timeoutMs = timeoutMsOf(headers);
     const token = (headers["grpc-metadata-token"] ?? headers.authorization) as string | undefined;
     const head = { method, certificate, token, requiresLeader: headers["grpc-metadata-hasleader"] === "true" };
-    new JsonCall(exchange, head, this.#dispatcher).start(timeoutMs);
+    try {
+      const timeoutMs = timeoutMsOf(headers);
+      new JsonCall(exchange, head, this.#dispatcher).start(timeoutMs);
+    } catch (error) {
+      this.#dispatcher.onRefused(method, statusOf(error));
+      throw error;
+    }
   }
 
   #pageAt(path: string): PageMaker | undefined {

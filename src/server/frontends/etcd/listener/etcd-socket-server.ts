@@ -34,7 +34,7 @@ const verify = (
   socket: TLSSocket,
   { cluster, etcd }: ReplicaConfiguration,
   revocations: Revocations | null,
-  { ca }: Credentials,
+  authorities: readonly X509Certificate[],
 ): Verification => {
   const certificate = socket.getPeerX509Certificate();
   if (certificate === undefined)
@@ -45,7 +45,7 @@ const verify = (
   // Check the cluster's name too, since one authority may issue the certificates of several clusters.
   if (etcd?.security === undefined && nameIn(certificate.subjectAltName)?.cluster !== cluster)
     return { kind: "refused", why: `its certificate does not name a client of cluster ${cluster}` };
-  const why = revocations?.admit(socket, certificate, authoritiesIn(ca)) ?? null;
+  const why = revocations?.admit(socket, certificate, authorities) ?? null;
   return why === null ? { kind: "accepted", certificate } : { kind: "refused", why };
 };
 
@@ -67,6 +67,7 @@ export const openEtcdServer = async (
   const read = (): Promise<Credentials> =>
     etcd?.security === undefined ? readCredentials(security, cluster, member) : readServerCredentials(security);
   let credentials = await read();
+  let authorities = authoritiesIn(credentials.ca);
   const revocations = etcd?.revocationListFile === undefined ? null : new Revocations(etcd.revocationListFile);
   await revocations?.reload();
   const servers = addresses.map(() =>
@@ -84,11 +85,11 @@ export const openEtcdServer = async (
     // Replace the context only if the files have changed: a new context has new keys for session tickets, so clients
     // could not resume their TLS sessions.
     if (!isSame(fresh, credentials)) for (const server of servers) server.setSecureContext(contextOf(fresh));
-    credentials = fresh;
+    [credentials, authorities] = [fresh, authoritiesIn(fresh.ca)];
   };
   return {
     servers,
-    verify: (socket) => verify(socket as TLSSocket, configuration, revocations, credentials),
+    verify: (socket) => verify(socket as TLSSocket, configuration, revocations, authorities),
     // A faulty certificate must not hold back a revocation, nor the other way round.
     reload: () => reloadCredentials().finally(() => revocations?.reload()),
     expiresAtMs: () => credentials.expiresAtMs,

@@ -76,9 +76,10 @@ export class WatchStream {
     this.#output = output;
     this.#ordered = new WatchOutput(output, call);
     this.#call = call;
-    this.#feed = new LocalFeed(backend.feedHandlerFor(call), backend.feedRoom, call, (revision, isCurrent) =>
-      this.#onProgress(revision, isCurrent),
-    );
+    this.#feed = new LocalFeed(backend.feedHandlerFor(call), backend.feedRoom, call, (revision, isCurrent) => {
+      this.#onProgress(revision, isCurrent);
+      return this.#requestedRevision !== null;
+    });
     const timer = setInterval(() => this.#onInterval(), progressMs).unref();
     call.onEnd(() => clearInterval(timer));
   }
