@@ -31,7 +31,8 @@ export class FrontEnds {
   #address!: Address;
   #gateway: Promise<HttpGateway> | null = null;
   #etcd: EtcdEndpoint | null = null;
-  #isStopping = false;
+  /** Null until a planned stop begins. */
+  #drainUntilMs: number | null = null;
   #isClosed = false;
 
   constructor(socketServer: ClientSocketServer, options: FrontEndsOptions) {
@@ -74,14 +75,15 @@ export class FrontEnds {
 
   /**
    * Turns away the clients of etcd and HTTP, and lets their pending calls finish. Native clients need neither, since they
-   * repeat a command safely at another replica.
+   * repeat a command safely at another replica. A further call waits for the calls that have arrived since.
    */
   async drain(): Promise<void> {
-    this.#isStopping = true;
+    const isFirst = this.#drainUntilMs === null;
+    this.#drainUntilMs ??= performance.now() + drainMsMax;
     const gateway = await this.#gateway?.catch(() => null);
     const draining = [this.#etcd, gateway].flatMap((frontEnd) => frontEnd ?? []);
-    for (const frontEnd of draining) frontEnd.beginStop();
-    await waitUntil(() => draining.every(({ isDrained }) => isDrained), drainMsMax);
+    if (isFirst) for (const frontEnd of draining) frontEnd.beginStop();
+    await waitUntil(() => draining.every(({ isDrained }) => isDrained), this.#drainUntilMs - performance.now());
   }
 
   async close(): Promise<void> {
@@ -100,7 +102,7 @@ export class FrontEnds {
     );
     this.#gateway.then(
       (gateway) => {
-        if (this.#isStopping) gateway.beginStop();
+        if (this.#drainUntilMs !== null) gateway.beginStop();
         gateway.accept(socket, identity);
       },
       () => socket.destroy(),

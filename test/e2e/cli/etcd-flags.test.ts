@@ -51,10 +51,14 @@ it("reads etcd's variables, lets flags override them, and prints no secret", asy
     ETCD_LISTEN_CLIENT_URLS: "http://0.0.0.0:2379",
     ETCD_AUTO_COMPACTION_RETENTION: "8",
     ETCD_DISCOVERY_PASSWORD: "secret",
+    ETCD_DATA_DIRS: "secret",
+    ETCD_PORT_2379_TCP_ADDR: "10.0.0.1",
+    ETCD_CLIENT_SERVICE_HOST: "10.0.0.1",
   };
   const { load, stdout, stderr } = await translate("", variables);
   expect(load()).toMatchObject({ retention: { ms: 28_800_000 }, etcd: { allowRemotePlaintext: true } });
   expect(stderr).toContain("No counterpart: ETCD_DISCOVERY_PASSWORD.");
+  expect(stderr).toContain("unknown to etcd: ETCD_DATA_DIRS.");
   expect(stdout + stderr).not.toContain("secret");
   const retentionWith = async (line: string) => (await translate(line, variables)).load().retention;
   expect(await retentionWith("-auto-compaction-retention 1h30m")).toEqual({ ms: 5_400_000 });

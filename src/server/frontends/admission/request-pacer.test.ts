@@ -15,7 +15,7 @@ it("passes on at most 500 requests in a turn, and lets a short stream through be
   let immediate = setImmediate(nextIteration);
   const read = async (count: number): Promise<number> => {
     let expected = 0;
-    for await (const at of pacer.pace({}, numbers(count))) {
+    for await (const at of pacer.pace({ connection: {}, onEnd: () => () => undefined }, numbers(count))) {
       expect(at).toBe(expected++);
       perIteration[perIteration.length - 1]!++;
     }
@@ -28,4 +28,16 @@ it("passes on at most 500 requests in a turn, and lets a short stream through be
   clearImmediate(immediate);
   expect(Math.max(...perIteration)).toBeLessThanOrEqual(500);
   expect(perIteration.reduce((sum, count) => sum + count)).toBe(6_001);
+});
+
+it("forgets the waiting work of a call that ends", async () => {
+  const pacer = new RequestPacer();
+  const ends = new Set<() => void>();
+  const onEnd = (action: () => void) => {
+    ends.add(action);
+    return () => ends.delete(action);
+  };
+  const turns = Array.from({ length: 3 }, () => pacer.awaitTurn({ connection: pacer, onEnd }, 500));
+  for (const end of ends) end();
+  expect([await Promise.all(turns), ends.size]).toEqual([[true, false, false], 0]);
 });

@@ -158,9 +158,9 @@ export class Dispatcher {
     late.lift();
   }
 
-  /** Resolves when a compressed request may be inflated to this size. */
-  awaitInflation({ connection }: Call, bytes: number): Promise<void> {
-    return this.#pacer.awaitTurn(connection, 1 + Math.floor(bytes / inflatedBytesPerRequest));
+  /** Resolves when a compressed request may be inflated to this size, or its call is over. */
+  awaitInflation(call: Call, bytes: number): Promise<unknown> {
+    return this.#pacer.awaitTurn(call, 1 + Math.floor(bytes / inflatedBytesPerRequest));
   }
 
   /** Runs a unary method. If it throws, or its promise rejects, pass the error to `statusOf`. */
@@ -176,7 +176,7 @@ export class Dispatcher {
     if (head.requiresLeader) call.onEnd(this.#replica.onLeaderless(() => call.abort(noLeader)));
     const isDuplex = Symbol.asyncIterator in input;
     call.isOpenEnded = isDuplex || head.method === "HealthWatch";
-    const paced = isDuplex ? this.#pacer.pace(call.connection, input as AsyncIterable<object>) : input;
+    const paced = isDuplex ? this.#pacer.pace(call, input as AsyncIterable<object>) : input;
     await (this.#service[head.method] as StreamingMethod<object, object>)(paced, output, call);
   }
 

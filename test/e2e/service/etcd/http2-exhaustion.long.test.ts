@@ -2,8 +2,10 @@
 import { readFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
+import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { prefixOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
+import { encodingOf, prefixOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
+import { codecOf } from "../../../../src/server/frontends/etcd/schema/codec.ts";
 import { configureEtcd } from "../../../../src/server/local-cluster/local-etcd.ts";
 import {
   credit,
@@ -105,6 +107,18 @@ const get = (id: number, name: string): Buffer[] => [
   headers(id, range),
   frame(0, 1, id, Buffer.concat([prefixOf(3), hex("0a 01"), Buffer.from(name)])),
 ];
+const inflating = gzipSync(encodingOf(codecOf("RangeRequest"), { key: Buffer.alloc(1_100_000) }));
+const hurried = Buffer.concat([
+  range,
+  literals([
+    ["grpc-encoding", "gzip"],
+    ["grpc-timeout", "1m"],
+  ]),
+]);
+const compressed = (id: number): Buffer[] => [
+  headers(id, hurried),
+  frame(0, 1, id, Buffer.concat([prefixOf(inflating.length).fill(1, 0, 1), inflating])),
+];
 const token = Buffer.concat([range, literals([["token", "t".repeat(60_000)]])]);
 const entry = Buffer.concat([unknown, literals([["a", "b".repeat(4_000)]], 0x40)]);
 const expanding = (references: number): Buffer => Buffer.concat([unknown, Buffer.alloc(references, 0xbe)]);
@@ -143,7 +157,7 @@ const whileServing = async (work: Promise<unknown>): Promise<void> => {
     do {
       const start = performance.now();
       await honest.call("Put", { key });
-      await honest.call("Range", { key });
+      await Promise.all(Array.from({ length: 20 }, () => honest.call("Range", { key })));
       slowestMs = Math.max(slowestMs, performance.now() - start);
       await sleep(20);
     } while (!isOver);
@@ -192,7 +206,8 @@ it.each<[string, number, Misbehave]>([
     stalls(calmed, frame(1, 0, 1, post), frame(9, 0, 1, Buffer.alloc(16_384)).subarray(0, -1)),
   ],
   ["open too many streams", 2, floods(11_000, (id) => headers(id, watch), "RST refusedStream")],
-  ["open streams with large fields", 12, floods(400, (id) => headers(id, token), "RST refusedStream")],
+  ["open streams with large fields", 12, floods(400, (id) => headers(id, token), "RST refusedStream", calmed)],
+  ["let compressed requests time out", 1, floods(60_000, compressed, finished)],
 ])("serves a client beside those that %s", async (_, count, misbehave) => {
   const clients = Array.from({ length: count }, () => new RawClient());
   try {

@@ -75,6 +75,13 @@ describe("the etcd listener", () => {
     expect(await put(url, { ...own, maxVersion: "TLSv1.2" })).toBe(true);
     for (const tls of [{ ca: own.ca }, sibling, { ...foreign, ca: own.ca }]) expect(await put(url, tls)).toBe(false);
     expect(await put(url.replace("https", "http"), {})).toBe(false);
+    const target = { host: "127.0.0.1", port: Number(new URL(url).port), ALPNProtocols: ["h2"] };
+    const renegotiating = connect({ ...target, ...own, maxVersion: "TLSv1.2" }).on("error", () => undefined);
+    await once(renegotiating, "data");
+    const outcome = new Promise((resolve) => {
+      renegotiating.once("close", () => resolve("closed")).renegotiate({}, (error) => error ?? resolve("renegotiated"));
+    });
+    expect(await outcome).toBe("closed");
     expect(log).toContain(
       "client refused: on the etcd address: its certificate does not name a client of cluster test",
     );

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
+import { connect } from "node:net";
 import { expect, it } from "vitest";
 import { frameOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
 import { codecOf } from "../../../../src/server/frontends/etcd/schema/codec.ts";
@@ -54,5 +55,21 @@ it("a replica that stops finishes long uploads in JSON and HTTP, and refuses fur
   expect((await fetch(keyUrl)).status).toBe(503);
   expect(await endJson()).toMatchObject({ statusCode: 200, headers: { connection: "close" } });
   expect((await endHttp()).statusCode).toBeLessThan(300);
+  await stopped;
+});
+
+it("a replica that stops closes idle JSON connections first, and ends a lagging watch after its events", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  using client = EtcdClient.of(local.cluster);
+  const watch = client.open("Watch").send({ create_request: { key } });
+  await watch.next();
+  await client.call("Put", { key, value: Buffer.alloc(1_000_000) });
+  const idle = connect(Number(new URL(etcdUrlIn(local.cluster)).port), "127.0.0.1");
+  idle.write("GET /version HTTP/1.1\r\nHost: localhost\r\n\r\n");
+  await once(idle, "data");
+  const stopped = local.stopOne(0);
+  await once(idle, "close");
+  expect((await watch.next())!.events).toHaveLength(1);
+  await expect(watch.next()).rejects.toMatchObject({ code: 14 });
   await stopped;
 });

@@ -17,6 +17,9 @@ const flagNames: ReadonlySet<string> = new Set(
 
 const flagFamilies = /^(discovery|distributed-tracing|experimental|grpc-keepalive|log|peer|socket-reuse|warning)(-|$)/;
 
+/** Kubernetes sets such variables in every pod that sees a service whose name begins with etcd. */
+const ofKubernetes = /(^|-)(port(-\d.*)?|service-(host|port).*)$/;
+
 const isFlagOfEtcd = (name: string): boolean => flagNames.has(name) || flagFamilies.test(name);
 
 export interface EtcdFlag {
@@ -28,7 +31,7 @@ export interface EtcdFlag {
 export interface EtcdFlags {
   /** By name, without dashes in front and without `experimental-`. */
   readonly known: ReadonlyMap<string, EtcdFlag>;
-  /** The arguments that etcd doesn't know either, without their values. */
+  /** The arguments and variables that etcd doesn't know either, without their values. */
   readonly unknown: readonly string[];
 }
 
@@ -39,8 +42,9 @@ export const readEtcdFlags = (args: readonly string[], environment: NodeJS.Proce
   const add = (name: string, flag: EtcdFlag): void => void known.set(name.replace(/^experimental-/, ""), flag);
   for (const [spelling, value] of Object.entries(environment)) {
     const name = /^ETCD_(\w+)$/.exec(spelling)?.[1]?.toLowerCase().replaceAll("_", "-");
-    // Other variables are not the user's: Kubernetes sets `ETCD_PORT` in every pod that sees a service named etcd.
-    if (name !== undefined && isFlagOfEtcd(name) && value) add(name, { spelling, value });
+    if (name === undefined || !value) continue;
+    if (isFlagOfEtcd(name)) add(name, { spelling, value });
+    else if (!ofKubernetes.test(name)) unknown.push(spelling);
   }
   // A command that is copied from a manifest begins with the program.
   for (let at = /(^|\/)etcd$/.test(args[0] ?? "") ? 1 : 0; at < args.length; at++) {

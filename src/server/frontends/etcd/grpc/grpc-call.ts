@@ -4,7 +4,7 @@ import { type CallHead, type Dispatcher, messageBytesMax } from "../dispatcher.t
 import { encodeFields } from "../http2/hpack-encoder.ts";
 import type { Http2Stream } from "../http2/stream.ts";
 import { decodeRequest } from "../schema/codec.ts";
-import { canceled, codes, Status, statusOf } from "../statuses.ts";
+import { canceled, codes, Status, statusOf, stopped } from "../statuses.ts";
 import { StreamInput } from "../stream-input.ts";
 import { StreamOutput } from "../stream-output.ts";
 import { idleMsMax, tooSlow } from "../timeouts.ts";
@@ -237,11 +237,11 @@ export class GrpcCall {
 
   /**
    * Resets the stream if data is still unsent, since trailers would wait behind data that the client does not read. The
-   * error is INTERNAL_ERROR, because clients repeat a write after CANCEL.
+   * error is INTERNAL_ERROR, because clients repeat a write after CANCEL. A planned stop can wait for the data.
    */
   #abort(status: Status): void {
     this.#code = status.code;
-    if (this.#stream.unsentBytes > 0) this.#stream.reset("internal");
+    if (this.#stream.unsentBytes > 0 && status !== stopped) this.#stream.reset("internal");
     else this.#finish(status);
     this.#end();
   }

@@ -65,6 +65,11 @@ export class Http2Connection {
     return this.#phase !== "closed" && this.#input.hasInput;
   }
 
+  /** Its share of the census. */
+  get weight(): number {
+    return this.#streams.weight;
+  }
+
   get hasOutput(): boolean {
     return this.#outbox.hasOutput;
   }

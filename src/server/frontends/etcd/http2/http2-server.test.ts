@@ -7,7 +7,9 @@ import {
   framesIn,
   greeting,
   headers,
+  literals,
   ping,
+  post,
   repeated,
   request,
   reset,
@@ -108,6 +110,20 @@ it("tells a client that connects during a planned stop to move", async () => {
   const { output } = connect(ignore, greeting);
   await iterations();
   expect(output()).toContain("GOAWAY 2147483647 none");
+});
+
+it("closes the connections with the most streams at the limit of all, and spares the others", async () => {
+  const { connect } = serving();
+  const entry = Buffer.concat([post, literals([["a", "b".repeat(4_000)]], 0x40)]);
+  const heavy = Buffer.concat([post, Buffer.alloc(16, 0xbe)]);
+  const idle = repeated(300, (id) => headers(id, id === 1 ? entry : heavy));
+  const clients = [repeated(500, headers), ...Array.from({ length: 11 }, () => idle)].map((bytes) =>
+    connect(ignore, greeting, bytes),
+  );
+  await iterations(30);
+  const endings = clients.map(({ output }) => output().filter((text) => /^GOAWAY|^RST/.test(text)));
+  expect(endings[0]).toEqual([]);
+  expect(endings.flat()).toEqual([expect.stringMatching(/enhanceYourCalm/), expect.stringMatching(/enhanceYourCalm/)]);
 });
 
 it("stops reading from a client that does not read, and closes its socket", async () => {

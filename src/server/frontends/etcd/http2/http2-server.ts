@@ -2,7 +2,7 @@
 import type { Socket } from "node:net";
 import { atIterationEnd } from "../../../../host/timers/iteration-end.ts";
 import { Http2Connection } from "./connection.ts";
-import { tickMs } from "./limits.ts";
+import { sharedStreamsMax, tickMs } from "./limits.ts";
 import type { Census, StreamHandler } from "./stream-table.ts";
 
 /** What one connection may do in one iteration of the event loop, so that it can't hold up the others, or Raft. */
@@ -23,10 +23,18 @@ export interface Http2ServerOptions {
   readonly onError: (error: unknown) => void;
 }
 
+/** What a connection needs of its server. */
+interface Site extends Http2ServerOptions {
+  readonly census: Census;
+  /** A connection has handled frames. */
+  readonly onRead: () => void;
+}
+
 class Http2Socket {
   readonly #socket: Socket;
   readonly #connection: Http2Connection;
   readonly #onError: (error: unknown) => void;
+  readonly #onRead: () => void;
   #framesLeft = framesPerIterationMax;
   #isScheduled = false;
   #deadline: NodeJS.Timeout;
@@ -34,9 +42,10 @@ class Http2Socket {
   #pingTimer: NodeJS.Timeout | undefined;
   #ping: "none" | "delayed" | "due" = "none";
 
-  constructor(socket: Socket, census: Census, onStream: StreamHandler, { helloMsMax, onError }: Http2ServerOptions) {
+  constructor(socket: Socket, onStream: StreamHandler, { helloMsMax, onError, census, onRead }: Site) {
     this.#socket = socket;
     this.#onError = onError;
+    this.#onRead = onRead;
     this.#connection = new Http2Connection(census, onStream, this.#schedule);
     this.#deadline = setTimeout(() => this.#connection.hasGreeted || socket.destroy(), helloMsMax).unref();
     socket.once("close", () => {
@@ -45,6 +54,10 @@ class Http2Socket {
       clearTimeout(this.#pingTimer);
     });
     socket.setNoDelay(true).on("data", this.#onData).resume();
+  }
+
+  get weight(): number {
+    return this.#connection.weight;
   }
 
   get hasEnded(): boolean {
@@ -69,6 +82,7 @@ class Http2Socket {
   readonly #read = (connection: Http2Connection): void => {
     const frames = connection.process(this.#framesLeft);
     this.#framesLeft -= frames;
+    this.#onRead();
     if (frames > 0) this.#schedule();
     if (connection.hasInput) this.#socket.pause();
     else if (this.#socket.isPaused()) this.#socket.resume();
@@ -130,19 +144,18 @@ class Http2Socket {
 
 /** Serves HTTP/2 on connections that a listener has accepted. */
 export class Http2Server {
-  readonly #options: Http2ServerOptions;
+  readonly #site: Site;
   readonly #sockets = new Set<Http2Socket>();
-  readonly #census: Census = { streams: 0 };
   #clock: NodeJS.Timeout | undefined;
   #isGoingAway = false;
 
   constructor(options: Http2ServerOptions) {
-    this.#options = options;
+    this.#site = { ...options, census: { streams: 0 }, onRead: () => this.#shed() };
   }
 
   /** Takes over a paused socket, which must have a listener for errors. */
   accept(socket: Socket, onStream: StreamHandler): void {
-    const served = new Http2Socket(socket, this.#census, onStream, this.#options);
+    const served = new Http2Socket(socket, onStream, this.#site);
     if (this.#sockets.size === 0) this.#clock = setInterval(() => this.#each((one) => one.tick()), tickMs).unref();
     this.#sockets.add(served);
     if (this.#isGoingAway) served.run((connection) => connection.goAway());
@@ -166,6 +179,15 @@ export class Http2Server {
   /** Ends all connections, and discards the data that their streams have not sent. */
   close(): void {
     this.#each((connection) => connection.close("none", ""));
+  }
+
+  /** Frees a tenth of the shared limit once it is exceeded. Refusing new streams instead would let idle ones keep others out. */
+  #shed(): void {
+    const { census } = this.#site;
+    if (census.streams <= sharedStreamsMax) return;
+    for (const socket of [...this.#sockets].sort((one, other) => other.weight - one.weight))
+      if (census.streams > 0.9 * sharedStreamsMax)
+        socket.run((connection) => connection.close("enhanceYourCalm", "the server has too many streams"));
   }
 
   #each(work: (connection: Http2Connection) => void): void {

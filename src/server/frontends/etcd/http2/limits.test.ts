@@ -24,9 +24,7 @@ import {
   fragmentsMax,
   outputBytesMax,
   resetsRememberedMax,
-  sharedStreamsMax,
   stalledTicksMax,
-  streamsGuaranteed,
   streamsMax,
 } from "./limits.ts";
 
@@ -182,30 +180,18 @@ describe("streams", () => {
     expect(server.send(data(next, 1), reset(1), headers(next + 2))).toEqual([]);
   });
 
-  it("are limited for all connections together, but each connection keeps a few", () => {
-    const census = { streams: sharedStreamsMax - 50 };
-    const [first, second] = [new SteppedConnection({ census }), new SteppedConnection({ census })];
-    for (const server of [first, second]) server.send(repeated(100, headers));
-    expect([first.received.size, second.received.size]).toEqual([50, streamsGuaranteed]);
-    for (const server of [first, second]) server.connection.close("none", "");
-    expect(census.streams).toBe(sharedStreamsMax - 50);
-  });
-
   it.each([
-    [2_048, 0, 400],
-    [fieldBytesMax, 0, 313],
-    [2_049, sharedStreamsMax, streamsGuaranteed / 2],
-    [fieldBytesMax, sharedStreamsMax, 1],
-  ])(
-    "count by the size of their fields: with %i bytes and %i other streams, %i of 400 open",
-    (bytes, streams, count) => {
-      const census = { streams };
-      const [server, block] = [new SteppedConnection({ census }), blockOf(bytes)];
-      for (let id = 1; id < 800 && server.received.size === (id - 1) / 2; id += 2) server.send(headers(id, block));
-      server.connection.close("none", "");
-      expect([server.received.size, census.streams]).toEqual([count, streams]);
-    },
-  );
+    [2_048, 400, 400],
+    [2_049, 400, 800],
+    [fieldBytesMax, 313, 313 * 32],
+  ])("count by the size of their fields: with %i bytes, %i of 400 open and count as %i", (bytes, count, weight) => {
+    const census = { streams: 0 };
+    const [server, block] = [new SteppedConnection({ census }), blockOf(bytes)];
+    for (let id = 1; id < 800 && server.received.size === (id - 1) / 2; id += 2) server.send(headers(id, block));
+    expect([server.received.size, census.streams]).toEqual([count, weight]);
+    server.connection.close("none", "");
+    expect(census.streams).toBe(0);
+  });
 
   it("that the server has reset are forgotten, oldest first", () => {
     const server = new SteppedConnection({ onStream: (stream) => stream.reset("cancel") });

@@ -1,9 +1,8 @@
 // What one HTTP/2 connection may use. docs/reference/limits.md explains these limits.
 
 export const streamsMax = 10_000;
-/** Once all connections together have this many streams, each may have only `streamsGuaranteed`. */
+/** If all connections together have more streams, those with the most are closed. */
 export const sharedStreamsMax = 100_000;
-export const streamsGuaranteed = 10;
 /** The flow-control window of a stream: what a client can send after the server has stopped reading. */
 export const streamWindowBytes: number = 256 * 1024;
 /** Streams take their data at once, so this window holds nothing back. It only has to cover a round trip. */

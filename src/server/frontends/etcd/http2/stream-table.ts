@@ -1,14 +1,7 @@
 import type { FieldBlock } from "./field-blocks.ts";
 import { areTrailers, type RequestHeaders, requestHeadersOf } from "./fields.ts";
 import { demand, type ErrorName, errorCodes, frameTypes, noBytes, uint32Of, windowBytesDefault } from "./frames.ts";
-import {
-  allowanceMax,
-  allowancePerTick,
-  resetsRememberedMax,
-  sharedStreamsMax,
-  streamsGuaranteed,
-  streamsMax,
-} from "./limits.ts";
+import { allowanceMax, allowancePerTick, resetsRememberedMax, streamsMax } from "./limits.ts";
 import type { Outbox } from "./outbox.ts";
 import { Http2Stream, type StreamSite } from "./stream.ts";
 
@@ -32,7 +25,6 @@ export class StreamTable implements StreamSite {
   #highestId = 0;
   /** Higher streams are ignored, as a GOAWAY frame has promised. */
   #acceptedIdMax = Number.POSITIVE_INFINITY;
-  /** The sum of the streams' weights. */
   #weight = 0;
   #initialWindowBytes = windowBytesDefault;
   #allowance = allowanceMax;
@@ -41,6 +33,11 @@ export class StreamTable implements StreamSite {
     this.#census = census;
     this.outbox = outbox;
     this.#onStream = onStream;
+  }
+
+  /** The sum of the streams' weights. */
+  get weight(): number {
+    return this.#weight;
   }
 
   /** Whether no stream can be opened, and all responses are complete. */
@@ -146,8 +143,7 @@ export class StreamTable implements StreamSite {
     const headers = dependsOnItself ? null : requestHeadersOf(fields);
     const contentLength = Number(headers?.["content-length"]);
     if (headers === null || (endsStream && contentLength > 0)) return this.onError(streamId, "protocol");
-    const room = this.#census.streams < sharedStreamsMax ? streamsMax : streamsGuaranteed;
-    if (this.#weight >= room) return this.onError(streamId, "refusedStream");
+    if (this.#weight >= streamsMax) return this.onError(streamId, "refusedStream");
     const stream = new Http2Stream(this, streamId, weight, this.#initialWindowBytes, contentLength);
     this.#streams.set(streamId, stream);
     this.#count(weight);

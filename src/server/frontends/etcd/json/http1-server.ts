@@ -5,10 +5,15 @@ import type { Exchange } from "./exchange.ts";
 
 /** Requests of one connection that may wait behind the one that is served. */
 const pipelinedMax = 32;
+/**
+ * In a planned stop, a connection is closed after this time without a request. Closing it at once would cut the next
+ * request of a busy client, which can't know whether that was applied.
+ */
+const stoppingIdleMsMax = 100;
 
 interface Connection {
   readonly serve: (exchange: Exchange) => void;
-  readonly idle: NodeJS.Timeout;
+  idle: NodeJS.Timeout;
   requests: number;
 }
 
@@ -46,11 +51,10 @@ export class Http1Server {
 
   /** Takes over a paused connection. */
   accept(socket: Socket, serve: (exchange: Exchange) => void): void {
-    const idle = setTimeout(() => connection.requests > 0 || socket.destroy(), idleMsMax);
-    const connection: Connection = { serve, idle, requests: 0 };
+    const connection: Connection = { serve, idle: this.#idleTimerOf(socket), requests: 0 };
     this.#connections.set(socket, connection);
     socket.once("close", () => {
-      clearTimeout(idle);
+      clearTimeout(connection.idle);
       this.#connections.delete(socket);
     });
     this.#server.emit("connection", socket);
@@ -59,13 +63,26 @@ export class Http1Server {
     socket.on("data", () => undefined).resume();
   }
 
-  /** Each further response closes its connection. */
+  /** Each further response closes its connection, and idle connections are closed soon. */
   endKeepAlive(): void {
     this.#keepsAlive = false;
+    for (const [socket, connection] of this.#connections) {
+      clearTimeout(connection.idle);
+      connection.idle = this.#idleTimerOf(socket);
+    }
+  }
+
+  get isDrained(): boolean {
+    return this.#connections.size === 0;
   }
 
   close(): void {
     for (const socket of this.#connections.keys()) socket.destroy();
+  }
+
+  #idleTimerOf(socket: Socket): NodeJS.Timeout {
+    const closeIfIdle = (): unknown => (this.#connections.get(socket)?.requests ?? 0) > 0 || socket.destroy();
+    return setTimeout(closeIfIdle, this.#keepsAlive ? idleMsMax : stoppingIdleMsMax);
   }
 
   #onRequest(request: IncomingMessage, response: ServerResponse): void {

@@ -3,7 +3,7 @@ import type { Call } from "../call.ts";
 import { type CallHead, type Dispatcher, messageBytesMax } from "../dispatcher.ts";
 import { codecOf, requestFieldsMax } from "../schema/codec.ts";
 import { methods } from "../schema/methods.ts";
-import { codes, ownStatus, requestTooLarge, type Status, statusOf } from "../statuses.ts";
+import { codes, ownStatus, requestTooLarge, type Status, statusOf, stopped } from "../statuses.ts";
 import { StreamInput } from "../stream-input.ts";
 import { type Encoder, StreamOutput } from "../stream-output.ts";
 import { idleMsMax, tooSlow } from "../timeouts.ts";
@@ -169,8 +169,9 @@ export class JsonCall {
 
   #abort(status: Status): void {
     // If data is still unsent, reset the response: the error would wait behind data that the client does not read.
+    // A planned stop can wait for it.
     this.#code = status.code;
-    if (this.#exchange.output.unsentBytes > 0) this.#exchange.reset();
+    if (this.#exchange.output.unsentBytes > 0 && status !== stopped) this.#exchange.reset();
     else this.#finish(status);
     this.#end();
   }

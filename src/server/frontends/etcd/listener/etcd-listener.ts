@@ -87,7 +87,9 @@ export class EtcdListener {
   }
 
   #accept(socket: Socket): void {
-    socket.on("error", () => undefined);
+    socket.on("error", () => socket.destroy());
+    // Renegotiation could change the certificate, and HTTP/2 forbids it (RFC 9113, section 9.2.1). It is then an error.
+    (socket as Partial<TLSSocket>).disableRenegotiation?.();
     const verification = this.#verify(socket);
     if (verification.kind === "refused") {
       socket.destroy();
