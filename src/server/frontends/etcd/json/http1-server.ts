@@ -6,15 +6,16 @@ import type { Exchange } from "./exchange.ts";
 /** Requests of one connection that may wait behind the one that is served. */
 const pipelinedMax = 32;
 /**
- * In a planned stop, a connection is closed after this time without a request. Closing it at once would cut the next
- * request of a busy client, which can't know whether that was applied.
+ * In a planned stop, a connection is closed after this time without a request. Closing it at once could cut the next
+ * request of a busy client, which can't know whether that was applied. Probes are safe to repeat.
  */
-const stoppingIdleMsMax = 100;
+const stoppingIdleMsMax = { caller: 1_000, prober: 100 } as const;
 
 interface Connection {
   readonly serve: (exchange: Exchange) => void;
   idle: NodeJS.Timeout;
   requests: number;
+  role: keyof typeof stoppingIdleMsMax;
 }
 
 const exchangeOf = (request: IncomingMessage, response: ServerResponse, keepsAlive: () => boolean): Exchange => ({
@@ -51,7 +52,7 @@ export class Http1Server {
 
   /** Takes over a paused connection. */
   accept(socket: Socket, serve: (exchange: Exchange) => void): void {
-    const connection: Connection = { serve, idle: this.#idleTimerOf(socket), requests: 0 };
+    const connection: Connection = { serve, idle: this.#idleTimerOf(socket, "prober"), requests: 0, role: "prober" };
     this.#connections.set(socket, connection);
     socket.once("close", () => {
       clearTimeout(connection.idle);
@@ -68,7 +69,7 @@ export class Http1Server {
     this.#keepsAlive = false;
     for (const [socket, connection] of this.#connections) {
       clearTimeout(connection.idle);
-      connection.idle = this.#idleTimerOf(socket);
+      connection.idle = this.#idleTimerOf(socket, connection.role);
     }
   }
 
@@ -80,14 +81,15 @@ export class Http1Server {
     for (const socket of this.#connections.keys()) socket.destroy();
   }
 
-  #idleTimerOf(socket: Socket): NodeJS.Timeout {
+  #idleTimerOf(socket: Socket, role: Connection["role"]): NodeJS.Timeout {
     const closeIfIdle = (): unknown => (this.#connections.get(socket)?.requests ?? 0) > 0 || socket.destroy();
-    return setTimeout(closeIfIdle, this.#keepsAlive ? idleMsMax : stoppingIdleMsMax);
+    return setTimeout(closeIfIdle, this.#keepsAlive ? idleMsMax : stoppingIdleMsMax[role]);
   }
 
   #onRequest(request: IncomingMessage, response: ServerResponse): void {
     const connection = this.#connections.get(request.socket);
     if (connection === undefined || connection.requests++ > pipelinedMax) return void request.socket.destroy();
+    if (request.method === "POST") connection.role = "caller";
     response.on("error", () => undefined);
     response.once("finish", () => {
       connection.requests--;
