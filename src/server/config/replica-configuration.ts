@@ -1,4 +1,5 @@
 import { createPublicKey, type KeyObject } from "node:crypto";
+import { isIPv4 } from "node:net";
 import { dirname, resolve } from "node:path";
 import type { Address, Security } from "../../host/index.ts";
 import { aPath, checkValue } from "../../model/arguments/check-argument.ts";
@@ -124,6 +125,12 @@ const memberAt = (fields: JsonFields): MemberAddresses => {
   return member;
 };
 
+/** Whether a listener on the first address would also take the connections to the second. */
+const covers = ({ host, port }: Address, other: Address): boolean => {
+  const isSameHost = host === other.host || (host === "localhost" && other.host === "127.0.0.1");
+  return port === other.port && (isSameHost || (host === "0.0.0.0" && isIPv4(other.host)));
+};
+
 /**
  * Refuses a replica that uses one address twice. Otherwise it would report that another process uses its port, and a
  * supervisor would restart it forever.
@@ -131,9 +138,10 @@ const memberAt = (fields: JsonFields): MemberAddresses => {
 const checkOwnAddresses = ({ file, member, members, admin, etcd }: ReplicaConfiguration): void => {
   const { peer, client } = members.find(({ id }) => id === member)!;
   const own = [peer, client, admin, ...(etcd ? etcdAddressesOf(etcd) : [])].flatMap((address) =>
-    address?.port ? [addressText(address)] : [],
+    address?.port ? [address] : [],
   );
-  const twice = own.find((address, at) => own.indexOf(address) !== at);
+  const covered = own.find((one) => own.some((other) => other !== one && covers(other, one)));
+  const twice = covered && addressText(covered);
   if (twice !== undefined)
     throw new ConfigurationError(
       `${file}: member ${member} uses the address ${twice} twice. Give ${etcd === undefined ? "peer, client and admin" : "peer, client, admin and etcd"} different ports.`,

@@ -199,14 +199,19 @@ export class Dispatcher {
     this.#callsBeforeShedding = Math.max(0, this.#calls.size - callsLeftMax);
   }
 
-  /**
-   * Checks that the call may run, and sets its caller. Returns a promise only if identifying the caller needs a
-   * look-up.
-   */
+  /** Checks that the call may run, and sets its caller. Returns a promise only if that needs a wait or a look-up. */
   #admit(head: CallHead, request: object, call: Call): Promise<void> | undefined {
     if (this.#options.isRemoved()) throw removed;
     if (this.#service[head.method] === undefined) throw ownStatus("unimplemented", `${head.method} is not offered`);
-    if (head.requiresLeader && !this.#replica.hasLeader) throw noLeader;
+    if (!head.requiresLeader || this.#replica.hasLeader) return this.#identify(head, request, call);
+    return this.#replica.awaitLeader().then(() => {
+      if (call.isOver) throw canceled;
+      if (!this.#replica.hasLeader) throw noLeader;
+      return this.#identify(head, request, call);
+    });
+  }
+
+  #identify(head: CallHead, request: object, call: Call): Promise<void> | undefined {
     const caller = this.#callers.identify(head, request);
     if (caller instanceof Promise)
       return caller.then((known) => {

@@ -204,7 +204,8 @@ describe("the etcd listener", () => {
     await read({ address });
     expect(etcdUrlIn(local.cluster)).toBe("https://10.0.0.1:2379");
     for (const wrong of [[], ["2379"]]) await expect(read({ address: wrong })).rejects.toThrow("or a list of at least");
-    await expect(read({ address: [...address, address[1]] })).rejects.toThrow("twice");
+    for (const host of ["10.0.0.1", "localhost", "0.0.0.0"])
+      await expect(read({ address: [...address, `${host}:2379`] })).rejects.toThrow("twice");
     await expect(read({ progressMs: 99 })).rejects.toThrow("etcd.progressMs must be a whole number from 100");
     await expect(read({ url: "10.0.0.1:2379" })).rejects.toThrow("etcd.url must be a URL");
     await expect(read({ adress: "" })).rejects.toThrow("unknown field etcd.adress");

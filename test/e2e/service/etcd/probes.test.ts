@@ -29,7 +29,7 @@ it("serves etcd's probes on both addresses, and gRPC's health service without a 
   using client = EtcdClient.of(local.cluster);
   await client.call("Range", { key: Buffer.from("a") });
   expect(await probe(local, "/health")).toEqual([200, '{"health":"true","reason":""}']);
-  for (const path of ["/livez", "/readyz", "/readyz/non_learner"])
+  for (const path of ["/livez", "/livez/serializable_read", "/readyz", "/readyz/non_learner"])
     expect(await probe(local, path)).toEqual([200, "ok\n"]);
   for (const method of ["OPTIONS", "HEAD"]) expect((await probe(local, "/health", method))[0]).toBe(200);
   expect((await fetch(etcdUrlIn(local.cluster), { method: "OPTIONS" })).status).toBe(200);

@@ -111,6 +111,8 @@ const retentionOf = (flags: FlagValues): string => {
 const adminOf = (flags: FlagValues): string | undefined => {
   const url = oneUrl(flags, "listen-metrics-urls");
   if (url?.isTls) flags.notes.push("The admin address has no TLS: let probes and Prometheus use http://.");
+  if (url !== undefined && !isLoopback(url.address.host))
+    flags.notes.push('If Prometheus scrapes the admin address by a host name, add that name to "adminNames".');
   return url && addressText(url.address);
 };
 

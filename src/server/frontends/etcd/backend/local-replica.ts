@@ -3,6 +3,7 @@ import Long from "long";
 import type { NodeId } from "../../../../model/index.ts";
 import type { ReplicaStatus } from "../../../../replication/index.ts";
 import { showsStandstill } from "../../../../replication/replica/standstill.ts";
+import { waitUntil } from "../../../wait-until.ts";
 import type { Encodable } from "../schema/message-types.ts";
 
 /** How long the replica's status is cached. */
@@ -13,6 +14,8 @@ const leaderCheckMs = 250;
  * survive an ordinary change of the leader.
  */
 const leaderlessMsMax = 2_000;
+/** How long a new call waits for a leader, if it requires one. That is enough for a handover of the leadership. */
+const handOverMsMax = 1_000;
 
 const digestOf = (text: string): Long => Long.fromBytes([...createHash("sha256").update(text).digest()], true);
 
@@ -34,6 +37,8 @@ export class LocalReplica {
   #askedAtMs = Number.NEGATIVE_INFINITY;
   #leaderCheck: NodeJS.Timeout | undefined;
   #checksWithoutLeader = 0;
+  /** The latest wait for a leader, and the term in which it began. */
+  #leaderWait: { readonly term: number; readonly done: Promise<void> } | null = null;
 
   constructor(cluster: string, member: NodeId, status: () => ReplicaStatus) {
     this.#cluster = cluster;
@@ -54,6 +59,18 @@ export class LocalReplica {
   get hasLeader(): boolean {
     if (this.status.leader === null) this.#refresh();
     return this.#status!.leader !== null;
+  }
+
+  /** Resolves when there is a leader, or none has come in time. Once a wait has failed, the next one needs a new term. */
+  awaitLeader(): Promise<void> {
+    const { term } = this.status;
+    if (this.#leaderWait?.term !== term) {
+      const done = waitUntil(() => this.hasLeader, handOverMsMax).then(() => {
+        if (this.hasLeader) this.#leaderWait = null;
+      });
+      this.#leaderWait = { term, done };
+    }
+    return this.#leaderWait.done;
   }
 
   /** The id of a member in etcd's API. The lower 32 bits are the member's id in quorate. */

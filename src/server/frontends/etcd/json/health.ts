@@ -21,6 +21,8 @@ const checksPage = async (checks: readonly (readonly [string, Check])[], query: 
 /** etcd's probe at a path, for the etcd address and the admin address. Undefined if there is no such probe. */
 export const probeAt = (probes: Probes, path: string): PageMaker | undefined => {
   if (path === "/health") return (query) => healthPage(probes, query);
+  // etcd's only liveness check has this name.
+  if (path === "/livez/serializable_read") return probeAt(probes, "/livez");
   const [, group, only] = /^\/(livez|readyz)(?:\/(\w+))?$/.exec(path) ?? [];
   if (group !== "livez" && group !== "readyz") return undefined;
   const checks = Object.entries(probes[group]).filter(([name]) => only === undefined || name === only);
