@@ -166,6 +166,12 @@ export const allowedDifferences: readonly Difference[] = [
     applies: (step) => isNodeStricter(step) && step.fields !== null && hasOddAuthority(step),
   },
   {
+    section: "6.9.2",
+    why: "Node only resets a stream whose window a setting makes overflow",
+    applies: ({ type, ours, node }) =>
+      type === 4 && isOneOf(ours, "closed flowControl") && isOneOf(node, "reset flowControl"),
+  },
+  {
     section: "6.7",
     why: "Node refuses an acknowledgment of a PING frame that it has not sent",
     applies: ({ type, frames, ours }) => type === 6 && (frames[0]!.flags & 1) === 1 && ours.kind === "served",

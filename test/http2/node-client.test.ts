@@ -62,9 +62,15 @@ const drawMessage = (draw: Draw, values: readonly string[], bytesMax: number): M
   trailers: draw.chance("trailers", 0.5) ? { ...drawFields(draw, values), z: "z" } : null,
 });
 
-const drawCall = (draw: Draw, values: readonly string[], bytesMax: number): Call => ({
+/** A client that leaves more than `outputBytesMax` of fields unread is not read either, so only one block is large. */
+const drawResponse = (draw: Draw, values: readonly string[], bytesMax: number, isFirst: boolean): Message => {
+  const short = values.map((value) => `${value.slice(0, 20)}>`);
+  return { ...drawMessage(draw, short, bytesMax), ...(isFirst && { fields: drawFields(draw, values) }) };
+};
+
+const drawCall = (draw: Draw, values: readonly string[], bytesMax: number, isFirst: boolean): Call => ({
   request: drawMessage(draw, values, bytesMax),
-  response: drawMessage(draw, values, bytesMax),
+  response: drawResponse(draw, values, bytesMax, isFirst),
   fate: draw.chance("answered", 0.6)
     ? "answered"
     : draw.pick("fate", ["answered early", "reset by the client", "reset by the server"] as const),
@@ -146,7 +152,9 @@ const run = async (draw: Draw): Promise<void> => {
     headerTableSize: draw.pick("table", [0, 100, 4_096, 65_536]),
   });
   const values = Array.from({ length: 6 }, () => drawValue(draw));
-  const calls = Array.from({ length: draw.between("calls", 1, 12) }, () => drawCall(draw, values, bytesMax));
+  const calls = Array.from({ length: draw.between("calls", 1, 12) }, (_, at) =>
+    drawCall(draw, values, bytesMax, at === 0),
+  );
   const errors: unknown[] = [];
   const [near, far] = memorySockets(() => draw.between("split", 1, draw.pick("splits", [9, 500, 65_536])));
   const server = new Http2Server({ helloMsMax: fuzzTimeoutMs, onError: (error) => errors.push(error) });

@@ -15,7 +15,7 @@ import {
   Violation,
   windowBytesDefault,
 } from "./frames.ts";
-import { connectionWindowBytes, stalledTicksMax } from "./limits.ts";
+import { connectionWindowBytes, outputBytesMax, outputBytesPerStream, stalledTicksMax } from "./limits.ts";
 import { Outbox } from "./outbox.ts";
 import { readSettings, serverSettings, settingBytes } from "./settings.ts";
 import { type Census, type StreamHandler, StreamTable } from "./stream-table.ts";
@@ -94,7 +94,7 @@ export class Http2Connection {
   process(framesMax: number): number {
     this.#frames = 0;
     try {
-      while (this.#frames < framesMax && this.#phase !== "closed" && !this.#outbox.isFull) {
+      while (this.#frames < framesMax && this.#phase !== "closed" && this.#hasRoom) {
         const frame = this.#input.next();
         if (frame === null) break;
         this.#frames++;
@@ -142,6 +142,10 @@ export class Http2Connection {
     this.#phase = "closed";
     this.#streams.closeAll();
     this.#addGoAway(this.#streams.seal(), error, why);
+  }
+
+  get #hasRoom(): boolean {
+    return this.#outbox.bytes < outputBytesMax + outputBytesPerStream * this.#streams.weight;
   }
 
   #drain(): void {

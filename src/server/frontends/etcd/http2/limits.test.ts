@@ -193,6 +193,12 @@ describe("streams", () => {
     expect(census.streams).toBe(0);
   });
 
+  it("have room for their responses' headers, so a client that does not read yet can go on writing", () => {
+    const server = new SteppedConnection({ onStream: (stream) => answer(stream, 1) });
+    server.connection.receive(repeated(streamsMax, request));
+    expect(server.connection.process(Number.POSITIVE_INFINITY)).toBe(streamsMax);
+  });
+
   it("that the server has reset are forgotten, oldest first", () => {
     const server = new SteppedConnection({ onStream: (stream) => stream.reset("cancel") });
     server.send(repeated(resetsRememberedMax + 1, headers));

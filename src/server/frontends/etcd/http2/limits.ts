@@ -20,6 +20,11 @@ export const fragmentsMax = 64;
 
 /** The output of one `takeOutput`. No frame is read while more than this waits outside the streams. */
 export const outputBytesMax: number = 64 * 1024;
+/**
+ * Each open stream adds this room for the headers of its response. Node's client reads nothing while it writes, so many
+ * waiting headers would otherwise stall both sides.
+ */
+export const outputBytesPerStream = 64;
 
 /** The connection's clock advances by one tick in this time. Ticks don't pile up while the process is paused. */
 export const tickMs = 1_000;

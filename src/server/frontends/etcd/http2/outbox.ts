@@ -41,8 +41,9 @@ export class Outbox {
     this.#onOutput = onOutput;
   }
 
-  get isFull(): boolean {
-    return this.#bytes >= outputBytesMax;
+  /** The bytes that wait here, without the data of streams. */
+  get bytes(): number {
+    return this.#bytes;
   }
 
   get hasOutput(): boolean {
@@ -92,7 +93,7 @@ export class Outbox {
   /** The bytes to write next, or null. */
   take(): Buffer | null {
     for (const sender of this.#senders) {
-      if (this.isFull || this.windowBytes <= 0) break;
+      if (this.#bytes >= outputBytesMax || this.windowBytes <= 0) break;
       this.#senders.delete(sender);
       if (sender.sendData(Math.min(payloadBytesMax, this.windowBytes))) this.#senders.add(sender);
     }
