@@ -172,6 +172,12 @@ export const allowedDifferences: readonly Difference[] = [
       type === 4 && isOneOf(ours, "closed flowControl") && isOneOf(node, "reset flowControl"),
   },
   {
+    section: "6.8",
+    why: "Node closes the connection after a client's GOAWAY frame, and our server leaves that to the client",
+    applies: ({ type, state, ours, node }) =>
+      type === 7 && state === "connection" && ours.kind === "served" && isOneOf(node, "closed none"),
+  },
+  {
     section: "6.7",
     why: "Node refuses an acknowledgment of a PING frame that it has not sent",
     applies: ({ type, frames, ours }) => type === 6 && (frames[0]!.flags & 1) === 1 && ours.kind === "served",

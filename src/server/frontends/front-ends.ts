@@ -31,8 +31,7 @@ export class FrontEnds {
   #address!: Address;
   #gateway: Promise<HttpGateway> | null = null;
   #etcd: EtcdEndpoint | null = null;
-  /** Null until a planned stop begins. */
-  #drainUntilMs: number | null = null;
+  #isStopping = false;
   #isClosed = false;
 
   constructor(socketServer: ClientSocketServer, options: FrontEndsOptions) {
@@ -75,15 +74,14 @@ export class FrontEnds {
 
   /**
    * Turns away the clients of etcd and HTTP, and lets their pending calls finish. Native clients need neither, since they
-   * repeat a command safely at another replica. A further call waits for the calls that have arrived since.
+   * repeat a command safely at another replica.
    */
   async drain(): Promise<void> {
-    const isFirst = this.#drainUntilMs === null;
-    this.#drainUntilMs ??= performance.now() + drainMsMax;
+    this.#isStopping = true;
     const gateway = await this.#gateway?.catch(() => null);
     const draining = [this.#etcd, gateway].flatMap((frontEnd) => frontEnd ?? []);
-    if (isFirst) for (const frontEnd of draining) frontEnd.beginStop();
-    await waitUntil(() => draining.every(({ isDrained }) => isDrained), this.#drainUntilMs - performance.now());
+    for (const frontEnd of draining) frontEnd.beginStop();
+    await waitUntil(() => draining.every(({ isDrained }) => isDrained), drainMsMax);
   }
 
   async close(): Promise<void> {
@@ -102,7 +100,7 @@ export class FrontEnds {
     );
     this.#gateway.then(
       (gateway) => {
-        if (this.#drainUntilMs !== null) gateway.beginStop();
+        if (this.#isStopping) gateway.beginStop();
         gateway.accept(socket, identity);
       },
       () => socket.destroy(),

@@ -221,8 +221,6 @@ export class RunningReplica {
   async #close(): Promise<void> {
     const drained = this.#node.isRunning ? this.#frontEnds.drain() : null;
     await Promise.all([this.#node.prepareStop(), drained?.then(() => this.#node.handOver())]);
-    // A connection whose handshake ended late may have brought calls.
-    if (drained !== null) await this.#frontEnds.drain();
     await this.#stopServing();
     await this.#node.close();
   }

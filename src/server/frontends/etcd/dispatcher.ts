@@ -31,8 +31,6 @@ export const messageBytesMax: number = 2 * 1024 * 1024;
 
 const callsMax = 50_000;
 const heldBytesMax = 512 * 1024 * 1024;
-/** Inflating this many bytes takes about as long as handling a small request. */
-const inflatedBytesPerRequest = 2_048;
 
 /** A client's timer starts before the call arrives. A call that is canceled after this share of its timeout has timed out. */
 const timedOutShare = 0.9;
@@ -64,8 +62,6 @@ export class Dispatcher {
   readonly #calls = new PendingCalls();
   readonly #metrics = new CallMetrics();
   #started = 0;
-  /** The calls that must arrive at the limit before room is sought again. */
-  #callsBeforeShedding = 0;
 
   constructor(service: Service, callers: Callers, replica: LocalReplica, options: DispatcherOptions) {
     this.#options = options;
@@ -95,11 +91,10 @@ export class Dispatcher {
 
   /**
    * Registers a new call. The transport must later pass the call to `end`, also when `abort` is called. The method is
-   * null for a page such as `/health`. @throws Status.
+   * null for a page such as `/health`.
    */
   begin(method: MethodName | null, connection: object, abort: (status: Status) => void): Call {
-    if (this.#calls.size >= callsMax && this.#callsBeforeShedding-- === 0) this.#shed();
-    if (this.#calls.size >= callsMax) throw tooManyRequests;
+    if (this.#calls.size >= callsMax) this.#shed();
     this.#started++;
     const call = new Call(this.#memory, connection, abort);
     call.method = method;
@@ -158,9 +153,9 @@ export class Dispatcher {
     late.lift();
   }
 
-  /** Resolves when a compressed request may be inflated to this size, or its call is over. */
-  awaitInflation(call: Call, bytes: number): Promise<unknown> {
-    return this.#pacer.awaitTurn(call, 1 + Math.floor(bytes / inflatedBytesPerRequest));
+  /** Resolves to true when a call may do work that costs as much as some small requests, or to false if it ends first. */
+  awaitTurn(call: Call, requests: number): Promise<boolean> {
+    return this.#pacer.awaitTurn(call, requests);
   }
 
   /** Runs a unary method. If it throws, or its promise rejects, pass the error to `statusOf`. */
@@ -175,7 +170,7 @@ export class Dispatcher {
     await this.#admit(head, input, call);
     if (head.requiresLeader) call.onEnd(this.#replica.onLeaderless(() => call.abort(noLeader)));
     const isDuplex = Symbol.asyncIterator in input;
-    call.isOpenEnded = isDuplex || head.method === "HealthWatch";
+    call.isOpenEnded = head.method === "Watch" || head.method === "HealthWatch";
     const paced = isDuplex ? this.#pacer.pace(call, input as AsyncIterable<object>) : input;
     await (this.#service[head.method] as StreamingMethod<object, object>)(paced, output, call);
   }
@@ -186,17 +181,9 @@ export class Dispatcher {
     return (this.#service[method] as UnaryMethod<object, object>)(request, call, addPiece);
   }
 
-  /**
-   * Frees a tenth of the limit on calls, at the cost of the connections that have the most. Writes that were sent are
-   * spared, since they end soon, and their clients need their outcome.
-   */
+  /** Frees a tenth of the limit on calls, at the cost of the connections that have the most. */
   #shed(): void {
-    const callsLeftMax = 0.9 * callsMax;
-    for (const call of greediestFirst(this.#calls.list(), () => 1)) {
-      if (this.#calls.size <= callsLeftMax) break;
-      if (!call.mayHaveWritten || call.isOpenEnded) call.abort(tooManyRequests);
-    }
-    this.#callsBeforeShedding = Math.max(0, this.#calls.size - callsLeftMax);
+    for (const call of greediestFirst(this.#calls.list(), () => 1).slice(0, callsMax / 10)) call.abort(tooManyRequests);
   }
 
   /** Checks that the call may run, and sets its caller. Returns a promise only if that needs a wait or a look-up. */

@@ -79,7 +79,7 @@ export class EtcdFrontEnd {
   }
 
   get isDrained(): boolean {
-    return this.#dispatcher.isIdle && !this.#backend.isWriting && this.#http2.isDrained && this.#http1.isDrained;
+    return this.#dispatcher.isIdle && !this.#backend.isWriting;
   }
 
   /** Call this when the replica learns that it was removed from the cluster. */

@@ -119,6 +119,20 @@ const compressed = (id: number): Buffer[] => [
   headers(id, hurried),
   frame(0, 1, id, Buffer.concat([prefixOf(inflating.length).fill(1, 0, 1), inflating])),
 ];
+const put = (id: number): Buffer[] => [headers(id, blockOf("KV/Put")), get(id, "b")[1]!];
+const metrics = Buffer.concat([
+  hex("82 86"),
+  literals([
+    [":authority", "localhost"],
+    [":path", "/metrics"],
+  ]),
+]);
+// The message ends with an unknown field of 2,000,000 bytes.
+const padding = gzipSync(Buffer.concat([hex("0a 03 0a 01 7a 7a 80 89 7a"), Buffer.alloc(2_000_000)]));
+const padded = (id: number): Buffer[] => [
+  headers(id, Buffer.concat([watch, literals([["grpc-encoding", "gzip"]])])),
+  frame(0, 0, id, Buffer.concat([prefixOf(padding.length).fill(1, 0, 1), padding])),
+];
 const token = Buffer.concat([range, literals([["token", "t".repeat(60_000)]])]);
 const entry = Buffer.concat([unknown, literals([["a", "b".repeat(4_000)]], 0x40)]);
 const expanding = (references: number): Buffer => Buffer.concat([unknown, Buffer.alloc(references, 0xbe)]);
@@ -141,6 +155,13 @@ const stalls =
   async (client) => {
     await client.send(...bytes);
     await client.sees(outcome);
+  };
+
+const shut =
+  (misbehave: Misbehave): Misbehave =>
+  async (client) => {
+    await client.send(setting(4, 0));
+    await misbehave(client);
   };
 
 const neverReads: Misbehave = async (client) => {
@@ -207,6 +228,9 @@ it.each<[string, number, Misbehave]>([
   ],
   ["open too many streams", 2, floods(11_000, (id) => headers(id, watch), "RST refusedStream")],
   ["open streams with large fields", 12, floods(400, (id) => headers(id, token), "RST refusedStream", calmed)],
+  ["leave the answers to their writes unread", 6, shut(floods(9_000, put, finished))],
+  ["leave pages of metrics unread", 1, shut(floods(2_000, (id) => request(id, metrics), finished))],
+  ["pad the requests of idle watches", 1, floods(700, padded, "HEADERS end")],
   ["let compressed requests time out", 1, floods(60_000, compressed, finished)],
 ])("serves a client beside those that %s", async (_, count, misbehave) => {
   const clients = Array.from({ length: count }, () => new RawClient());

@@ -17,6 +17,7 @@ it("a leader that stops finishes its calls, ends its watches, and hands over", a
   using client = EtcdClient.of(local.cluster, leader);
   const watch = client.open("Watch").send({ create_request: { key: Buffer.from("quiet") } });
   const slow = client.open("Put");
+  const renewal = client.open("LeaseKeepAlive");
   await watch.next();
   let [isOpen, written] = [true, 1];
   const warned = once(client.session, "goaway").then(() => (isOpen = false));
@@ -31,6 +32,8 @@ it("a leader that stops finishes its calls, ends its watches, and hands over", a
   const stopped = local.stopOne(leader);
   await warned;
   await expect(watch.next()).rejects.toMatchObject({ code: 14, message: "etcdserver: server stopped" });
+  expect(await renewal.send({ ID: 1 }).next()).toHaveProperty("TTL");
+  await expect(renewal.next()).rejects.toMatchObject({ code: 14 });
   slow.stream.end(frameOf(codecOf("PutRequest"), { key }));
   await Promise.all([slow.next(), writers, stopped]);
   expect(server.status().role).toBe("follower");

@@ -70,7 +70,7 @@ interface Reader {
   reads: number;
 }
 
-type ReadOrigin = Pick<Call, "caller"> & Partial<Pick<Call, "connection">>;
+type ReadOrigin = Pick<Call, "caller"> & Partial<Pick<Call, "connection" | "isOver">>;
 
 const ignore = (): void => undefined;
 
@@ -288,7 +288,7 @@ export class Backend {
       await sleep(probePauseMs);
     }
     try {
-      await this.#read(this.#self, probe, "linearizable", caller, 0);
+      await this.#read(this.#self, probe, "linearizable", { caller }, 0);
       this.#isReady = true;
     } catch (error) {
       // The failure doesn't matter if this replica has entered a standstill in the meantime: reads then go to the
@@ -308,10 +308,10 @@ export class Backend {
     const reader = this.#readerOf(origin.connection ?? this);
     const lane = ++reader.reads > sharedReadsMax ? reader.number : 0;
     try {
-      const result = await this.#read(source, query, consistency, origin.caller, lane);
+      const result = await this.#read(source, query, consistency, origin, lane);
       // etcd answers a write only after the contacted member has applied it, so clients expect to read the write at
       // that member. If this result is older than a write that was answered here, repeat the read as a linearizable one.
-      return result.revision >= written ? result : await this.#read(source, query, "linearizable", origin.caller, lane);
+      return result.revision >= written ? result : await this.#read(source, query, "linearizable", origin, lane);
     } finally {
       reader.reads--;
     }
@@ -323,11 +323,18 @@ export class Backend {
   }
 
   /** Lane 0 is the shared connection of the caller. */
-  #read(source: NodeId, query: EtcdQuery, consistency: Consistency, caller: Caller, lane: number): Promise<EtcdResult> {
+  #read(
+    source: NodeId,
+    query: EtcdQuery,
+    consistency: Consistency,
+    origin: ReadOrigin,
+    lane: number,
+  ): Promise<EtcdResult> {
+    const { caller } = origin;
     if (this.#isClosed) throw stopped;
     const key = `${source} ${lane} ${principalOf(caller)}`;
     const reads = this.#reads.get(key) ?? this.#openReads(key, caller, source);
-    return new Promise((onPart, onFailure) => reads.add({ query, consistency, onPart, onFailure }));
+    return new Promise((onPart, onFailure) => reads.add({ query, consistency, origin, onPart, onFailure }));
   }
 
   /** @throws Status if this replica doesn't know the address of the source. */

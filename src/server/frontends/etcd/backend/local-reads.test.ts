@@ -27,3 +27,15 @@ it.each([
   }
   expect(sent).toEqual([..."abcde", ...repeated]);
 });
+
+it("drops a waiting read when its call is over", async () => {
+  const handler = { open: () => undefined, handle: () => undefined } as never;
+  const [origin, onFailure] = [{ isOver: false }, vi.fn()];
+  const reads = new LocalReads(handler, anonymous, () => undefined);
+  reads.add({ query: "a", consistency: "linearizable", origin, onPart: () => expect.unreachable(), onFailure });
+  await vi.advanceTimersByTimeAsync(100);
+  expect(onFailure).not.toHaveBeenCalled();
+  origin.isOver = true;
+  await vi.advanceTimersByTimeAsync(100);
+  expect(onFailure).toHaveBeenCalledOnce();
+});

@@ -1,7 +1,7 @@
 import type { Consistency, QueryFailure } from "../../../../replication/index.ts";
 import type { Caller } from "../../../requests/caller.ts";
 import type { FrontEndHandler, LocalConnection, ReplicaResponse } from "../../../requests/request-handler.ts";
-import { ownStatus, type Status, statusOfRefusal, timedOut, tooManyRequests } from "../statuses.ts";
+import { canceled, ownStatus, type Status, statusOfRefusal, timedOut, tooManyRequests } from "../statuses.ts";
 
 /** How long a request may wait for a leader, or in a queue. etcd has the same default. */
 export const requestMsMax = 7_000;
@@ -14,6 +14,8 @@ const resendMs = 1_000;
 export interface Read<Result> {
   readonly query: unknown;
   readonly consistency: Consistency;
+  /** The read is dropped soon after its origin is over. */
+  readonly origin?: { readonly isOver?: boolean };
   /** Receives each part of the result. */
   readonly onPart: (result: Result, isLast: boolean) => void;
   readonly onFailure: (status: Status) => void;
@@ -146,7 +148,8 @@ export class LocalReads<Result> {
     if (this.#waiting.size === 0 && this.#attempts.size === 0) return this.#onIdle();
     const nowMs = performance.now();
     for (const pending of this.#waiting)
-      if (nowMs > pending.untilMs) this.#fail(pending, timedOut);
+      if (pending.read.origin?.isOver === true) this.#fail(pending, canceled);
+      else if (nowMs > pending.untilMs) this.#fail(pending, timedOut);
       else if (nowMs > pending.resendAtMs) this.#resend(pending);
       else if (this.#isQueued(pending)) pending.resendAtMs = nowMs + resendMs;
     this.#hasAdvanced = false;

@@ -75,6 +75,11 @@ export class FrameReader {
     this.#bytesMax = bytesMax;
   }
 
+  /** The bytes that the reader keeps alive. They include earlier messages, as long as a rest lies behind them. */
+  get heldBytes(): number {
+    return this.bytes === 0 ? 0 : this.#start + this.bytes;
+  }
+
   add(chunk: Buffer): void {
     const bytes = this.bytes + chunk.length;
     if (this.#start + bytes > this.#buffer.length) {

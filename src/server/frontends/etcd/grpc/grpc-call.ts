@@ -20,6 +20,8 @@ const succeeded = encodeFields({ "grpc-status": codes.ok });
  * Requests and unary responses below this size don't count towards `CallMemory`. The limit on calls bounds their total.
  */
 const countedBytesMin = 4_096;
+/** Inflating this many bytes takes about as long as handling a small request. */
+const inflatedBytesPerRequest = 2_048;
 /** A status may quote the request, and clients limit the size of trailers. */
 const messageLengthMax = 500;
 /**
@@ -60,11 +62,12 @@ export class GrpcCall {
   #message: Buffer | null = null;
   /** The bytes of the request that are currently counted in `CallMemory`. */
   #heldBytes = 0;
+  /** The size of the latest request. A method that waits for the next one still refers to it. */
+  #latestBytes = 0;
   #pieces: Buffer[] | null = null;
   #isFinished = false;
   #code: number = codes.canceled;
 
-  /** @throws Status if there are too many calls. */
   constructor(stream: Http2Stream, route: Route, head: CallHead, dispatcher: Dispatcher, allowsCompression: boolean) {
     this.#stream = stream;
     this.#route = route;
@@ -104,12 +107,13 @@ export class GrpcCall {
   /** The next complete message, or null. @throws Status. */
   #next(): Buffer | null {
     const message = this.#reader.next();
-    this.#hold(message);
+    this.#hold(message?.length ?? this.#latestBytes);
     return message;
   }
 
-  #hold(message: Buffer | null): void {
-    const heldBytes = this.#reader.bytes + (message?.length ?? 0);
+  #hold(latestBytes: number): void {
+    this.#latestBytes = latestBytes;
+    const heldBytes = this.#reader.heldBytes + latestBytes;
     const counted = heldBytes < countedBytesMin ? 0 : heldBytes;
     if (counted !== this.#heldBytes) this.#call.hold(counted - this.#heldBytes);
     this.#heldBytes = counted;
@@ -129,10 +133,10 @@ export class GrpcCall {
   /** @throws Status. */
   async #inflate(message: Buffer): Promise<Buffer> {
     const bytes = inflatedBytesOf(message, messageBytesMax);
-    await this.#dispatcher.awaitInflation(this.#call, bytes);
+    await this.#dispatcher.awaitTurn(this.#call, 1 + Math.floor(bytes / inflatedBytesPerRequest));
     if (this.#isFinished) throw canceled;
     const inflated = inflate(message, bytes);
-    this.#hold(inflated);
+    this.#hold(message.length + inflated.length);
     return inflated;
   }
 

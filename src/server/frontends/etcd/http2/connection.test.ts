@@ -251,6 +251,14 @@ describe("a request's body", () => {
     expect(server.send(...window(3), frame(0, 8, 3, hex("00")))).toEqual(["WINDOW 3 262144", "RST 3 flowControl"]);
   });
 
+  it("is stopped at once after an early response, if it has no credit to go on (8.1)", () => {
+    const server = inUse();
+    server.stream(3).pause();
+    server.send(...window(3));
+    server.stream(3).end(ok);
+    expect(server.send()).toEqual(["HEADERS 3 end", "RST 3 none"]);
+  });
+
   it("counts for the connection's window even if its stream is closed (6.9)", () =>
     expect(inUse().send(...Array(16).fill(window(7)).flat())).toEqual(["RST 7 streamClosed", "WINDOW 0 4194304"]));
 });

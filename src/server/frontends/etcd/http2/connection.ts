@@ -65,9 +65,9 @@ export class Http2Connection {
     return this.#phase !== "closed" && this.#input.hasInput;
   }
 
-  /** Its share of the census. */
-  get weight(): number {
-    return this.#streams.weight;
+  /** See `StreamTable`. */
+  get surplus(): number {
+    return this.#streams.surplus;
   }
 
   get hasOutput(): boolean {

@@ -112,15 +112,15 @@ it("tells a client that connects during a planned stop to move", async () => {
   expect(output()).toContain("GOAWAY 2147483647 none");
 });
 
-it("closes the connections with the most streams at the limit of all, and spares the others", async () => {
+it("closes the connections with heavy streams at the limit of all, and spares one with more light streams", async () => {
   const { connect } = serving();
   const entry = Buffer.concat([post, literals([["a", "b".repeat(4_000)]], 0x40)]);
   const heavy = Buffer.concat([post, Buffer.alloc(16, 0xbe)]);
   const idle = repeated(300, (id) => headers(id, id === 1 ? entry : heavy));
-  const clients = [repeated(500, headers), ...Array.from({ length: 11 }, () => idle)].map((bytes) =>
+  const clients = [repeated(9_900, headers), ...Array.from({ length: 10 }, () => idle)].map((bytes) =>
     connect(ignore, greeting, bytes),
   );
-  await iterations(30);
+  await iterations(40);
   const endings = clients.map(({ output }) => output().filter((text) => /^GOAWAY|^RST/.test(text)));
   expect(endings[0]).toEqual([]);
   expect(endings.flat()).toEqual([expect.stringMatching(/enhanceYourCalm/), expect.stringMatching(/enhanceYourCalm/)]);
@@ -134,7 +134,7 @@ it("stops reading from a client that does not read, and closes its socket", asyn
   expect(socket.writableLength).toBeLessThan(2 * outputBytesMax);
   vi.advanceTimersByTime((stalledTicksMax + 1) * tickMs);
   await iterations();
-  vi.advanceTimersByTime(1_000);
+  vi.advanceTimersByTime(3_000);
   expect(socket.destroyed).toBe(true);
 });
 

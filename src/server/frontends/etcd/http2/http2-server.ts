@@ -9,7 +9,7 @@ import type { Census, StreamHandler } from "./stream-table.ts";
 const framesPerIterationMax = 1_024;
 const writesPerIterationMax = 16;
 /** How long a client has to read the last bytes. Closing a socket with unread input would discard them. */
-const lingerMs = 1_000;
+const lingerMs = 3_000;
 /**
  * How long the reply to a PING frame may wait for other output. gRPC's clients send one after each response, to size
  * their windows, so a prompt reply would double the writes. The row "gets, 256 separate clients" measures this.
@@ -56,12 +56,8 @@ class Http2Socket {
     socket.setNoDelay(true).on("data", this.#onData).resume();
   }
 
-  get weight(): number {
-    return this.#connection.weight;
-  }
-
-  get hasEnded(): boolean {
-    return !this.#socket.writable;
+  get surplus(): number {
+    return this.#connection.surplus;
   }
 
   /** An exception ends this connection, and not the process. */
@@ -171,11 +167,6 @@ export class Http2Server {
     this.#each((connection) => connection.goAway());
   }
 
-  /** Whether every connection has sent its last byte. */
-  get isDrained(): boolean {
-    return [...this.#sockets].every(({ hasEnded }) => hasEnded);
-  }
-
   /** Ends all connections, and discards the data that their streams have not sent. */
   close(): void {
     this.#each((connection) => connection.close("none", ""));
@@ -185,7 +176,8 @@ export class Http2Server {
   #shed(): void {
     const { census } = this.#site;
     if (census.streams <= sharedStreamsMax) return;
-    for (const socket of [...this.#sockets].sort((one, other) => other.weight - one.weight))
+    const ranked = [...this.#sockets].map((socket) => ({ socket, surplus: socket.surplus }));
+    for (const { socket } of ranked.sort((one, other) => other.surplus - one.surplus))
       if (census.streams > 0.9 * sharedStreamsMax)
         socket.run((connection) => connection.close("enhanceYourCalm", "the server has too many streams"));
   }

@@ -1,7 +1,7 @@
 // What one HTTP/2 connection may use. docs/reference/limits.md explains these limits.
 
 export const streamsMax = 10_000;
-/** If all connections together have more streams, those with the most are closed. */
+/** If all connections together have more streams, those with the most surplus are closed. */
 export const sharedStreamsMax = 100_000;
 /** The flow-control window of a stream: what a client can send after the server has stopped reading. */
 export const streamWindowBytes: number = 256 * 1024;

@@ -40,6 +40,11 @@ export class StreamTable implements StreamSite {
     return this.#weight;
   }
 
+  /** The weight beyond one for each stream that the application works on, and can limit by itself. */
+  get surplus(): number {
+    return [...this.#streams.values()].reduce((sum, { weight, isComplete }) => sum + weight - (isComplete ? 0 : 1), 0);
+  }
+
   /** Whether no stream can be opened, and all responses are complete. */
   get isDrained(): boolean {
     if (this.#acceptedIdMax === Number.POSITIVE_INFINITY) return false;

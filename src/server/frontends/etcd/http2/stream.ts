@@ -55,6 +55,11 @@ export class Http2Stream implements Sender {
     this.#expectedBytes = contentLength;
   }
 
+  /** The application has ended the response, which may still wait for the client. */
+  get isComplete(): boolean {
+    return this.#trailers !== undefined;
+  }
+
   // The application's side.
 
   /** Call this as soon as the stream is opened, or its data is discarded. Copy the bytes that you keep. */
@@ -186,6 +191,8 @@ export class Http2Stream implements Sender {
     if (this.#trailers) outbox.addFields(this.id, this.#trailers, true);
     else outbox.add(frameTypes.data, flags.endStream, this.id, noBytes);
     if (this.hasRequestEnded) this.close(null);
+    // A client without credit could not end its request.
+    else if (this.#receiveWindowBytes === 0) this.close("none");
     else this.#beOver();
   }
 

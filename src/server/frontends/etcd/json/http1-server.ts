@@ -9,7 +9,7 @@ const pipelinedMax = 32;
  * In a planned stop, a connection is closed after this time without a request. Closing it at once could cut the next
  * request of a busy client, which can't know whether that was applied. Probes are safe to repeat.
  */
-const stoppingIdleMsMax = { caller: 1_000, prober: 100 } as const;
+const stoppingIdleMsMax = { new: 1_000, caller: 1_000, prober: 100 } as const;
 
 interface Connection {
   readonly serve: (exchange: Exchange) => void;
@@ -52,7 +52,7 @@ export class Http1Server {
 
   /** Takes over a paused connection. */
   accept(socket: Socket, serve: (exchange: Exchange) => void): void {
-    const connection: Connection = { serve, idle: this.#idleTimerOf(socket, "prober"), requests: 0, role: "prober" };
+    const connection: Connection = { serve, idle: this.#idleTimerOf(socket, "new"), requests: 0, role: "new" };
     this.#connections.set(socket, connection);
     socket.once("close", () => {
       clearTimeout(connection.idle);
@@ -73,10 +73,6 @@ export class Http1Server {
     }
   }
 
-  get isDrained(): boolean {
-    return this.#connections.size === 0;
-  }
-
   close(): void {
     for (const socket of this.#connections.keys()) socket.destroy();
   }
@@ -89,7 +85,7 @@ export class Http1Server {
   #onRequest(request: IncomingMessage, response: ServerResponse): void {
     const connection = this.#connections.get(request.socket);
     if (connection === undefined || connection.requests++ > pipelinedMax) return void request.socket.destroy();
-    if (request.method === "POST") connection.role = "caller";
+    if (connection.role !== "caller") connection.role = request.method === "POST" ? "caller" : "prober";
     response.on("error", () => undefined);
     response.once("finish", () => {
       connection.requests--;

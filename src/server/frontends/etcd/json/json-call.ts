@@ -31,7 +31,6 @@ export class JsonCall {
   #isFinished = false;
   #code: number = codes.canceled;
 
-  /** @throws Status if there are too many calls. */
   constructor(exchange: Exchange, head: CallHead, dispatcher: Dispatcher) {
     this.#exchange = exchange;
     this.#head = head;
@@ -57,6 +56,8 @@ export class JsonCall {
     const codec = codecOf(type);
     const bytes = codec.encode(fromJson(type, json)).finish();
     if (bytes.length > messageBytesMax) throw requestTooLarge;
+    // A method that waits for the next request still refers to the latest one.
+    this.#call.hold(bytes.length - this.#call.requestBytes);
     this.#call.requestBytes = bytes.length;
     return codec.decode(bytes);
   }
@@ -87,7 +88,6 @@ export class JsonCall {
     for await (const request of this.#requests(new StreamInput(this.#exchange.body, this.#call))) {
       if (only !== undefined) throw notOneObject;
       only = request;
-      this.#call.hold(this.#call.requestBytes);
     }
     late.lift();
     return only ?? this.#decode({});

@@ -31,6 +31,9 @@ const versionPage: Page = {
 };
 const metricsType = "text/plain; version=0.0.4; charset=utf-8";
 
+/** Making the page of metrics takes about as long as this many small requests. */
+const metricsRequests = 500;
+
 interface JsonGatewayOptions {
   readonly configuration: ReplicaConfiguration;
   readonly metricsText: () => string;
@@ -113,15 +116,25 @@ export class JsonGateway {
     // etcd accepts `OPTIONS` on every path, and HAProxy's default check asks for `/`.
     if (page === undefined) return sendPage(exchange, exchange.method === "OPTIONS" ? emptyPage : noPage);
     if (!probeMethods.includes(exchange.method)) return sendPage(exchange, wrongMethod);
-    // A page counts as a call, so that the limit on calls also bounds pending pages. `/livez` is exempt: it never
-    // waits, and must not fail under load.
-    if (!path.startsWith("/livez")) {
-      const call = this.#dispatcher.begin(null, exchange.connection, () => exchange.reset());
-      exchange.output.onOver(() => this.#dispatcher.end(call, codes.ok));
-    }
-    page(query).then(
-      (made) => sendPage(exchange, made),
+    // `/livez` never waits, and must not fail under load.
+    const made = path.startsWith("/livez") ? page(query) : this.#makeAsCall(exchange, path, () => page(query));
+    made.then(
+      (one) => one && sendPage(exchange, one),
       (error: unknown) => sendStatus(exchange, statusOf(error)),
     );
+  }
+
+  /** Subjects a page to the limits on calls, on work and on memory. Null if the call ends first. */
+  async #makeAsCall(exchange: Exchange, path: string, make: () => Promise<Page>): Promise<Page | null> {
+    const dispatcher = this.#dispatcher;
+    const call = dispatcher.begin(null, exchange.connection, () => {
+      exchange.reset();
+      dispatcher.end(call, codes.canceled);
+    });
+    exchange.output.onOver(() => dispatcher.end(call, codes.ok));
+    if (!(await dispatcher.awaitTurn(call, path === "/metrics" ? metricsRequests : 1))) return null;
+    const page = await make();
+    call.hold(page.text.length);
+    return call.isOver ? null : page;
   }
 }

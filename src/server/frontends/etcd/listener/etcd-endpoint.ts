@@ -83,8 +83,9 @@ export class EtcdEndpoint {
     this.#frontEnd.beginStop();
   }
 
+  /** Only a closed connection shows that its client has read every response, and will send no further call. */
   get isDrained(): boolean {
-    return this.#frontEnd.isDrained;
+    return this.listener.connections === 0 && this.#frontEnd.isDrained;
   }
 
   /** Call this when the files of the cluster's certificates have changed. */

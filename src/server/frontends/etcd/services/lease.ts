@@ -26,9 +26,15 @@ const keepAlive =
   async (requests, output, call) => {
     let sent: Promise<void> = Promise.resolve();
     let count = 0;
+    let answered = 0;
     for await (const { ID } of requests) {
+      call.isOpenEnded = false;
       sent = Promise.all([renew(backend, ID, call), sent]).then(
-        ([response]) => output.send(response),
+        ([response]) => {
+          output.send(response);
+          // A planned stop ends the stream only between renewals, because some clients use a stream for just one.
+          call.isOpenEnded = ++answered === count;
+        },
         // Repeating a renewal is harmless, so report an unknown outcome as a timeout, which clients retry.
         (error: unknown) => call.abort(statusOf(error) === outcomeUnknown ? timedOut : statusOf(error)),
       );

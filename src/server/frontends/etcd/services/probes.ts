@@ -29,6 +29,8 @@ export class Probes {
   };
   readonly #backend: Backend;
   readonly #stopActions: (() => void)[] = [];
+  /** Concurrent probes share a read, since it outlives a probe whose client has left. */
+  readonly #reading = new Map<Consistency, Promise<string | null>>();
   #isStopping = false;
 
   constructor(backend: Backend) {
@@ -71,11 +73,17 @@ export class Probes {
     if (consistency === "linearizable" && !options.isUpgraded()) return notUpgraded.message;
     // In a standstill, a liveness probe reads through the leader. A restart would not end the standstill.
     if (replica.standsStill) return consistency === "linearizable" ? sourceChanged.message : this.#readAsClient();
-    const reads = new LocalReads(options.handler, anonymous, () => undefined);
+    if (!this.#reading.has(consistency)) this.#reading.set(consistency, this.#readOnce(consistency));
+    return this.#reading.get(consistency)!;
+  }
+
+  async #readOnce(consistency: Consistency): Promise<string | null> {
+    const reads = new LocalReads(this.#backend.options.handler, anonymous, () => undefined);
     const failure = await new Promise<Status | null>((resolve) =>
       reads.add({ query: probe, consistency, onPart: () => resolve(null), onFailure: resolve }),
     );
     reads.close(canceled);
+    this.#reading.delete(consistency);
     return failure?.message ?? null;
   }
 

@@ -56,6 +56,19 @@ const reasonOf = ({ code, message }: Status): string => {
   return `rpc error: code = ${name[0]!.toUpperCase()}${name.slice(1)} desc = ${message}`;
 };
 
+type WatchOptions = Pick<Watch, "startRevision" | "allowsFragments" | "isMuted" | "wantsProgress"> & {
+  readonly chosen: Long;
+};
+
+/** A watch must not keep its request, whose keys are views of a message that may be padded to megabytes. */
+const optionsOf = (request: CreateRequest): WatchOptions => ({
+  chosen: request.watch_id,
+  startRevision: countOf(request.start_revision),
+  allowsFragments: request.fragment,
+  isMuted: request.filters.includes(noPut) && request.filters.includes(noDelete),
+  wantsProgress: request.progress_notify,
+});
+
 /** The watches of one call of `Watch`. */
 export class WatchStream {
   readonly #backend: Backend;
@@ -95,7 +108,7 @@ export class WatchStream {
     let withdraw!: () => void;
     await new Promise<void>((resolve) => {
       withdraw = this.#call.onEnd(resolve);
-      this.#subscribe(request, query, resolve);
+      this.#subscribe(optionsOf(request), query, resolve);
     });
     withdraw();
   }
@@ -121,10 +134,10 @@ export class WatchStream {
     this.#feed.askProgress();
   }
 
-  #subscribe(request: CreateRequest, query: ChangesQuery, onAnswered: () => void): void {
+  #subscribe(options: WatchOptions, query: ChangesQuery, onAnswered: () => void): void {
     let watch: Watch | undefined;
     const start = (revision: number): Watch => {
-      watch = this.#add(request, subscription);
+      watch = this.#add(options, subscription);
       this.#send(revision, { watch_id: watch.wireId, created: true });
       onAnswered();
       return watch;
@@ -145,18 +158,14 @@ export class WatchStream {
     });
   }
 
-  #add(request: CreateRequest, subscription: Subscription): Watch {
-    const { watch_id: chosen, filters } = request;
+  #add({ chosen, ...options }: WatchOptions, subscription: Subscription): Watch {
     if (chosen.isZero()) while (this.#watches.has(this.#nextId)) this.#nextId++;
     const id = chosen.isZero() ? this.#nextId++ : idOf(chosen);
     const watch: Watch = {
       id,
       wireId: int64Of(id),
       subscription,
-      startRevision: countOf(request.start_revision),
-      allowsFragments: request.fragment,
-      isMuted: filters.includes(noPut) && filters.includes(noDelete),
-      wantsProgress: request.progress_notify,
+      ...options,
       progress: "quiet",
       sentAtMs: Number.NEGATIVE_INFINITY,
     };
