@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { connect } from "node:net";
+import { text } from "node:stream/consumers";
 import { expect, it } from "vitest";
 import { frameOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
 import { codecOf } from "../../../../src/server/frontends/etcd/schema/codec.ts";
@@ -75,4 +76,14 @@ it("a replica that stops closes idle JSON connections first, and ends a lagging 
   expect((await watch.next())!.events).toHaveLength(1);
   await expect(watch.next()).rejects.toMatchObject({ code: 14 });
   await stopped;
+});
+
+it("a replica that stops serves the connections that it had not accepted yet", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+  const port = Number(new URL(etcdUrlIn(local.cluster)).port);
+  const sockets = Array.from({ length: 20 }, () => connect(port, "127.0.0.1"));
+  for (const socket of sockets) socket.write("GET /version HTTP/1.1\r\nHost: localhost\r\n\r\n");
+  await new Promise(process.nextTick);
+  const [responses] = await Promise.all([Promise.all(sockets.map(text)), local.stopOne(0)]);
+  expect(responses).toEqual(sockets.map(() => expect.stringContaining("200 OK")));
 });

@@ -10,12 +10,10 @@ import type { Encodable } from "../schema/message-types.ts";
 const statusAgeMsMax = 50;
 const leaderCheckMs = 250;
 /**
- * How long this replica may be without a leader before streams end. It is longer than an election, so that streams
- * survive an ordinary change of the leader.
+ * How long this replica may be without a leader before calls that require one fail. It is longer than an election, so
+ * that they survive an ordinary change of the leader.
  */
 const leaderlessMsMax = 2_000;
-/** How long a new call waits for a leader, if it requires one. That is enough for a handover of the leadership. */
-const handOverMsMax = 1_000;
 
 const digestOf = (text: string): Long => Long.fromBytes([...createHash("sha256").update(text).digest()], true);
 
@@ -65,7 +63,7 @@ export class LocalReplica {
   awaitLeader(): Promise<void> {
     const { term } = this.status;
     if (this.#leaderWait?.term !== term) {
-      const done = waitUntil(() => this.hasLeader, handOverMsMax).then(() => {
+      const done = waitUntil(() => this.hasLeader, leaderlessMsMax).then(() => {
         if (this.hasLeader) this.#leaderWait = null;
       });
       this.#leaderWait = { term, done };

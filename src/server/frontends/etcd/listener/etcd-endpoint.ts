@@ -79,13 +79,13 @@ export class EtcdEndpoint {
 
   /** Takes no more connections, and tells the clients to move. */
   beginStop(): void {
-    void this.listener.stopListening();
+    void this.listener.drain();
     this.#frontEnd.beginStop();
   }
 
   /** Only a closed connection shows that its client has read every response, and will send no further call. */
   get isDrained(): boolean {
-    return this.listener.connections === 0 && this.#frontEnd.isDrained;
+    return this.listener.isDrained && this.#frontEnd.isDrained;
   }
 
   /** Call this when the files of the cluster's certificates have changed. */

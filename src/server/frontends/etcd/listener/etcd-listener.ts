@@ -1,5 +1,6 @@
 import type { X509Certificate } from "node:crypto";
 import type { Server, Socket } from "node:net";
+import { setImmediate as nextIteration } from "node:timers/promises";
 import type { TLSSocket } from "node:tls";
 import { timerMs } from "../../../../host/timers/timer-limit.ts";
 import { etcdAddressesOf } from "../../../config/etcd-configuration.ts";
@@ -11,6 +12,8 @@ import { type EtcdSocketServer, openEtcdServer } from "./etcd-socket-server.ts";
 
 /** Time for the last responses to leave when the replica stops. */
 const closeMsMax = 500;
+/** The length of Node's queue of connections. It accepts one of them in each iteration of the event loop. */
+const backlogMax = 511;
 /** Idle time after which TCP probes whether the client's machine still exists. */
 const keepAliveMs = 30_000;
 
@@ -31,6 +34,7 @@ export class EtcdListener {
   readonly #gates: readonly ConnectionGate[];
   /** The TCP connections, including those in their handshake. */
   readonly #sockets = new Set<Socket>();
+  #accepted = 0;
   #stopped: Promise<unknown> | null = null;
 
   private constructor(socketServer: EtcdSocketServer, options: EtcdListenerOptions, limits: ClientLimits) {
@@ -57,10 +61,18 @@ export class EtcdListener {
     for (const [at, gate] of this.#gates.entries()) await gate.listen(addresses[at]!);
   }
 
-  /** Resolves when all connections have ended. */
-  stopListening(): Promise<unknown> {
-    this.#stopped ??= Promise.all(this.#gates.map((gate) => gate.close()));
-    return this.#stopped;
+  /** Stops listening, but first accepts the connections that wait in the kernel, which would otherwise be reset. */
+  async drain(): Promise<void> {
+    for (let quiet = 0, left = backlogMax; quiet < 2 && left > 0; left--) {
+      const accepted = this.#accepted;
+      await nextIteration();
+      quiet = this.#accepted === accepted ? quiet + 1 : 0;
+    }
+    void this.#stopListening();
+  }
+
+  get isDrained(): boolean {
+    return this.#stopped !== null && this.connections === 0;
   }
 
   /** Stops listening, and cuts the connections that do not end by themselves. */
@@ -68,12 +80,19 @@ export class EtcdListener {
     const late = setTimeout(() => {
       for (const socket of this.#sockets) socket.destroy();
     }, closeMsMax);
-    await this.stopListening();
+    await this.#stopListening();
     clearTimeout(late);
+  }
+
+  /** Resolves when all connections have ended. */
+  #stopListening(): Promise<unknown> {
+    this.#stopped ??= Promise.all(this.#gates.map((gate) => gate.close()));
+    return this.#stopped;
   }
 
   #gateOf(server: Server, { connectionsMax }: ClientLimits): ConnectionGate {
     server.on("connection", (socket: Socket) => {
+      this.#accepted++;
       this.#sockets.add(socket.setKeepAlive(true, keepAliveMs).once("close", () => this.#sockets.delete(socket)));
     });
     return new ConnectionGate(server, {
