@@ -75,6 +75,8 @@ const isInvalid = ([name, value]: Fields[number]): boolean =>
   !/^:?[!#$%&'*+.^_`|~\da-z-]+$/.test(name) || /[\0\n\r]|^[ \t]|[ \t]$/.test(value);
 const isDroppedByNode = (field: Fields[number]): boolean => isInvalid(field) || /[^\t -~\x80-\xff]/.test(field[1]);
 
+const restricted = /^(?:(?:proxy-)?connection|keep-alive|transfer-encoding|upgrade|te|content-length)$/;
+
 /** This keeps a wrong result of our decoder from passing as an invalid field. */
 const hasNodeTheRest = ({ fields, node }: Step): boolean =>
   node.request === null || isDeepStrictEqual(node.request, joined(fields!.filter((field) => !isDroppedByNode(field))));
@@ -176,6 +178,23 @@ export const allowedDifferences: readonly Difference[] = [
     why: "Node closes the connection after a client's GOAWAY frame, and our server leaves that to the client",
     applies: ({ type, state, ours, node }) =>
       type === 7 && state === "connection" && ours.kind === "served" && isOneOf(node, "closed none"),
+  },
+  {
+    section: "8.1",
+    why: "our server discards trailers, and Node checks a content-length among them",
+    applies: (step) =>
+      isNodeStricter(step) &&
+      step.state === "open" &&
+      step.fields?.some(([name]) => name === "content-length") === true,
+  },
+  {
+    section: "8.2.2",
+    why: "Node drops a value with a control character before it checks whether the field is allowed",
+    applies: (step) =>
+      isOneOf(step.ours, "reset protocol") &&
+      step.node.kind === "served" &&
+      step.fields?.some((field) => isDroppedByNode(field) && restricted.test(field[0])) === true &&
+      hasNodeTheRest(step),
   },
   {
     section: "6.7",

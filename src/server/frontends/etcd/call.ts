@@ -2,7 +2,10 @@ import type { Instant } from "../../admin/metric-stopwatch.ts";
 import type { Caller } from "../../requests/caller.ts";
 import type { CallMemory } from "./call-memory.ts";
 import type { MethodName } from "./schema/methods.ts";
-import { type Status, withoutRetry } from "./statuses.ts";
+import { canceled, type Status, withoutRetry } from "./statuses.ts";
+
+/** Requests and unary responses below this size don't count towards `CallMemory`. The limit on calls bounds their total. */
+export const countedBytesMin = 4_096;
 
 /** Aborts a call at a time, unless it is lifted before. */
 export class TimeLimit {
@@ -50,6 +53,7 @@ export class Call {
   /** Identifies the connection of the client. */
   readonly connection: object;
   readonly #memory: CallMemory;
+  #inputBytes = 0;
   #endActions: Set<() => void> | undefined;
 
   constructor(memory: CallMemory, connection: object, abort: (status: Status) => void) {
@@ -64,6 +68,24 @@ export class Call {
     if (this.isOver) action();
     else this.#endActions.add(action);
     return () => this.#endActions!.delete(action);
+  }
+
+  /** Settles as the promise does, but rejects when the call ends. So a wait that many calls share keeps no request alive. */
+  waitFor<T>(shared: Promise<T>): Promise<T> {
+    return new Promise((resolve, reject) => {
+      void shared.then(resolve, reject).then(this.onEnd(() => reject(canceled)));
+    });
+  }
+
+  /**
+   * Counts the size of the input by its peak, until the call ends. Decoded requests are views of the input's buffers,
+   * and a method that waits for its next request may still refer to an earlier one.
+   */
+  holdInput(bytes: number): void {
+    const growth = bytes - this.#inputBytes;
+    if (growth <= 0 || bytes < countedBytesMin) return;
+    this.#inputBytes = bytes;
+    this.hold(growth);
   }
 
   /**

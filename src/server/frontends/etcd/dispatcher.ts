@@ -148,7 +148,8 @@ export class Dispatcher {
     const ticket = this.#options.admission.uploads.claim(call.connection, bytes);
     call.onEnd(() => ticket.end());
     if (ticket.turn === null || call.isOver) return;
-    const late = this.abortAfter(call, Math.min(idleMsMax, waitShare * call.timeoutMs), timedOut);
+    const leftMs = call.start!.ms + waitShare * call.timeoutMs - performance.now();
+    const late = this.abortAfter(call, Math.min(idleMsMax, leftMs), timedOut);
     await ticket.turn;
     late.lift();
   }
@@ -191,7 +192,7 @@ export class Dispatcher {
     if (this.#options.isRemoved()) throw removed;
     if (this.#service[head.method] === undefined) throw ownStatus("unimplemented", `${head.method} is not offered`);
     if (!head.requiresLeader || this.#replica.hasLeader) return this.#identify(head, request, call);
-    return this.#replica.awaitLeader().then(() => {
+    return call.waitFor(this.#replica.awaitLeader()).then(() => {
       if (call.isOver) throw canceled;
       if (!this.#replica.hasLeader) throw noLeader;
       return this.#identify(head, request, call);
@@ -201,7 +202,7 @@ export class Dispatcher {
   #identify(head: CallHead, request: object, call: Call): Promise<void> | undefined {
     const caller = this.#callers.identify(head, request);
     if (caller instanceof Promise)
-      return caller.then((known) => {
+      return call.waitFor(caller).then((known) => {
         if (call.isOver) throw canceled;
         call.caller = known;
       });

@@ -71,6 +71,7 @@ export class EtcdFrontEnd {
 
   /** Tells the clients to move, and ends the calls that follow changes. The other calls may finish. */
   beginStop(): void {
+    if (this.#isClosed) return;
     this.probes.announceStop();
     this.#http2.goAway();
     this.#http1.endKeepAlive();

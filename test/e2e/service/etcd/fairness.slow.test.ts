@@ -71,19 +71,22 @@ it("refuses an upload that has waited for three quarters of its timeout, as not 
 it("lets long requests in JSON and HTTP wait behind stalled uploads, and then serves them", async () => {
   await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
   using stalled = EtcdClient.of(local.cluster);
+  // Connections take turns, three in half a second.
+  const many = Array.from({ length: 24 }, () => EtcdClient.of(local.cluster));
   const stall = async (): Promise<void> => {
-    for (let at = 0; at < 30; at++) stalled.open("Put").stream.write(prefixOf(2_000_000));
-    await stalled.call("Range", { key });
+    for (const client of many) client.open("Put").stream.write(prefixOf(2_000_000));
+    await Promise.all(many.map((client) => client.call("Range", { key })));
   };
   const value = Buffer.alloc(1024 * 1024, "v");
   const json = { method: "POST", body: JSON.stringify({ key: btoa("json"), value: value.toString("base64") }) };
   const jsonUrl = `${etcdUrlIn(local.cluster)}/v3/kv/put`;
   const { host, port } = readClusterFile(local.cluster.clusterFile).members[0]!.client;
   await stall();
-  const hurried = await fetch(jsonUrl, { ...json, headers: { "grpc-timeout": "200m" } });
+  const hurried = await fetch(jsonUrl, { ...json, headers: { "grpc-timeout": "2S" } });
   expect(await hurried.json()).toEqual({ code: 14, message: "etcdserver: request timed out" });
   const puts = [fetch(jsonUrl, json), fetch(`http://${host}:${port}/kv/http`, { method: "PUT", body: value })];
   expect((await Promise.all(puts)).map(({ ok }) => ok)).toEqual([true, true]);
+  for (const client of many) client[Symbol.dispose]();
   const { kvs } = await stalled.call("Range", { key, range_end: Buffer.from("z") });
   expect(kvs.map((one) => value.equals(one.value))).toEqual([true, true]);
 });

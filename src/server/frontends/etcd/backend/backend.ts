@@ -152,7 +152,7 @@ export class Backend {
   async execute(command: EtcdCommand, origin: Call | Pick<Call, "caller">): Promise<EtcdAnswer> {
     const { caller } = origin;
     const call = origin instanceof Call ? origin : null;
-    if (!this.#isReady) await this.ready(caller);
+    if (!this.#isReady) await this.#readyFor(origin);
     const kind = kindOf(command);
     const gated = {
       kind,
@@ -181,7 +181,7 @@ export class Backend {
   /** Runs a query whose result has one part. */
   query(query: EtcdQuery, consistency: Consistency, origin: ReadOrigin): Promise<EtcdResult> {
     if (this.#isReady) return this.#queryAt(this.replica.source, query, consistency, origin);
-    return this.ready(origin.caller).then(() => this.#queryAt(this.replica.source, query, consistency, origin));
+    return this.#readyFor(origin).then(() => this.#queryAt(this.replica.source, query, consistency, origin));
   }
 
   /** The members of the cluster, as the source knows them. */
@@ -201,7 +201,7 @@ export class Backend {
     onPart: (part: EtcdResult, isLast: boolean) => void,
     output?: Omit<Output<never>, "send">,
   ): Promise<void> {
-    if (!this.#isReady) await this.ready(call.caller);
+    if (!this.#isReady) await this.#readyFor(call);
     const { source } = this.replica;
     const needsProbe =
       consistency === "linearizable" ? this.#waitingRanges.size >= waitingRangesMax : this.#written > 0;
@@ -269,6 +269,11 @@ export class Backend {
 
   get #self(): NodeId {
     return this.options.configuration.member;
+  }
+
+  #readyFor(origin: Pick<Call, "caller">): Promise<void> {
+    const ready = this.ready(origin.caller);
+    return origin instanceof Call ? origin.waitFor(ready) : ready;
   }
 
   async #probe(caller: Caller): Promise<void> {

@@ -131,6 +131,13 @@ const streamOf = (keys: readonly string[], readMs = 0, connection: object = {}) 
 const streams = (count: number, ...shape: Parameters<typeof streamOf>) =>
   Array.from({ length: count }, () => streamOf(...shape));
 
+it("counts the long keys of subscriptions while they last", () => {
+  const { feed, subscriptions } = streamOf(["short", "x".repeat(60_000)]);
+  expect(replica.memory.bytes).toBeGreaterThan(58_000);
+  feed.unsubscribe(subscriptions[1]!);
+  expect(replica.memory.bytes).toBe(0);
+});
+
 it.each<[string, () => unknown]>([
   ["read slowly, but never pause for long", () => streams(2, ["large", "noisy"], 900)],
   ["never read", () => streams(2, times(50, "large"), never)],

@@ -53,6 +53,11 @@ const progressRetryMs = 25;
 /** The bytes of an incomplete revision that a subscription may keep without a permit. */
 const freeBytesMax = 65_536;
 const revisionBytesMax = 134_217_728;
+/** The limit on subscriptions bounds the total of shorter keys. */
+const freeKeyBytes = 1_024;
+
+const countedBytesOf = ({ keys: { key, end = "" } }: ChangesQuery): number =>
+  Math.max(0, key.length + end.length - freeKeyBytes);
 
 /**
  * Delivers the changes that one call has subscribed to, until the call ends. While the call's client reads too slowly,
@@ -105,6 +110,7 @@ export class LocalFeed {
     if (this.#call.isOver) return subscription;
     const hasRoom = this.#room.enter();
     if (hasRoom) this.#subscriptions.add(subscription);
+    if (hasRoom) this.#call.hold(countedBytesOf(query));
     queueMicrotask(() => (hasRoom ? this.#follow(subscription) : subscriber.onOverloaded()));
     return subscription;
   }
@@ -114,6 +120,7 @@ export class LocalFeed {
     this.#rewind(subscription);
     this.#waiting.delete(subscription);
     this.#room.leave();
+    this.#call.hold(-countedBytesOf(subscription.query));
     if (this.#permitConnectionOf(subscription) !== undefined) this.#releasePermit();
   }
 

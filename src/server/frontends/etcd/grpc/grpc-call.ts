@@ -1,5 +1,5 @@
 import { freeUploadBytes } from "../../admission/admission.ts";
-import type { Call, TimeLimit } from "../call.ts";
+import { type Call, countedBytesMin, type TimeLimit } from "../call.ts";
 import { type CallHead, type Dispatcher, messageBytesMax } from "../dispatcher.ts";
 import { encodeFields } from "../http2/hpack-encoder.ts";
 import type { Http2Stream } from "../http2/stream.ts";
@@ -16,10 +16,6 @@ const responseHeaders = encodeFields({ ":status": 200, "content-type": "applicat
 const refusalHeaders = Buffer.concat([responseHeaders, encodeFields({ "grpc-accept-encoding": acceptedEncodings })]);
 const succeeded = encodeFields({ "grpc-status": codes.ok });
 
-/**
- * Requests and unary responses below this size don't count towards `CallMemory`. The limit on calls bounds their total.
- */
-const countedBytesMin = 4_096;
 /** Inflating this many bytes takes about as long as handling a small request. */
 const inflatedBytesPerRequest = 2_048;
 /** A status may quote the request, and clients limit the size of trailers. */
@@ -60,10 +56,6 @@ export class GrpcCall {
   #late: TimeLimit | undefined;
   #output: StreamOutput | undefined;
   #message: Buffer | null = null;
-  /** The bytes of the request that are currently counted in `CallMemory`. */
-  #heldBytes = 0;
-  /** The size of the latest request. A method that waits for the next one still refers to it. */
-  #latestBytes = 0;
   #pieces: Buffer[] | null = null;
   #isFinished = false;
   #code: number = codes.canceled;
@@ -106,17 +98,8 @@ export class GrpcCall {
 
   /** The next complete message, or null. @throws Status. */
   #next(): Buffer | null {
-    const message = this.#reader.next();
-    this.#hold(message?.length ?? this.#latestBytes);
-    return message;
-  }
-
-  #hold(latestBytes: number): void {
-    this.#latestBytes = latestBytes;
-    const heldBytes = this.#reader.heldBytes + latestBytes;
-    const counted = heldBytes < countedBytesMin ? 0 : heldBytes;
-    if (counted !== this.#heldBytes) this.#call.hold(counted - this.#heldBytes);
-    this.#heldBytes = counted;
+    this.#call.holdInput(this.#reader.heldBytes);
+    return this.#reader.next();
   }
 
   /** @throws Status. */
@@ -136,7 +119,7 @@ export class GrpcCall {
     await this.#dispatcher.awaitTurn(this.#call, 1 + Math.floor(bytes / inflatedBytesPerRequest));
     if (this.#isFinished) throw canceled;
     const inflated = inflate(message, bytes);
-    this.#hold(message.length + inflated.length);
+    this.#call.holdInput(this.#reader.heldBytes + message.length + inflated.length);
     return inflated;
   }
 

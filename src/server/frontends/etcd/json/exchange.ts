@@ -30,7 +30,7 @@ export const http2Exchange = (stream: Http2Stream, headers: RequestHeaders): Exc
   body: stream,
   output: stream,
   respond: (status, more) => stream.respond(encodeFields({ ":status": status, ...more })),
-  reset: () => stream.reset("cancel"),
+  reset: () => stream.reset("internal"),
 });
 
 export const jsonType = "application/json";

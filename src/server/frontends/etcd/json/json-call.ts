@@ -56,20 +56,18 @@ export class JsonCall {
     const codec = codecOf(type);
     const bytes = codec.encode(fromJson(type, json)).finish();
     if (bytes.length > messageBytesMax) throw requestTooLarge;
-    // A method that waits for the next request still refers to the latest one.
-    this.#call.hold(bytes.length - this.#call.requestBytes);
     this.#call.requestBytes = bytes.length;
     return codec.decode(bytes);
   }
 
   async *#requests(input: StreamInput): AsyncGenerator<object, void> {
     const splitter = new JsonSplitter({ bytesMax: jsonBytesMax, depthMax: jsonDepthMax, valuesMax: requestFieldsMax });
-    let heldBytes = 0;
     for await (const chunk of input) {
+      const earlierBytes = splitter.bytes;
+      this.#call.holdInput(earlierBytes + chunk.length);
+      if (this.#isFinished) return;
       for (const json of splitter.add(chunk)) if (!this.#isFinished) yield this.#decode(json);
-      this.#call.hold(splitter.bytes - heldBytes);
-      const hasGrownLong = heldBytes <= freeUploadBytes && splitter.bytes > freeUploadBytes;
-      heldBytes = splitter.bytes;
+      const hasGrownLong = earlierBytes <= freeUploadBytes && splitter.bytes > freeUploadBytes;
       if (hasGrownLong) await this.#awaitUpload();
       if (this.#isFinished) return;
     }

@@ -77,10 +77,9 @@ export class EtcdEndpoint {
     return probeAt(this.#frontEnd.probes, path);
   }
 
-  /** Takes no more connections, and tells the clients to move. */
+  /** Takes no more connections, and then tells the clients to move. In the other order, they would come back. */
   beginStop(): void {
-    void this.listener.drain();
-    this.#frontEnd.beginStop();
+    void this.listener.drain().then(() => this.#frontEnd.beginStop());
   }
 
   /** Only a closed connection shows that its client has read every response, and will send no further call. */

@@ -12,8 +12,8 @@ import { type EtcdSocketServer, openEtcdServer } from "./etcd-socket-server.ts";
 
 /** Time for the last responses to leave when the replica stops. */
 const closeMsMax = 500;
-/** The length of Node's queue of connections. It accepts one of them in each iteration of the event loop. */
-const backlogMax = 511;
+/** How long a planned stop goes on accepting connections. Node takes one in each iteration of the event loop. */
+const acceptMsMax = 200;
 /** Idle time after which TCP probes whether the client's machine still exists. */
 const keepAliveMs = 30_000;
 
@@ -63,7 +63,8 @@ export class EtcdListener {
 
   /** Stops listening, but first accepts the connections that wait in the kernel, which would otherwise be reset. */
   async drain(): Promise<void> {
-    for (let quiet = 0, left = backlogMax; quiet < 2 && left > 0; left--) {
+    const untilMs = performance.now() + acceptMsMax;
+    for (let quiet = 0; quiet < 2 && performance.now() < untilMs; ) {
       const accepted = this.#accepted;
       await nextIteration();
       quiet = this.#accepted === accepted ? quiet + 1 : 0;

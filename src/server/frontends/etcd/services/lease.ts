@@ -10,6 +10,7 @@ import { accepted, outcomeUnknown, statusOf, timedOut } from "../statuses.ts";
 
 /** The number of renewals that one stream may have pending. Concurrent renewals share log entries. */
 const renewalsMax = 256;
+const firstRenewalMsMax = 1_000;
 
 const hasEnded = (reply: EtcdAnswer | EtcdResult): boolean => reply.kind === "refused" && reply.why === "lease ended";
 
@@ -26,14 +27,16 @@ const keepAlive =
   async (requests, output, call) => {
     let sent: Promise<void> = Promise.resolve();
     let count = 0;
-    let answered = 0;
+    // Some clients use a stream for one renewal, and don't repeat it. So a planned stop waits for the first.
+    const unused = setTimeout(() => (call.isOpenEnded = true), firstRenewalMsMax).unref();
+    call.onEnd(() => clearTimeout(unused));
     for await (const { ID } of requests) {
-      call.isOpenEnded = false;
+      clearTimeout(unused);
+      call.isOpenEnded = count > 0;
       sent = Promise.all([renew(backend, ID, call), sent]).then(
         ([response]) => {
           output.send(response);
-          // A planned stop ends the stream only between renewals, because some clients use a stream for just one.
-          call.isOpenEnded = ++answered === count;
+          call.isOpenEnded = true;
         },
         // Repeating a renewal is harmless, so report an unknown outcome as a timeout, which clients retry.
         (error: unknown) => call.abort(statusOf(error) === outcomeUnknown ? timedOut : statusOf(error)),

@@ -148,6 +148,7 @@ export class LockQueue {
     let subscriptions: readonly Subscription[] = [];
     let withdraw!: () => void;
     await new Promise<void>((resolve, reject) => {
+      this.#call.isOpenEnded = true;
       withdraw = this.#call.onEnd(() => reject(canceled));
       let isOver = false;
       subscriptions = ranges.map((keys) =>
@@ -167,6 +168,7 @@ export class LockQueue {
       );
     }).finally(() => {
       withdraw();
+      this.#call.isOpenEnded = false;
       for (const subscription of subscriptions) feed.unsubscribe(subscription);
     });
   }
