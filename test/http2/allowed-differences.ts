@@ -177,7 +177,16 @@ export const allowedDifferences: readonly Difference[] = [
     section: "6.8",
     why: "Node closes the connection after a client's GOAWAY frame, and our server leaves that to the client",
     applies: ({ type, state, ours, node }) =>
-      type === 7 && state === "connection" && ours.kind === "served" && isOneOf(node, "closed none"),
+      type === 7 && state === "connection" && ours.kind === "served" && node.kind === "closed",
+  },
+  {
+    section: "6.5.2",
+    why: "Node checks the settings of extensions, which our server ignores",
+    applies: ({ type, frames: [first], ours, node }) =>
+      type === 4 &&
+      ours.kind === "served" &&
+      node.kind === "closed" &&
+      first!.payload.some((id, at, payload) => at % 6 === 1 && payload[at - 1] === 0 && (id === 8 || id === 9)),
   },
   {
     section: "8.1",
