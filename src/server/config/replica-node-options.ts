@@ -15,7 +15,7 @@ export const replicaNodeOptions: readonly string[] = [
 /** Node options for a replica that serves etcd's API. The rows of `npm run bench -- etcd-api` measure their effect. */
 export const etcdReplicaNodeOptions: readonly string[] = [
   // Each pending call keeps some kilobytes, which would outlive a small young generation.
-  "--max-semi-space-size=16",
+  "--max-semi-space-size=8",
   "--no-parallel-scavenge",
   // A put of 1 MiB passes through seven such buffers at the leader, and they count towards the heap's limit.
   "--initial-old-space-size=80",
