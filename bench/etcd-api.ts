@@ -22,7 +22,7 @@ import { machineText, option } from "./support/options.ts";
 type Cluster = DrivenCluster & { readonly stop: () => Promise<void> };
 
 interface Figures extends Result {
-  /** The resident memory of all replicas at the end of the row, without mapped files. */
+  /** The resident memory of all replicas at the end of the round, without mapped files. */
   readonly memoryMb: number;
 }
 
@@ -57,21 +57,23 @@ const startQuorate = async (directory: string): Promise<Cluster> => {
 const cpuText = ({ cpuUs, clientCpuUs }: Result): string =>
   `${figure(cpuUs!)} µs${clientCpuUs === undefined ? "" : ` (client ${figure(clientCpuUs)})`}`;
 
-const measureAll = async (name: string, cluster: Cluster): Promise<readonly Figures[]> => {
-  const all: Figures[] = [];
-  try {
-    await drive(cluster, { kind: "fill", keys: filledKeys, outstanding: fillOutstanding, valueBytes });
-    // Warms up the JIT compiler and the caches.
-    await driveLoad(cluster, { ...sharedClient, operation: "put", keys: filledKeys, seconds: 3 * seconds }, "all");
-    for (const { what, unit, measure } of rows) {
-      const result = await measure(cluster, { seconds, rounds });
-      all.push({ ...result, memoryMb: cluster.pids().reduce((sum, pid) => sum + anonymousBytes(pid), 0) / 1e6 });
-      console.error(`${name.padEnd(8)} ${what}: ${figure(result.value)} ${unit}`);
+const warmUp = async (cluster: Cluster): Promise<void> => {
+  await drive(cluster, { kind: "fill", keys: filledKeys, outstanding: fillOutstanding, valueBytes });
+  await driveLoad(cluster, { ...sharedClient, operation: "put", keys: filledKeys, seconds: 3 * seconds }, "all");
+};
+
+/** The median round of each system. They take turns, so that a change in the machine's speed affects both. */
+const measureRow = async (row: Row, clusters: ReadonlyMap<string, Cluster>): Promise<ReadonlyMap<string, Figures>> => {
+  const results = new Map([...clusters.keys()].map((name): [string, Figures[]] => [name, []]));
+  for (let round = 0; round < rounds; round++)
+    for (const [name, cluster] of clusters) {
+      const result = await row.measure(cluster, { seconds, rounds });
+      const memoryMb = cluster.pids().reduce((sum, pid) => sum + anonymousBytes(pid), 0) / 1e6;
+      results.get(name)!.push({ ...result, memoryMb });
+      console.error(`${name.padEnd(8)} ${row.what}: ${figure(result.value)} ${row.unit}`);
     }
-  } finally {
-    await cluster.stop();
-  }
-  return all;
+  const medianOf = (all: Figures[]): Figures => all.sort((one, other) => one.value - other.value)[rounds >>> 1]!;
+  return new Map([...results].map(([name, all]) => [name, medianOf(all)]));
 };
 
 /** The speed, the CPU time and the memory of a row, each as a ratio to etcd's. */
@@ -94,16 +96,23 @@ const measurementsOf = ({ what, unit }: Row, ours?: Figures, theirs?: Figures, p
 };
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-bench-"));
+const clusters = new Map<string, Cluster>();
 try {
   buildDriver();
   const peer = only === "quorate" ? undefined : etcdName();
-  const theirs = peer ? await measureAll("etcd", await startEtcd({ directory: join(directory, "etcd"), tls })) : [];
-  const ours = only === "etcd" ? [] : await measureAll("quorate", await startQuorate(join(directory, "quorate")));
-  const measurements = rows.flatMap((row, at) => measurementsOf(row, ours[at], theirs[at], peer));
+  if (peer) clusters.set("etcd", await startEtcd({ directory: join(directory, "etcd"), tls }));
+  if (only !== "etcd") clusters.set("quorate", await startQuorate(join(directory, "quorate")));
+  for (const cluster of clusters.values()) await warmUp(cluster);
+  const measurements: Measurement[] = [];
+  for (const row of rows) {
+    const figures = await measureRow(row, clusters);
+    measurements.push(...measurementsOf(row, figures.get("quorate"), figures.get("etcd"), peer));
+  }
   const isJson = process.argv.includes("--json");
   console.log(
     isJson ? JSON.stringify({ measurements }, null, 2) : `${machineText()}\n${measurementsText(measurements)}`,
   );
 } finally {
+  await Promise.all([...clusters.values()].map(({ stop }) => stop()));
   rmSync(directory, { recursive: true, force: true });
 }

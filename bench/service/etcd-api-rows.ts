@@ -22,6 +22,7 @@ export interface Result {
 export interface Row {
   readonly what: string;
   readonly unit: "calls/s" | "events/s" | "ms";
+  /** Runs one round. */
   readonly measure: (cluster: DrivenCluster, effort: Effort) => Promise<Result>;
 }
 
@@ -32,22 +33,15 @@ const listers: Shape = { name: "16 at a time", clients: 4, outstanding: 16 };
 
 const atText = (at: At): string => (at === "all" ? ", at all members" : "");
 
-const median = async (rounds: number, measure: () => Promise<Result>): Promise<Result> => {
-  const results: Result[] = [];
-  while (results.length < rounds) results.push(await measure());
-  return results.sort((one, other) => one.value - other.value)[rounds >>> 1]!;
-};
-
 const load = (calls: string, operation: DrivenWorkload["operation"], shape: Shape, at: At = "leader"): Row => ({
   what: `${calls}, ${shape.name}${atText(at)}`,
   unit: "calls/s",
-  measure: (cluster, { seconds, rounds }) =>
-    median(rounds, async () => {
-      const workload = { ...shape, operation, keys: filledKeys - (operation === "page" ? pageKeys : 0), seconds };
-      const { perSecond, failed, cpuUs, clientCpuUs } = await driveLoad(cluster, workload, at);
-      if (failed > 0) throw new Error(`${failed} ${calls} failed`);
-      return { value: perSecond, cpuUs, clientCpuUs };
-    }),
+  async measure(cluster, { seconds }) {
+    const workload = { ...shape, operation, keys: filledKeys - (operation === "page" ? pageKeys : 0), seconds };
+    const { perSecond, failed, cpuUs, clientCpuUs } = await driveLoad(cluster, workload, at);
+    if (failed > 0) throw new Error(`${failed} ${calls} failed`);
+    return { value: perSecond, cpuUs, clientCpuUs };
+  },
 });
 
 const puts = (shape: Shape, at?: At): Row => load("puts", "put", shape, at);
@@ -61,13 +55,12 @@ const shortened = (count: number, seconds: number): number => Math.ceil(count * 
 const fanOut = (watches: number, writers: number, at: At): Row => ({
   what: `watch fan-out, ${watches.toLocaleString("en-US")} watches on 10 connections, puts: ${writers} at a time${atText(at)}`,
   unit: "events/s",
-  measure: (cluster, { seconds, rounds }) =>
-    median(rounds, async () => {
-      const keys = shortened(2_000, seconds);
-      const task = { kind: "fan-out", name: "", clients: 10, outstanding: writers, watches, keys } as const;
-      const { result, cpuUs } = await driveTimed<number>(cluster, task, at);
-      return { value: result, cpuUs: cpuUs / (keys * watches) };
-    }),
+  async measure(cluster, { seconds }) {
+    const keys = shortened(2_000, seconds);
+    const task = { kind: "fan-out", name: "", clients: 10, outstanding: writers, watches, keys } as const;
+    const { result, cpuUs } = await driveTimed<number>(cluster, task, at);
+    return { value: result, cpuUs: cpuUs / (keys * watches) };
+  },
 });
 
 /** A fixed number for all rounds together, not a duration, so that fast machines stay within both stores' quotas. */
@@ -80,12 +73,10 @@ const largePuts: Row = {
   async measure(cluster, { seconds, rounds }) {
     const keys = shortened(largePutsTotal / rounds, seconds);
     const task = { kind: "fill", keys, outstanding: largePutsOutstanding, valueBytes: 2 ** 20 } as const;
-    // The row before this one has just restarted a member.
+    // The other system may still be writing its last round to the disk.
     await sleep(settleMs);
-    return median(rounds, async () => {
-      const { tookMs, cpuUs } = await driveTimed(cluster, task, "leader");
-      return { value: (1_000 * keys) / tookMs, cpuUs: cpuUs / keys };
-    });
+    const { tookMs, cpuUs } = await driveTimed(cluster, task, "leader");
+    return { value: (1_000 * keys) / tookMs, cpuUs: cpuUs / keys };
   },
 };
 
@@ -93,7 +84,7 @@ const failover: Row = {
   what: "writes resume after SIGKILL of the leader",
   unit: "ms",
   measure: async (cluster) => ({
-    value: medianMs(await killLeaders({ name: "", killLeader: () => driveFailover(cluster) }, 5)),
+    value: medianMs(await killLeaders({ name: "", killLeader: () => driveFailover(cluster) }, 3)),
   }),
 };
 
