@@ -84,7 +84,7 @@ const failover: Row = {
   what: "writes resume after SIGKILL of the leader",
   unit: "ms",
   measure: async (cluster) => ({
-    value: medianMs(await killLeaders({ name: "", killLeader: () => driveFailover(cluster) }, 3)),
+    value: medianMs(await killLeaders({ name: "", killLeader: () => driveFailover(cluster) }, 5)),
   }),
 };
 
