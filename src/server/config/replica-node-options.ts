@@ -17,6 +17,6 @@ export const etcdReplicaNodeOptions: readonly string[] = [
   // Each pending call keeps some kilobytes, which would outlive a small young generation.
   "--max-semi-space-size=8",
   "--no-parallel-scavenge",
-  // A put of 1 MiB passes through seven such buffers at the leader, and they count towards the heap's limit.
+  // A put of 1 MiB passes through several buffers of that size, and they count towards the heap's limit.
   "--initial-old-space-size=80",
 ];

@@ -1,5 +1,5 @@
-// A `Set` of calls, and a timer for each, cost a fifth of a small call. Each obsolete table of a long-lived `Set` also
-// moves its calls to V8's old generation. The rows "gets" of `npm run bench -- etcd-api` measure this module.
+// The obsolete tables of a long-lived `Set` would move every call to V8's old generation, and a timer for each call
+// would be slow. The rows "gets" of `npm run bench -- etcd-api` measure this module.
 import { timerMs } from "../../../host/timers/timer-limit.ts";
 import { type Call, TimeLimit } from "./call.ts";
 import type { Status } from "./statuses.ts";

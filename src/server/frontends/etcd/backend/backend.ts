@@ -134,6 +134,12 @@ export class Backend {
     await this.#probing;
   }
 
+  /** Like `ready`, but the wait of a call ends with the call. */
+  readyFor(origin: Pick<Call, "caller">): Promise<void> {
+    const ready = this.ready(origin.caller);
+    return origin instanceof Call ? origin.waitFor(ready) : ready;
+  }
+
   /**
    * Waits in the background until this replica has caught up. That needs a majority, which may be gone by the time the
    * first call arrives.
@@ -152,7 +158,7 @@ export class Backend {
   async execute(command: EtcdCommand, origin: Call | Pick<Call, "caller">): Promise<EtcdAnswer> {
     const { caller } = origin;
     const call = origin instanceof Call ? origin : null;
-    if (!this.#isReady) await this.#readyFor(origin);
+    if (!this.#isReady) await this.readyFor(origin);
     const kind = kindOf(command);
     const gated = {
       kind,
@@ -181,7 +187,7 @@ export class Backend {
   /** Runs a query whose result has one part. */
   query(query: EtcdQuery, consistency: Consistency, origin: ReadOrigin): Promise<EtcdResult> {
     if (this.#isReady) return this.#queryAt(this.replica.source, query, consistency, origin);
-    return this.#readyFor(origin).then(() => this.#queryAt(this.replica.source, query, consistency, origin));
+    return this.readyFor(origin).then(() => this.#queryAt(this.replica.source, query, consistency, origin));
   }
 
   /** The members of the cluster, as the source knows them. */
@@ -201,7 +207,7 @@ export class Backend {
     onPart: (part: EtcdResult, isLast: boolean) => void,
     output?: Omit<Output<never>, "send">,
   ): Promise<void> {
-    if (!this.#isReady) await this.#readyFor(call);
+    if (!this.#isReady) await this.readyFor(call);
     const { source } = this.replica;
     const needsProbe =
       consistency === "linearizable" ? this.#waitingRanges.size >= waitingRangesMax : this.#written > 0;
@@ -269,11 +275,6 @@ export class Backend {
 
   get #self(): NodeId {
     return this.options.configuration.member;
-  }
-
-  #readyFor(origin: Pick<Call, "caller">): Promise<void> {
-    const ready = this.ready(origin.caller);
-    return origin instanceof Call ? origin.waitFor(ready) : ready;
   }
 
   async #probe(caller: Caller): Promise<void> {

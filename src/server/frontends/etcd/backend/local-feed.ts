@@ -109,8 +109,10 @@ export class LocalFeed {
     const subscription = { subscriber, query, assembly, after: query.after, skip: 0, hasStarted: false, id: 0 };
     if (this.#call.isOver) return subscription;
     const hasRoom = this.#room.enter();
-    if (hasRoom) this.#subscriptions.add(subscription);
-    if (hasRoom) this.#call.hold(countedBytesOf(query));
+    if (hasRoom) {
+      this.#subscriptions.add(subscription);
+      this.#call.hold(countedBytesOf(query));
+    }
     queueMicrotask(() => (hasRoom ? this.#follow(subscription) : subscriber.onOverloaded()));
     return subscription;
   }

@@ -43,7 +43,7 @@ const hasTarget = (headers: RequestHeaders): boolean =>
     : Boolean(headers[":method"] && headers[":scheme"] && headers[":path"]) &&
       (headers[":path"] !== "*" || headers[":method"] === "OPTIONS");
 
-/** V8 keeps an object without any prototype as a dictionary, which takes five times the memory. */
+/** V8 keeps an object without any prototype as a dictionary, which takes more memory. */
 const nothing: object = Object.create(null);
 
 /** Null if the request is malformed. */

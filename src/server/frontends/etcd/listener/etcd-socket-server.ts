@@ -84,8 +84,11 @@ export const openEtcdServer = async (
     const fresh = await read();
     // Replace the context only if the files have changed: a new context has new keys for session tickets, so clients
     // could not resume their TLS sessions.
-    if (!isSame(fresh, credentials)) for (const server of servers) server.setSecureContext(contextOf(fresh));
-    [credentials, authorities] = [fresh, authoritiesIn(fresh.ca)];
+    if (!isSame(fresh, credentials)) {
+      for (const server of servers) server.setSecureContext(contextOf(fresh));
+      authorities = authoritiesIn(fresh.ca);
+    }
+    credentials = fresh;
   };
   return {
     servers,

@@ -7,7 +7,7 @@ export const watchService = (backend: Backend, progressMs: number): Service => {
   const pacer = new EventPacer();
   return {
     async Watch(requests, output, call) {
-      await call.waitFor(backend.ready(call.caller));
+      await backend.readyFor(call);
       const stream = new WatchStream(backend, output, call, progressMs, pacer);
       for await (const request of requests) {
         if (request.request_union === "create_request") await stream.create(request.create_request!);
