@@ -130,12 +130,13 @@ const awaitsEntries = (io: RaftIO, { commitPatienceMs }: Settings, leading: Lead
 
 /** A new commit index has waited long enough for entries. */
 export const onCommitPatience = (s: RaftState): void => {
-  if (s.leading !== null) s.leading.commitNews = "due";
+  if (s.leading?.commitNews === "waits") s.leading.commitNews = "due";
 };
 
 /** Sends log, commit index and round to every member, up to its in-flight limit. */
 const sendToAll = (s: RaftState, io: RaftIO, settings: Settings, leading: Leading): void => {
   let shared: Pack | null = null;
+  let isWaiting = false;
   for (const progress of leading.progress) {
     if (progress === null) continue;
     if (progress.phase !== "snapshot") shared = sendLog(s, io, settings, leading, progress, shared);
@@ -144,8 +145,10 @@ const sendToAll = (s: RaftState, io: RaftIO, settings: Settings, leading: Leadin
     const owesCommit = hasNews && !awaitsEntries(io, settings, leading);
     if (progress.heartbeatDue || owesCommit || progress.roundSent < leading.round)
       sendHeartbeat(s, io, leading, progress);
+    else isWaiting ||= hasNews;
   }
-  if (leading.commitNews === "due") leading.commitNews = "none";
+  // Once every follower has the commit index, the next one gets the whole patience.
+  if (!isWaiting) leading.commitNews = "none";
 };
 
 /** Requests a notification when the appended entries are durable. If the disk takes too long, the leader steps down. */
