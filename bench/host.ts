@@ -7,12 +7,18 @@
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
-import { createServer } from "node:net";
 import { cpus, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type Log, type Module, type NodeId, type Port, type Sessions, stack } from "quorate/model";
-import { hostSessions, issueCertificates, NodeHost, type NodeHostMetrics, type Security } from "quorate/node";
+import {
+  freePorts,
+  hostSessions,
+  issueCertificates,
+  NodeHost,
+  type NodeHostMetrics,
+  type Security,
+} from "quorate/node";
 import { option } from "./support/options.ts";
 
 interface Entry {
@@ -193,19 +199,6 @@ const serve = async ({ self, ports, directory, security }: ReplicaOptions): Prom
     await host.close();
     process.disconnect?.();
   });
-};
-
-const freePorts = async (count: number): Promise<number[]> => {
-  const servers = await Promise.all(
-    Array.from({ length: count }, async () => {
-      const server = createServer().listen(0, "127.0.0.1");
-      await once(server, "listening");
-      return server;
-    }),
-  );
-  const ports = servers.map((server) => (server.address() as { port: number }).port);
-  await Promise.all(servers.map((server) => once(server.close(), "close")));
-  return ports;
 };
 
 const measure = async (): Promise<readonly Row[]> => {
