@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
+import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 // A test file belongs to a tier by its name: *.long.test.ts runs only in `npm run campaign`, *.slow.test.ts in `.ci/run`
 // too, and every other one in `npm test` too.
@@ -51,8 +52,21 @@ const withProcesses = {
   expect: { poll: { timeout: 60_000 } },
 } satisfies TestProjectInlineConfiguration["test"];
 
+/** The files that take longest. If one of them started last, the other cores would be idle for minutes. */
+const longest = /\/(docs|user-file|conformance|playgrounds|course-page|package)\.slow\.test\.ts$/;
+
+/** Without earlier results, Vitest would guess a file's duration from its size. */
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rankOf = ({ project, moduleId }: TestSpecification): number =>
+      2 * project.config.sequence.groupOrder + (longest.test(moduleId) ? 0 : 1);
+    return (await super.sort(files)).sort((one, other) => rankOf(one) - rankOf(other));
+  }
+}
+
 export default defineConfig({
   test: {
+    sequence: { sequencer: LongestFirst },
     projects: [
       // Pure code keeps no global state, so its files share one module graph: isolation alone would be most of the time.
       {
