@@ -23,6 +23,7 @@ import { encodeFields } from "./hpack-encoder.ts";
 import { streamWindowBytes } from "./limits.ts";
 
 const trailer = literals([["a", "b"]]);
+const window = (id: number): Buffer[] => Array(streamWindowBytes / 16_384).fill(data(id, 16_384));
 
 /** Stream 3 is open, stream 5 has ended its request, the client has reset stream 7, and it has skipped stream 1. */
 const inUse = (): SteppedConnection => {
@@ -228,7 +229,8 @@ describe("a response", () => {
 
   it.each([
     ["ends its request", (server: SteppedConnection) => [...server.send(data(1, 5, 1)), ...server.tick(2)], []],
-    ["goes on", (server: SteppedConnection) => server.send(data(1, 5), data(1, 5)), ["RST 1 none"]],
+    ["uses up its credit", (server: SteppedConnection) => server.send(...window(1)), ["RST 1 none"]],
+    ["has bad trailers", (server: SteppedConnection) => server.send(data(1, 5), headers(1)), ["RST 1 protocol"]],
     ["is silent", (server: SteppedConnection) => server.tick(2), ["RST 1 none"]],
   ])("that is early frees its stream if the client %s (8.1)", (_, act, output) => {
     const census = { streams: 0 };
@@ -239,8 +241,6 @@ describe("a response", () => {
 });
 
 describe("a request's body", () => {
-  const window = (id: number): Buffer[] => Array(streamWindowBytes / 16_384).fill(data(id, 16_384));
-
   it("gets credit only while its stream is not paused, and can't exceed it (6.9.1)", () => {
     const server = inUse();
     expect(server.send(...window(3))).toEqual(["WINDOW 3 131072", "WINDOW 3 131072"]);

@@ -131,7 +131,7 @@ export class Http2Stream implements Sender {
     if (this.#receiveWindowBytes < 0) return "flowControl";
     if (this.#expectedBytes < 0 || (endsStream && this.#expectedBytes > 0)) return "protocol";
     this.hasRequestEnded = endsStream;
-    if (this.isOver) this.close(endsStream ? null : "none");
+    if (this.isOver) this.#closeIfSilent();
     if (!this.isOver && bytes.length > 0) this.#onData(bytes);
     if (!this.isOver && endsStream) this.#onEnd();
     if (!this.#isPaused) this.resume();
@@ -190,10 +190,14 @@ export class Http2Stream implements Sender {
     const { outbox } = this.connection;
     if (this.#trailers) outbox.addFields(this.id, this.#trailers, true);
     else outbox.add(frameTypes.data, flags.endStream, this.id, noBytes);
+    this.#closeIfSilent();
+    this.#beOver();
+  }
+
+  /** After the response, the stream stays only while the client can still end its request. */
+  #closeIfSilent(): void {
     if (this.hasRequestEnded) this.close(null);
-    // A client without credit could not end its request.
     else if (this.#receiveWindowBytes === 0) this.close("none");
-    else this.#beOver();
   }
 
   #beOver(): void {
