@@ -35,6 +35,9 @@ const heldBytesMax = 512 * 1024 * 1024;
 /** A client's timer starts before the call arrives. A call that is canceled after this share of its timeout has timed out. */
 const timedOutShare = 0.9;
 
+/** Methods that run until the client leaves. */
+const openEndedMethods: ReadonlySet<MethodName> = new Set(["Watch", "HealthWatch", "Observe"]);
+
 /** What a transport has read from the headers of a call. */
 export interface CallHead extends CallerClaim {
   /** The metadata `hasleader`: the call fails while this replica knows no leader. */
@@ -171,7 +174,7 @@ export class Dispatcher {
     await this.#admit(head, input, call);
     if (head.requiresLeader) call.onEnd(this.#replica.onLeaderless(() => call.abort(noLeader)));
     const isDuplex = Symbol.asyncIterator in input;
-    call.isOpenEnded = head.method === "Watch" || head.method === "HealthWatch";
+    call.isOpenEnded = openEndedMethods.has(head.method);
     const paced = isDuplex ? this.#pacer.pace(call, input as AsyncIterable<object>) : input;
     await (this.#service[head.method] as StreamingMethod<object, object>)(paced, output, call);
   }

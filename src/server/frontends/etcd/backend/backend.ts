@@ -254,7 +254,6 @@ export class Backend {
    */
   feedHandlerFor(call: Call): FrontEndHandler {
     const { source } = this.replica;
-    call.isOpenEnded = true;
     call.onEnd(this.replica.onDoubtfulSource(source, () => call.abort(sourceChanged)));
     return this.handlerFor(call, source);
   }

@@ -147,6 +147,7 @@ export class LockQueue {
     const { feed } = this;
     let subscriptions: readonly Subscription[] = [];
     let withdraw!: () => void;
+    const wasOpenEnded = this.#call.isOpenEnded;
     await new Promise<void>((resolve, reject) => {
       this.#call.isOpenEnded = true;
       withdraw = this.#call.onEnd(() => reject(canceled));
@@ -168,7 +169,7 @@ export class LockQueue {
       );
     }).finally(() => {
       withdraw();
-      this.#call.isOpenEnded = false;
+      this.#call.isOpenEnded = wasOpenEnded;
       for (const subscription of subscriptions) feed.unsubscribe(subscription);
     });
   }

@@ -59,14 +59,14 @@ const statusResponseOf = ({ replica, options }: Backend): Encodable<"StatusRespo
 const caughtUpOrLeaderless = (backend: Backend, call: Call): Promise<void> =>
   new Promise((resolve, reject) => {
     call.onEnd(backend.replica.onLeaderless(resolve));
-    backend.ready(call.caller).then(resolve, reject);
+    backend.readyFor(call).then(resolve, reject);
   });
 
 /**
  * The hash of this replica's own keys. It is computed in several steps, and the last part of the result contains it.
  */
 const hashOf = async (backend: Backend, revision: number, call: Call): Promise<EtcdResult & { kind: "hash" }> => {
-  await backend.ready(call.caller);
+  await backend.readyFor(call);
   // During a standstill the query would go to the leader, whose hash would be mistaken for this replica's.
   if (backend.replica.standsStill) throw sourceChanged;
   let last!: EtcdResult;
