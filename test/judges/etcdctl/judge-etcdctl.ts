@@ -12,7 +12,9 @@ const loadRows: Rows = {
   // It reads /metrics, and ignores --cacert for that.
   "check datascale": (etcdctl) =>
     etcdctl.at(0).prints("check datascale --insecure-skip-tls-verify", /PASS: Approximate/),
-  "check perf": (etcdctl) => etcdctl.prints("check perf", /PASS$/),
+  // Its slowest request waits for the handshakes of 50 clients with every endpoint. On two cores, those with three
+  // endpoints exceed its limit, with etcd too.
+  "check perf": (etcdctl) => etcdctl.at(0).prints("check perf", /PASS$/),
 };
 
 /** Defines a test for each command of this etcdctl, on one cluster of three replicas with TLS. */
