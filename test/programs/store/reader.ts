@@ -2,6 +2,7 @@
 import assert from "node:assert";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Simulator } from "../../../src/entries/programs.ts";
+import { watchForBlocked } from "./blocked-replicas.ts";
 import type { Access, Registers } from "./registers.ts";
 
 /** Time to notice a dead connection, and to elect a leader. */
@@ -16,9 +17,12 @@ export const keepReading = async (
   forMs: number,
 ): Promise<void> => {
   let [disturbedAtMs, faultsOver] = [Number.NEGATIVE_INFINITY, 0];
+  const isAnyBlocked = watchForBlocked(sim);
+  const fullHosts = (): string[] =>
+    sim.faults().flatMap(({ kind, host, isOver }) => (kind === "fullDisks" && !isOver ? host : []));
   const look = (): void => {
     const others = sim.faults().filter(({ kind }) => kind !== "fullDisks");
-    if (others.length > faultsOver) disturbedAtMs = performance.now();
+    if (isAnyBlocked(fullHosts()) || others.length > faultsOver) disturbedAtMs = performance.now();
     faultsOver = others.filter(({ isOver }) => isOver).length;
   };
   const looking = setInterval(look, pollMs);
@@ -27,7 +31,7 @@ export const keepReading = async (
     const outcome = await registers.get(access);
     look();
     if (outcome.status === "fulfilled" || fromMs < Math.max(disturbedAtMs, operator.restartedAtMs) + graceMs) continue;
-    const full = sim.faults().flatMap(({ kind, host, isOver }) => (kind === "fullDisks" && !isOver ? host : []));
+    const full = fullHosts();
     const state = full.length === 0 ? "no fault is active" : `only disks are full (${full.sort().join(", ")})`;
     assert.fail(`a read fails while ${state}: ${outcome.reason.message}`);
   }

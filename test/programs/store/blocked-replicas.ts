@@ -1,0 +1,23 @@
+// A replica's backlog can exceed its reserve. If its disk fills just then, the replica is blocked until there is space:
+// see "What can still block a replica" in docs/store/disks.md.
+import type { Simulator } from "../../../src/entries/programs.ts";
+import { hostOf, replicaIds, startedLine } from "./layout.ts";
+
+/** A replica receives its backlog within about this time of its start. */
+const catchUpMs = 500;
+
+/** Returns a function to call regularly, with the hosts whose disks are full. It tells whether a replica is so blocked. */
+export const watchForBlocked = (sim: Simulator): ((full: readonly string[]) => boolean) => {
+  const watchers = replicaIds.map(hostOf).map((host) => {
+    const startOffset = (): number => sim.output(host).lastIndexOf(startedLine);
+    let [offset, startedAtMs, wasFull, isSurprised] = [startOffset(), Number.NEGATIVE_INFINITY, false, false];
+    return (full: readonly string[]): boolean => {
+      const isFull = full.includes(host);
+      if (startOffset() !== offset) [offset, startedAtMs, isSurprised] = [startOffset(), performance.now(), false];
+      if (isFull !== wasFull) isSurprised = isFull && performance.now() - startedAtMs < catchUpMs;
+      wasFull = isFull;
+      return isSurprised && sim.output(host).includes("disk stalled", offset);
+    };
+  });
+  return (full) => watchers.map((isBlocked) => isBlocked(full)).includes(true);
+};
