@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { gzipSync } from "node:zlib";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it } from "vitest";
 import { encodingOf, prefixOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
 import { codecOf } from "../../../../src/server/frontends/etcd/schema/codec.ts";
 import { configureEtcd } from "../../../../src/server/local-cluster/local-etcd.ts";
@@ -38,7 +38,8 @@ let replicas: ReplicaProcesses;
 let replica: ServeProcess;
 let honest: EtcdClient;
 
-beforeAll(async () => {
+// A process keeps the memory that it has freed, so each test has its own.
+beforeEach(async () => {
   replicas = await ReplicaProcesses.start({}, 1, { later: [0] });
   await configureEtcd(replicas.cluster, "plain");
   replica = new ServeProcess(replicas.fileOf(0), [`--max-old-space-size=${heapMiBMax}`, builtCommand]);
@@ -47,7 +48,7 @@ beforeAll(async () => {
   await honest.call("Put", { key: Buffer.from("L"), value: Buffer.alloc(1_000_000) });
 });
 
-afterAll(async () => {
+afterEach(async () => {
   honest[Symbol.dispose]();
   await replica[Symbol.asyncDispose]();
   await replicas[Symbol.asyncDispose]();
