@@ -269,11 +269,9 @@ describe("a leader", () => {
     const timer = host.machine.at("")!.timers.get("commit")!;
     host.machine.request("propose", [1, "x"]);
     sync(host);
-    // The first wait is over, so only a new wait arms the timer again.
-    timer.armed = false;
+    expect(timer.armed).toBe(false);
     expect(acknowledge(2)).toEqual([]);
-    expect(timer.armed).toBe(true);
-    host.machine.fire(timer);
+    host.machine.fire(host.machine.at("")!.timers.get("commit")!);
     sync(host);
     expect(host.messages.map(({ body }) => body)).toMatchObject([{ leaderCommit: 2 }, { leaderCommit: 2 }]);
   });

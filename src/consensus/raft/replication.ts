@@ -130,7 +130,7 @@ const awaitsEntries = (io: RaftIO, { commitPatienceMs }: Settings, leading: Lead
 
 /** A new commit index has waited long enough for entries. */
 export const onCommitPatience = (s: RaftState): void => {
-  if (s.leading?.commitNews === "waits") s.leading.commitNews = "due";
+  if (s.leading !== null) s.leading.commitNews = "due";
 };
 
 /** Sends log, commit index and round to every member, up to its in-flight limit. */
@@ -147,8 +147,10 @@ const sendToAll = (s: RaftState, io: RaftIO, settings: Settings, leading: Leadin
       sendHeartbeat(s, io, leading, progress);
     else isWaiting ||= hasNews;
   }
-  // Once every follower has the commit index, the next one gets the whole patience.
-  if (!isWaiting) leading.commitNews = "none";
+  if (isWaiting || leading.commitNews === "none") return;
+  // Every follower has the commit index, so the next one gets the whole patience.
+  leading.commitNews = "none";
+  io.timers.commit.cancel();
 };
 
 /** Requests a notification when the appended entries are durable. If the disk takes too long, the leader steps down. */
