@@ -261,21 +261,6 @@ describe("a leader", () => {
     expect(toldWith(null)).toEqual({ atOnce: [], later: [1, 1] });
   });
 
-  it("a commit index that went with entries does not shorten the patience for the next one", () => {
-    const host = leader({ commitPatienceMs: 5 });
-    const reply = { kind: "AppendEntriesReply", term: 1, success: true, hintIndex: 0, hintTerm: 0, round: 0 } as const;
-    const acknowledge = (matchIndex: number) => [1, 2].flatMap((from) => hear(host, from, { ...reply, matchIndex }));
-    expect(acknowledge(1)).toEqual([]);
-    const timer = host.machine.at("")!.timers.get("commit")!;
-    host.machine.request("propose", [1, "x"]);
-    sync(host);
-    expect(timer.armed).toBe(false);
-    expect(acknowledge(2)).toEqual([]);
-    host.machine.fire(host.machine.at("")!.timers.get("commit")!);
-    sync(host);
-    expect(host.messages.map(({ body }) => body)).toMatchObject([{ leaderCommit: 2 }, { leaderCommit: 2 }]);
-  });
-
   it("a leader asks the host to call its `settled` handler only if it has something to send", () => {
     const host = leader();
     const wantedBy = (act: () => void) => {

@@ -136,7 +136,6 @@ export const onCommitPatience = (s: RaftState): void => {
 /** Sends log, commit index and round to every member, up to its in-flight limit. */
 const sendToAll = (s: RaftState, io: RaftIO, settings: Settings, leading: Leading): void => {
   let shared: Pack | null = null;
-  let isWaiting = false;
   for (const progress of leading.progress) {
     if (progress === null) continue;
     if (progress.phase !== "snapshot") shared = sendLog(s, io, settings, leading, progress, shared);
@@ -145,12 +144,8 @@ const sendToAll = (s: RaftState, io: RaftIO, settings: Settings, leading: Leadin
     const owesCommit = hasNews && !awaitsEntries(io, settings, leading);
     if (progress.heartbeatDue || owesCommit || progress.roundSent < leading.round)
       sendHeartbeat(s, io, leading, progress);
-    else isWaiting ||= hasNews;
   }
-  if (isWaiting || leading.commitNews === "none") return;
-  // Every follower has the commit index, so the next one gets the whole patience.
-  leading.commitNews = "none";
-  io.timers.commit.cancel();
+  if (leading.commitNews === "due") leading.commitNews = "none";
 };
 
 /** Requests a notification when the appended entries are durable. If the disk takes too long, the leader steps down. */

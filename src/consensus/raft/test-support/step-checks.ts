@@ -187,7 +187,8 @@ export const checkRole = (server: Server, before: Before): void => {
     "a leader runs only its own timers",
   );
   ensureEqual(runs("disk"), leading.storeAsked > s.storedIndex, "waits for the disk");
-  if (runs("commit"))
+  // A read under a lease sends the commit index early, and the wait then starts over for the next commit index.
+  if (settings.lease === null && runs("commit"))
     ensure(
       node.timerNamed("commit")!.dueMs <= (before.commitTimerMs ?? Infinity),
       "a commit index is delayed only once",
