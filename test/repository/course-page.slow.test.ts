@@ -82,9 +82,10 @@ describe("docs/learn/course.md", () => {
   const lessons = course
     .flatMap((chapter) => chapter.concepts)
     .map((concept) => [commandOf(concept) ?? "lab", concept.violates] as const);
-  // Several concepts may share a command, and some commands take minutes.
+  // Several concepts may share a command, and some commands take minutes. Only the campaign runs them all.
   const distinct = [...new Map(lessons.map((one) => [one.join(), one])).values()];
-  it.each(distinct.filter(([command]) => !elsewhere.test(command)))(
+  const here = distinct.filter(([command]) => !elsewhere.test(command));
+  it.each(here.filter((_, at) => isCampaign || at % 3 === 0))(
     "the command %s gives the verdict that the page states",
     async (command, violates) =>
       command.startsWith("run") ? expectVerdict(command, violates) : expectSuccess(command),

@@ -4,7 +4,8 @@ import { lessons } from "./lessons.ts";
 import { playgroundOf } from "./show-lesson.ts";
 import { playAtRandom } from "./test-support/random-play.ts";
 
-const seeds = Array.from({ length: process.env["QUORATE_CAMPAIGN"] === "1" ? 10 : 1 }, (_, at) => at + 1);
+const isCampaign = process.env["QUORATE_CAMPAIGN"] === "1";
+const seeds = Array.from({ length: isCampaign ? 10 : 1 }, (_, at) => at + 1);
 
 describe.each(lessons)("the playground of $id", (lesson) => {
   const venue = playgroundOf(lesson)!;
@@ -22,7 +23,8 @@ describe.each(lessons)("the playground of $id", (lesson) => {
     for (const seed of seeds) expect(playAtRandom(venue, undefined, seed, 25).clip.limit).not.toMatch(/failed/);
   });
 
-  it.each(venue.playground.goals)("lets random play reach $id only if that is possible", ({ id, isImpossible }) => {
+  const goals = venue.playground.goals.filter(({ isImpossible }) => isCampaign || isImpossible);
+  it.each(goals)("lets random play reach $id only if that is possible", ({ id, isImpossible }) => {
     // Further seeds are worth their time only where they could refute the goal.
     for (const seed of isImpossible ? seeds : seeds.slice(0, 1)) {
       const { wasReached, session } = playAtRandom(venue, id, seed, seed === 1 ? 12 : 40);
