@@ -6,8 +6,8 @@ import { hostOf, replicaIds, startedLine } from "./layout.ts";
 /** A replica receives its backlog within about this time of its start. */
 const catchUpMs = 500;
 
-/** Returns a function to call regularly, with the hosts whose disks are full. It tells whether a replica is so blocked. */
-export const watchForBlocked = (sim: Simulator): ((full: readonly string[]) => boolean) => {
+/** Returns a function to call regularly, with the hosts whose disks are full. It counts the replicas so blocked. */
+export const watchForBlocked = (sim: Simulator): ((full: readonly string[]) => number) => {
   const watchers = replicaIds.map(hostOf).map((host) => {
     const startOffset = (): number => sim.output(host).lastIndexOf(startedLine);
     let [offset, startedAtMs, wasFull, isSurprised] = [startOffset(), Number.NEGATIVE_INFINITY, false, false];
@@ -19,5 +19,5 @@ export const watchForBlocked = (sim: Simulator): ((full: readonly string[]) => b
       return isSurprised && sim.output(host).includes("disk stalled", offset);
     };
   });
-  return (full) => watchers.map((isBlocked) => isBlocked(full)).includes(true);
+  return (full) => watchers.filter((isBlocked) => isBlocked(full)).length;
 };

@@ -121,7 +121,7 @@ export const exerciseStore = async (sim: Simulator, build: BuildName, busyMs: nu
     ...[first, second].map((kv) => keepBusy(clientSteps(run, kv), pace)),
     builds[build].hasGrpc && keepBusy(grpcSteps(run, operator), { forMs: busyMs, pauseMsMax: busyMs / 8 }),
     keepBusy(operatorSteps(sim, ofOperator, operator), { forMs: busyMs, pauseMsMax: 5_000 }),
-    keepReading(sim, registers, nativeAccess(first), operator, 2 * busyMs),
+    keepReading(sim, registers, first, operator, 2 * busyMs),
   ]);
   await sim.healed();
   await operator.finish();
