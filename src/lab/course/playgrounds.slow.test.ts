@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
+import { isCampaign, runsOf } from "../../../test/support/scale.ts";
 import { checkPlayground } from "../../lesson/playground/check-playground.ts";
 import { lessons } from "./lessons.ts";
 import { playgroundOf } from "./show-lesson.ts";
 import { playAtRandom } from "./test-support/random-play.ts";
 
-const isCampaign = process.env["QUORATE_CAMPAIGN"] === "1";
-const seeds = Array.from({ length: isCampaign ? 10 : 1 }, (_, at) => at + 1);
+const seeds = Array.from({ length: runsOf(1, 10) }, (_, at) => at + 1);
 
 describe.each(lessons)("the playground of $id", (lesson) => {
   const venue = playgroundOf(lesson)!;

@@ -37,9 +37,9 @@ export const keepReading = async (
     const outcome = await registers.get(nativeAccess(kv));
     look();
     if (outcome.status === "fulfilled" || fromMs < Math.max(disturbedAtMs, operator.restartedAtMs) + graceMs) continue;
+    const full = fullHosts();
     // A new leader serves no reads while no majority can store its entries.
     if (blocked + (await countBehind(kv)) >= 2) continue;
-    const full = fullHosts();
     const state = full.length === 0 ? "no fault is active" : `only disks are full (${full.sort().join(", ")})`;
     assert.fail(`a read fails while ${state}: ${outcome.reason.message}`);
   }
