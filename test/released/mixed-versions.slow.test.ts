@@ -1,9 +1,14 @@
 import { expect, it } from "vitest";
+import { isCampaign } from "../support/scale.ts";
 import { Load } from "./load.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 import { releases } from "./release.ts";
 
-it.each(releases)(
+const firstAndLast = [releases[0], releases.at(-1)!];
+const withPbft = releases.slice(releases.indexOf("0.2.0"));
+
+// Each upgrade takes a quarter of a minute, so only the campaign tries every release.
+it.each(isCampaign ? releases : firstAndLast)(
   "a rolling upgrade from %s, with a rollback midway, loses no write of either build's client",
   async (release) => {
     await using cluster = await MixedCluster.of(release, "key-value");
@@ -39,7 +44,7 @@ it.each(releases)(
   },
 );
 
-it.each(["0.2.0", "0.3.0"] as const)(
+it.each(isCampaign ? withPbft : withPbft.slice(-1))(
   "a PBFT cluster of %s keeps its keys, and takes writes of both clients, in a rolling upgrade",
   async (release) => {
     await using cluster = await MixedCluster.of(release, "pbft");

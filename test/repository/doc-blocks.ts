@@ -217,16 +217,20 @@ const brokenLinks = (page: string, markdown: string): readonly string[] =>
     /^[a-z]+:/.test(target) || existsSync(join(root, dirname(page), target)) ? [] : [`${page} links to ${target}`],
   );
 
-/** Compiles and runs a page's code blocks, and checks its links. Returns one line per problem. */
-export function checkPage(page: string): readonly string[] {
+/**
+ * Compiles and runs a page's code blocks, and checks its links. Returns one line per problem. Without `runsPrograms`, a
+ * page that has TypeScript is only compiled, because its commands and their output depend on those programs.
+ */
+export function checkPage(page: string, { runsPrograms = true } = {}): readonly string[] {
   const markdown = readFileSync(join(root, page), "utf8");
   const blocks = blocksOf(markdown);
   const folder = folderFor(page);
   const code = blocks.filter(({ language }) => language === "ts");
   for (const { file, text } of code) writeFileSync(join(folder, file), text);
   const compiled = code.length === 0 ? { status: 0, output: "" } : run([tsc, "-p", "."], folder);
+  const checked = runsPrograms || code.length === 0 ? blocks : [];
   const findings = [
-    ...blocks.flatMap((block) =>
+    ...checked.flatMap((block) =>
       checkBlock(folder, block, blocks).map((finding) => `${page}:${block.line} ${finding}`),
     ),
     ...brokenLinks(page, markdown),

@@ -1,6 +1,7 @@
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
+import { isCampaign } from "../support/scale.ts";
 import { checkPage } from "./doc-blocks.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -14,11 +15,19 @@ const pages = [
 
 describe("the code blocks of the documentation", () => {
   it.each(pages)("%s has only working code blocks and links", (page) => {
-    expect(checkPage(page)).toEqual([]);
+    const runsPrograms = isCampaign || /(README|tutorial)\.md$/.test(page);
+    expect(checkPage(page, { runsPrograms })).toEqual([]);
   });
 
   it("the check passes correct blocks", () => {
     expect(checkPage("test/repository/gates/docs/right-blocks.md")).toEqual([]);
+  });
+
+  it("the check reports compile errors and broken links without running anything", () => {
+    expect(checkPage("test/repository/gates/docs/wrong-blocks.md", { runsPrograms: false })).toEqual([
+      expect.stringContaining("does not compile"),
+      expect.stringContaining("links to no-such-page.md"),
+    ]);
   });
 
   it("the check reports each incorrect block", () => {

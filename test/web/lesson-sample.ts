@@ -1,5 +1,5 @@
 import { lessons } from "../../src/lab/course/lessons.ts";
 import { isCampaign } from "../support/scale.ts";
 
-/** A lesson takes ten seconds in a browser, so outside the campaign a suite takes every sixth one, from `first` on. */
-export const lessonSample = (first: number) => lessons.filter((_, at) => isCampaign || at % 6 === first);
+/** A lesson takes ten seconds in a browser, so outside the campaign a suite takes every twelfth one, from `first` on. */
+export const lessonSample = (first: number) => lessons.filter((_, at) => isCampaign || at % 12 === first);

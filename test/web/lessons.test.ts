@@ -83,7 +83,7 @@ describe.each([
   });
   afterAll(() => shared.page.close());
 
-  it.each(lessonSample(site === "served" ? 0 : 3))(
+  it.each(lessonSample(site === "served" ? 0 : 6))(
     "walks through $id, with caption and picture on the first screen",
     async ({ id, runs, rule }) => {
       const { page, errors } = shared;

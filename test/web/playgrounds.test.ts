@@ -103,7 +103,7 @@ const solve = async (page: Page, venue: Venue, goal: Goal): Promise<void> => {
 
 describe.each([
   { name: "desktop", options: desktop, first: 1 },
-  { name: "phone", options: phone, first: 4 },
+  { name: "phone", options: phone, first: 7 },
 ])("on a $name", ({ options, first }) => {
   let shared: Awaited<ReturnType<typeof newPage>>;
   beforeAll(async () => {

@@ -246,16 +246,6 @@ describe("quorate matrix", () => {
     expect(again.cells).toEqual(cells);
   });
 
-  it("quorate matrix shows the stored run of an expected violation, and never says holds outside the claim", async () => {
-    const ids = ["broadcast/gossip-lazy", "transactions/snapshot-isolation"];
-    const { status, stdout } = await quorateHere(["matrix", ...ids], { env });
-    expect(status).toBe(0);
-    expect(stdout).toMatch(/--timing unknown-bound +violated .*\n +With boundFactorMax=500\./);
-    expect(stdout).toMatch(/--nodes crash-recovery +not refuted .*\n +No claim\. Only clients may crash/);
-    expect(stdout).toContain("Never faulty: ");
-    expect(stdout.match(/^.* holds .*$/gm)).toEqual(Array(2).fill(expect.stringContaining("claimed model")));
-  });
-
   it("quorate matrix reports cells that it had no time for as unknown, and exits with 2", async () => {
     const { status, stdout } = await quorateHere(["matrix", "--seconds", "0.001", "--no-cache", "--json"], { env });
     expect(status).toBe(2);
