@@ -4,6 +4,7 @@ export default defineConfig({
   test: {
     name: "web",
     include: ["test/web/**/*.test.ts"],
+    exclude: process.env["QUORATE_CAMPAIGN"] === "1" ? [] : ["**/*.long.test.ts"],
     // These limits only end a test that hangs.
     testTimeout: 900_000,
     hookTimeout: 900_000,
