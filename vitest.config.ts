@@ -16,7 +16,7 @@ const otherTiers = [
 const commands = [
   "test/repository/*.test.ts",
   "test/{e2e/cli,exercises,conformance,determinism}/**/*.test.ts",
-  "src/{cli,runners,wire,client,server}/**/*.test.ts",
+  "src/{cli,programs,course/hand-ins,tools/{child-processes,errors,maelstrom,package,real-processes,user-files,workers},service/{wire,client,server}}/**/*.test.ts",
 ];
 
 const measureFile = "scripts/test/measure-file.mjs";
@@ -74,7 +74,10 @@ export default defineConfig({
           ...workers,
           name: "pure",
           include: ["src/**/*.test.ts"],
-          exclude: ["src/{host,wire,client,server,runners,cli}/**", ...otherTiers],
+          exclude: [
+            "src/{cli,programs,course/hand-ins,tools/{child-processes,errors,maelstrom,package,real-processes,user-files,workers},service/{host,wire,client,server}}/**",
+            ...otherTiers,
+          ],
           setupFiles: [measureFile, "test/support/fast-check-seed.ts"],
           // Both cores of a small machine; by itself vitest would leave one of two to others.
           maxWorkers: Math.max(2, availableParallelism() - 1),
@@ -102,7 +105,7 @@ export default defineConfig({
         test: {
           ...withProcesses,
           name: "processes",
-          include: ["test/**/*.test.ts", "src/host/**/*.test.ts"],
+          include: ["test/**/*.test.ts", "src/service/host/**/*.test.ts"],
           exclude: [...withProcesses.exclude, ...commands],
           maxWorkers: 1,
           sequence: { groupOrder: 2 },

@@ -1,9 +1,9 @@
 // `npm run refutations [-- SECONDS]` finds a run for each violation that theory expects in the matrix, and writes the seeds
-// to src/lab/catalog/refutations.json. It keeps the seeds that still work, and gives each other cell SECONDS of CPU time.
+// to src/course/lab/catalog/refutations.json. It keeps the seeds that still work, and gives each other cell SECONDS of CPU time.
 import { writeFileSync } from "node:fs";
-import { thrownId } from "../src/check/properties/thrown-id.ts";
-import { type Refutation, refutations, violatedAt } from "../src/lab/catalog/refutations.ts";
-import { PropertyError, searchedSource } from "../src/simulate/index.ts";
+import { type Refutation, refutations, violatedAt } from "../src/course/lab/catalog/refutations.ts";
+import { thrownId } from "../src/tools/checkers/properties/thrown-id.ts";
+import { PropertyError, searchedSource } from "../src/tools/simulator/index.ts";
 import { cpuSeconds } from "./cpu-seconds.ts";
 
 const seconds = Number(process.argv[2] ?? 30);
@@ -44,7 +44,10 @@ const search = (cell: Refutation): number | undefined => {
 const cells = refutations();
 const seeds = Object.fromEntries(cells.map(({ key, seed }) => [key, seed]));
 const save = (): void =>
-  writeFileSync(new URL("../src/lab/catalog/refutations.json", import.meta.url), `${JSON.stringify(seeds, null, 2)}\n`);
+  writeFileSync(
+    new URL("../src/course/lab/catalog/refutations.json", import.meta.url),
+    `${JSON.stringify(seeds, null, 2)}\n`,
+  );
 
 for (const [at, cell] of cells.entries()) {
   if (cell.seed !== undefined && tryAt(cell, cell.seed) !== undefined) continue;
@@ -59,6 +62,8 @@ console.log(`refutations: ${cells.length - missing} of ${cells.length} cells hav
 for (const [key, text] of brokenProperties) console.error(`refutations: fix the property: ${key}, ${text}`);
 if (brokenProperties.size > 0) process.exitCode = 1;
 if (missing > 0) {
-  console.error("Give more time, or list the settings that the others need in src/lab/catalog/theory-exceptions.ts.");
+  console.error(
+    "Give more time, or list the settings that the others need in src/course/lab/catalog/theory-exceptions.ts.",
+  );
   process.exitCode = 1;
 }

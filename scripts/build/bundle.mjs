@@ -57,7 +57,7 @@ async function bundleCode(input, platform, options) {
 }
 
 const sourcesOf = (names) => inputOf(names, join(root, "src"), ".ts");
-const exportedEntries = typedEntries.filter((entry) => entry.startsWith("entries/"));
+const exportedEntries = typedEntries.filter((entry) => /^entries\/[^/]+$/.test(entry));
 
 const bundleModules = () => bundleCode(sourcesOf(entries), "neutral");
 
@@ -127,7 +127,7 @@ if (withTypes) {
 }
 for (const entry of exportedEntries)
   writeFileSync(join(dist, "commonjs", `${entry}.d.cts`), `export * from "../../${entry}.js";\n`);
-const { codeHash } = await import(pathToFileURL(join(dist, "runners", "code-version.js")).href);
+const { codeHash } = await import(pathToFileURL(join(dist, "tools", "package", "code-version.js")).href);
 const version = codeHash(join(root, "src"));
 writeFileSync(join(dist, "code-version"), version);
 writePage(version);

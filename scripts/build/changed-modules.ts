@@ -1,6 +1,6 @@
 // Known bugs that wrap a module instead of changing one of its rules: the line of the correct protocol that the bug undoes,
 // and the line that would do the same.
-import type { ChangedRule } from "../../src/lab/catalog/bugs.ts";
+import type { ChangedRule } from "../../src/course/lab/catalog/bugs.ts";
 
 const changed = (file: string, text: string, wrong: string, about?: string): ChangedRule => ({
   ...(about === undefined ? {} : { about }),
@@ -10,14 +10,14 @@ const changed = (file: string, text: string, wrong: string, about?: string): Cha
 
 const acceptorMemory = "disk: { promised: noBallot, accepted: null }";
 const forgetsPromise = changed(
-  "textbook/consensus/paxos/acceptor.ts",
+  "course/textbook/consensus/paxos/acceptor.ts",
   acceptorMemory,
   "state: { promised: noBallot, accepted: null } // a crash clears it",
   "An acceptor keeps its promise and its vote on disk.",
 );
 const broadcast = (strength: string): ChangedRule =>
   changed(
-    "textbook/convergence/operation-based.scenario.ts",
+    "course/textbook/convergence/operation-based.scenario.ts",
     "(rules.broadcast ?? ((asked) => asked))",
     `(() => "${strength}")`,
     "Operations travel by the broadcast that was asked for.",
@@ -25,7 +25,7 @@ const broadcast = (strength: string): ChangedRule =>
 
 const watchWithout = (option: string): ChangedRule =>
   changed(
-    "store/watch/watch-polling.ts",
+    "service/store/watch/watch-polling.ts",
     "const next = { ...request, after, skip: result.skip ?? 0 };",
     `const next = { ...request, after, skip: result.skip ?? 0, ...(result.skip && { ${option}: undefined }) };`,
     "A watch continues with all its options.",
@@ -33,7 +33,7 @@ const watchWithout = (option: string): ChangedRule =>
 
 const changeAtStepDown = (wrong: string): ChangedRule =>
   changed(
-    "consensus/raft/pending-requests.ts",
+    "service/consensus/raft/pending-requests.ts",
     'if (change !== null) io.up.refused(change.id, "outcome unknown", s.leader);',
     wrong,
     "A leader that steps down ends its membership change, which the next leader may complete.",
@@ -48,7 +48,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "register/quorums-that-miss": [
     changed(
-      "textbook/registers/regular-register.scenario.ts",
+      "course/textbook/registers/regular-register.scenario.ts",
       "waitsFor = (members) => members",
       "waitsFor = (members) => members - 1",
       "How many processes of a write quorum a writer waits for.",
@@ -56,14 +56,14 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "register/half-is-majority": ["isRead", "isWrite"].map((name) =>
     changed(
-      "textbook/registers/quorums.ts",
+      "course/textbook/registers/quorums.ts",
       `${name}: (members, all) => members.length >= majorityOf(all.length)`,
       `${name}: (members, all) => 2 * members.length >= all.length`,
     ),
   ),
   "membership/M7": [
     changed(
-      "consensus/raft/raft.ts",
+      "service/consensus/raft/raft.ts",
       "s.currentTerm = termAndVote.value.term;\n  s.votedFor = termAndVote.value.votedFor;",
       "s.currentTerm = 0;\ns.votedFor = null; // and the log is empty",
       "A restarted server reads its term, its vote and its log from disk.",
@@ -71,28 +71,28 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "membership/snapshot-has-present-members": [
     changed(
-      "consensus/raft/snapshot-store.ts",
+      "service/consensus/raft/snapshot-store.ts",
       "const configuration = configurationAt(s, index);",
       "const configuration = configurationOfServer(s);",
     ),
   ],
   "membership/keeps-members-at-install": [
     changed(
-      "consensus/raft/snapshot-store.ts",
+      "service/consensus/raft/snapshot-store.ts",
       "s.configurations = [{ index: lastIncludedIndex, configuration }, ...later];",
       "s.configurations = [{ index: lastIncludedIndex, configuration: configurationOfServer(s) }];",
     ),
   ],
   "membership/voters-of-file-at-restart": [
     changed(
-      "consensus/raft/log.ts",
+      "service/consensus/raft/log.ts",
       "const configuration = snapshot.value?.head.configuration ?? configurationOf(voters ?? io.nodes, learners);",
       "const configuration = configurationOf(io.nodes, []);",
     ),
   ],
   "reads/any-answer-confirms": [
     changed(
-      "consensus/raft/replication.ts",
+      "service/consensus/raft/replication.ts",
       "progress.roundAcknowledged = reply.round;",
       "progress.roundAcknowledged = leading.round;",
       "An answer confirms the reads that came before its question, and no later ones.",
@@ -100,7 +100,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "reads/lease-after-transfer": [
     changed(
-      "consensus/raft/leadership-transfer.ts",
+      "service/consensus/raft/leadership-transfer.ts",
       "leading.leaseForfeited = true;",
       "leading.leaseForfeited = false;",
       "A leader that hands over gives up its lease.",
@@ -108,7 +108,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "raft/counts-applied-bytes": [
     changed(
-      "consensus/raft/proposals.ts",
+      "service/consensus/raft/proposals.ts",
       "leading.tailBytes += settings.bytesOf(command);",
       "leading.tailBytes += settings.bytesOf(command) + 1;",
       "Bytes of commands that are not applied yet. Applying a command subtracts its size.",
@@ -116,7 +116,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "raft/counts-refused-reads": [
     changed(
-      "consensus/raft/pending-requests.ts",
+      "service/consensus/raft/pending-requests.ts",
       "s.readsOpen -= ids.length;",
       "",
       "Refused reads are no longer pending.",
@@ -124,7 +124,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "raft/claims-disk-space": [
     changed(
-      "consensus/raft/disk-space.ts",
+      "service/consensus/raft/disk-space.ts",
       "hasSpace = s.noSpace === null && s.damage === undefined",
       "hasSpace = true",
       "A voter says whether it has space.",
@@ -132,7 +132,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "pbft/quorum-2f": [
     changed(
-      "consensus/pbft/replica.ts",
+      "service/consensus/pbft/replica.ts",
       "quorum: Math.floor((replicas.length + f) / 2) + 1",
       "quorum: 2 * f",
       "Any two quorums share a correct replica.",
@@ -140,7 +140,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "pbft/new-view-forgets": [
     changed(
-      "consensus/pbft/view-change.ts",
+      "service/consensus/pbft/view-change.ts",
       "io.sign<ViewChange>({ view, stable: s.stable, proof: s.proof, prepared })",
       "io.sign<ViewChange>({ view, stable: s.stable, proof: s.proof, prepared: [] })",
       "A view change lists the prepared batches, which the new view must order again.",
@@ -148,7 +148,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "pbft/view-change-without-certificates": [
     changed(
-      "consensus/pbft/view-change.ts",
+      "service/consensus/pbft/view-change.ts",
       "return isAuthentic(io, settings, change) && hasValidCertificates(io, settings, change.body);",
       "return isAuthentic(io, settings, change);",
       "A view change must prove that its batches were prepared.",
@@ -156,7 +156,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "pbft/counts-any-vote": [
     changed(
-      "consensus/pbft/normal-case.ts",
+      "service/consensus/pbft/normal-case.ts",
       "vote.view === view && vote.digest === digest",
       "vote.view === view",
       "A prepare or a commit counts only for the batch that it names.",
@@ -164,7 +164,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "pbft/second-pre-prepare": [
     changed(
-      "consensus/pbft/normal-case.ts",
+      "service/consensus/pbft/normal-case.ts",
       "if (slot.order !== null && slot.order.body.digest !== digest) return;",
       "if (slot.order !== null && slot.order.body.digest !== digest) forgetOrder(slot, view + 1);",
       "A backup accepts one batch for each view and sequence number.",
@@ -172,7 +172,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "pbft/checkpoint-without-quorum": [
     changed(
-      "consensus/pbft/checkpoints.ts",
+      "service/consensus/pbft/checkpoints.ts",
       "if (proof.length >= settings.quorum)",
       "if (proof.length >= 1)",
       "A checkpoint is stable once a quorum has signed it.",
@@ -180,7 +180,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "pbft/believes-first-reply": [
     changed(
-      "consensus/pbft/client.ts",
+      "service/consensus/pbft/client.ts",
       "replyQuorum: f + 1",
       "replyQuorum: 1",
       "One of f + 1 equal replies comes from a correct replica.",
@@ -188,7 +188,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "service/counts-answered-requests": [
     changed(
-      "replication/replica/forwarding.ts",
+      "service/replication/replica/forwarding.ts",
       "f.pending.delete(id);",
       "",
       "An answered request is no longer pending.",
@@ -196,7 +196,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "service/counts-answered-bytes": [
     changed(
-      "replication/replica/forwarding.ts",
+      "service/replication/replica/forwarding.ts",
       "f.bytes -= one.bytes;",
       "",
       "Bytes of answered requests are not pending.",
@@ -204,7 +204,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "service/counts-refused-commands": [
     changed(
-      "replication/replica/commands.ts",
+      "service/replication/replica/commands.ts",
       'if (waiting.kind === "execute") s.commands -= waiting.commands;',
       "",
       "Refused commands are no longer pending.",
@@ -212,7 +212,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "requests/any-leader-completes-transfer": [
     changed(
-      "replication/replica/operations.ts",
+      "service/replication/replica/operations.ts",
       "if (to === s.leader)",
       "if (to !== undefined && s.leader !== null && s.leader !== io.self)",
       "A transfer succeeds when its target leads.",
@@ -220,7 +220,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "requests/late-transfer-refused": [
     changed(
-      "consensus/raft/leadership-transfer.ts",
+      "service/consensus/raft/leadership-transfer.ts",
       'sent ? "outcome unknown" : "lags"',
       '"lags"',
       "A successor that was told to start an election may still do so.",
@@ -232,7 +232,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   "requests/change-unanswered": [changeAtStepDown("")],
   "requests/follower-waits-for-old-leader": [
     changed(
-      "consensus/raft/roles.ts",
+      "service/consensus/raft/roles.ts",
       "refuseAsked(s, io);",
       "",
       "When the leader changes, a follower refuses the reads that wait for its reply.",
@@ -240,7 +240,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "requests/read-waits-for-removed-voter": [
     changed(
-      "consensus/raft/membership.ts",
+      "service/consensus/raft/membership.ts",
       "confirmReads(s, io, settings);",
       "",
       "With a new configuration, the replies so far may be a quorum.",
@@ -248,7 +248,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "requests/commands-unanswered": [
     changed(
-      "replication/replica/leadership.ts",
+      "service/replication/replica/leadership.ts",
       "[...s.proposed.values(), ...s.waiting.values()]",
       "[...s.proposed.values()]",
       "A leader that steps down redirects every client with a pending command.",
@@ -258,7 +258,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   "watch/forgets-previous": [watchWithout("previous")],
   "lease/restores-time-ahead": [
     changed(
-      "replication/replica/snapshots.ts",
+      "service/replication/replica/snapshots.ts",
       "s.committedMs = Math.max(s.committedMs, timeMs);",
       "s.committedMs = Math.max(s.committedMs, timeMs) + 5;",
       "A restored snapshot has the service time of its last entry.",
@@ -266,7 +266,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "key-value/deletes-end": [
     changed(
-      "store/kv/span.ts",
+      "service/store/kv/span.ts",
       'return { from: key, end: end === "\\0" ? null : end };',
       'return { from: key, end: end === "\\0" ? null : end + "\\0" };',
       "The end of a range does not belong to the range.",
@@ -274,7 +274,7 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "key-value/version-off-by-one": [
     changed(
-      "store/kv/conditions.ts",
+      "service/store/kv/conditions.ts",
       'if (relation === "=") return is === value;',
       'if (relation === "=") return is === value + 1;',
     ),

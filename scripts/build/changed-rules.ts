@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import ts from "typescript";
-import type { ChangedRule, KnownBug, SourceText } from "../../src/lab/catalog/bugs.ts";
+import type { ChangedRule, KnownBug, SourceText } from "../../src/course/lab/catalog/bugs.ts";
 import { changedModules } from "./changed-modules.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -23,7 +23,13 @@ const filesIn = (folder: string): readonly string[] =>
     .sort();
 
 /** The folders of src/ with protocols and their known bugs. */
-const folders = ["consensus", "replication", "store", "textbook", "verification"];
+const folders = [
+  "service/consensus",
+  "service/replication",
+  "service/store",
+  "course/textbook",
+  "course/service-scenarios",
+];
 
 const readSources = (): readonly Source[] =>
   folders
@@ -128,7 +134,7 @@ const tables: readonly Table[] = sources.flatMap(({ file, nodes }) =>
       }),
 );
 
-const isInTextbook = (file: string): boolean => file.startsWith("src/textbook/");
+const isInTextbook = (file: string): boolean => file.startsWith("src/course/textbook/");
 
 /** Of several tables the one whose type is named where the bug is stated, or where its scenario stands. */
 const correctRule = (bug: KnownBug, rule: string): Table => {

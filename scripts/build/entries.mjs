@@ -16,20 +16,20 @@ const publicEntries = Object.values({ ...exports, ...imports }).flatMap(
 const commandEntries = [
   "cli/main",
   "cli/commands/learn/exercise/grader",
-  "runners/processes/watchdog",
-  "runners/scenario-processes/process-main",
-  "runners/workers/search-worker",
-  "runners/user-files/module-hooks",
+  "tools/child-processes/watchdog",
+  "tools/real-processes/process-main",
+  "tools/workers/search-worker",
+  "tools/user-files/module-hooks",
 ];
 
 /** What tests and scripts of this repository call in their own process, so that it shares its modules with the entries above. */
-const testedEntries = ["cli/command-line", "runners/code-version"];
+const testedEntries = ["cli/command-line", "tools/package/code-version"];
 
 /** The web page and its worker. */
 export const pageEntries = ["studio/page/main", "studio/engine/worker"];
 
 /** What the build itself calls to run the lessons. */
-export const lessonsEntry = "lab/course/course-lesson";
+export const lessonsEntry = "course/lab/syllabus/course-lesson";
 
 export const typedEntries = [...publicEntries, ...testedEntries];
 export const entries = [...typedEntries, ...commandEntries, ...pageEntries, lessonsEntry];

@@ -1,5 +1,5 @@
 // Reads the definitions of docs/glossary.md, for the studio and for the search.
-import type { GlossaryEntry } from "../../src/lab/course/glossary-entry.ts";
+import type { GlossaryEntry } from "../../src/course/lab/syllabus/glossary-entry.ts";
 
 /** Parentheses after an abbreviation spell it out. Other parentheses only tell two meanings of a word apart. */
 const namesIn = (title: string): readonly string[] =>

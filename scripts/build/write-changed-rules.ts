@@ -1,9 +1,9 @@
-// A step of the build: writes src/lab/catalog/changed-rules.json, with the line of each piece of source code. In
-// src/lab/course it writes the index of the lessons and the glossary's definitions.
+// A step of the build: writes src/course/lab/catalog/changed-rules.json, with the line of each piece of source code. In
+// src/course/lab/syllabus it writes the index of the lessons and the glossary's definitions.
 import { readFileSync, writeFileSync } from "node:fs";
-import { type ChangedRule, type KnownBug, knownBugs, type SourceText } from "../../src/lab/catalog/bugs.ts";
-import { outlineOf } from "../../src/lab/course/lesson-outline.ts";
-import { lessonChapters } from "../../src/lab/course/lessons.ts";
+import { type ChangedRule, type KnownBug, knownBugs, type SourceText } from "../../src/course/lab/catalog/bugs.ts";
+import { outlineOf } from "../../src/course/lab/syllabus/lesson-outline.ts";
+import { lessonChapters } from "../../src/course/lab/syllabus/lessons.ts";
 import { changedRulesOf } from "./changed-rules.ts";
 import { parseGlossary } from "./parse-glossary.ts";
 
@@ -33,10 +33,10 @@ const changesOf = (bug: KnownBug): readonly ChangedRule[] => {
 };
 
 const changes = Object.fromEntries(knownBugs().map((bug) => [bug.id, changesOf(bug)]));
-writeFileSync(new URL("src/lab/catalog/changed-rules.json", root), JSON.stringify(changes));
+writeFileSync(new URL("src/course/lab/catalog/changed-rules.json", root), JSON.stringify(changes));
 
 const index = lessonChapters.map((chapter) => ({ ...chapter, lessons: chapter.lessons.map(outlineOf) }));
-writeFileSync(new URL("src/lab/course/lesson-index.json", root), JSON.stringify({ chapters: index }));
+writeFileSync(new URL("src/course/lab/syllabus/lesson-index.json", root), JSON.stringify({ chapters: index }));
 
 const entries = parseGlossary(readFileSync(new URL("docs/glossary.md", root), "utf8"));
-writeFileSync(new URL("src/lab/course/glossary.json", root), JSON.stringify({ entries }));
+writeFileSync(new URL("src/course/lab/syllabus/glossary.json", root), JSON.stringify({ entries }));

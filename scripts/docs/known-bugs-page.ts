@@ -1,6 +1,6 @@
 // Generates docs/reference/known-bugs.md, and the site's page for each topic, from the lab's known bugs.
-import { type KnownBug, knownBugs } from "../../src/lab/catalog/bugs.ts";
-import { mutants } from "../../src/lab/index.ts";
+import { type KnownBug, knownBugs } from "../../src/course/lab/catalog/bugs.ts";
+import { mutants } from "../../src/course/lab/index.ts";
 import { byTopic, cell, type Page, type Place, topicCell, whereTopicsAre } from "./topics.ts";
 
 const row = ({ id, name, change, violates, equivalent }: KnownBug): string => {

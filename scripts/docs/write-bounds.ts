@@ -22,7 +22,7 @@ const bounds = (...args: readonly string[]): string => {
 
 const tables = bounds("--markdown", "--seconds", String(seconds));
 const hexagon = bounds("--hexagon");
-const versionModule = pathToFileURL(join(root, "dist", "runners", "code-version.js")).href;
+const versionModule = pathToFileURL(join(root, "dist", "tools", "package", "code-version.js")).href;
 const { codeVersion } = (await import(versionModule)) as { readonly codeVersion: () => string };
 
 const text = `# How many processes it takes to tolerate f faulty ones

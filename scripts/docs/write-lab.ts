@@ -1,5 +1,5 @@
 // `npm run docs:lab` regenerates these pages, and tests check that they are current:
-// - docs/learn/course.md, from src/lab/course;
+// - docs/learn/course.md, from src/course/lab/syllabus;
 // - docs/reference/scenarios.md, from what `quorate lab --json` prints;
 // - docs/reference/known-bugs.md, from the known bugs.
 import { writeFileSync } from "node:fs";

@@ -29,7 +29,7 @@ const [loadBefore = 0] = loadavg();
 const minimum = search("models");
 const { status, stdout } = search("matrix", "--no-cache");
 const [loadAfter = 0] = loadavg();
-const versionModule = pathToFileURL(join(root, "dist", "runners", "code-version.js")).href;
+const versionModule = pathToFileURL(join(root, "dist", "tools", "package", "code-version.js")).href;
 const { codeVersion } = (await import(versionModule)) as { readonly codeVersion: () => string };
 
 const count = (pattern: RegExp): number => [...stdout.matchAll(pattern)].length;

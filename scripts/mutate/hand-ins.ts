@@ -1,8 +1,8 @@
 // The solutions of the exercises, which the grader checks.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { thrownId } from "../../src/check/properties/thrown-id.ts";
-import { codeHash, codeVersion } from "../../src/runners/code-version.ts";
+import { thrownId } from "../../src/tools/checkers/properties/thrown-id.ts";
+import { codeHash, codeVersion } from "../../src/tools/package/code-version.ts";
 import { solutionFiles } from "../../test/exercises/cases.ts";
 import { BaselineError } from "./baseline.ts";
 import { bundleGrader } from "./bundle.ts";

@@ -18,46 +18,56 @@ export interface Target {
   readonly scenarios: RegExp;
 }
 
-const textbookConsensus = "src/textbook/consensus";
+const textbookConsensus = "src/course/textbook/consensus";
 
 export const targets: readonly Target[] = [
   {
     name: "raft",
-    code: /^src\/consensus\/raft\/|^src\/textbook\/consensus\/raft\/(figure-2(-types)?|command-log)\.ts/,
-    tests: "src/consensus/raft",
+    code: /^src\/service\/consensus\/raft\/|^src\/course\/textbook\/consensus\/raft\/(figure-2(-types)?|command-log)\.ts/,
+    tests: "src/service/consensus/raft",
     scenarios: /^consensus\/raft/,
   },
-  { name: "pbft", code: /^src\/consensus\/pbft\//, tests: "src/consensus/pbft", scenarios: /pbft/ },
-  { name: "replication", code: /^src\/replication\//, tests: "src/replication", scenarios: /^service\// },
+  { name: "pbft", code: /^src\/service\/consensus\/pbft\//, tests: "src/service/consensus/pbft", scenarios: /pbft/ },
+  {
+    name: "replication",
+    code: /^src\/service\/replication\//,
+    tests: "src/service/replication",
+    scenarios: /^service\//,
+  },
   {
     name: "leases",
-    code: /^src\/store\/(leases\/|coordinator\/(?!watches))/,
-    tests: "src/store",
+    code: /^src\/service\/store\/(leases\/|coordinator\/(?!watches))/,
+    tests: "src/service/store",
     scenarios: /^service\//,
   },
   {
     name: "engine",
-    code: /^src\/store\/(backend|history|kv|snapshots)\//,
-    tests: "src/store",
+    code: /^src\/service\/store\/(backend|history|kv|snapshots)\//,
+    tests: "src/service/store",
     scenarios: /^service\/(store|key-value)/,
   },
-  { name: "paxos", code: /^src\/textbook\/consensus\/paxos\//, tests: textbookConsensus, scenarios: /^consensus\// },
+  {
+    name: "paxos",
+    code: /^src\/course\/textbook\/consensus\/paxos\//,
+    tests: textbookConsensus,
+    scenarios: /^consensus\//,
+  },
   {
     name: "multi-paxos",
-    code: /^src\/textbook\/consensus\/.*multi-paxos/,
+    code: /^src\/course\/textbook\/consensus\/.*multi-paxos/,
     tests: textbookConsensus,
     scenarios: /paxos/,
   },
   {
     name: "viewstamped",
-    code: /^src\/textbook\/consensus\/.*viewstamped/,
+    code: /^src\/course\/textbook\/consensus\/.*viewstamped/,
     tests: textbookConsensus,
     scenarios: /viewstamped/,
   },
   {
     name: "hotstuff",
-    code: /^src\/textbook\/byzantine\/hotstuff\//,
-    tests: "src/textbook/byzantine/hotstuff",
+    code: /^src\/course\/textbook\/byzantine\/hotstuff\//,
+    tests: "src/course/textbook/byzantine/hotstuff",
     scenarios: /hotstuff/,
   },
 ];
@@ -75,10 +85,10 @@ const filesIn = (folder: string): readonly string[] =>
 export const codeOf = ({ code }: Target): readonly string[] =>
   filesIn("src").filter((path) => code.test(path) && !verificationCode.test(path));
 
-/** A folder of the service has its simulations in `src/verification`, and Raft has its figure 2 in the textbook. */
+/** A folder of the service has its simulations in `src/course/service-scenarios`, and Raft has its figure 2 in the textbook. */
 const withVerification = (folder: string): readonly string[] =>
-  [folder, `src/verification/${basename(folder)}`, `${textbookConsensus}/${basename(folder)}`].filter((one) =>
-    existsSync(join(root, one)),
+  [folder, `src/course/service-scenarios/${basename(folder)}`, `${textbookConsensus}/${basename(folder)}`].filter(
+    (one) => existsSync(join(root, one)),
   );
 
 export const testsIn = (folder: string): readonly string[] =>

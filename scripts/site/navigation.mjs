@@ -16,7 +16,7 @@ const sections = [
       "writing-a-lesson",
       "writing-an-exercise",
     ],
-    groups: [{ text: "Protocols by topic", holds: /^src\/textbook\/.*README\.md$/ }],
+    groups: [{ text: "Protocols by topic", holds: /^src\/course\/textbook\/.*README\.md$/ }],
   },
   {
     text: "Test a protocol",

@@ -4,10 +4,10 @@ const isIn = (pattern) => (file) => pattern.test(file);
 
 /** A test file belongs to the first part that accepts it. Split a part when it takes more than an hour. */
 const parts = {
-  "protocol-tests": isIn(/^src\/(textbook|consensus|replication|store|verification)\//),
+  "protocol-tests": isIn(/^src\/(course\/(textbook|service-scenarios)|service\/(consensus|replication|store))\//),
   "tool-tests": isPure,
   "process-tests": isIn(/^test\/e2e\/cli\/processes\./),
-  "cli-tests": isIn(/^(src\/(cli|runners)|test\/e2e\/cli)\//),
+  "cli-tests": isIn(/^(src\/(cli|tools|programs)|test\/e2e\/cli)\//),
   "course-tests": isIn(/^test\/(course|exercises|conformance|determinism)\//),
   "repository-tests": isIn(/^test\/repository\//),
   "release-tests": isIn(/^test\/released\//),

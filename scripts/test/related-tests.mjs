@@ -89,10 +89,10 @@ function closestTestsOf(file, distances, allTests) {
   return [...nearest, ...pure.filter((test) => verifies(test, file))];
 }
 
-/** The simulations of `src/consensus/raft` are in `src/verification/raft`, and those of `src/store` likewise. */
+/** The simulations of `src/service/consensus/raft` are in `src/course/service-scenarios/raft`, and those of `src/service/store` likewise. */
 function verifies(test, file) {
-  const folder = /^src\/(?:consensus\/)?(\w+)\//.exec(file)?.[1];
-  return test.startsWith(`src/verification/${folder}/`);
+  const folder = /^src\/service\/(?:consensus\/)?(\w+)\//.exec(file)?.[1];
+  return test.startsWith(`src/course/service-scenarios/${folder}/`);
 }
 
 /** A file with only types or re-exports has nothing to test. */

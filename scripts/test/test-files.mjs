@@ -26,9 +26,12 @@ export const testFiles = () =>
 export const tierOf = (test) => /\.(slow|long)\.test\.ts$/.exec(test)?.[1] ?? "fast";
 
 /** Whether a source or test belongs to the project "pure", whose tests start no process and don't load dist/. */
-export const isPure = (file) => /^src\/(?!(host|wire|client|server|runners|cli)\/)/.test(file);
+export const isPure = (file) =>
+  /^src\/(?!(service\/(host|wire|client|server)|tools\/(child-processes|errors|maelstrom|package|real-processes|user-files|workers)|programs|course\/hand-ins|cli)\/)/.test(
+    file,
+  );
 
 const startsCommands = (test) =>
-  /^(src\/(?!host\/)|test\/(repository|e2e\/cli|exercises|conformance|determinism)\/)/.test(test);
+  /^(src\/(?!service\/host\/)|test\/(repository|e2e\/cli|exercises|conformance|determinism)\/)/.test(test);
 
 export const projectOf = (test) => (isPure(test) ? "pure" : startsCommands(test) ? "commands" : "processes");

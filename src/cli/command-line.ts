@@ -1,7 +1,7 @@
 import { type Command, CommanderError } from "commander";
 import { nearest, quoteBack } from "../model/text/nearest.ts";
-import { usage } from "../runners/cli-error.ts";
-import { exitUsage } from "../runners/exit-code.ts";
+import { usage } from "../tools/errors/cli-error.ts";
+import { exitUsage } from "../tools/errors/exit-code.ts";
 import { separateCommand } from "./commands/store/lock/separate-command.ts";
 import type { Finish } from "./options/common-options.ts";
 import { makeProgram } from "./program.ts";

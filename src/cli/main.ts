@@ -1,7 +1,7 @@
 import { closeSync } from "node:fs";
 import { isatty } from "node:tty";
-import { missing } from "../runners/cli-error.ts";
-import { exitFault } from "../runners/exit-code.ts";
+import { missing } from "../tools/errors/cli-error.ts";
+import { exitFault } from "../tools/errors/exit-code.ts";
 import { withSignalNumber } from "./process/interrupt.ts";
 import { packageRunner } from "./process/package-runner.ts";
 import { isUnnamedConnectError } from "./process/unnamed-connect-error.ts";

@@ -1,6 +1,6 @@
 import { type Argument, Command } from "commander";
-import { wrapText } from "../search/text/terminal-text.ts";
-import { packageVersion } from "../wire/package-version.ts";
+import { packageVersion } from "../service/wire/package-version.ts";
+import { wrapText } from "../tools/reports/text/terminal-text.ts";
 import { commandGroups } from "./commands/index.ts";
 import type { Finish } from "./options/common-options.ts";
 import { terminalOf } from "./terminal/terminal.ts";

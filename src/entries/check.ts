@@ -4,7 +4,7 @@
 
 // Verdicts and their strength.
 
-export { describeStrength, type Outcome, type Strength, type Verdict, worst } from "../check/index.ts";
+export { describeStrength, type Outcome, type Strength, type Verdict, worst } from "../tools/checkers/index.ts";
 
 // Custom properties.
 
@@ -29,7 +29,7 @@ export {
   type ViewChange,
   type ViewingProperty,
   viewing,
-} from "../check/index.ts";
+} from "../tools/checkers/index.ts";
 
 // Histories of operations, and specifications of the objects that they use.
 
@@ -48,9 +48,9 @@ export {
   type SequentialObject,
   type Specification,
   SpecificationError,
-} from "../check/index.ts";
+} from "../tools/checkers/index.ts";
 /** Ready-made specifications, each a function of its initial value: `specifications.register(0)`. */
-export * as specifications from "../check/specifications/index.ts";
+export * as specifications from "../tools/checkers/specifications/index.ts";
 
 // Linearizability.
 
@@ -70,7 +70,7 @@ export {
   linearizableRegister,
   type Operations,
   type SetIntervalOptions,
-} from "../check/index.ts";
+} from "../tools/checkers/index.ts";
 
 // Weaker consistency models.
 
@@ -99,7 +99,7 @@ export {
   type SessionCulprit,
   type SessionKnowledge,
   type SessionVerdict,
-} from "../check/index.ts";
+} from "../tools/checkers/index.ts";
 
 // Isolation of transactions.
 
@@ -130,7 +130,7 @@ export {
   type TransactionValue,
   transactionBytesMaxDefault,
   type VersionAssumptions,
-} from "../check/index.ts";
+} from "../tools/checkers/index.ts";
 
 // Recorded histories of any system, in the formats of `quorate check`.
 
@@ -164,7 +164,7 @@ export {
   type ToldOperation,
   type ToldView,
   type TransactionWorkload,
-} from "../check/recorded/index.ts";
+} from "../tools/checkers/recorded/index.ts";
 
 // Availability of quorums.
 
@@ -176,7 +176,7 @@ export {
   probabilityOfDown,
   type Unavailability,
   unavailability,
-} from "../check/index.ts";
+} from "../tools/checkers/index.ts";
 
 // Properties of links and remote calls.
 
@@ -185,7 +185,7 @@ export {
   type LinkSpeed,
   latencyBySize,
   timelyDelivery,
-} from "../textbook/links/network/timing.properties.ts";
+} from "../course/textbook/links/network/timing.properties.ts";
 export {
   fairLoss,
   fifoDelivery,
@@ -196,8 +196,8 @@ export {
   reliableDelivery,
   stubbornDelivery,
   survivesRecovery,
-} from "../textbook/links/properties.ts";
-export { sessionLossIsAnnounced, sessionOrder } from "../textbook/links/session.properties.ts";
+} from "../course/textbook/links/properties.ts";
+export { sessionLossIsAnnounced, sessionOrder } from "../course/textbook/links/session.properties.ts";
 export {
   acknowledgedSurvives,
   answeredWasExecuted,
@@ -206,7 +206,7 @@ export {
   executedAtLeastOnce,
   executedAtMostOnce,
   notExecutedLate,
-} from "../textbook/rpc/properties.ts";
+} from "../course/textbook/rpc/properties.ts";
 
 // Properties of clocks.
 
@@ -216,7 +216,7 @@ export {
   slewedNeverGoesBack,
   steppedWithin,
   timingsAreExact,
-} from "../textbook/clocks/physical/discipline.properties.ts";
+} from "../course/textbook/clocks/physical/discipline.properties.ts";
 export {
   characterisesCausality,
   clockCondition,
@@ -232,27 +232,27 @@ export {
   staysNearTimeOfDay,
   strictOrder,
   totalOrderOfStamps,
-} from "../textbook/clocks/properties.ts";
+} from "../course/textbook/clocks/properties.ts";
 
 // Properties of failure detectors and leader election.
 
-export { eventualStrongAccuracy, strongAccuracy, strongCompleteness } from "../textbook/detectors/properties.ts";
+export { eventualStrongAccuracy, strongAccuracy, strongCompleteness } from "../course/textbook/detectors/properties.ts";
 export {
   eventualAccuracy,
   eventualAgreement,
   eventualDetection,
   leaderAccuracy,
-} from "../textbook/election/properties.ts";
+} from "../course/textbook/election/properties.ts";
 
 // Properties of elections by messages, views and locks.
 
-export { electionProperties } from "../textbook/election/election.properties.ts";
+export { electionProperties } from "../course/textbook/election/election.properties.ts";
 export {
   groupMembershipProperties,
   sameMessagesInView,
   viewInclusion,
-} from "../textbook/membership/view.properties.ts";
-export { mutualExclusion, noStarvation } from "../textbook/mutex/properties.ts";
+} from "../course/textbook/membership/view.properties.ts";
+export { mutualExclusion, noStarvation } from "../course/textbook/mutex/properties.ts";
 
 // Properties of broadcasts.
 
@@ -271,10 +271,10 @@ export {
   uniformBroadcastAgreement,
   uniformBroadcastProperties,
   uniformTotalOrder,
-} from "../textbook/broadcast/properties.ts";
-export { byzantineReliableBroadcastProperties } from "../textbook/byzantine/broadcast.properties.ts";
-export { generalsProperties } from "../textbook/byzantine/properties.ts";
-export { attackIfNobodyIsCaught, attackTogether, everyGeneralDecides } from "../textbook/generals/properties.ts";
+} from "../course/textbook/broadcast/properties.ts";
+export { byzantineReliableBroadcastProperties } from "../course/textbook/byzantine/broadcast.properties.ts";
+export { generalsProperties } from "../course/textbook/byzantine/properties.ts";
+export { attackIfNobodyIsCaught, attackTogether, everyGeneralDecides } from "../course/textbook/generals/properties.ts";
 
 // Properties of registers, replication and convergence.
 
@@ -288,9 +288,9 @@ export {
   replicatedValue,
   strongConvergence,
   type VisibleUpdate,
-} from "../textbook/convergence/properties.ts";
-export { noInversion, operationTermination, regularValidity } from "../textbook/registers/properties.ts";
-export { everybodyApplies, sameCommandOrder, sameState } from "../textbook/replication/properties.ts";
+} from "../course/textbook/convergence/properties.ts";
+export { noInversion, operationTermination, regularValidity } from "../course/textbook/registers/properties.ts";
+export { everybodyApplies, sameCommandOrder, sameState } from "../course/textbook/replication/properties.ts";
 
 // Properties of consensus and atomic commit.
 
@@ -301,12 +301,28 @@ export {
   commitTermination,
   commitValidity,
   nonBlocking,
-} from "../textbook/commit/properties.ts";
-export { commandLogProperties } from "../textbook/consensus/log/properties.ts";
-export { consensusProperties, consensusSafety, type TerminationPremise } from "../textbook/consensus/properties.ts";
+} from "../course/textbook/commit/properties.ts";
+export { commandLogProperties } from "../course/textbook/consensus/log/properties.ts";
+export {
+  consensusProperties,
+  consensusSafety,
+  type TerminationPremise,
+} from "../course/textbook/consensus/properties.ts";
 
 // Properties of Raft.
 
+export {
+  configurationFromLog,
+  indicationsAreCurrent,
+  membershipInvariants,
+  oneChangeAtATime,
+  snapshotHasConfiguration,
+} from "../course/service-scenarios/raft/invariants/membership.ts";
+export {
+  leaderAsWished,
+  membersAsWished,
+  nothingTakenInTransfer,
+} from "../course/service-scenarios/raft/invariants/operator-requests.ts";
 export {
   electionSafety,
   leaderAppendOnly,
@@ -315,7 +331,7 @@ export {
   oneVote,
   raftProperties,
   stateMachineSafety,
-} from "../textbook/consensus/raft/invariants/figure-3.properties.ts";
+} from "../course/textbook/consensus/raft/invariants/figure-3.properties.ts";
 export {
   committedAgree,
   committedOnQuorum,
@@ -323,19 +339,7 @@ export {
   leaderIsAhead,
   raftInvariants,
   readsAreFresh,
-} from "../textbook/consensus/raft/invariants/log-safety.properties.ts";
-export {
-  configurationFromLog,
-  indicationsAreCurrent,
-  membershipInvariants,
-  oneChangeAtATime,
-  snapshotHasConfiguration,
-} from "../verification/raft/invariants/membership.ts";
-export {
-  leaderAsWished,
-  membersAsWished,
-  nothingTakenInTransfer,
-} from "../verification/raft/invariants/operator-requests.ts";
+} from "../course/textbook/consensus/raft/invariants/log-safety.properties.ts";
 
 // Properties of replicated services.
 
@@ -345,7 +349,7 @@ export {
   noAlarm,
   outcomesAreTrue,
   sameStateAtIndex,
-} from "../verification/replication/properties.ts";
+} from "../course/service-scenarios/replication/properties.ts";
 
 // The same properties, checked on a saved trace.
 
@@ -355,7 +359,7 @@ export {
   type TraceVerdict,
   tracePropertiesOf,
   tracePropertyNames,
-} from "../textbook/trace-properties.ts";
+} from "../course/textbook/trace-properties.ts";
 
 // Recorded watches, leases and locks.
 
@@ -365,6 +369,6 @@ export {
   checkCoordination,
   type GuaranteeId,
   type RecordedChange,
-} from "../check/coordination/index.ts";
+} from "../tools/checkers/coordination/index.ts";
 
 export * from "./released/check.ts";

@@ -4,8 +4,14 @@
 
 // The key-value store.
 
-export { type BytesLike, type Entry, KeyValueClient, KeyValueError, type RangeOptions } from "../client/index.ts";
-export type { KeyValueRefusal } from "../store/index.ts";
+export {
+  type BytesLike,
+  type Entry,
+  KeyValueClient,
+  KeyValueError,
+  type RangeOptions,
+} from "../service/client/index.ts";
+export type { KeyValueRefusal } from "../service/store/index.ts";
 
 // Transactions, watches, leases, locks and elections.
 
@@ -39,7 +45,7 @@ export {
   type WatchBatch,
   type WatchEvent,
   type WatchOptions,
-} from "../client/index.ts";
+} from "../service/client/index.ts";
 
 // Any replicated service.
 
@@ -51,18 +57,18 @@ export {
   connect,
   type MembersChange,
   ServiceConnection,
-} from "../client/index.ts";
-export type { Consistency } from "../replication/index.ts";
+} from "../service/client/index.ts";
+export type { Consistency } from "../service/replication/index.ts";
 
 // The file that says where the replicas are.
 
-export { type ClusterFile, type ClusterMember, readClusterFile } from "../wire/index.ts";
+export { type ClusterFile, type ClusterMember, readClusterFile } from "../service/wire/index.ts";
 
 // Errors, and what they say about the command.
 
-export { ClientClosedError, CommandError, OperatorError, QueryError } from "../client/index.ts";
 export { ArgumentError } from "../model/arguments/argument-error.ts";
-export type { CommandFailure, Happened, QueryFailure } from "../replication/index.ts";
-export { ConfigurationError } from "../wire/index.ts";
+export { ClientClosedError, CommandError, OperatorError, QueryError } from "../service/client/index.ts";
+export type { CommandFailure, Happened, QueryFailure } from "../service/replication/index.ts";
+export { ConfigurationError } from "../service/wire/index.ts";
 
 export * from "./released/client.ts";

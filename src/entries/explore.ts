@@ -14,15 +14,15 @@ export {
   type NetworkKind,
   type ReductionEffort,
   type ReductionReport,
-} from "../explore/index.ts";
+} from "../tools/explorer/index.ts";
 
 // Runs that lead to a state with a given property.
 
-export { type ReachOptions, type ReachResult, reach, type StageReport } from "../explore/index.ts";
+export { type ReachOptions, type ReachResult, reach, type StageReport } from "../tools/explorer/index.ts";
 
 // Liveness.
 
-export { decideLiveness, type LivenessFinding } from "../explore/index.ts";
+export { decideLiveness, type LivenessFinding } from "../tools/explorer/index.ts";
 
 // Models whose states are packed into integers.
 
@@ -37,4 +37,4 @@ export {
   paxosReference,
   singleCopyReference,
   twoPhaseCommit,
-} from "../explore/index.ts";
+} from "../tools/explorer/index.ts";

@@ -4,10 +4,10 @@
 
 // A lesson and its parts.
 
-export type { Game, Handler, Lesson, LessonRun, LessonStep, Question } from "../lesson/lesson.ts";
-export type { EventLabel, MessageLabel, Picture } from "../lesson/picture.ts";
-export type { Playground } from "../lesson/playground/playground.ts";
-export type { LessonProperty, Verdict } from "../lesson/verdict.ts";
+export type { Game, Handler, Lesson, LessonRun, LessonStep, Question } from "../tools/lesson-engine/lesson.ts";
+export type { EventLabel, MessageLabel, Picture } from "../tools/lesson-engine/picture.ts";
+export type { Playground } from "../tools/lesson-engine/playground/playground.ts";
+export type { LessonProperty, Verdict } from "../tools/lesson-engine/verdict.ts";
 
 // Moves: what happens next in a lesson's run.
 
@@ -31,9 +31,9 @@ export {
   starts,
   summary,
   together,
-} from "../lesson/moves.ts";
+} from "../tools/lesson-engine/moves.ts";
 
 // Moves without a lesson: a scripted run in a test.
 
-export { type Lie, lies } from "../lesson/lies.ts";
-export { type MovesResult, type RunMovesOptions, runMoves } from "../search/run-moves.ts";
+export { type Lie, lies } from "../tools/lesson-engine/lies.ts";
+export { type MovesResult, type RunMovesOptions, runMoves } from "../tools/reports/run-moves.ts";

@@ -19,7 +19,7 @@ export {
   type Turn,
   type Volume,
   withFiles,
-} from "../replication/index.ts";
+} from "../service/replication/index.ts";
 
 // The key-value store.
 
@@ -45,7 +45,7 @@ export {
   type RangeResponse,
   type Retention,
   type SortTarget,
-} from "../store/index.ts";
+} from "../service/store/index.ts";
 
 // A replicated service: a state machine above a replicated log.
 
@@ -61,7 +61,7 @@ export {
   type ServiceReplica,
   type ServiceRules,
   type SessionLimits,
-} from "../replication/index.ts";
+} from "../service/replication/index.ts";
 
 // The client's side: sessions, retries, outcomes.
 
@@ -78,6 +78,6 @@ export {
   type ServiceClientRules,
   type ServiceMessage,
   serviceClient,
-} from "../replication/index.ts";
+} from "../service/replication/index.ts";
 
 export * from "./released/machines.ts";

@@ -12,9 +12,9 @@ export {
   type ReplicaServerOptions,
   type ServedService,
   type ServeOptions,
-} from "../server/index.ts";
-export { serve } from "../server/serve.ts";
-export type { ReplicaReport } from "../wire/index.ts";
+} from "../service/server/index.ts";
+export { serve } from "../service/server/serve.ts";
+export type { ReplicaReport } from "../service/wire/index.ts";
 
 // The configuration of a replica, and clusters on one computer.
 
@@ -27,11 +27,11 @@ export {
   type ReplicaConfiguration,
   readLocalCluster,
   readReplicaConfiguration,
-} from "../server/index.ts";
+} from "../service/server/index.ts";
 export {
   ConfigurationError,
   memberMax,
-} from "../wire/index.ts";
+} from "../service/wire/index.ts";
 
 // Hosts: a durable one, and one without a disk log.
 
@@ -50,7 +50,7 @@ export {
   type SessionNews,
   type StorageOptions,
   type TransportLimits,
-} from "../host/index.ts";
+} from "../service/host/index.ts";
 
 // Data directories.
 
@@ -63,7 +63,7 @@ export {
   nodeFiles,
   type ReadLogOptions,
   readLog,
-} from "../host/index.ts";
+} from "../service/host/index.ts";
 
 // Certificates.
 
@@ -74,10 +74,11 @@ export {
   issueCertificates,
   readClientCredentials,
   readCredentials,
-} from "../host/index.ts";
+} from "../service/host/index.ts";
 
 // Errors.
 
+export { ArgumentError } from "../model/arguments/argument-error.ts";
 export {
   CertificateError,
   DirectoryLockedError,
@@ -91,7 +92,6 @@ export {
   type RefusalReason,
   StorageError,
   StorageFailedError,
-} from "../host/index.ts";
-export { ArgumentError } from "../model/arguments/argument-error.ts";
+} from "../service/host/index.ts";
 
 export * from "./released/node.ts";

@@ -2,4 +2,4 @@
  * The entry `quorate/programs`: ordinary Node programs under the simulator.
  */
 
-export { type Simulator, type System, system } from "../runners/programs/system.ts";
+export { type Simulator, type System, system } from "../programs/system.ts";

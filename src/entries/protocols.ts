@@ -4,7 +4,6 @@
 
 // Links.
 
-export type { Sessions } from "../model/index.ts";
 export {
   type AcknowledgedFrame,
   type AcknowledgedLinkOptions,
@@ -37,7 +36,8 @@ export {
   type StubbornLinkOptions,
   sessionLink,
   stubbornLink,
-} from "../textbook/links/index.ts";
+} from "../course/textbook/links/index.ts";
+export type { Sessions } from "../model/index.ts";
 
 // Remote calls.
 
@@ -81,7 +81,7 @@ export {
   serviceMachine,
   stub,
   waitingMax,
-} from "../textbook/rpc/index.ts";
+} from "../course/textbook/rpc/index.ts";
 
 // The two generals.
 
@@ -109,7 +109,7 @@ export {
   repeatUntilTimeout,
   resultOf,
   type SentMessenger,
-} from "../textbook/generals/index.ts";
+} from "../course/textbook/generals/index.ts";
 
 // Clocks.
 
@@ -184,7 +184,7 @@ export {
   type VectorStamp,
   vectorClock,
   vectorRules,
-} from "../textbook/clocks/index.ts";
+} from "../course/textbook/clocks/index.ts";
 
 // Failure detectors and leader election.
 
@@ -200,13 +200,13 @@ export {
   increasingTimeout,
   increasingTimeoutRules,
   type PerfectFailureDetector,
-} from "../textbook/detectors/index.ts";
+} from "../course/textbook/detectors/index.ts";
 export {
   type EventualLeaderDetector,
   type LeaderElection,
   monarchicalLeaderDetector,
   monarchicalLeaderElection,
-} from "../textbook/election/index.ts";
+} from "../course/textbook/election/index.ts";
 export * from "./protocols/coordination.ts";
 
 // Broadcasts.
@@ -267,7 +267,7 @@ export {
   type WithPast,
   waitingCausalBroadcast,
   waitingCausalRules,
-} from "../textbook/broadcast/index.ts";
+} from "../course/textbook/broadcast/index.ts";
 
 // Byzantine broadcasts and generals.
 
@@ -293,7 +293,7 @@ export {
   signedMessages,
   signedMessagesRules,
   type Voice,
-} from "../textbook/byzantine/index.ts";
+} from "../course/textbook/byzantine/index.ts";
 
 // Registers, quorums and replicated data types.
 
@@ -312,7 +312,7 @@ export {
   replicatedStateMachine,
   type StateMachine,
   type StateMachineRules,
-} from "../textbook/replication/index.ts";
+} from "../course/textbook/replication/index.ts";
 
 // Consensus: Paxos and Ben-Or.
 
@@ -324,7 +324,7 @@ export {
   benOrRules,
   type Consensus,
   type RoundVote,
-} from "../textbook/consensus/index.ts";
+} from "../course/textbook/consensus/index.ts";
 export {
   type Acceptor,
   type AcceptorOptions,
@@ -350,7 +350,7 @@ export {
   proposerRules,
   type ToAcceptor,
   type Vote,
-} from "../textbook/consensus/paxos/index.ts";
+} from "../course/textbook/consensus/paxos/index.ts";
 
 // Raft.
 
@@ -386,7 +386,7 @@ export {
   type SnapshotHead,
   type Term,
   type TimeoutNow,
-} from "../consensus/raft/index.ts";
+} from "../service/consensus/raft/index.ts";
 
 // Atomic commit.
 
@@ -413,7 +413,7 @@ export {
   totalOrderCommitRules,
   twoPhaseCoordinator,
   twoPhaseParticipant,
-} from "../textbook/commit/index.ts";
+} from "../course/textbook/commit/index.ts";
 
 export * from "./protocols/consensus.ts";
 export * from "./protocols/data-stores.ts";
@@ -421,5 +421,11 @@ export * from "./released/protocols.ts";
 
 // Practical Byzantine fault tolerance.
 
-export type { Application, Invocations, PbftClientOptions, PbftOptions, PbftReplica } from "../consensus/pbft/index.ts";
-export { pbftClient, pbftReplica } from "../verification/pbft/bug-option.ts";
+export { pbftClient, pbftReplica } from "../course/service-scenarios/pbft/bug-option.ts";
+export type {
+  Application,
+  Invocations,
+  PbftClientOptions,
+  PbftOptions,
+  PbftReplica,
+} from "../service/consensus/pbft/index.ts";

@@ -59,31 +59,32 @@ export {
   type Setup,
   scenario,
   toggle,
-} from "../simulate/index.ts";
+} from "../tools/simulator/index.ts";
 
 // Your own state machine, replicated: `serve` runs it, `run` checks it.
 
-export type { StateMachine, Turn } from "../replication/index.ts";
 export {
   type Replicated,
   type ReplicationRules,
   replicate,
   type ServiceScenario,
-} from "../verification/replication/replicate.ts";
-export type { CallMaker, ServiceCall } from "../verification/replication/service-workload.ts";
+} from "../course/service-scenarios/replication/replicate.ts";
+export type { CallMaker, ServiceCall } from "../course/service-scenarios/replication/service-workload.ts";
+export type { StateMachine, Turn } from "../service/replication/index.ts";
 
 // The lab: every scenario and every known bug.
 
-export { findScenario, mutants, scenarios } from "../lab/index.ts";
+export { findScenario, mutants, scenarios } from "../course/lab/index.ts";
 
 // Exercises: a teacher's own, and those of the course.
 
-export { findExercise } from "../lab/exercises/index.ts";
-export type { Exercise, ExerciseTest } from "../textbook/exercise.setup.ts";
-export { defineExercise } from "../textbook/exercise-definition.setup.ts";
+export { findExercise } from "../course/lab/exercises/index.ts";
+export type { Exercise, ExerciseTest } from "../course/textbook/exercise.setup.ts";
+export { defineExercise } from "../course/textbook/exercise-definition.setup.ts";
 
 // Properties of a run.
 
+export { consensusProperties } from "../course/textbook/consensus/properties.ts";
 export {
   type AnyProperty,
   at,
@@ -101,8 +102,7 @@ export {
   TooHardError,
   type ViewingProperty,
   viewing,
-} from "../check/index.ts";
-export { consensusProperties } from "../textbook/consensus/properties.ts";
+} from "../tools/checkers/index.ts";
 
 // Histories of operations, and the objects that they have to behave like.
 
@@ -118,13 +118,13 @@ export {
   type Operation,
   type Specification,
   SpecificationError,
-} from "../check/index.ts";
+} from "../tools/checkers/index.ts";
 /** Ready-made specifications, each a function of its initial value: `specifications.register(0)`. */
-export * as specifications from "../check/specifications/index.ts";
+export * as specifications from "../tools/checkers/specifications/index.ts";
 
 // Verdicts and their strength.
 
-export { describeStrength, type Outcome, type Strength, type Verdict, worst } from "../check/index.ts";
+export { describeStrength, type Outcome, type Strength, type Verdict, worst } from "../tools/checkers/index.ts";
 
 // Random runs with injected faults.
 
@@ -141,7 +141,7 @@ export {
   runOnce,
   UsageError,
   type Violation,
-} from "../simulate/index.ts";
+} from "../tools/simulator/index.ts";
 
 // Minimal counterexamples, and runs that are repeated in a test.
 
@@ -155,7 +155,7 @@ export {
   type SavedStep,
   StepError,
   shrink,
-} from "../simulate/index.ts";
+} from "../tools/simulator/index.ts";
 
 // Exhaustive search.
 
@@ -166,7 +166,7 @@ export {
   type ReachOptions,
   type ReachResult,
   reach,
-} from "../explore/index.ts";
+} from "../tools/explorer/index.ts";
 
 // Traces: files, diagrams and exports.
 
@@ -179,6 +179,6 @@ export {
   readTrace,
   TraceError,
   writeTrace,
-} from "../trace/index.ts";
+} from "../tools/trace/index.ts";
 
 export * from "./released/quorate.ts";

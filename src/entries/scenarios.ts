@@ -4,14 +4,14 @@
 
 // The lab: every scenario and every known bug.
 
-export { findScenario, mutants, raftExercises, scenarios } from "../lab/index.ts";
-export { twoGeneralsOf } from "../textbook/generals/two-generals.scenario.ts";
+export { findScenario, mutants, raftExercises, scenarios } from "../course/lab/index.ts";
+export { twoGeneralsOf } from "../course/textbook/generals/two-generals.scenario.ts";
 
 // Exercises: a teacher's own, and those of the course.
 
-export { findExercise } from "../lab/exercises/index.ts";
-export type { Exercise, ExerciseTest } from "../textbook/exercise.setup.ts";
-export { defineExercise } from "../textbook/exercise-definition.setup.ts";
+export { findExercise } from "../course/lab/exercises/index.ts";
+export type { Exercise, ExerciseTest } from "../course/textbook/exercise.setup.ts";
+export { defineExercise } from "../course/textbook/exercise-definition.setup.ts";
 
 // Scripted scenarios of Raft.
 
@@ -20,7 +20,7 @@ export {
   perform,
   raftSituations,
   type Situation,
-} from "../verification/raft/scripted/index.ts";
+} from "../course/service-scenarios/raft/scripted/index.ts";
 
 // Your own state machine, replicated: a service to serve, and a scenario that checks it.
 
@@ -29,5 +29,5 @@ export {
   type ReplicationRules,
   replicate,
   type ServiceScenario,
-} from "../verification/replication/replicate.ts";
-export type { CallMaker, ServiceCall } from "../verification/replication/service-workload.ts";
+} from "../course/service-scenarios/replication/replicate.ts";
+export type { CallMaker, ServiceCall } from "../course/service-scenarios/replication/service-workload.ts";

@@ -29,7 +29,7 @@ export {
   type StateView,
   scenario,
   toggle,
-} from "../simulate/index.ts";
+} from "../tools/simulator/index.ts";
 
 // Faults that a run injects.
 
@@ -41,7 +41,7 @@ export {
   type PartitionForm,
   signSymbolically,
   verifySymbolically,
-} from "../simulate/index.ts";
+} from "../tools/simulator/index.ts";
 
 // Settings of a run.
 
@@ -55,7 +55,7 @@ export {
   parseParameter,
   prepare,
   UsageError,
-} from "../simulate/index.ts";
+} from "../tools/simulator/index.ts";
 
 // One run, or many.
 
@@ -72,7 +72,7 @@ export {
   runOnce,
   runWith,
   type Violation,
-} from "../simulate/index.ts";
+} from "../tools/simulator/index.ts";
 
 // Minimal counterexamples, replay strings and saved runs.
 
@@ -89,10 +89,10 @@ export {
   saveRun,
   shrink,
   writeSavedRun,
-} from "../simulate/index.ts";
+} from "../tools/simulator/index.ts";
 
 // Two runs compared: the first event in which they differ.
 
-export { firstDifference, type RunHash, runHashes, traceOf } from "../simulate/index.ts";
+export { firstDifference, type RunHash, runHashes, traceOf } from "../tools/simulator/index.ts";
 
 export * from "./released/simulate.ts";

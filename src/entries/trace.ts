@@ -12,11 +12,11 @@ export {
   TraceReader,
   traceLines,
   writeTrace,
-} from "../trace/index.ts";
+} from "../tools/trace/index.ts";
 
 // Diagrams as text.
 
-export { type DiagramOptions, drawDiagram, eventText } from "../trace/index.ts";
+export { type DiagramOptions, drawDiagram, eventText } from "../tools/trace/index.ts";
 
 // Exports to other tools.
 
@@ -32,7 +32,7 @@ export {
   exportTrace,
   SVG_EVENTS_MAX,
   type SvgOptions,
-} from "../trace/index.ts";
+} from "../tools/trace/index.ts";
 
 // What caused an event.
 
@@ -43,6 +43,6 @@ export {
   causalSlice,
   chainText,
   VECTOR_ENTRIES_MAX,
-} from "../trace/index.ts";
+} from "../tools/trace/index.ts";
 
 export * from "./released/trace.ts";

@@ -11,7 +11,7 @@ import {
   runMoves,
   summary,
 } from "../../src/entries/lesson.ts";
-import type { AnyScenario, Setup } from "../../src/simulate/index.ts";
+import type { AnyScenario, Setup } from "../../src/tools/simulator/index.ts";
 import { zyzzyva } from "./protocols/zyzzyva.ts";
 
 const correct = ["r1", "r2", "r3"];

@@ -1,4 +1,4 @@
-import { type Prepared, runCampaign } from "../../src/simulate/index.ts";
+import { type Prepared, runCampaign } from "../../src/tools/simulator/index.ts";
 import { brokenAtKnownSeed, collectSeed } from "./known-seeds.ts";
 import { untilFound } from "./until-found.ts";
 

@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { bugSeeds } from "../../src/search/bug-seeds.ts";
-import { type Prepared, type RunSource, runOnce, searchedSource } from "../../src/simulate/index.ts";
+import { bugSeeds } from "../../src/tools/reports/bug-seeds.ts";
+import { type Prepared, type RunSource, runOnce, searchedSource } from "../../src/tools/simulator/index.ts";
 
 const file = fileURLToPath(new URL("known-seeds.json", import.meta.url));
 /** `npm run known-seeds` sets this to the file in which the searches record their seeds. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { scenarios } from "../../src/lab/index.ts";
+import { scenarios } from "../../src/course/lab/index.ts";
+import { doubleEchoScenario } from "../../src/course/textbook/byzantine/double-echo.scenario.ts";
 import { among, type Bound, refusalOf } from "../../src/model/index.ts";
-import { type AnyScenario, prepare, runOnce, type Scenario, type Setup } from "../../src/simulate/index.ts";
-import { doubleEchoScenario } from "../../src/textbook/byzantine/double-echo.scenario.ts";
+import { type AnyScenario, prepare, runOnce, type Scenario, type Setup } from "../../src/tools/simulator/index.ts";
 import { drawing } from "../support/drawing.ts";
 import { manualHost } from "../support/manual-host.ts";
 import { runsOf } from "../support/scale.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type AnyScenario, type Mutant, prepare, type Scenario } from "../../src/simulate/index.ts";
+import { type AnyScenario, type Mutant, prepare, type Scenario } from "../../src/tools/simulator/index.ts";
 import { runsOf } from "../support/scale.ts";
 import { firstViolated } from "./first-violated.ts";
 

@@ -1,4 +1,4 @@
-import { knownBugs } from "../../src/lab/catalog/bugs.ts";
+import { knownBugs } from "../../src/course/lab/catalog/bugs.ts";
 import { namedIsDrawn } from "./named-is-drawn.ts";
 
 namedIsDrawn(knownBugs());

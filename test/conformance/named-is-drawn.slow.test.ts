@@ -1,4 +1,4 @@
-import { knownBugs } from "../../src/lab/catalog/bugs.ts";
+import { knownBugs } from "../../src/course/lab/catalog/bugs.ts";
 import { namedIsDrawn } from "./named-is-drawn.ts";
 
 /** Bugs whose verdicts name something outside the causal past of the event that their property reports. */

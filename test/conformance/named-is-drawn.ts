@@ -1,10 +1,16 @@
 import { expect, it } from "vitest";
-import type { KnownBug } from "../../src/lab/catalog/bugs.ts";
-import { raftExercises, scenarios } from "../../src/lab/index.ts";
+import type { KnownBug } from "../../src/course/lab/catalog/bugs.ts";
+import { raftExercises, scenarios } from "../../src/course/lab/index.ts";
 import { type TraceEvent, describe as textOf } from "../../src/model/index.ts";
-import { drawCounterexample } from "../../src/search/explain/observe-run.ts";
-import { randomSearch } from "../../src/search/random-search.ts";
-import { type Counterexample, type Prepared, prepare, searchedSource, shrink } from "../../src/simulate/index.ts";
+import { drawCounterexample } from "../../src/tools/reports/explain/observe-run.ts";
+import { randomSearch } from "../../src/tools/reports/random-search.ts";
+import {
+  type Counterexample,
+  type Prepared,
+  prepare,
+  searchedSource,
+  shrink,
+} from "../../src/tools/simulator/index.ts";
 import { knownSeed } from "./known-seeds.ts";
 
 /** A run that is hardly shrunk is the harder case: most of its steps must be left out. */

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { at } from "../../src/check/index.ts";
-import { findScenario } from "../../src/lab/index.ts";
-import { neverCheckedClause, noPremiseClause } from "../../src/simulate/scenario/never-checked.ts";
-import { prepare } from "../../src/simulate/scenario/prepare.ts";
+import { findScenario } from "../../src/course/lab/index.ts";
+import { at } from "../../src/tools/checkers/index.ts";
+import { neverCheckedClause, noPremiseClause } from "../../src/tools/simulator/scenario/never-checked.ts";
+import { prepare } from "../../src/tools/simulator/scenario/prepare.ts";
 
 const prepared = prepare(findScenario("consensus/raft-figure-2")!);
 

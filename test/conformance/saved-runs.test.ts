@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { property } from "../../src/check/index.ts";
-import { scenarios } from "../../src/lab/index.ts";
-import { type Prepared, prepare, runOnce, type Scenario } from "../../src/simulate/index.ts";
-import { saveRun } from "../../src/simulate/replay/saved-run.ts";
+import { scenarios } from "../../src/course/lab/index.ts";
+import { property } from "../../src/tools/checkers/index.ts";
+import { type Prepared, prepare, runOnce, type Scenario } from "../../src/tools/simulator/index.ts";
+import { saveRun } from "../../src/tools/simulator/replay/saved-run.ts";
 
 /** Replaces the scenario's properties with one that is violated when the indications so far equal `all`. */
 const endingWith = (prepared: Prepared, all: string | null, seen: (text: string) => void): Prepared => {

@@ -7,7 +7,7 @@ import {
   runCampaign,
   runOnce,
   type Scenario,
-} from "../../src/simulate/index.ts";
+} from "../../src/tools/simulator/index.ts";
 import { isCampaign, runsOf } from "../support/scale.ts";
 import { brokenAtKnownSeed, collectSeed } from "./known-seeds.ts";
 import { untilFound } from "./until-found.ts";

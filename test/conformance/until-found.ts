@@ -1,4 +1,4 @@
-import type { CampaignOptions } from "../../src/simulate/index.ts";
+import type { CampaignOptions } from "../../src/tools/simulator/index.ts";
 
 /** Campaign options that stop at the first violation of `property`, without shrinking. */
 export const untilFound = (property: string): CampaignOptions => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { figure2Rules } from "../../src/consensus/raft/raft-rules.ts";
-import { lastWriterWinsRegister } from "../../src/textbook/convergence/last-writer-wins-register.ts";
+import { lastWriterWinsRegister } from "../../src/course/textbook/convergence/last-writer-wins-register.ts";
+import { figure2Rules } from "../../src/service/consensus/raft/raft-rules.ts";
 import { ManualRaft } from "../support/manual-raft.ts";
 
 it("B15: last-writer-wins loses the later write if the earlier writer's clock is ahead", () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { prepare, runCampaign, runOnce } from "../../src/simulate/index.ts";
-import { partialFailureScenario } from "../../src/textbook/models/roll-call.scenario.ts";
+import { partialFailureScenario } from "../../src/course/textbook/models/roll-call.scenario.ts";
+import { prepare, runCampaign, runOnce } from "../../src/tools/simulator/index.ts";
 import { quorateHere } from "../e2e/cli/command.ts";
 
 const tablesOf = async <Cell = number>(...args: readonly string[]): Promise<readonly { readonly rows: Cell[][] }[]> =>

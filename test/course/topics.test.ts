@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { bugsOf } from "../../src/lab/catalog/bugs.ts";
-import { scenarios } from "../../src/lab/index.ts";
+import { bugsOf } from "../../src/course/lab/catalog/bugs.ts";
+import { scenarios } from "../../src/course/lab/index.ts";
 
 // This only checks the catalog. Each folder's tests check that its counterexamples and known bugs are found.
 

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
+import type { Broadcast } from "../../src/course/textbook/broadcast/index.ts";
+import { bestEffortBroadcastProperties } from "../../src/course/textbook/broadcast/properties.ts";
 import { type Links, type Module, type NodeId, network, stack } from "../../src/model/index.ts";
-import { numbered, prepare, runOnce, scenario } from "../../src/simulate/index.ts";
-import type { Broadcast } from "../../src/textbook/broadcast/index.ts";
-import { bestEffortBroadcastProperties } from "../../src/textbook/broadcast/properties.ts";
+import { numbered, prepare, runOnce, scenario } from "../../src/tools/simulator/index.ts";
 
 // Maelstrom's broadcast exercise: 25 processes, 100 ms per hop. The topology trades latency for messages.
 

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { readReplicaConfiguration } from "../../src/server/index.ts";
+import { readReplicaConfiguration } from "../../src/service/server/index.ts";
 import { scratchFolder } from "../e2e/cli/command.ts";
 import { ReplicaProcesses } from "../e2e/processes/replica-processes.ts";
 import { promtool } from "../judges/programs.ts";

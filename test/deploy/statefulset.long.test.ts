@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { freePorts } from "../../src/server/local-cluster/free-ports.ts";
+import { freePorts } from "../../src/service/server/local-cluster/free-ports.ts";
 import { scratchFolder } from "../e2e/cli/command.ts";
 import { quorate } from "../e2e/processes/replica-processes.ts";
 import { EtcdCluster } from "../judges/cluster.ts";

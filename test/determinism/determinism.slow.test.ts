@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { scenarios } from "../../src/lab/index.ts";
-import { firstDifference, type RunHash, traceOf } from "../../src/simulate/index.ts";
+import { scenarios } from "../../src/course/lab/index.ts";
+import { firstDifference, type RunHash, traceOf } from "../../src/tools/simulator/index.ts";
 
 const script = fileURLToPath(new URL("./print-hashes.mjs", import.meta.url));
 const hashesOf = (node: string, ...args: readonly string[]): readonly RunHash[] =>

@@ -1,4 +1,4 @@
-import { exercises } from "../../src/lab/exercises/index.ts";
+import { exercises } from "../../src/course/lab/exercises/index.ts";
 import { casesOf } from "./cases.ts";
 import { testCases } from "./grading.ts";
 

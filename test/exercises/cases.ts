@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Exercise } from "../../src/textbook/exercise.setup.ts";
+import type { Exercise } from "../../src/course/textbook/exercise.setup.ts";
 
 /** A solution with some of its text replaced. */
 export interface Variation {

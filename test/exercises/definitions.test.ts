@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { lessons } from "../../src/lab/course/lessons.ts";
-import { handInScenario } from "../../src/lab/exercises/hand-in.ts";
-import { exercises } from "../../src/lab/exercises/index.ts";
-import { checkSetups, idleHandIn } from "../../src/lab/exercises/own-exercise.ts";
-import { prepare } from "../../src/simulate/index.ts";
-import { vectorClocksExercise } from "../../src/textbook/clocks/logical/exercise/exercise.ts";
-import { pointsOf } from "../../src/textbook/exercise.setup.ts";
-import { defineExercise } from "../../src/textbook/exercise-definition.setup.ts";
+import { handInScenario } from "../../src/course/lab/exercises/hand-in.ts";
+import { exercises } from "../../src/course/lab/exercises/index.ts";
+import { checkSetups, idleHandIn } from "../../src/course/lab/exercises/own-exercise.ts";
+import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
+import { vectorClocksExercise } from "../../src/course/textbook/clocks/logical/exercise/exercise.ts";
+import { pointsOf } from "../../src/course/textbook/exercise.setup.ts";
+import { defineExercise } from "../../src/course/textbook/exercise-definition.setup.ts";
+import { prepare } from "../../src/tools/simulator/index.ts";
 import { casesOf, replaced, solutionText } from "./cases.ts";
 
 const withProperty = (fields: object) => ({

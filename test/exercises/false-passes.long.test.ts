@@ -1,6 +1,6 @@
 import { rmSync } from "node:fs";
 import { afterAll, expect, it } from "vitest";
-import { atomicRegisterExercise } from "../../src/textbook/registers/exercise/exercise.ts";
+import { atomicRegisterExercise } from "../../src/course/textbook/registers/exercise/exercise.ts";
 import { quorate, scratchFolder } from "../e2e/cli/command.ts";
 import { replaced, writeHandIn } from "./cases.ts";
 import { firstNotPassed, type GradeJson } from "./grading.ts";

@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
 import { afterAll, describe, expect, it } from "vitest";
 import { runScoredTests } from "../../src/cli/commands/learn/exercise/run-tests.ts";
-import { type Exercise, stages } from "../../src/textbook/exercise.setup.ts";
+import { type Exercise, stages } from "../../src/course/textbook/exercise.setup.ts";
 import { quorate, scratchFolder } from "../e2e/cli/command.ts";
 import { type Cases, replaced, solutionText, writeHandIn } from "./cases.ts";
 

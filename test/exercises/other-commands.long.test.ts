@@ -3,7 +3,7 @@ import { mkdirSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, it } from "vitest";
-import { exercises } from "../../src/lab/exercises/index.ts";
+import { exercises } from "../../src/course/lab/exercises/index.ts";
 import { quorate, scratchFolder } from "../e2e/cli/command.ts";
 import { replaced, solutionText, writeHandIn } from "./cases.ts";
 import { firstNotPassed, gradesOf } from "./grading.ts";

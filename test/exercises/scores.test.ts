@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { feedbackNames } from "../../src/cli/commands/learn/exercise/feedback-names.ts";
 import { type Grade, scoreOf, scoreTests, stagesPassed } from "../../src/cli/commands/learn/exercise/grade.ts";
 import { gradesCsv } from "../../src/cli/commands/learn/exercise/grade-formats.ts";
-import { raftExercise as exercise } from "../../src/textbook/consensus/raft/exercise/exercise.ts";
+import { raftExercise as exercise } from "../../src/course/textbook/consensus/raft/exercise/exercise.ts";
 
 const failing = (...names: readonly string[]): Grade => {
   const results = exercise.tests.map(

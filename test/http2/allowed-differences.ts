@@ -1,7 +1,7 @@
 // Where our server and Node's may react differently, and which section of RFC 9113 allows ours.
 import { isDeepStrictEqual } from "node:util";
-import { FieldBlocks } from "../../src/server/frontends/etcd/http2/field-blocks.ts";
-import { type Frame, uint31At, Violation } from "../../src/server/frontends/etcd/http2/frames.ts";
+import { FieldBlocks } from "../../src/service/server/frontends/etcd/http2/field-blocks.ts";
+import { type Frame, uint31At, Violation } from "../../src/service/server/frontends/etcd/http2/frames.ts";
 import type { Fields } from "./raw-frames.ts";
 
 type Request = { readonly [name: string]: string };

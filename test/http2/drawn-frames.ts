@@ -1,7 +1,7 @@
 // Draws what a client sends: mostly valid frames and field blocks, some of them mutated.
-import type { Frame } from "../../src/server/frontends/etcd/http2/frames.ts";
-import { codeLengths } from "../../src/server/frontends/etcd/http2/hpack-tables.ts";
-import type { Draw } from "../../src/simulate/index.ts";
+import type { Frame } from "../../src/service/server/frontends/etcd/http2/frames.ts";
+import { codeLengths } from "../../src/service/server/frontends/etcd/http2/hpack-tables.ts";
+import type { Draw } from "../../src/tools/simulator/index.ts";
 import { drawText } from "./fuzz.ts";
 import { credit, frame, framesIn, integer, ping, plainString, priority, reset, setting } from "./raw-frames.ts";
 

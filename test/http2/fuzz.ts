@@ -1,7 +1,7 @@
 import { setImmediate as nextIteration } from "node:timers/promises";
 import { seeded } from "../../src/model/index.ts";
-import type { Draw } from "../../src/simulate/index.ts";
-import { drawFrom } from "../../src/simulate/scenario/workload.ts";
+import type { Draw } from "../../src/tools/simulator/index.ts";
+import { drawFrom } from "../../src/tools/simulator/scenario/workload.ts";
 import { runsOf } from "../support/scale.ts";
 
 const firstSeed = Number(process.env["QUORATE_FUZZ_SEED"] ?? 1);

@@ -1,11 +1,11 @@
 // Node's client calls our server. Each side must receive exactly what the other has sent.
 import { type ClientHttp2Session, connect, constants, type Settings, sensitiveHeaders } from "node:http2";
 import { it } from "vitest";
-import type { RequestHeaders } from "../../src/server/frontends/etcd/http2/fields.ts";
-import { encodeFields } from "../../src/server/frontends/etcd/http2/hpack-encoder.ts";
-import { Http2Server } from "../../src/server/frontends/etcd/http2/http2-server.ts";
-import type { Http2Stream } from "../../src/server/frontends/etcd/http2/stream.ts";
-import type { Draw } from "../../src/simulate/index.ts";
+import type { RequestHeaders } from "../../src/service/server/frontends/etcd/http2/fields.ts";
+import { encodeFields } from "../../src/service/server/frontends/etcd/http2/hpack-encoder.ts";
+import { Http2Server } from "../../src/service/server/frontends/etcd/http2/http2-server.ts";
+import type { Http2Stream } from "../../src/service/server/frontends/etcd/http2/stream.ts";
+import type { Draw } from "../../src/tools/simulator/index.ts";
 import { ensure, ensureEqual } from "../support/for-seeds.ts";
 import { drawText, fuzz, fuzzTimeoutMs, iterations } from "./fuzz.ts";
 import { memorySockets } from "./memory-sockets.ts";

@@ -1,8 +1,8 @@
 // Our state machine and Node's server get the same frames, step by step, and must react alike.
 import { createServer, type ServerHttp2Stream } from "node:http2";
 import { expect, it } from "vitest";
-import type { Frame } from "../../src/server/frontends/etcd/http2/frames.ts";
-import type { Draw } from "../../src/simulate/index.ts";
+import type { Frame } from "../../src/service/server/frontends/etcd/http2/frames.ts";
+import type { Draw } from "../../src/tools/simulator/index.ts";
 import { allowedDifferences, joined, type Reaction, type Step, StepReader } from "./allowed-differences.ts";
 import { DrawnClient } from "./drawn-frames.ts";
 import { fuzz, fuzzTimeoutMs, iterations } from "./fuzz.ts";

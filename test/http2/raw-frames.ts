@@ -1,5 +1,5 @@
 // The frames of a client, byte by byte, including those that no library would send.
-import { errorCodes, type Frame } from "../../src/server/frontends/etcd/http2/frames.ts";
+import { errorCodes, type Frame } from "../../src/service/server/frontends/etcd/http2/frames.ts";
 
 export type Fields = readonly (readonly [name: string, value: string])[];
 

@@ -1,9 +1,9 @@
-import { Http2Connection } from "../../src/server/frontends/etcd/http2/connection.ts";
-import type { RequestHeaders } from "../../src/server/frontends/etcd/http2/fields.ts";
-import type { Frame } from "../../src/server/frontends/etcd/http2/frames.ts";
-import { encodeFields } from "../../src/server/frontends/etcd/http2/hpack-encoder.ts";
-import type { Http2Stream } from "../../src/server/frontends/etcd/http2/stream.ts";
-import type { Census, StreamHandler } from "../../src/server/frontends/etcd/http2/stream-table.ts";
+import { Http2Connection } from "../../src/service/server/frontends/etcd/http2/connection.ts";
+import type { RequestHeaders } from "../../src/service/server/frontends/etcd/http2/fields.ts";
+import type { Frame } from "../../src/service/server/frontends/etcd/http2/frames.ts";
+import { encodeFields } from "../../src/service/server/frontends/etcd/http2/hpack-encoder.ts";
+import type { Http2Stream } from "../../src/service/server/frontends/etcd/http2/stream.ts";
+import type { Census, StreamHandler } from "../../src/service/server/frontends/etcd/http2/stream-table.ts";
 import { framesIn, greeting, textOf } from "./raw-frames.ts";
 
 export const ok: Buffer = encodeFields({ ":status": 200 });

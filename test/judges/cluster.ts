@@ -1,6 +1,6 @@
 import type { NodeId } from "../../src/model/index.ts";
-import { freePorts } from "../../src/server/local-cluster/free-ports.ts";
-import { readClusterFile } from "../../src/wire/index.ts";
+import { freePorts } from "../../src/service/server/local-cluster/free-ports.ts";
+import { readClusterFile } from "../../src/service/wire/index.ts";
 import { eventually, ReplicaProcesses } from "../e2e/processes/replica-processes.ts";
 
 /** What a client of etcd's API needs to reach a store. */

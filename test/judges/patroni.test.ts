@@ -2,7 +2,7 @@ import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, expect, it } from "vitest";
-import { freePorts } from "../../src/server/local-cluster/free-ports.ts";
+import { freePorts } from "../../src/service/server/local-cluster/free-ports.ts";
 import { scratchFolder } from "../e2e/cli/command.ts";
 import { EtcdCluster } from "./cluster.ts";
 import { postgresqlPrograms, python } from "./programs.ts";

@@ -1,8 +1,8 @@
 // Derives the requests that a store has applied from a replica's log, in the JSON of etcd's robustness model.
 import assert from "node:assert/strict";
-import { readLog } from "../../src/host/index.ts";
-import { commandsOf, type Entry } from "../../src/replication/entry.ts";
-import type { EtcdCommand, EtcdCompare, EtcdOperation, LeaseId } from "../../src/store/etcd/etcd-types.ts";
+import { readLog } from "../../src/service/host/index.ts";
+import { commandsOf, type Entry } from "../../src/service/replication/entry.ts";
+import type { EtcdCommand, EtcdCompare, EtcdOperation, LeaseId } from "../../src/service/store/etcd/etcd-types.ts";
 
 /** The entries of Raft's log, without those that a later leader replaced. */
 const entriesIn = async (directory: string): Promise<readonly Entry[]> => {

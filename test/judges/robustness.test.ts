@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { readReplicaConfiguration } from "../../src/server/index.ts";
+import { readReplicaConfiguration } from "../../src/service/server/index.ts";
 import { reportsAtOneIndex } from "../e2e/processes/replica-processes.ts";
 import { EtcdCluster } from "./cluster.ts";
 import { disturbLeaders, faultSeconds } from "./faults.ts";

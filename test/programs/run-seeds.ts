@@ -1,8 +1,8 @@
 // `node --expose-gc run-seeds.ts FILE NAME SEED…` runs a system with these seeds, in this order, and prints JSON: the
 // hash of each seed, and what the runs cost. The first tenth of the runs is a warm-up, which the costs leave out.
-import { loadSystem } from "../../src/runners/programs/load-system.ts";
-import { inNewTurn } from "../../src/runners/programs/system-tasks.ts";
-import { type AnyScenario, prepare, runOnce } from "../../src/simulate/index.ts";
+import { loadSystem } from "../../src/programs/load-system.ts";
+import { inNewTurn } from "../../src/programs/system-tasks.ts";
+import { type AnyScenario, prepare, runOnce } from "../../src/tools/simulator/index.ts";
 
 const [file, name, ...seeds] = process.argv.slice(2);
 const prepared = prepare((await loadSystem(file!, name)).scenario as unknown as AnyScenario);

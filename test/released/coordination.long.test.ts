@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { connect, leaderIn } from "../../src/client/index.ts";
+import { connect, leaderIn } from "../../src/service/client/index.ts";
 import { reportsAtOneIndex } from "../e2e/processes/replica-processes.ts";
 import { expectNoCoordination } from "../e2e/service/without-coordination.ts";
 import { MixedCluster } from "./mixed-cluster.ts";

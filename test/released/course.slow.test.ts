@@ -1,9 +1,9 @@
 import { readFileSync, rmSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
-import { placeOf } from "../../src/lab/course/lesson-links.ts";
-import { lessons } from "../../src/lab/course/lessons.ts";
-import { stepIdsOf } from "../../src/lesson/step-ids.ts";
+import { placeOf } from "../../src/course/lab/syllabus/lesson-links.ts";
+import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
 import { type LessonAddress, parseAddress } from "../../src/studio/page/address.ts";
+import { stepIdsOf } from "../../src/tools/lesson-engine/step-ids.ts";
 import { quorate, scratchFolder } from "../e2e/cli/command.ts";
 import { gradesOf } from "../exercises/grading.ts";
 import { releasedFile } from "./release.ts";

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { needFeatures } from "../../src/host/directory/directory-identity.ts";
-import { nodeFiles } from "../../src/host/files/node-files.ts";
 import type { NodeId } from "../../src/model/index.ts";
+import { needFeatures } from "../../src/service/host/directory/directory-identity.ts";
+import { nodeFiles } from "../../src/service/host/files/node-files.ts";
 import { eventually } from "../e2e/processes/replica-processes.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 

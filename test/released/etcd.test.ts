@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { configureEtcd } from "../../src/server/local-cluster/local-etcd.ts";
+import { configureEtcd } from "../../src/service/server/local-cluster/local-etcd.ts";
 import { EtcdClient, etcdUrlIn } from "../support/etcd-client.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 

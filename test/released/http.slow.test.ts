@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { leaderIn } from "../../src/client/index.ts";
+import { leaderIn } from "../../src/service/client/index.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 import { releases } from "./release.ts";
 

@@ -1,5 +1,5 @@
-import { type KeyValueClient, leaderIn, OperatorError } from "../../src/client/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
+import { type KeyValueClient, leaderIn, OperatorError } from "../../src/service/client/index.ts";
 import { eventually } from "../e2e/processes/replica-processes.ts";
 import type { Build, MixedCluster } from "./mixed-cluster.ts";
 

@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
-import { type ConnectOptions, KeyValueClient } from "../../src/client/index.ts";
-import { type CertificateFiles, issueCertificates } from "../../src/host/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
+import { type ConnectOptions, KeyValueClient } from "../../src/service/client/index.ts";
+import { type CertificateFiles, issueCertificates } from "../../src/service/host/index.ts";
 import { ServeProcess } from "../support/serve-process.ts";
 import { changeFile, localizeCluster, type Release, type StoredCluster, unpack } from "./release.ts";
 

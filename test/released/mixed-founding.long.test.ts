@@ -1,8 +1,8 @@
 import { rmSync } from "node:fs";
 import { expect, it } from "vitest";
-import { KeyValueClient } from "../../src/client/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
-import { readReplicaConfiguration } from "../../src/server/index.ts";
+import { KeyValueClient } from "../../src/service/client/index.ts";
+import { readReplicaConfiguration } from "../../src/service/server/index.ts";
 import { eventually } from "../e2e/processes/replica-processes.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { leaderIn } from "../../src/client/index.ts";
+import { leaderIn } from "../../src/service/client/index.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 
 it("clients of 0.3.0 and of this release operate a cluster whose leader runs either release", async () => {

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { configureEtcd } from "../../src/server/local-cluster/local-etcd.ts";
+import { configureEtcd } from "../../src/service/server/local-cluster/local-etcd.ts";
 import { quorateHere } from "../e2e/cli/command.ts";
 import { reportsAtOneIndex } from "../e2e/processes/replica-processes.ts";
 import { EtcdClient, etcdUrlIn } from "../support/etcd-client.ts";

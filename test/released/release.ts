@@ -2,8 +2,8 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { freePorts } from "../../src/server/local-cluster/free-ports.ts";
-import { readLocalCluster } from "../../src/server/local-cluster/local-cluster.ts";
+import { freePorts } from "../../src/service/server/local-cluster/free-ports.ts";
+import { readLocalCluster } from "../../src/service/server/local-cluster/local-cluster.ts";
 
 /** The releases that this build must stay compatible with. */
 export const releases = ["0.1.0", "0.2.0", "0.3.0"] as const;

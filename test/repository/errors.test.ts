@@ -57,7 +57,7 @@ describe("the page of errors", () => {
   });
 
   it("explains every exit code, and no other", () => {
-    const source = readFileSync(join(root, "src", "runners", "exit-code.ts"), "utf8");
+    const source = readFileSync(join(root, "src", "tools", "errors", "exit-code.ts"), "utf8");
     const known = [...source.matchAll(/^export const exit\w+ = (\d+);$/gm)].map(([, code]) => code);
     const listed = rows.flatMap(([first = ""]) => (/^\d+$/.test(first) ? [first] : []));
     expect(listed).toEqual(known);

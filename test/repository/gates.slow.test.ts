@@ -107,7 +107,7 @@ describe("lint", () => {
     expect(found.sort()).toEqual(imports.map((_, at) => `server.ts:${at + 1} lint/style/noRestrictedImports`));
   });
 
-  it("lint allows the clock and node: modules in src/host", () => {
+  it("lint allows the clock and node: modules in src/service/host", () => {
     const found = findings(project("host")).join("\n");
     expect(found).not.toMatch(/plugin|noRestrictedGlobals/);
     expect(found).toMatch(/imports\.ts:4 lint\/style\/noRestrictedImports/);

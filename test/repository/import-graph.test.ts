@@ -3,6 +3,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { describe, expect, it } from "vitest";
+// @ts-expect-error: the scripts have no types.
+import { isPure } from "../../scripts/test/test-files.mjs";
 import { importsOf } from "./import-graph.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -28,10 +30,8 @@ describe("the import graph of the built package", () => {
   });
 
   it.each(pure)("%s reaches no folder that uses host APIs", (_name, path) => {
-    const folders = [...importsOf(sourceOf(path)).files].map((file) => relative(join(root, "src"), file).split(sep)[0]);
-    expect(
-      folders.filter((folder) => ["host", "wire", "client", "server", "runners", "cli"].includes(folder!)),
-    ).toEqual([]);
+    const sources = [...importsOf(sourceOf(path)).files].map((file) => relative(root, file).replaceAll(sep, "/"));
+    expect(sources.filter((source) => !isPure(source))).toEqual([]);
   });
 
   it("quorate/node imports only the packages for certificates and protobuf, the former lazily and from one file", () => {
@@ -61,9 +61,9 @@ describe("the import graph of the built package", () => {
   it("quorate/client reaches neither the server nor the lab", () => {
     const maps = [...importsOf(join(root, manifest.exports["./client"]!.default)).files].map((file) => `${file}.map`);
     const sources = maps.filter(existsSync).flatMap((map): string[] => JSON.parse(readFileSync(map, "utf8")).sources);
-    expect(sources).toContain("../../src/client/kv/key-value-client.ts");
+    expect(sources).toContain("../../src/service/client/kv/key-value-client.ts");
     const unwanted =
-      /src\/(lab|simulate|explore|server|cli)\/|\.scenario\.ts|replica-server|write-ahead-log|raft\/replication/;
+      /src\/(course|tools|service\/server|cli)\/|\.scenario\.ts|replica-server|write-ahead-log|raft\/replication/;
     expect(sources.filter((source) => unwanted.test(source))).toEqual([]);
   });
 

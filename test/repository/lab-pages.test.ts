@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { knownBugsPage, knownBugsSitePages } from "../../scripts/docs/known-bugs-page.ts";
 import { idsHeading, isOfTheBook, lab, scenariosPage, scenariosSitePages } from "../../scripts/docs/lab-pages.ts";
-import { knownBugs } from "../../src/lab/catalog/bugs.ts";
+import { knownBugs } from "../../src/course/lab/catalog/bugs.ts";
 
 // If these tests report a stale page, regenerate it with `npm run docs:lab`.
 

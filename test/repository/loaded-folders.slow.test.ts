@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it, onTestFinished } from "vitest";
-import { makeLocalCluster } from "../../src/server/index.ts";
+import { makeLocalCluster } from "../../src/service/server/index.ts";
 import { builtCommand, ServeProcess } from "../support/serve-process.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));

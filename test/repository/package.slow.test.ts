@@ -92,7 +92,7 @@ describe("the packed package", () => {
 
   it("has readable code: Raft keeps its names and lines, and has a source map", () => {
     const codes = packed.filter((path) => path.endsWith(".js")).map((path) => readFileSync(join(root, path), "utf8"));
-    const raft = codes.find((code) => code.includes("// src/consensus/raft/replication.ts"));
+    const raft = codes.find((code) => code.includes("// src/service/consensus/raft/replication.ts"));
     expect(raft).toMatch(/^const commitByCounting = \(.*\) => \{$/m);
     expect(raft).toContain("//# sourceMappingURL=");
   });
@@ -103,7 +103,7 @@ describe("the packed package", () => {
       const map = JSON.parse(readFileSync(join(root, path), "utf8")) as { readonly sources: readonly string[] };
       return map.sources.map((source) => posix.join(posix.dirname(path), source));
     });
-    expect(sources).toContain("src/client/kv/key-value-client.ts");
+    expect(sources).toContain("src/service/client/kv/key-value-client.ts");
     expect(sources.filter((source) => !packed.includes(source))).toEqual([]);
   });
 

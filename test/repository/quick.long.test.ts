@@ -19,13 +19,13 @@ const testOf = (module: string, name: string) =>
 
 describe("npm run quick", () => {
   it.each([
-    ["src/textbook/links", "src/textbook/links/conformance.test.ts"],
-    ["src/consensus/raft/commitment.ts", "src/consensus/raft/invariants.test.ts"],
-    ["src/consensus/raft/raft-rules.ts", "src/verification/raft/scenarios/figures.test.ts"],
-    ["src/client/coordination", "test/e2e/service/coordination.test.ts"],
+    ["src/course/textbook/links", "src/course/textbook/links/conformance.test.ts"],
+    ["src/service/consensus/raft/commitment.ts", "src/service/consensus/raft/invariants.test.ts"],
+    ["src/service/consensus/raft/raft-rules.ts", "src/course/service-scenarios/raft/scenarios/figures.test.ts"],
+    ["src/service/client/coordination", "test/e2e/service/coordination.test.ts"],
     ["src/cli/commands/store/compact.ts", "test/e2e/service/coordination-commands.slow.test.ts"],
     ["test/determinism/print-hashes.mjs", "test/determinism/determinism.slow.test.ts"],
-    ["src/testing/assert-holds.ts", "test/e2e/testing/assert-holds.test.ts"],
+    ["src/entries/testing/assert-holds.ts", "test/e2e/testing/assert-holds.test.ts"],
   ])("for %s selects %s, and not the whole suite", (path, test) => {
     const tests = list(path).stdout.trim().split("\n");
     expect(tests).toContain(test);
@@ -33,7 +33,7 @@ describe("npm run quick", () => {
   });
 
   it("selects for two paths the tests of both", () => {
-    const [one, other] = ["src/check/formats/formats.test.ts", "src/store/kv/command-shape.ts"];
+    const [one, other] = ["src/tools/checkers/formats/formats.test.ts", "src/service/store/kv/command-shape.ts"];
     expect(list(one, other).stdout).toBe(list(one).stdout + list(other).stdout);
   });
 
@@ -56,7 +56,7 @@ describe("npm run quick in a fresh clone", () => {
 
   const quick = (...args: string[]) => clone.run("scripts/quick.mjs", ...args);
   const stagesOf = (stdout: string) => stdout.match(/^[✔✘] [a-z]+( tests)?/gm);
-  const commitment = "src/consensus/raft/commitment.ts";
+  const commitment = "src/service/consensus/raft/commitment.ts";
   function change(file: string, before: string, after: string): void {
     const text = readFileSync(join(clone.folder, file), "utf8");
     expect(text).toContain(before);
@@ -112,19 +112,21 @@ describe("npm run quick in a fresh clone", () => {
     writeFiles(clone.folder, {
       "src/model/one.ts": "export const one = 1;\n",
       "src/model/one.test.ts": testOf("./one.ts", "one"),
-      "src/check/far.test.ts": testOf("../model/one.ts", "one"),
+      "src/tools/checkers/far.test.ts": testOf("../model/one.ts", "one"),
     });
-    expect(quick("src/model/one.ts").stdout).toContain("(add --all):\n    src/check/far.test.ts\n");
-    expect(quick("src/model/one.ts", "--all", "--list").stdout).toBe("src/check/far.test.ts\nsrc/model/one.test.ts\n");
+    expect(quick("src/model/one.ts").stdout).toContain("(add --all):\n    src/tools/checkers/far.test.ts\n");
+    expect(quick("src/model/one.ts", "--all", "--list").stdout).toBe(
+      "src/tools/checkers/far.test.ts\nsrc/model/one.test.ts\n",
+    );
   });
 
   it("builds for a test that loads the build, after the pure tests", () => {
     writeFiles(clone.folder, {
-      "src/host/built.ts": 'export const built: string = new URL("../../dist/.stamp", import.meta.url).href;\n',
-      "src/host/built.test.ts": testOf("./built.ts", "built"),
+      "src/service/host/built.ts": 'export const built: string = new URL("../../dist/.stamp", import.meta.url).href;\n',
+      "src/service/host/built.test.ts": testOf("./built.ts", "built"),
     });
     rmSync(join(clone.folder, "dist/.stamp"), { force: true });
-    const { stdout } = quick(commitment, "src/host/built.ts");
+    const { stdout } = quick(commitment, "src/service/host/built.ts");
     expect(stagesOf(stdout)).toEqual(["✔ lint", "✔ types", "✔ pure tests", "✔ build", "✔ other tests"]);
     expect(existsSync(join(clone.folder, "dist/.stamp"))).toBe(true);
   });

@@ -15,17 +15,20 @@ const placesOf = (pattern: RegExp, among = files): readonly string[] =>
 
 it("only start-program.ts starts programs", () => {
   expect(placesOf(/(?<!import type \{[^}]*\} from )"node:(?:child_process|cluster)"/g)).toEqual([
-    "runners/processes/start-program.ts",
+    "tools/child-processes/start-program.ts",
   ]);
 });
 
 it("only syncDirectory syncs directories", () => {
   // One call blocks, and the other doesn't.
-  expect(placesOf(/\bfsync(?:Sync)?[(),]/g)).toEqual(["host/files/node-files.ts", "host/files/node-files.ts"]);
+  expect(placesOf(/\bfsync(?:Sync)?[(),]/g)).toEqual([
+    "service/host/files/node-files.ts",
+    "service/host/files/node-files.ts",
+  ]);
   // The other calls sync regular files. Add one here only if it does too.
   expect([...new Set(placesOf(/\bfdatasync(?:Sync)?\(/g))]).toEqual([
-    "host/bare/frame-log.ts",
-    "host/files/node-files.ts",
+    "service/host/bare/frame-log.ts",
+    "service/host/files/node-files.ts",
   ]);
   const withHandles = files.filter(({ text }) => /\bopen\b[^;]*"node:fs\/promises"|promises\.open/.test(text));
   expect(placesOf(/\.(?:data)?sync\(\)/g, withHandles)).toEqual(["cli/options/new-file.ts"]);

@@ -1,5 +1,5 @@
 import type { Trace } from "../../src/model/index.ts";
-import { type AnyScenario, runStory, type TellingRun } from "../../src/simulate/index.ts";
+import { type AnyScenario, runStory, type TellingRun } from "../../src/tools/simulator/index.ts";
 
 /** Formats the top-level indications with this name, such as `client 1 "a1"`. */
 export const answersIn = ({ events, header }: Trace, indication: string): readonly string[] =>

@@ -1,6 +1,6 @@
-import { findScenario } from "../../src/lab/index.ts";
+import { findScenario } from "../../src/course/lab/index.ts";
 import type { SystemModel } from "../../src/model/index.ts";
-import { type Counterexample, prepare, runCampaign } from "../../src/simulate/index.ts";
+import { type Counterexample, prepare, runCampaign } from "../../src/tools/simulator/index.ts";
 import { untilFound } from "../conformance/until-found.ts";
 
 /** Overrides for a scenario. */

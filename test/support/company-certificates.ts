@@ -3,8 +3,8 @@ import "reflect-metadata";
 import { KeyObject, webcrypto } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import * as x509 from "@peculiar/x509";
-import type { CertificateFiles } from "../../src/host/index.ts";
-import { type CertificateName, uriOf } from "../../src/host/tls/member-name.ts";
+import type { CertificateFiles } from "../../src/service/host/index.ts";
+import { type CertificateName, uriOf } from "../../src/service/host/tls/member-name.ts";
 
 export interface Issued {
   readonly certificate: x509.X509Certificate;

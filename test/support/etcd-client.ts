@@ -3,19 +3,19 @@
 import { readFileSync } from "node:fs";
 import type { ClientHttp2Session, OutgoingHttpHeaders } from "node:http2";
 import type { ConnectionOptions } from "node:tls";
-import type { CertificateFiles } from "../../src/host/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
-import { etcdUrlOf } from "../../src/server/config/etcd-configuration.ts";
+import type { CertificateFiles } from "../../src/service/host/index.ts";
+import { etcdUrlOf } from "../../src/service/server/config/etcd-configuration.ts";
 import {
   connectGrpc,
   GrpcClientCall,
   type GrpcRequest as Request,
   type GrpcResponse as Response,
-} from "../../src/server/frontends/etcd/grpc/grpc-client.ts";
-import type { MethodName } from "../../src/server/frontends/etcd/schema/methods.ts";
-import type { Status } from "../../src/server/frontends/etcd/statuses.ts";
-import { type LocalCluster, readReplicaConfiguration } from "../../src/server/index.ts";
-import { readClusterFile } from "../../src/wire/index.ts";
+} from "../../src/service/server/frontends/etcd/grpc/grpc-client.ts";
+import type { MethodName } from "../../src/service/server/frontends/etcd/schema/methods.ts";
+import type { Status } from "../../src/service/server/frontends/etcd/statuses.ts";
+import { type LocalCluster, readReplicaConfiguration } from "../../src/service/server/index.ts";
+import { readClusterFile } from "../../src/service/wire/index.ts";
 
 /** A call ended with a status other than OK. A reset stream or connection has code -1. */
 export class GrpcError extends Error {

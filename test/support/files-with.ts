@@ -1,4 +1,4 @@
-import type { Files, LogFile } from "../../src/host/index.ts";
+import type { Files, LogFile } from "../../src/service/host/index.ts";
 
 /** Wraps a file and overrides some of its operations. */
 export const fileWith = (file: LogFile, changed: Partial<LogFile>): LogFile => ({

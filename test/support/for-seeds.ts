@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { assert } from "vitest";
 import { describe, seeded } from "../../src/model/index.ts";
-import type { Draw } from "../../src/simulate/index.ts";
-import { drawFrom } from "../../src/simulate/scenario/workload.ts";
+import type { Draw } from "../../src/tools/simulator/index.ts";
+import { drawFrom } from "../../src/tools/simulator/scenario/workload.ts";
 import { runsOf } from "./scale.ts";
 
 /** Runs a random test with the seeds from 1 on, and with 20 times as many in the campaign. A failure names its seed. */

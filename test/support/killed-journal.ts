@@ -1,9 +1,9 @@
 // A test process that appends numbers to a durable log and kills itself with SIGKILL at a chosen write. It prints how
 // many numbers it recovered at startup, and then each number that it acknowledges.
 
-import { type Files, holdingFiles, NodeHost, nodeFiles } from "../../src/host/index.ts";
 import type { Log, Module, Port } from "../../src/model/index.ts";
 import { stack } from "../../src/model/index.ts";
+import { type Files, holdingFiles, NodeHost, nodeFiles } from "../../src/service/host/index.ts";
 import { filesWith } from "./files-with.ts";
 
 /** The process's argument, passed as JSON. */

@@ -1,6 +1,6 @@
-import type { ReplicatedLog } from "../../src/consensus/raft/index.ts";
 import type { Module } from "../../src/model/index.ts";
-import type { Entry, SnapshotChunk } from "../../src/replication/index.ts";
+import type { ReplicatedLog } from "../../src/service/consensus/raft/index.ts";
+import type { Entry, SnapshotChunk } from "../../src/service/replication/index.ts";
 
 /** An ideal single-replica log that commits every proposal immediately. `onProposed` sees each entry. */
 export const logOfOne = (

@@ -1,6 +1,6 @@
-import { type RaftOptions, raft } from "../../src/consensus/raft/index.ts";
+import { bareSessions } from "../../src/course/service-scenarios/raft/scenarios/bare-sessions.ts";
 import { type DiskImage, network, stack } from "../../src/model/index.ts";
-import { bareSessions } from "../../src/verification/raft/scenarios/bare-sessions.ts";
+import { type RaftOptions, raft } from "../../src/service/consensus/raft/index.ts";
 import { type ManualHost, manualHost } from "./manual-host.ts";
 
 interface RaftBody {

@@ -1,5 +1,5 @@
 import type { Trace } from "../../src/model/index.ts";
-import { type Prepared, runOnce } from "../../src/simulate/index.ts";
+import { type Prepared, runOnce } from "../../src/tools/simulator/index.ts";
 
 /** Formats the top-level indications of a trace, such as `p1: 2 b`. */
 export const answersIn = ({ events }: Trace): readonly string[] =>

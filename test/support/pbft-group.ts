@@ -1,17 +1,17 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { ClientAuthenticator } from "../../src/client/pbft/client-authenticator.ts";
-import type { ClientMessage, Hello, Request } from "../../src/consensus/pbft/index.ts";
-import type { Authenticator } from "../../src/host/index.ts";
 import { decode, encode, type Message, type NodeId } from "../../src/model/index.ts";
-import type { ReplicaStatus } from "../../src/replication/index.ts";
-import { makeLocalCluster, readReplicaConfiguration } from "../../src/server/index.ts";
-import { pbftStack } from "../../src/server/pbft/pbft-stack.ts";
-import { pbftHostOptions } from "../../src/server/pbft/replica-stack.ts";
-import { type KeyValueAnswer, keyValueMachine } from "../../src/store/index.ts";
-import { readClusterFile } from "../../src/wire/index.ts";
-import { bytesOfOperation, resultIn } from "../../src/wire/pbft/operation.ts";
+import { ClientAuthenticator } from "../../src/service/client/pbft/client-authenticator.ts";
+import type { ClientMessage, Hello, Request } from "../../src/service/consensus/pbft/index.ts";
+import type { Authenticator } from "../../src/service/host/index.ts";
+import type { ReplicaStatus } from "../../src/service/replication/index.ts";
+import { makeLocalCluster, readReplicaConfiguration } from "../../src/service/server/index.ts";
+import { pbftStack } from "../../src/service/server/pbft/pbft-stack.ts";
+import { pbftHostOptions } from "../../src/service/server/pbft/replica-stack.ts";
+import { type KeyValueAnswer, keyValueMachine } from "../../src/service/store/index.ts";
+import { readClusterFile } from "../../src/service/wire/index.ts";
+import { bytesOfOperation, resultIn } from "../../src/service/wire/pbft/operation.ts";
 import { type ManualHost, manualHost } from "./manual-host.ts";
 
 type FromReplica = ClientMessage<Uint8Array, Uint8Array>;

@@ -1,3 +1,4 @@
+import { applyFrame, copyImage, type DiskImage, network, type Signed, stack } from "../../src/model/index.ts";
 import type {
   Order,
   PreparedCertificate,
@@ -5,9 +6,8 @@ import type {
   Reply,
   Request,
   ViewChange,
-} from "../../src/consensus/pbft/messages.ts";
-import { pbftReplica } from "../../src/consensus/pbft/replica.ts";
-import { applyFrame, copyImage, type DiskImage, network, type Signed, stack } from "../../src/model/index.ts";
+} from "../../src/service/consensus/pbft/messages.ts";
+import { pbftReplica } from "../../src/service/consensus/pbft/replica.ts";
 import { type ManualHost, manualHost } from "./manual-host.ts";
 
 type Body = ReplicaMessage<string>;

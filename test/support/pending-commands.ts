@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { pendingCommandsMax } from "../../src/textbook/consensus/log/command-log.ts";
+import { pendingCommandsMax } from "../../src/course/textbook/consensus/log/command-log.ts";
 import type { ManualHost } from "./manual-host.ts";
 
 /**

@@ -1,5 +1,5 @@
-import type { Parameters } from "../../src/check/index.ts";
 import type { SystemModel } from "../../src/model/index.ts";
+import type { Parameters } from "../../src/tools/checkers/index.ts";
 
 /** The parsed form of a command line that runs a scenario. */
 export interface ReadCommand {

@@ -5,12 +5,18 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Prospect } from "../../src/check/index.ts";
-import { type Address, BareHost, type IssuedCertificates, issueCertificates, NodeHost } from "../../src/host/index.ts";
 import { seeded } from "../../src/model/index.ts";
-import { Recorder } from "../../src/simulate/engine/recorder.ts";
-import type { Prepared, Violation } from "../../src/simulate/index.ts";
-import { type ClientState, drawFrom, Workload } from "../../src/simulate/scenario/workload.ts";
+import {
+  type Address,
+  BareHost,
+  type IssuedCertificates,
+  issueCertificates,
+  NodeHost,
+} from "../../src/service/host/index.ts";
+import type { Prospect } from "../../src/tools/checkers/index.ts";
+import { Recorder } from "../../src/tools/simulator/engine/recorder.ts";
+import type { Prepared, Violation } from "../../src/tools/simulator/index.ts";
+import { type ClientState, drawFrom, Workload } from "../../src/tools/simulator/scenario/workload.ts";
 
 /** Ports that were free a moment ago. */
 export const freeAddresses = async (n: number): Promise<Address[]> => {

@@ -12,7 +12,7 @@ import {
   type ServiceOptions,
   type StateMachine,
   type ToClient,
-} from "../../src/replication/index.ts";
+} from "../../src/service/replication/index.ts";
 import { logOfOne } from "./log-of-one.ts";
 
 /** A single replica whose timers fire only when the test calls `fire`. */

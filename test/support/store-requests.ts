@@ -7,7 +7,7 @@ import {
   type RangeRequest,
   type StoreCommand,
   storeMachine,
-} from "../../src/store/index.ts";
+} from "../../src/service/store/index.ts";
 import { Random } from "../chaos/harness/random.ts";
 
 const keys = ["\x01", "a", "a\0", "a/1", "a/2", "ab", "b", "b\xff", "c", "\x80", "\xff", "\xff\xff"];

@@ -1,4 +1,4 @@
-import { type AnyScenario, runStory, type TellingRun } from "../../src/simulate/index.ts";
+import { type AnyScenario, runStory, type TellingRun } from "../../src/tools/simulator/index.ts";
 
 /** Formats the top-level indications of a scenario's scripted example run, such as `p0 enter []`. */
 export const storyIndications = (

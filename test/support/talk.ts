@@ -1,4 +1,3 @@
-import type { AnyProperty } from "../../src/check/index.ts";
 import {
   type AnyBound,
   type Links,
@@ -8,7 +7,8 @@ import {
   type SystemModel,
   stack,
 } from "../../src/model/index.ts";
-import { type AnyScenario, type Script, type Setup, scenario } from "../../src/simulate/index.ts";
+import type { AnyProperty } from "../../src/tools/checkers/index.ts";
+import { type AnyScenario, type Script, type Setup, scenario } from "../../src/tools/simulator/index.ts";
 
 /** A port for sending a message, writing to disk and setting a timer. Each has an indication for its result. */
 export interface Talk extends Port {

@@ -1,5 +1,5 @@
-import type { AnyProperty } from "../../src/check/index.ts";
-import type { AnyScenario, Scenario } from "../../src/simulate/index.ts";
+import type { AnyProperty } from "../../src/tools/checkers/index.ts";
+import type { AnyScenario, Scenario } from "../../src/tools/simulator/index.ts";
 
 /** Returns the scenario with additional properties. */
 export const withProperties = (of: AnyScenario, ...more: readonly AnyProperty[]): AnyScenario => {

@@ -5,8 +5,8 @@ import { gzipSync } from "node:zlib";
 import axe from "axe-core";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { textOf } from "../../src/lab/course/lesson-text.ts";
-import { lessonChapters, lessons } from "../../src/lab/course/lessons.ts";
+import { textOf } from "../../src/course/lab/syllabus/lesson-text.ts";
+import { lessonChapters, lessons } from "../../src/course/lab/syllabus/lessons.ts";
 import { exampleLesson } from "../support/example-lesson.ts";
 import { click, open, serve } from "./browser.ts";
 

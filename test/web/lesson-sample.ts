@@ -1,4 +1,4 @@
-import { lessons } from "../../src/lab/course/lessons.ts";
+import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
 import { isCampaign } from "../support/scale.ts";
 
 /** A lesson takes ten seconds in a browser, so outside the campaign a suite takes every twelfth one, from `first` on. */

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { beforeAll, expect, it } from "vitest";
-import { lessons } from "../../src/lab/course/lessons.ts";
-import { showLesson } from "../../src/lab/course/show-lesson.ts";
-import { viewsWords } from "../../src/lesson/frame-words.ts";
+import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
+import { showLesson } from "../../src/course/lab/syllabus/show-lesson.ts";
+import { viewsWords } from "../../src/tools/lesson-engine/frame-words.ts";
 import { click, open, serve } from "./browser.ts";
 
 const { frames } = showLesson(lessons.find(({ id }) => id === "quorums")!, (file) => readFileSync(file, "utf8"));

@@ -1,7 +1,7 @@
 import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { paxosExercise } from "../../src/textbook/consensus/paxos/exercise/exercise.ts";
+import { paxosExercise } from "../../src/course/textbook/consensus/paxos/exercise/exercise.ts";
 import { replaced, solutionText } from "../exercises/cases.ts";
 import { ordinaryProject, ordinaryWords, writeFiles } from "../support/project.ts";
 import { click, hashOf, idle, open, replayedHash, serve } from "./browser.ts";

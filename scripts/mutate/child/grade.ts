@@ -1,6 +1,6 @@
 // The process that grades one hand-in, up to its first failed test.
 import { runScoredTests } from "../../../src/cli/commands/learn/exercise/run-tests.ts";
-import { exerciseOf, loadHandIn } from "../../../src/runners/hand-ins/load-hand-in.ts";
+import { exerciseOf, loadHandIn } from "../../../src/course/hand-ins/load-hand-in.ts";
 import { finish, job, limitCpuTime, send } from "./channel.ts";
 
 if (job.kind !== "grade") throw new Error(`unexpected job: ${job.kind}`);

@@ -1,8 +1,9 @@
 // Makes the default runs of the lab's scenarios: for the profile of the unmutated code, or with one mutant.
-import { thrownId } from "../../../src/check/properties/thrown-id.ts";
-import { raftExercises, scenarios } from "../../../src/lab/index.ts";
-import { searchedSource } from "../../../src/simulate/harsh/harsh-source.ts";
-import { type Prepared, PropertyError, prepare, runOnce, type Violation } from "../../../src/simulate/index.ts";
+
+import { raftExercises, scenarios } from "../../../src/course/lab/index.ts";
+import { thrownId } from "../../../src/tools/checkers/properties/thrown-id.ts";
+import { searchedSource } from "../../../src/tools/simulator/harsh/harsh-source.ts";
+import { type Prepared, PropertyError, prepare, runOnce, type Violation } from "../../../src/tools/simulator/index.ts";
 import { cpuSeconds } from "../../cpu-seconds.ts";
 import { finish, job, limitCpuTime, send } from "./channel.ts";
 import type { Tally } from "./messages.ts";

@@ -1,10 +1,10 @@
 import type { Command } from "commander";
 import { Argument } from "commander";
-import { lessons } from "../../lab/course/lessons.ts";
-import { scenarios } from "../../lab/index.ts";
-import { usage } from "../../runners/cli-error.ts";
-import { referenceIds } from "../../search/reference-models.ts";
-import type { Scenario } from "../../simulate/index.ts";
+import { scenarios } from "../../course/lab/index.ts";
+import { lessons } from "../../course/lab/syllabus/lessons.ts";
+import { usage } from "../../tools/errors/cli-error.ts";
+import { referenceIds } from "../../tools/reports/reference-models.ts";
+import type { Scenario } from "../../tools/simulator/index.ts";
 import type { Finish } from "../options/common-options.ts";
 import { print } from "../terminal/terminal.ts";
 

@@ -1,7 +1,7 @@
 import { join } from "node:path";
-import { shellWord } from "../../host/shell-word.ts";
-import { usage } from "../../runners/cli-error.ts";
-import { hasLocalCluster } from "../../server/index.ts";
+import { shellWord } from "../../service/host/shell-word.ts";
+import { hasLocalCluster } from "../../service/server/index.ts";
+import { usage } from "../../tools/errors/cli-error.ts";
 import { dataDefault } from "./data-default.ts";
 
 /** Selects a cluster. */

@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { wrapText } from "../../search/text/terminal-text.ts";
-import { memberMax } from "../../wire/configuration-fields.ts";
+import { memberMax } from "../../service/wire/configuration-fields.ts";
+import { wrapText } from "../../tools/reports/text/terminal-text.ts";
 import { dataDefault } from "./data-default.ts";
 import { secondsOption, wholeNumber } from "./option-values.ts";
 

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { usage } from "../../runners/cli-error.ts";
+import { usage } from "../../tools/errors/cli-error.ts";
 
 const reasons: { readonly [code: string]: string } = {
   ENOENT: "there is no such file",

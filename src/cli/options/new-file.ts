@@ -1,8 +1,8 @@
 import { rmSync, statSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
-import type { Output } from "../../client/backup/export-backup.ts";
-import { nodeFiles } from "../../host/index.ts";
-import { missing, usage } from "../../runners/cli-error.ts";
+import type { Output } from "../../service/client/backup/export-backup.ts";
+import { nodeFiles } from "../../service/host/index.ts";
+import { missing, usage } from "../../tools/errors/cli-error.ts";
 import { exitCodeOfSignal, stopSignals } from "../process/signals.ts";
 import { checkOutputFile } from "./output-file.ts";
 

@@ -1,7 +1,7 @@
 import { isIP } from "node:net";
 import { InvalidArgumentError } from "commander";
-import type { Settings } from "../../search/reference-models.ts";
-import { type Shard, shardsMax } from "../../search/shards/shard.ts";
+import type { Settings } from "../../tools/reports/reference-models.ts";
+import { type Shard, shardsMax } from "../../tools/reports/shards/shard.ts";
 import { complain } from "../terminal/terminal.ts";
 
 /** Parses a whole number within a range. */

@@ -1,6 +1,6 @@
 import { existsSync, statSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { type CliError, missing, usage } from "../../runners/cli-error.ts";
+import { type CliError, missing, usage } from "../../tools/errors/cli-error.ts";
 
 /** Refuses an output file that cannot be written, before a long search starts. */
 export const checkOutputFile = (path: string | undefined): void => {

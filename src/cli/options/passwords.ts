@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { Writable } from "node:stream";
-import type { LoginOptions } from "../../client/client-options.ts";
-import { usage } from "../../runners/cli-error.ts";
+import type { LoginOptions } from "../../service/client/client-options.ts";
+import { usage } from "../../tools/errors/cli-error.ts";
 import { complain } from "../terminal/terminal.ts";
 import type { ClusterFlags } from "./cluster-flags.ts";
 

@@ -1,7 +1,7 @@
 import { Option } from "commander";
-import type { Restore } from "../../replication/index.ts";
-import { usage } from "../../runners/cli-error.ts";
-import { floorMax } from "../../wire/client-protocol.ts";
+import type { Restore } from "../../service/replication/index.ts";
+import { floorMax } from "../../service/wire/client-protocol.ts";
+import { usage } from "../../tools/errors/cli-error.ts";
 import { complain } from "../terminal/terminal.ts";
 import { positiveOption } from "./cluster-options.ts";
 

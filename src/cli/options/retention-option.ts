@@ -1,7 +1,7 @@
 import { InvalidArgumentError, Option } from "commander";
-import { usage } from "../../runners/cli-error.ts";
-import { parseRetention, retentionSyntax } from "../../server/config/retention-text.ts";
-import type { ReplicaConfiguration } from "../../server/index.ts";
+import { parseRetention, retentionSyntax } from "../../service/server/config/retention-text.ts";
+import type { ReplicaConfiguration } from "../../service/server/index.ts";
+import { usage } from "../../tools/errors/cli-error.ts";
 
 /** The option `--retention`. Its value is validated, but stays a string. */
 export const retentionOption = (scope: string): Option =>

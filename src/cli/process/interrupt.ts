@@ -1,4 +1,4 @@
-import { exitInterrupted } from "../../runners/exit-code.ts";
+import { exitInterrupted } from "../../tools/errors/exit-code.ts";
 import { exitCodeOfSignal, stopSignals } from "./signals.ts";
 import { StopRequest } from "./stop-request.ts";
 

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
-import { outputOfProgram } from "../../runners/processes/start-program.ts";
+import { outputOfProgram } from "../../tools/child-processes/start-program.ts";
 
 /** The package runner (npm, npx, …) that started this process. It may exit without forwarding a signal. */
 export interface PackageRunner {

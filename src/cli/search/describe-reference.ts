@@ -1,11 +1,11 @@
-import { scenarioOf } from "../../runners/tasks/load-scenario.ts";
-import { describeScenario, type ScenarioDescription } from "../../runners/tasks/scenario-description.ts";
-import { lossError } from "../../runners/workers/lost-report.ts";
-import { reportOf } from "../../runners/workers/search-in-worker.ts";
-import { searchPool } from "../../runners/workers/search-pool.ts";
-import type { DescribeTask, ScenarioReference } from "../../runners/workers/search-task.ts";
-import { WorkerLostError } from "../../runners/workers/worker-pool.ts";
-import type { Settings } from "../../search/reference-models.ts";
+import type { Settings } from "../../tools/reports/reference-models.ts";
+import { lossError } from "../../tools/workers/lost-report.ts";
+import { reportOf } from "../../tools/workers/search-in-worker.ts";
+import { searchPool } from "../../tools/workers/search-pool.ts";
+import type { DescribeTask, ScenarioReference } from "../../tools/workers/search-task.ts";
+import { scenarioOf } from "../../tools/workers/tasks/load-scenario.ts";
+import { describeScenario, type ScenarioDescription } from "../../tools/workers/tasks/scenario-description.ts";
+import { WorkerLostError } from "../../tools/workers/worker-pool.ts";
 import { stepSecondsFor } from "../options/scenario-argument.ts";
 
 /**

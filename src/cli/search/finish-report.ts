@@ -1,10 +1,10 @@
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { shellWord } from "../../host/shell-word.ts";
-import { exitCodeOfSearch } from "../../runners/exit-code.ts";
-import { outcomeOf } from "../../search/outcome.ts";
-import type { RunReport } from "../../search/reports.ts";
+import { shellWord } from "../../service/host/shell-word.ts";
+import { exitCodeOfSearch } from "../../tools/errors/exit-code.ts";
+import { outcomeOf } from "../../tools/reports/outcome.ts";
+import type { RunReport } from "../../tools/reports/reports.ts";
 import { writeOutputFile } from "../options/output-file.ts";
 import { type OutputFlags, present } from "../terminal/presentation.ts";
 import { complain, print } from "../terminal/terminal.ts";

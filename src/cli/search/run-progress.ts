@@ -1,6 +1,8 @@
 // What `run` and `replay` say on stderr while they work.
 
 import { counted, grouped } from "../../model/text/numbers.ts";
+import { violationTitle } from "../../tools/reports/text/property-title.ts";
+import { sentenceOf } from "../../tools/trace/index.ts";
 import {
   type FoundViolation,
   phaseLoading,
@@ -13,9 +15,7 @@ import {
   pulseViolated,
   type ReplayTask,
   type RunTask,
-} from "../../runners/workers/search-task.ts";
-import { violationTitle } from "../../search/text/property-title.ts";
-import { sentenceOf } from "../../trace/index.ts";
+} from "../../tools/workers/search-task.ts";
 import { campaignProgress, duration } from "../terminal/progress.ts";
 import { terminalOf } from "../terminal/terminal.ts";
 import { type FileArguments, quoted } from "./run-presentation.ts";

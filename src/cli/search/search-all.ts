@@ -1,11 +1,11 @@
-import { CliError } from "../../runners/cli-error.ts";
-import { exitFault } from "../../runners/exit-code.ts";
-import { defaultWorkers } from "../../runners/workers/default-workers.ts";
-import { reportOf } from "../../runners/workers/search-in-worker.ts";
-import { searchPool } from "../../runners/workers/search-pool.ts";
-import type { SearchNote, SearchTask } from "../../runners/workers/search-task.ts";
-import { whereItLoops } from "../../runners/workers/where-it-loops.ts";
-import { makePulse, pulseStop, WorkerLostError } from "../../runners/workers/worker-pool.ts";
+import { CliError } from "../../tools/errors/cli-error.ts";
+import { exitFault } from "../../tools/errors/exit-code.ts";
+import { defaultWorkers } from "../../tools/workers/default-workers.ts";
+import { reportOf } from "../../tools/workers/search-in-worker.ts";
+import { searchPool } from "../../tools/workers/search-pool.ts";
+import type { SearchNote, SearchTask } from "../../tools/workers/search-task.ts";
+import { whereItLoops } from "../../tools/workers/where-it-loops.ts";
+import { makePulse, pulseStop, WorkerLostError } from "../../tools/workers/worker-pool.ts";
 import { Interrupt } from "../process/interrupt.ts";
 import { duration, ProgressLine } from "../terminal/progress.ts";
 

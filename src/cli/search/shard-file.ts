@@ -1,11 +1,11 @@
 import { createHash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
-import { usage } from "../../runners/cli-error.ts";
-import { codeVersion } from "../../runners/code-version.ts";
-import type { LoadedCode } from "../../runners/user-files/late-code.ts";
-import type { MutantReport, RunReport } from "../../search/reports.ts";
-import type { Shard } from "../../search/shards/shard.ts";
-import { readJsonFile } from "../../wire/json-file.ts";
+import { readJsonFile } from "../../service/wire/json-file.ts";
+import { usage } from "../../tools/errors/cli-error.ts";
+import { codeVersion } from "../../tools/package/code-version.ts";
+import type { MutantReport, RunReport } from "../../tools/reports/reports.ts";
+import type { Shard } from "../../tools/reports/shards/shard.ts";
+import type { LoadedCode } from "../../tools/user-files/late-code.ts";
 import type { MatrixResult } from "../commands/verify/matrix/matrix-report.ts";
 import { complain } from "../terminal/terminal.ts";
 import type { FileArguments } from "./run-presentation.ts";

@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Supervisor } from "../../runners/processes/supervisor.ts";
-import type { ProcessSite } from "../../runners/workers/search-task.ts";
+import { Supervisor } from "../../tools/child-processes/supervisor.ts";
+import type { ProcessSite } from "../../tools/workers/search-task.ts";
 
 /** A process counts as stuck if one step takes this long, unless --step-seconds allows more. */
 const silenceSecondsMin = 10;

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from "node:util";
-import type { Outcome } from "../../check/index.ts";
-import { escaped } from "../../trace/svg/markup.ts";
+import type { Outcome } from "../../tools/checkers/index.ts";
+import { escaped } from "../../tools/trace/svg/markup.ts";
 import { writeOutputFile } from "../options/output-file.ts";
 
 /** One verdict as a test case. */

@@ -1,4 +1,4 @@
-import type { Outcome } from "../../check/index.ts";
+import type { Outcome } from "../../tools/checkers/index.ts";
 import { type TestCase, writeJunit } from "./junit.ts";
 import { print, printJson } from "./terminal.ts";
 

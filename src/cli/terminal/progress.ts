@@ -1,6 +1,6 @@
 import type { WriteStream } from "node:tty";
 import { grouped } from "../../model/text/numbers.ts";
-import { escapeControls, painter } from "../../search/text/terminal-text.ts";
+import { escapeControls, painter } from "../../tools/reports/text/terminal-text.ts";
 import { terminalOf } from "./terminal.ts";
 
 const everyMs = 100;

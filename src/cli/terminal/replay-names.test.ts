@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { WriteStream } from "node:tty";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { violationText } from "../../search/text/report-text.ts";
+import { violationText } from "../../tools/reports/text/report-text.ts";
 import { nameReplay, replayNamed, replayNamesMax } from "./replay-names.ts";
 import { terminalOf } from "./terminal.ts";
 

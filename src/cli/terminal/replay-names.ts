@@ -4,7 +4,7 @@
 import { createHash, randomUUID } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { usage } from "../../runners/cli-error.ts";
+import { usage } from "../../tools/errors/cli-error.ts";
 import { cacheFolder } from "../search/cache.ts";
 
 /** The cache keeps this many of the latest strings. */

@@ -1,6 +1,6 @@
-import { failureOf } from "../../runners/cli-error.ts";
-import { exitFault } from "../../runners/exit-code.ts";
-import { packageVersion } from "../../wire/package-version.ts";
+import { packageVersion } from "../../service/wire/package-version.ts";
+import { failureOf } from "../../tools/errors/cli-error.ts";
+import { exitFault } from "../../tools/errors/exit-code.ts";
 import { complain } from "./terminal.ts";
 
 /** An error message as one sentence on one line. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { counted, grouped } from "../../model/text/numbers.ts";
-import { painter, wrapText } from "../../search/text/terminal-text.ts";
+import { painter, wrapText } from "../../tools/reports/text/terminal-text.ts";
 import { campaignProgress, duration } from "./progress.ts";
 
 describe("text for a terminal", () => {

@@ -1,5 +1,11 @@
 import type { WriteStream } from "node:tty";
-import { escapeControls, painter, type Terminal, widthDefault, wrapText } from "../../search/text/terminal-text.ts";
+import {
+  escapeControls,
+  painter,
+  type Terminal,
+  widthDefault,
+  wrapText,
+} from "../../tools/reports/text/terminal-text.ts";
 import { nameReplay } from "./replay-names.ts";
 
 const widthMin = 60;

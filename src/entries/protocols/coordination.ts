@@ -5,14 +5,14 @@ export {
   type PhiAccrualOptions,
   phiAccrual,
   suspicionThreshold,
-} from "../../textbook/detectors/index.ts";
+} from "../../course/textbook/detectors/index.ts";
 export {
   type BullyOptions,
   bully,
   type ChangRobertsOptions,
   changRoberts,
   type Election,
-} from "../../textbook/election/index.ts";
+} from "../../course/textbook/election/index.ts";
 export {
   type GossipMembership,
   type GroupMembership,
@@ -21,7 +21,7 @@ export {
   swim,
   type ViewSynchronous,
   viewSynchrony,
-} from "../../textbook/membership/index.ts";
+} from "../../course/textbook/membership/index.ts";
 export {
   centralMutex,
   lamportMutex,
@@ -32,4 +32,4 @@ export {
   suzukiKasami,
   type TokenRingOptions,
   tokenRing,
-} from "../../textbook/mutex/index.ts";
+} from "../../course/textbook/mutex/index.ts";

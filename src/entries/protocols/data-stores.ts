@@ -5,15 +5,15 @@ export {
   paxosCommit,
   type ThreePhaseOptions,
   threePhaseCommit,
-} from "../../textbook/commit/index.ts";
+} from "../../course/textbook/commit/index.ts";
 export {
   type ChainOptions,
   chainReplication,
   type PrimaryBackupOptions,
   primaryBackup,
   type ReplicatedList,
-} from "../../textbook/replication/index.ts";
-export { type ShardedStore, type ShardingOptions, shardedStore } from "../../textbook/sharding/index.ts";
+} from "../../course/textbook/replication/index.ts";
+export { type ShardedStore, type ShardingOptions, shardedStore } from "../../course/textbook/sharding/index.ts";
 export {
   type SnapshotIsolationOptions,
   type StoreOperation,
@@ -21,4 +21,4 @@ export {
   type TransactionalStore,
   type TwoPhaseLockingOptions,
   twoPhaseLocking,
-} from "../../textbook/transactions/index.ts";
+} from "../../course/textbook/transactions/index.ts";

@@ -53,7 +53,7 @@ export {
   stateBasedReplication,
   type Tagged,
   type Tombstone,
-} from "../../textbook/convergence/index.ts";
+} from "../../course/textbook/convergence/index.ts";
 export {
   type Answered,
   type Asked,
@@ -95,4 +95,4 @@ export {
   unwritten,
   type Versioned,
   weightedQuorums,
-} from "../../textbook/registers/index.ts";
+} from "../../course/textbook/registers/index.ts";

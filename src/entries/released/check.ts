@@ -9,7 +9,7 @@
 export {
   cyclesForbiddenBy, describeOperation, isDetermined, orderedByEvents, type RegisterAccess, type RegisterView,
   specificationOf, variantsOf,
-} from "../../check/index.ts";
+} from "../../tools/checkers/index.ts";
 
 /** @deprecated Internal to quorate. Use `checkRecorded` or `readHistory` from `quorate/check`. */
 
@@ -17,11 +17,11 @@ export {
 export {
   type HistoryPage, historyPage, ownModel, type RecordedCall, type SourceText, type Translated, tellRecorded,
   tellRecordedTransactions,
-} from "../../check/recorded/index.ts";
+} from "../../tools/checkers/recorded/index.ts";
 
 /** @deprecated Internal to quorate. Use `raftInvariants` from `quorate/check`. */
 
 // biome-ignore format: one name a line would take pages
 export {
   raftViews,
-} from "../../textbook/consensus/raft/invariants/state-views.properties.ts";
+} from "../../course/textbook/consensus/raft/invariants/state-views.properties.ts";

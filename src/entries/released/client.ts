@@ -7,4 +7,4 @@
 
 // biome-ignore format: one name a line would take pages
 export {
-  leaderIn } from "../../client/index.ts";
+  leaderIn } from "../../service/client/index.ts";

@@ -13,11 +13,11 @@ export {
   type MachineHostOptions, machineHost, noReports, openSession, ownHash, peerHash, type Refused, type Remembered,
   type ReplicaDesk, type RunEnd, type SnapshotChunk, serviceReplica, slicingOf, type ToClient, type ToReplica,
   wrappedMachine,
-} from "../../replication/index.ts";
+} from "../../service/replication/index.ts";
 
 /** @deprecated Internal to quorate. Use `keyValueMachine` or `bytesOf` from `quorate/machines`. */
 
 // biome-ignore format: one name a line would take pages
 export {
   arrayOf, copyOfBytes, isBytes, type LeafValues, type Sums, type TreeNode,
-} from "../../store/index.ts";
+} from "../../service/store/index.ts";

@@ -8,11 +8,11 @@
 // biome-ignore format: one name a line would take pages
 export {
   type CertificateName, FrameLog, nameIn, PeerLinks, sessionChannelPrefix,
-} from "../../host/index.ts";
+} from "../../service/host/index.ts";
 
 /** @deprecated Internal to quorate. Use `readReplicaConfiguration` or `makeLocalCluster` from `quorate/node`. */
 
-export { freePorts, hasLocalCluster } from "../../server/index.ts";
+export { freePorts, hasLocalCluster } from "../../service/server/index.ts";
 // biome-ignore format: one name a line would take pages
 export {
-  addressAt, addressOf, addressText, securityAt } from "../../wire/index.ts";
+  addressAt, addressOf, addressText, securityAt } from "../../service/wire/index.ts";

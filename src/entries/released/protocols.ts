@@ -10,32 +10,32 @@ export {
   type ConfigurationAt, changed, configurationOf, hasQuorum, isJoint, isVoter, type Leading, type LogEnd, logIgnored,
   majorityAmong, membersOf, type OpenChange, type Progress, type RaftIO, type RaftSpec, type ReadBatch,
   type StoredSnapshot, type TermAndVote, type Transfer, type VoteCase, type VoteGiven,
-} from "../../consensus/raft/index.ts";
+} from "../../service/consensus/raft/index.ts";
 
 /** @deprecated Internal to quorate. Use `eagerProbabilisticBroadcast` from `quorate/protocols`. */
 
 // biome-ignore format: one name a line would take pages
 export {
   pickTargets,
-} from "../../textbook/broadcast/index.ts";
+} from "../../course/textbook/broadcast/index.ts";
 
 /** @deprecated Internal to quorate. Use `stateBasedReplication` from `quorate/protocols`. */
 
 // biome-ignore format: one name a line would take pages
 export {
   hasSeen, hasSeenAllOf, unionOfSeen, withDot,
-} from "../../textbook/convergence/index.ts";
+} from "../../course/textbook/convergence/index.ts";
 
 /** @deprecated Internal to quorate. Use `perfectLink` from `quorate/protocols`. */
 
 // biome-ignore format: one name a line would take pages
 export {
   addNumber, emptyNumberSet, hasNumber, type NumberSet,
-} from "../../textbook/links/index.ts";
+} from "../../course/textbook/links/index.ts";
 
 /** @deprecated Internal to quorate. Use `exactlyOnceServer` from `quorate/protocols`. */
 
 // biome-ignore format: one name a line would take pages
 export {
   forgetBelow, remainingTime, rememberedOf, timeOfDay,
-} from "../../textbook/rpc/index.ts";
+} from "../../course/textbook/rpc/index.ts";

@@ -10,4 +10,4 @@ export {
   Adversary, Carrier, causalPast, countEvents, declaredFaults, dialsOfRun, drawPlan, EventHeap, type HashCover,
   type Laws, type Loss, microseconds, neverArrives, type Owed, type PlanSite, Recorder, Simulation, sliceOf,
   type Word, wordsOf,
-} from "../../simulate/index.ts";
+} from "../../tools/simulator/index.ts";

@@ -9,4 +9,4 @@
 export {
   type CountedKind, countedAs, countedEvents, eventLine, headerLine, type Json, kindsDrawn, type TraceView,
   traceKinds, viewOf,
-} from "../../trace/index.ts";
+} from "../../tools/trace/index.ts";

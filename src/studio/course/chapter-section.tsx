@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { LessonOutline } from "../../lab/course/lesson-outline.ts";
+import type { LessonOutline } from "../../course/lab/syllabus/lesson-outline.ts";
 import { counted } from "../page/controls.tsx";
 import type { LabelledChapter } from "./all-chapters.ts";
 import { ChapterPicture } from "./pictures.tsx";

@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
-import { entryOf, glossary } from "../../lab/course/glossary.ts";
-import type { GlossaryEntry } from "../../lab/course/glossary-entry.ts";
-import type { LessonOutline } from "../../lab/course/lesson-outline.ts";
+import { entryOf, glossary } from "../../course/lab/syllabus/glossary.ts";
+import type { GlossaryEntry } from "../../course/lab/syllabus/glossary-entry.ts";
+import type { LessonOutline } from "../../course/lab/syllabus/lesson-outline.ts";
 import { courseLessons } from "./course-index.ts";
 
 const sections = [...new Set(glossary.map(({ section }) => section))];

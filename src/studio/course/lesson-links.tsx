@@ -1,5 +1,5 @@
 import { Fragment, type JSX } from "preact";
-import type { LessonOutline } from "../../lab/course/lesson-outline.ts";
+import type { LessonOutline } from "../../course/lab/syllabus/lesson-outline.ts";
 import { courseLessons } from "./course-index.ts";
 
 const relatedMax = 3;

@@ -1,5 +1,5 @@
 import { type ReadonlySignal, signal } from "@preact/signals";
-import type { OwnLesson } from "../../lab/course/show-lesson.ts";
+import type { OwnLesson } from "../../course/lab/syllabus/show-lesson.ts";
 import { fetchOwnLessons } from "./course-index.ts";
 
 export interface OwnLessons {

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { entryOf } from "../../lab/course/glossary.ts";
+import { entryOf } from "../../course/lab/syllabus/glossary.ts";
 
 /** The words of a lesson with their definitions. Terms that share a definition are listed once. */
 export const TermList = ({ terms }: { readonly terms: readonly string[] }): JSX.Element | null => {

@@ -1,10 +1,10 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { entryOf } from "../../lab/course/glossary.ts";
-import type { GlossaryEntry } from "../../lab/course/glossary-entry.ts";
-import { splitAtTerms } from "../../lab/course/term-matching.ts";
+import { entryOf } from "../../course/lab/syllabus/glossary.ts";
+import type { GlossaryEntry } from "../../course/lab/syllabus/glossary-entry.ts";
+import { splitAtTerms } from "../../course/lab/syllabus/term-matching.ts";
 
-export { termsIn } from "../../lab/course/term-matching.ts";
+export { termsIn } from "../../course/lab/syllabus/term-matching.ts";
 
 const gapPx = 8;
 

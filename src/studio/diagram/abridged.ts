@@ -1,4 +1,4 @@
-import { shorterLabels } from "../../trace/view/shorter-labels.ts";
+import { shorterLabels } from "../../tools/trace/view/shorter-labels.ts";
 
 /**
  * The longest form of a label that has at most `lengthMax` characters. The text is cut off with `…` only if even the

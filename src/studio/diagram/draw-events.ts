@@ -1,5 +1,5 @@
 import type { EventId } from "../../model/index.ts";
-import { shorterLabels } from "../../trace/view/shorter-labels.ts";
+import { shorterLabels } from "../../tools/trace/view/shorter-labels.ts";
 import { eventOfMessage, outcomes, symbols, traits } from "../engine/scene.ts";
 import { abridged } from "./abridged.ts";
 import { traitText } from "./entries.ts";

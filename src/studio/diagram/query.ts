@@ -1,4 +1,4 @@
-import { nameIn } from "../../trace/view/event-text.ts";
+import { nameIn } from "../../tools/trace/view/event-text.ts";
 import type { Scene } from "../engine/scene.ts";
 import type { Entry } from "./entries.ts";
 

@@ -1,6 +1,6 @@
 import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
-import { eventText, type TraceView } from "../../trace/index.ts";
-import { isTreason } from "../../trace/view/lies.ts";
+import { eventText, type TraceView } from "../../tools/trace/index.ts";
+import { isTreason } from "../../tools/trace/view/lies.ts";
 import type { PositionOf } from "./positions.ts";
 import type { Band } from "./scene.ts";
 

@@ -1,22 +1,22 @@
-import { bugsOf, type ChangedRule } from "../../lab/catalog/bugs.ts";
-import { describeStep, modelsAround } from "../../lab/catalog/claimed-models.ts";
-import { scenariosByChapter } from "../../lab/course/chapters.ts";
-import { type Found, findInCourse } from "../../lab/course/find-in-course.ts";
-import type { Concept } from "../../lab/course/index.ts";
-import type { LessonText } from "../../lab/course/lesson-text.ts";
-import { timedExamples } from "../../lab/examples/all-examples.ts";
-import { findScenario } from "../../lab/index.ts";
-import type { Lesson } from "../../lesson/index.ts";
+import { bugsOf, type ChangedRule } from "../../course/lab/catalog/bugs.ts";
+import { describeStep, modelsAround } from "../../course/lab/catalog/claimed-models.ts";
+import { timedExamples } from "../../course/lab/examples/all-examples.ts";
+import { findScenario } from "../../course/lab/index.ts";
+import { scenariosByChapter } from "../../course/lab/syllabus/chapters.ts";
+import { type Found, findInCourse } from "../../course/lab/syllabus/find-in-course.ts";
+import type { Concept } from "../../course/lab/syllabus/index.ts";
+import type { LessonText } from "../../course/lab/syllabus/lesson-text.ts";
 import type { SystemModel } from "../../model/index.ts";
-import { exampleTitle } from "../../search/examples/run-example.ts";
-import { storiesOf } from "../../search/story.ts";
+import type { Lesson } from "../../tools/lesson-engine/index.ts";
+import { exampleTitle } from "../../tools/reports/examples/run-example.ts";
+import { storiesOf } from "../../tools/reports/story.ts";
 import {
   type AnyScenario,
   type ExpectedCounterexample,
   type ParameterDefinition,
   prepare,
   type Scenario,
-} from "../../simulate/index.ts";
+} from "../../tools/simulator/index.ts";
 import type { ModelColumn } from "./model-cell.ts";
 import { plainRequest, type RunRequest } from "./run-request.ts";
 
@@ -122,7 +122,7 @@ export const modelRows = (): readonly ModelRow[] =>
       columns: modelsAround(scenario, false).map((model) => ({ model, name: describeStep(model, scenario.model) })),
     }));
 
-export { bugOf } from "../../lab/catalog/bugs.ts";
+export { bugOf } from "../../course/lab/catalog/bugs.ts";
 
 const controls: { readonly [option: string]: string } = {
   "--network": "“Network”",

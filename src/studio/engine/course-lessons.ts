@@ -1,10 +1,10 @@
-import { lessons } from "../../lab/course/lessons.ts";
-import { playgroundOf, showGame } from "../../lab/course/show-lesson.ts";
-import type { Frame, Lesson } from "../../lesson/index.ts";
-import type { Venue } from "../../lesson/playground/arena.ts";
-import type { Clip, Demonstration } from "../../lesson/playground/clip.ts";
-import { demonstrate } from "../../lesson/playground/demonstrate.ts";
-import { playClip } from "../../lesson/playground/play-clip.ts";
+import { lessons } from "../../course/lab/syllabus/lessons.ts";
+import { playgroundOf, showGame } from "../../course/lab/syllabus/show-lesson.ts";
+import type { Frame, Lesson } from "../../tools/lesson-engine/index.ts";
+import type { Venue } from "../../tools/lesson-engine/playground/arena.ts";
+import type { Clip, Demonstration } from "../../tools/lesson-engine/playground/clip.ts";
+import { demonstrate } from "../../tools/lesson-engine/playground/demonstrate.ts";
+import { playClip } from "../../tools/lesson-engine/playground/play-clip.ts";
 import { loadUserLesson } from "./user-scenario.ts";
 import type { LessonName, Questions } from "./worker-messages.ts";
 

@@ -1,6 +1,6 @@
-import { type AnyScenario, type Prepared, parseReplay, prepare, withFaults } from "../../simulate/index.ts";
-import { exportTrace, writeTrace } from "../../trace/index.ts";
-import { raftStaleReadScenario } from "../../verification/raft/scenarios/stale-read.ts";
+import { raftStaleReadScenario } from "../../course/service-scenarios/raft/scenarios/stale-read.ts";
+import { type AnyScenario, type Prepared, parseReplay, prepare, withFaults } from "../../tools/simulator/index.ts";
+import { exportTrace, writeTrace } from "../../tools/trace/index.ts";
 import { EventBook } from "./event-details.ts";
 import { findViolation, minimized } from "./find-violation.ts";
 import { layOut } from "./lay-out.ts";

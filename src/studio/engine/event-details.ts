@@ -1,8 +1,8 @@
 import type { Edit, EventId, NodeId, Trace, TraceEvent } from "../../model/index.ts";
-import type { AnyScenario, MessageFate, StateView } from "../../simulate/index.ts";
-import { SnapshotTaker } from "../../simulate/replay/snapshot-taker.ts";
-import { type Causality, causalityOf, eventText, type TraceView, viewOf } from "../../trace/index.ts";
-import { unabridgedText } from "../../trace/view/event-text.ts";
+import type { AnyScenario, MessageFate, StateView } from "../../tools/simulator/index.ts";
+import { SnapshotTaker } from "../../tools/simulator/replay/snapshot-taker.ts";
+import { type Causality, causalityOf, eventText, type TraceView, viewOf } from "../../tools/trace/index.ts";
+import { unabridgedText } from "../../tools/trace/view/event-text.ts";
 import { type Clocks, type LogicalClocks, logicalClocksOf } from "./logical-clocks.ts";
 import type { MessageControl, MessageLimits } from "./message-control.ts";
 import { outerTrace } from "./outer-trace.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { findScenario, scenarios } from "../../lab/index.ts";
-import { LABEL_WIDTH } from "../../trace/index.ts";
+import { findScenario, scenarios } from "../../course/lab/index.ts";
+import { LABEL_WIDTH } from "../../tools/trace/index.ts";
 import "./catalogue.ts";
-import { timedExamples } from "../../lab/examples/all-examples.ts";
+import { timedExamples } from "../../course/lab/examples/all-examples.ts";
 import { Engine } from "./engine.ts";
 import { layOut } from "./lay-out.ts";
 import { performExample } from "./perform-story.ts";

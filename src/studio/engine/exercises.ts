@@ -1,11 +1,11 @@
 // Loaded on demand: only hand-ins need the exercises.
 
-import { handInScenario, stackOf } from "../../lab/exercises/hand-in.ts";
-import { findExercise } from "../../lab/exercises/index.ts";
-import { exercisesAmong } from "../../lab/exercises/own-exercise.ts";
-import { evaluateHandIn, type TopLevel } from "../../lab/exercises/toolkit.ts";
-import { withoutVariables } from "../../lab/exercises/without-variables.ts";
-import type { AnyScenario } from "../../simulate/index.ts";
+import { handInScenario, stackOf } from "../../course/lab/exercises/hand-in.ts";
+import { findExercise } from "../../course/lab/exercises/index.ts";
+import { exercisesAmong } from "../../course/lab/exercises/own-exercise.ts";
+import { evaluateHandIn, type TopLevel } from "../../course/lab/exercises/toolkit.ts";
+import { withoutVariables } from "../../course/lab/exercises/without-variables.ts";
+import type { AnyScenario } from "../../tools/simulator/index.ts";
 
 /** The module into which the server compiles a hand-in. */
 export interface HandInModule {

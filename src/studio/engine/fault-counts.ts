@@ -1,6 +1,6 @@
 import type { Trace, TraceEvent } from "../../model/index.ts";
-import { isForgery } from "../../trace/index.ts";
-import { isTreason } from "../../trace/view/lies.ts";
+import { isForgery } from "../../tools/trace/index.ts";
+import { isTreason } from "../../tools/trace/view/lies.ts";
 
 const nounOf = (event: TraceEvent, isRepeated: boolean): string | undefined => {
   const { kind, name = "" } = event;

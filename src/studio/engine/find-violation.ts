@@ -1,6 +1,6 @@
-import type { Verdict } from "../../check/index.ts";
-import { randomSearch } from "../../search/random-search.ts";
-import { type Prepared, shrink } from "../../simulate/index.ts";
+import type { Verdict } from "../../tools/checkers/index.ts";
+import { randomSearch } from "../../tools/reports/random-search.ts";
+import { type Prepared, shrink } from "../../tools/simulator/index.ts";
 import { type RunRequest, sourceOf, withSource } from "./run-request.ts";
 
 /** The runs after the first violation. They may find another violation that shrinks to a shorter run. */

@@ -1,11 +1,11 @@
 import type { EventId, TraceEvent } from "../../model/index.ts";
-import { type Drawn, excerptOf } from "../../search/examples/excerpt.ts";
-import { localEventsOf, symbolOf } from "../../search/examples/local-events.ts";
-import { type Transmission, transmissionsOf } from "../../search/examples/transmissions.ts";
-import { sliceOf } from "../../simulate/index.ts";
-import { focusOn, isForgery, type TraceView, viewOf } from "../../trace/index.ts";
-import { localText, nameIn } from "../../trace/view/event-text.ts";
-import { liesOf } from "../../trace/view/lies.ts";
+import { type Drawn, excerptOf } from "../../tools/reports/examples/excerpt.ts";
+import { localEventsOf, symbolOf } from "../../tools/reports/examples/local-events.ts";
+import { type Transmission, transmissionsOf } from "../../tools/reports/examples/transmissions.ts";
+import { sliceOf } from "../../tools/simulator/index.ts";
+import { focusOn, isForgery, type TraceView, viewOf } from "../../tools/trace/index.ts";
+import { localText, nameIn } from "../../tools/trace/view/event-text.ts";
+import { liesOf } from "../../tools/trace/view/lies.ts";
 import { awaitedMessages } from "./awaited-messages.ts";
 import { faultBandsOf, holdBackBandsOf, sendsAcrossPartitions } from "./bands.ts";
 import { logicalClocksOf } from "./logical-clocks.ts";

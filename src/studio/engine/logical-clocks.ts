@@ -3,7 +3,7 @@
  * everything that it sends, indicates and notes. Steps that the diagram never draws, such as a disk write, don't count.
  */
 import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
-import { causalityOf, kindsDrawn, type TraceView } from "../../trace/index.ts";
+import { causalityOf, kindsDrawn, type TraceView } from "../../tools/trace/index.ts";
 import { partsOfStep } from "./positions.ts";
 
 /** The clocks of one dot. */

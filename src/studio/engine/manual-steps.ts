@@ -7,8 +7,8 @@ import {
   type PendingEvent,
   type Prepared,
   runWith,
-} from "../../simulate/index.ts";
-import { LABEL_WIDTH, type LabelContext, messageText } from "../../trace/index.ts";
+} from "../../tools/simulator/index.ts";
+import { LABEL_WIDTH, type LabelContext, messageText } from "../../tools/trace/index.ts";
 import type { StepPath } from "./run-request.ts";
 
 /** An alternative for the decision whether a message is lost or duplicated. */

@@ -1,5 +1,5 @@
 import type { Edit, EventId, NodeId, Trace, TraceEvent } from "../../model/index.ts";
-import { fateEdit, type Item, type MessageFate, type Prepared, TimedAgenda } from "../../simulate/index.ts";
+import { fateEdit, type Item, type MessageFate, type Prepared, TimedAgenda } from "../../tools/simulator/index.ts";
 
 /**
  * An agenda that records each message's sequence number on its link, because edits identify messages by that number.

@@ -1,7 +1,7 @@
-import { expectationOf, theoryText } from "../../lab/catalog/theory.ts";
+import { expectationOf, theoryText } from "../../course/lab/catalog/theory.ts";
 import type { SystemModel } from "../../model/index.ts";
-import { decideLabCell, type Finding, findingOf } from "../../search/cell.ts";
-import type { AnyScenario, Prepared } from "../../simulate/index.ts";
+import { decideLabCell, type Finding, findingOf } from "../../tools/reports/cell.ts";
+import type { AnyScenario, Prepared } from "../../tools/simulator/index.ts";
 import { titleOf } from "./property-title.ts";
 
 /** What a quick search says about a scenario in one system model. */

@@ -1,9 +1,9 @@
-import { thrownId } from "../../check/properties/thrown-id.ts";
 import type { EventId, Trace, TraceEvent } from "../../model/index.ts";
-import { type MessageFate, type Prepared, runOnce, sliceOf } from "../../simulate/index.ts";
-import { isScheduleEdit } from "../../simulate/pinned/pinned-schedule.ts";
-import { withoutUnfairVerdicts } from "../../simulate/scenario/fairness.ts";
-import { countedAs, viewOf } from "../../trace/index.ts";
+import { thrownId } from "../../tools/checkers/properties/thrown-id.ts";
+import { type MessageFate, type Prepared, runOnce, sliceOf } from "../../tools/simulator/index.ts";
+import { isScheduleEdit } from "../../tools/simulator/pinned/pinned-schedule.ts";
+import { withoutUnfairVerdicts } from "../../tools/simulator/scenario/fairness.ts";
+import { countedAs, viewOf } from "../../tools/trace/index.ts";
 import { eventSentence } from "./event-details.ts";
 import type { MessageControl } from "./message-control.ts";
 import type { PerformedRun } from "./perform-run.ts";

@@ -1,6 +1,6 @@
 import type { EventId, NodeId } from "../../model/index.ts";
-import type { TraceView } from "../../trace/index.ts";
-import { localText } from "../../trace/view/event-text.ts";
+import type { TraceView } from "../../tools/trace/index.ts";
+import { localText } from "../../tools/trace/view/event-text.ts";
 import type { PositionOf } from "./positions.ts";
 import type { LinearizationPoint, Operation } from "./scene.ts";
 

@@ -1,8 +1,8 @@
-import type { AnyProperty } from "../../check/index.ts";
 import type { EventId } from "../../model/index.ts";
-import type { Excerpt } from "../../search/examples/excerpt.ts";
-import { beginningOf, traceOf } from "../../search/run-trace.ts";
-import { countEvents, sliceOf } from "../../simulate/campaign/causal-slice.ts";
+import type { AnyProperty } from "../../tools/checkers/index.ts";
+import type { Excerpt } from "../../tools/reports/examples/excerpt.ts";
+import { beginningOf, traceOf } from "../../tools/reports/run-trace.ts";
+import { countEvents, sliceOf } from "../../tools/simulator/campaign/causal-slice.ts";
 import {
   type AfterStep,
   declaredFaults,
@@ -11,9 +11,9 @@ import {
   runOnce,
   type Script,
   type Setup,
-} from "../../simulate/index.ts";
-import { withoutUnfairVerdicts } from "../../simulate/scenario/fairness.ts";
-import type { NarratedTrace } from "../../trace/view/narration.ts";
+} from "../../tools/simulator/index.ts";
+import { withoutUnfairVerdicts } from "../../tools/simulator/scenario/fairness.ts";
+import type { NarratedTrace } from "../../tools/trace/view/narration.ts";
 import { faultsIn } from "./fault-counts.ts";
 import { callText, type NextSteps, nextStepsOf } from "./manual-steps.ts";
 import { MessageControl, NotingAgenda } from "./message-control.ts";

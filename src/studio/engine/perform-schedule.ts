@@ -1,7 +1,7 @@
-import { followSchedule, keepUndecided } from "../../explore/index.ts";
 import { hashPlain, toHex } from "../../model/index.ts";
-import { type Prepared, replayString } from "../../simulate/index.ts";
-import { withViolation } from "../../trace/index.ts";
+import { followSchedule, keepUndecided } from "../../tools/explorer/index.ts";
+import { type Prepared, replayString } from "../../tools/simulator/index.ts";
+import { withViolation } from "../../tools/trace/index.ts";
 import type { PerformedRun } from "./perform-run.ts";
 import { recordedRun } from "./recorded-run.ts";
 import { type RunRequest, sourceOf } from "./run-request.ts";

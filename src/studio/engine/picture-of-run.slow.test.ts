@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 // Load the lab up front. Otherwise loading it would count against the first test's timeout.
 import "./catalogue.ts";
 import type { Trace } from "../../model/index.ts";
-import { viewOf } from "../../trace/index.ts";
+import { viewOf } from "../../tools/trace/index.ts";
 import { entriesOf } from "../diagram/entries.ts";
 import { faultBandsOf } from "./bands.ts";
 import { Engine } from "./engine.ts";

@@ -1,5 +1,5 @@
 import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
-import type { TraceView } from "../../trace/index.ts";
+import type { TraceView } from "../../tools/trace/index.ts";
 
 /** Kinds of events that belong to the step of the event that caused them. */
 export const partsOfStep: ReadonlySet<string> = new Set(["send", "request", "indication", "answer", "disk", "note"]);

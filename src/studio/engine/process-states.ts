@@ -1,5 +1,5 @@
 import { clone, type EventId, equal, type NodeId } from "../../model/index.ts";
-import type { AfterStep, ProcessContents } from "../../simulate/index.ts";
+import type { AfterStep, ProcessContents } from "../../tools/simulator/index.ts";
 import type { StateText } from "./state-text.ts";
 
 /** A field of a process's state. */

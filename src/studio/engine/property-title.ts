@@ -1,6 +1,6 @@
-import type { Verdict } from "../../check/index.ts";
-import { thrownId } from "../../check/properties/thrown-id.ts";
-import { propertyTitle } from "../../search/text/property-title.ts";
+import type { Verdict } from "../../tools/checkers/index.ts";
+import { thrownId } from "../../tools/checkers/properties/thrown-id.ts";
+import { propertyTitle } from "../../tools/reports/text/property-title.ts";
 
 /**
  * The title of a property as the command line prints it. The implicit property that no handler throws has a fixed

@@ -1,5 +1,5 @@
 import type { NodeId, Trace } from "../../model/index.ts";
-import { TRACE_LINE_LENGTH_MAX, TraceReader } from "../../trace/index.ts";
+import { TRACE_LINE_LENGTH_MAX, TraceReader } from "../../tools/trace/index.ts";
 
 /** These limits are checked first, because a worker that runs out of memory crashes its whole tab. */
 const bytesMax = 400_000_000;

@@ -1,5 +1,5 @@
 import { storyPath, type Trace } from "../../model/index.ts";
-import { sentenceOf } from "../../trace/index.ts";
+import { sentenceOf } from "../../tools/trace/index.ts";
 import { faultsIn } from "./fault-counts.ts";
 import type { PerformedRun } from "./perform-run.ts";
 import type { RunVerdict } from "./run-verdicts.ts";

@@ -1,5 +1,5 @@
 import type { Edit, SystemModel } from "../../model/index.ts";
-import type { AdversarySchedule, Fault, Replay, RunSource } from "../../simulate/index.ts";
+import type { AdversarySchedule, Fault, Replay, RunSource } from "../../tools/simulator/index.ts";
 
 /** A value of a scenario's parameter. */
 export type ParameterValue = number | string | boolean;

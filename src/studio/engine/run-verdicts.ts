@@ -1,6 +1,6 @@
-import type { Verdict } from "../../check/index.ts";
-import type { Prepared, RunResult } from "../../simulate/index.ts";
-import { sentenceOf } from "../../trace/index.ts";
+import type { Verdict } from "../../tools/checkers/index.ts";
+import type { Prepared, RunResult } from "../../tools/simulator/index.ts";
+import { sentenceOf } from "../../tools/trace/index.ts";
 
 /** The verdict of one run on a property. */
 export interface RunVerdict extends Pick<Verdict, "property" | "kind" | "text" | "verdict"> {

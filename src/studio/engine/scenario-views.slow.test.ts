@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { scenarios } from "../../lab/index.ts";
-import { drawViews } from "../../lesson/draw/draw-views.ts";
-import { printPalette } from "../../lesson/draw/palette.ts";
-import { svgOf } from "../../lesson/draw/shapes.ts";
-import type { Scenario } from "../../simulate/index.ts";
-import { markupOf } from "../../trace/svg/markup.ts";
+import { scenarios } from "../../course/lab/index.ts";
+import { drawViews } from "../../tools/lesson-engine/draw/draw-views.ts";
+import { printPalette } from "../../tools/lesson-engine/draw/palette.ts";
+import { svgOf } from "../../tools/lesson-engine/draw/shapes.ts";
+import type { Scenario } from "../../tools/simulator/index.ts";
+import { markupOf } from "../../tools/trace/svg/markup.ts";
 import { Engine } from "./engine.ts";
 import { plainRequest, type RunRequest } from "./run-request.ts";
 

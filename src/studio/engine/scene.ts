@@ -10,7 +10,7 @@ export const outcomes = { delivered: 0, dropped: 1, pending: 2 } as const;
 /** What is special about a message, as bits. */
 export const traits = { duplicate: 1, held: 2, forged: 4, lie: 8 } as const;
 
-export { symbols } from "../../search/examples/local-events.ts";
+export { symbols } from "../../tools/reports/examples/local-events.ts";
 
 /** In runs of up to this many events, labels can show the content of messages, or logical clocks. */
 export const labelledEventsMax = 200_000;

@@ -1,5 +1,5 @@
 import { describe } from "../../model/index.ts";
-import type { TraceView } from "../../trace/index.ts";
+import type { TraceView } from "../../tools/trace/index.ts";
 
 /** The text of a field of a process's state. */
 export type StateText = (field: string, value: unknown) => string;

@@ -1,5 +1,5 @@
 import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
-import type { TraceView } from "../../trace/index.ts";
+import type { TraceView } from "../../tools/trace/index.ts";
 import type { PositionOf } from "./positions.ts";
 import type { Term } from "./scene.ts";
 

@@ -1,5 +1,5 @@
-import type { Lesson } from "../../lesson/index.ts";
-import type { AnyScenario } from "../../simulate/index.ts";
+import type { Lesson } from "../../tools/lesson-engine/index.ts";
+import type { AnyScenario } from "../../tools/simulator/index.ts";
 import type { HandInModule } from "./exercises.ts";
 
 /** The scenario file that `quorate studio FILE` serves. */

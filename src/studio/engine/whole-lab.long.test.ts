@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { raftExercises, scenarios } from "../../lab/index.ts";
+import { raftExercises, scenarios } from "../../course/lab/index.ts";
 import { Engine } from "./engine.ts";
 import { plainRequest } from "./run-request.ts";
 

@@ -1,9 +1,9 @@
-import type { LessonText } from "../../lab/course/lesson-text.ts";
-import type { Frame } from "../../lesson/index.ts";
-import type { Clip, Demonstration, Session } from "../../lesson/playground/clip.ts";
+import type { LessonText } from "../../course/lab/syllabus/lesson-text.ts";
 import type { Edit, EventId, SystemModel } from "../../model/index.ts";
-import type { MessageFate, StateView } from "../../simulate/index.ts";
-import type { ExportFormat } from "../../trace/index.ts";
+import type { Frame } from "../../tools/lesson-engine/index.ts";
+import type { Clip, Demonstration, Session } from "../../tools/lesson-engine/playground/clip.ts";
+import type { MessageFate, StateView } from "../../tools/simulator/index.ts";
+import type { ExportFormat } from "../../tools/trace/index.ts";
 import type { ListedChapter, ModelRow, ScenarioCard, SearchResults } from "./catalogue.ts";
 import type { EventDetails, Relation } from "./event-details.ts";
 import type { Search } from "./find-violation.ts";

@@ -1,5 +1,5 @@
 // The worker of the page. It runs the simulator, so that the page stays responsive and can stop a run that loops.
-import { sentenceOf } from "../../trace/index.ts";
+import { sentenceOf } from "../../tools/trace/index.ts";
 import { Engine } from "./engine.ts";
 import { transferableIn } from "./scene.ts";
 import { userLineOf } from "./user-scenario.ts";

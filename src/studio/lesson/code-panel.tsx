@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import type { ShownLesson } from "../../lab/course/show-lesson.ts";
-import { blockAt } from "../../lesson/code-block.ts";
-import type { Frame } from "../../lesson/index.ts";
+import type { ShownLesson } from "../../course/lab/syllabus/show-lesson.ts";
+import { blockAt } from "../../tools/lesson-engine/code-block.ts";
+import type { Frame } from "../../tools/lesson-engine/index.ts";
 
 /** Pixels of the code that stay in view above the marked block. */
 const contextHeight = 36;

@@ -1,10 +1,10 @@
 /* A scripted step in the playground's ring. Its messages leave arrows, so that the last picture tells the whole step. */
-import { drawLabel, faultsAt, type Playhead, progressOf } from "../../lesson/draw/draw-figure.ts";
-import type { Room } from "../../lesson/draw/grid.ts";
-import type { Drawing } from "../../lesson/draw/shapes.ts";
-import type { Arrow, Band, Cut, Figure } from "../../lesson/index.ts";
-import type { ShownRing } from "../../lesson/ring.ts";
-import { type Shape, shape } from "../../trace/svg/markup.ts";
+import { drawLabel, faultsAt, type Playhead, progressOf } from "../../tools/lesson-engine/draw/draw-figure.ts";
+import type { Room } from "../../tools/lesson-engine/draw/grid.ts";
+import type { Drawing } from "../../tools/lesson-engine/draw/shapes.ts";
+import type { Arrow, Band, Cut, Figure } from "../../tools/lesson-engine/index.ts";
+import type { ShownRing } from "../../tools/lesson-engine/ring.ts";
+import { type Shape, shape } from "../../tools/trace/svg/markup.ts";
 import {
   type Cluster,
   drawCross,

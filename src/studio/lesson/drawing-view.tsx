@@ -1,12 +1,12 @@
 import { useSignal } from "@preact/signals";
 import { type ComponentChild, h, type JSX, type RefObject } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { drawViews } from "../../lesson/draw/draw-views.ts";
-import type { Palette } from "../../lesson/draw/palette.ts";
-import { type Drawing, svgOf } from "../../lesson/draw/shapes.ts";
-import { viewsWords } from "../../lesson/frame-words.ts";
-import type { Frame } from "../../lesson/index.ts";
-import type { Shape } from "../../trace/svg/markup.ts";
+import { drawViews } from "../../tools/lesson-engine/draw/draw-views.ts";
+import type { Palette } from "../../tools/lesson-engine/draw/palette.ts";
+import { type Drawing, svgOf } from "../../tools/lesson-engine/draw/shapes.ts";
+import { viewsWords } from "../../tools/lesson-engine/frame-words.ts";
+import type { Frame } from "../../tools/lesson-engine/index.ts";
+import type { Shape } from "../../tools/trace/svg/markup.ts";
 
 /** The colours of the page's theme. */
 export const pagePalette: Palette = {

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { ListedExercise } from "../../lab/course/course-lesson.ts";
+import type { ListedExercise } from "../../course/lab/syllabus/course-lesson.ts";
 
 /** The homework of a lesson. It needs an editor and a terminal, so the page gives only the command. */
 export const ExerciseCards = ({ exercises }: { readonly exercises: readonly ListedExercise[] }): JSX.Element => (

@@ -1,9 +1,9 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { useReducer } from "preact/hooks";
-import { slideOf } from "../../lesson/draw/draw-slide.ts";
-import type { LessonPart } from "../../lesson/lesson.ts";
-import { escaped } from "../../trace/svg/markup.ts";
+import { slideOf } from "../../tools/lesson-engine/draw/draw-slide.ts";
+import type { LessonPart } from "../../tools/lesson-engine/lesson.ts";
+import { escaped } from "../../tools/trace/svg/markup.ts";
 import { progress } from "../course/progress.ts";
 import { lessonHash } from "../page/address.ts";
 import { Button, counted, Menu } from "../page/controls.tsx";

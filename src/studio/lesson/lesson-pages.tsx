@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChild } from "preact";
 import { useEffect } from "preact/hooks";
-import { placeOf } from "../../lab/course/lesson-links.ts";
-import type { OwnLesson } from "../../lab/course/show-lesson.ts";
+import { placeOf } from "../../course/lab/syllabus/lesson-links.ts";
+import type { OwnLesson } from "../../course/lab/syllabus/show-lesson.ts";
 import { courseLessons, fetchCourseLesson, fetchOwnLessons, ownModuleUrl } from "../course/course-index.ts";
 import type { Address } from "../page/address.ts";
 import { Messages, type StoreProps } from "../page/controls.tsx";

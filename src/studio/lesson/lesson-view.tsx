@@ -1,8 +1,8 @@
 import { useSignal, useSignalEffect } from "@preact/signals";
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import type { ListedExercise } from "../../lab/course/course-lesson.ts";
-import type { Frame } from "../../lesson/index.ts";
+import type { ListedExercise } from "../../course/lab/syllabus/course-lesson.ts";
+import type { Frame } from "../../tools/lesson-engine/index.ts";
 import { progress } from "../course/progress.ts";
 import { TermList } from "../course/term-list.tsx";
 import { WithTerms } from "../course/with-terms.tsx";

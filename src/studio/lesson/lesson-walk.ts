@@ -1,7 +1,7 @@
 import { batch, type Signal, signal } from "@preact/signals";
-import type { ShownLesson } from "../../lab/course/show-lesson.ts";
-import type { Figure, Frame } from "../../lesson/index.ts";
-import { playgroundId } from "../../lesson/step-ids.ts";
+import type { ShownLesson } from "../../course/lab/syllabus/show-lesson.ts";
+import type { Figure, Frame } from "../../tools/lesson-engine/index.ts";
+import { playgroundId } from "../../tools/lesson-engine/step-ids.ts";
 import { progress } from "../course/progress.ts";
 import { type LessonAddress, type LessonMode, lessonHash } from "../page/address.ts";
 import { type PlaygroundEngine, PlaygroundStore } from "../playground/playground-store.ts";

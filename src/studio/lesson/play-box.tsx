@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import type { Play } from "../../lesson/index.ts";
+import type { Play } from "../../tools/lesson-engine/index.ts";
 import { Button } from "../page/controls.tsx";
 import type { WalkProps } from "./lesson-controls.tsx";
 

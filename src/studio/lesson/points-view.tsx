@@ -1,7 +1,7 @@
 /* Practice on linearizability: the student drags a point along the bar of each operation. */
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import type { OperationBar, PointOrder, PointsDrill } from "../../lesson/practice.ts";
+import type { OperationBar, PointOrder, PointsDrill } from "../../tools/lesson-engine/practice.ts";
 import { Button } from "../page/controls.tsx";
 import { pagePalette } from "./drawing-view.tsx";
 import type { WalkProps } from "./lesson-controls.tsx";

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { Question } from "../../lesson/index.ts";
+import type { Question } from "../../tools/lesson-engine/index.ts";
 import { Button, marks } from "../page/controls.tsx";
 
 interface QuestionProps {

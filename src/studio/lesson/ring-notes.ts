@@ -1,8 +1,8 @@
 /* Places the labels of a step in the ring: the events at their processes, and the messages of each link as a dialogue. */
-import type { Label } from "../../lesson/draw/lay-out-scene.ts";
-import { LabelPlacer, type Segment } from "../../lesson/draw/place-labels.ts";
-import { type Box, widthOf, wrapped } from "../../lesson/draw/shapes.ts";
-import type { Arrow, Figure, Point } from "../../lesson/index.ts";
+import type { Label } from "../../tools/lesson-engine/draw/lay-out-scene.ts";
+import { LabelPlacer, type Segment } from "../../tools/lesson-engine/draw/place-labels.ts";
+import { type Box, widthOf, wrapped } from "../../tools/lesson-engine/draw/shapes.ts";
+import type { Arrow, Figure, Point } from "../../tools/lesson-engine/index.ts";
 import { boxesOf, type Place, pointOn, type Ring, squareAt } from "../playground/draw-ring.ts";
 
 /** What a label stands for. Equal messages on one link share a label. */

@@ -1,6 +1,6 @@
 import { computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
-import type { Frame } from "../../lesson/index.ts";
-import { viewsBetween } from "../../lesson/views-between.ts";
+import type { Frame } from "../../tools/lesson-engine/index.ts";
+import { viewsBetween } from "../../tools/lesson-engine/views-between.ts";
 import { prefersStill } from "../page/reduced-motion.ts";
 
 /** Real milliseconds: before a step starts to move, for each of its rows, and at most for all of them. */

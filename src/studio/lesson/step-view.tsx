@@ -1,11 +1,11 @@
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import { drawFigure } from "../../lesson/draw/draw-figure.ts";
-import { drawViews } from "../../lesson/draw/draw-views.ts";
-import type { Room } from "../../lesson/draw/grid.ts";
-import { layOutScenes } from "../../lesson/draw/lay-out-scene.ts";
-import { figureWords } from "../../lesson/frame-words.ts";
-import type { Frame, PerformedLesson } from "../../lesson/index.ts";
+import { drawFigure } from "../../tools/lesson-engine/draw/draw-figure.ts";
+import { drawViews } from "../../tools/lesson-engine/draw/draw-views.ts";
+import type { Room } from "../../tools/lesson-engine/draw/grid.ts";
+import { layOutScenes } from "../../tools/lesson-engine/draw/lay-out-scene.ts";
+import { figureWords } from "../../tools/lesson-engine/frame-words.ts";
+import type { Frame, PerformedLesson } from "../../tools/lesson-engine/index.ts";
 import { termsIn, WithTerms } from "../course/with-terms.tsx";
 import { Button, marks } from "../page/controls.tsx";
 import { usePlayback } from "../page/use-playback.ts";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import type { NodeId } from "../../model/index.ts";
-import type { Fault } from "../../simulate/index.ts";
+import type { Fault } from "../../tools/simulator/index.ts";
 import { Button, type StoreProps } from "./controls.tsx";
 
 const faultMs = 200;

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { Verdict } from "../../check/index.ts";
+import type { Verdict } from "../../tools/checkers/index.ts";
 import { titleOf } from "../engine/property-title.ts";
 import type { RunVerdict } from "../engine/run-verdicts.ts";
 import { counted, marks, Panel, type StoreProps } from "./controls.tsx";

@@ -1,5 +1,5 @@
 // Repeats the present run on the code that the user has just saved, and says what became of its violation.
-import { thrownId } from "../../check/properties/thrown-id.ts";
+import { thrownId } from "../../tools/checkers/properties/thrown-id.ts";
 import type { Search } from "../engine/find-violation.ts";
 import { titleOf } from "../engine/property-title.ts";
 import { plainRequest, type RunRequest } from "../engine/run-request.ts";

@@ -1,6 +1,6 @@
 import { batch, computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import type { EventId } from "../../model/index.ts";
-import type { MessageFate } from "../../simulate/index.ts";
+import type { MessageFate } from "../../tools/simulator/index.ts";
 import type { ScenarioCard } from "../engine/catalogue.ts";
 import type { EventDetails, Relation } from "../engine/event-details.ts";
 import type { Search } from "../engine/find-violation.ts";

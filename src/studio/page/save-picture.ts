@@ -1,4 +1,4 @@
-import { wrap } from "../../trace/text/text-line.ts";
+import { wrap } from "../../tools/trace/text/text-line.ts";
 import { paletteOf } from "../diagram/palette.ts";
 import { save } from "./save-file.ts";
 import type { View } from "./view.ts";

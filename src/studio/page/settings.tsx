@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { networkModels, nodeModels, timingModels } from "../../model/index.ts";
-import type { ParameterDefinition } from "../../simulate/index.ts";
+import type { ParameterDefinition } from "../../tools/simulator/index.ts";
 import { type ParameterValue, plainRequest, type RunRequest } from "../engine/run-request.ts";
 import { Button, Check, Choice, Menu, NumberField, type StoreProps } from "./controls.tsx";
 

@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
-import { thrownId } from "../../check/properties/thrown-id.ts";
-import { isByRoundEdit } from "../../simulate/faults/rounds/round-runs.ts";
-import { byRoundSource, isHarshEdit, searchedSource } from "../../simulate/harsh/harsh-source.ts";
-import { isScheduleEdit } from "../../simulate/pinned/pinned-schedule.ts";
+import { thrownId } from "../../tools/checkers/properties/thrown-id.ts";
+import { isByRoundEdit } from "../../tools/simulator/faults/rounds/round-runs.ts";
+import { byRoundSource, isHarshEdit, searchedSource } from "../../tools/simulator/harsh/harsh-source.ts";
+import { isScheduleEdit } from "../../tools/simulator/pinned/pinned-schedule.ts";
 import { titleOf } from "../engine/property-title.ts";
 import { type RunRequest, withSource } from "../engine/run-request.ts";
 import { Button, counted, type StoreProps } from "./controls.tsx";

@@ -1,11 +1,11 @@
 /* The processes in a ring, with the messages that travel between them. */
-import { drawCell } from "../../lesson/draw/draw-cells.ts";
-import { drawLabel } from "../../lesson/draw/draw-figure.ts";
-import type { Room } from "../../lesson/draw/grid.ts";
-import { overlapOf } from "../../lesson/draw/place-labels.ts";
-import { type Box, type Drawing, sizeToFit, text, widthOf } from "../../lesson/draw/shapes.ts";
-import type { Beat, Clip, LaneState } from "../../lesson/playground/clip.ts";
-import { type Shape, shape } from "../../trace/svg/markup.ts";
+import { drawCell } from "../../tools/lesson-engine/draw/draw-cells.ts";
+import { drawLabel } from "../../tools/lesson-engine/draw/draw-figure.ts";
+import type { Room } from "../../tools/lesson-engine/draw/grid.ts";
+import { overlapOf } from "../../tools/lesson-engine/draw/place-labels.ts";
+import { type Box, type Drawing, sizeToFit, text, widthOf } from "../../tools/lesson-engine/draw/shapes.ts";
+import type { Beat, Clip, LaneState } from "../../tools/lesson-engine/playground/clip.ts";
+import { type Shape, shape } from "../../tools/trace/svg/markup.ts";
 import { pagePalette as palette } from "../lesson/drawing-view.tsx";
 import type { Spot, Traveller } from "./stage-motion.ts";
 

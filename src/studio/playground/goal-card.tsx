@@ -1,7 +1,7 @@
 import { useComputed, useSignal, useSignalEffect } from "@preact/signals";
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import type { ShownGoal } from "../../lesson/playground/clip.ts";
+import type { ShownGoal } from "../../tools/lesson-engine/playground/clip.ts";
 import { progress } from "../course/progress.ts";
 import { Button } from "../page/controls.tsx";
 import type { Standing } from "./playground-store.ts";

@@ -1,10 +1,10 @@
 /* The space-time diagram of a playground. A message in transit is a dashed arrow on which it travels. */
-import { drawFigure } from "../../lesson/draw/draw-figure.ts";
-import { gridOf, type Room } from "../../lesson/draw/grid.ts";
-import { layOutScene, type Scene } from "../../lesson/draw/lay-out-scene.ts";
-import { along } from "../../lesson/draw/place-labels.ts";
-import type { Figure } from "../../lesson/index.ts";
-import type { Clip } from "../../lesson/playground/clip.ts";
+import { drawFigure } from "../../tools/lesson-engine/draw/draw-figure.ts";
+import { gridOf, type Room } from "../../tools/lesson-engine/draw/grid.ts";
+import { layOutScene, type Scene } from "../../tools/lesson-engine/draw/lay-out-scene.ts";
+import { along } from "../../tools/lesson-engine/draw/place-labels.ts";
+import type { Figure } from "../../tools/lesson-engine/index.ts";
+import type { Clip } from "../../tools/lesson-engine/playground/clip.ts";
 import { pagePalette } from "../lesson/drawing-view.tsx";
 import { drawToken, type StageDrawing, type StageFrame, spotOf } from "./draw-ring.ts";
 import type { Spot, StageMotion } from "./stage-motion.ts";

@@ -1,5 +1,5 @@
 import { batch, computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
-import type { Beat, Clip, Judgement, Session } from "../../lesson/playground/clip.ts";
+import type { Beat, Clip, Judgement, Session } from "../../tools/lesson-engine/playground/clip.ts";
 
 /** Asks the worker for a stretch of a session. */
 export type FetchClip = (session: Session, fromUs: number, isStill: boolean) => Promise<Clip>;

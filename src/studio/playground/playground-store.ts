@@ -1,14 +1,21 @@
 import { computed, effect, type ReadonlySignal, type Signal, signal } from "@preact/signals";
-import type { Parameters } from "../../check/index.ts";
-import type { Action, Beat, Demonstration, Session, ShownGoal, ShownPlayground } from "../../lesson/playground/clip.ts";
-import type { Setting } from "../../lesson/playground/playground.ts";
+import type { Parameters } from "../../tools/checkers/index.ts";
+import type {
+  Action,
+  Beat,
+  Demonstration,
+  Session,
+  ShownGoal,
+  ShownPlayground,
+} from "../../tools/lesson-engine/playground/clip.ts";
+import type { Setting } from "../../tools/lesson-engine/playground/playground.ts";
 import {
   actionsMax,
   goalSeed,
   parseSession,
   type SessionAt,
   sessionText,
-} from "../../lesson/playground/session-link.ts";
+} from "../../tools/lesson-engine/playground/session-link.ts";
 import { progress } from "../course/progress.ts";
 import { prefersStill } from "../page/reduced-motion.ts";
 import { type FetchClip, Playback } from "./playback.ts";

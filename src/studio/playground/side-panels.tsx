@@ -1,8 +1,8 @@
 import { useComputed, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import type { Parameters } from "../../check/index.ts";
-import type { Setting } from "../../lesson/playground/playground.ts";
-import { viewsBetween } from "../../lesson/views-between.ts";
+import type { Parameters } from "../../tools/checkers/index.ts";
+import type { Setting } from "../../tools/lesson-engine/playground/playground.ts";
+import { viewsBetween } from "../../tools/lesson-engine/views-between.ts";
 import { pagePalette, ViewsDrawing } from "../lesson/drawing-view.tsx";
 import { Check, Choice } from "../page/controls.tsx";
 import type { PlayProps } from "./stage.tsx";

@@ -1,5 +1,5 @@
-import type { Clip, Flight } from "../../lesson/playground/clip.ts";
-import { shareAt } from "../../lesson/playground/flight-path.ts";
+import type { Clip, Flight } from "../../tools/lesson-engine/playground/clip.ts";
+import { shareAt } from "../../tools/lesson-engine/playground/flight-path.ts";
 import type { Subject } from "./playground-store.ts";
 
 /** Something on the stage that can be touched. Its place is in the units of the drawing. */

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { CSSProperties, JSX } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
-import type { Beat, Clip, Offer } from "../../lesson/playground/clip.ts";
+import type { Beat, Clip, Offer } from "../../tools/lesson-engine/playground/clip.ts";
 import { SvgOf, useWidth } from "../lesson/drawing-view.tsx";
 import { Button } from "../page/controls.tsx";
 import { prefersStill } from "../page/reduced-motion.ts";

@@ -1,6 +1,6 @@
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
-import type { Offer } from "../../lesson/playground/clip.ts";
+import type { Offer } from "../../tools/lesson-engine/playground/clip.ts";
 import { Icon } from "../lesson/icon.tsx";
 import { Button, Choice } from "../page/controls.tsx";
 import type { PlayProps } from "./stage.tsx";

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { KeyValueClient } from "../../../src/client/index.ts";
-import { issueCertificates } from "../../../src/host/index.ts";
-import { readReplicaConfiguration } from "../../../src/server/index.ts";
-import type { AccessChange } from "../../../src/store/auth/access-types.ts";
-import { hashPassword } from "../../../src/wire/passwords.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
+import { issueCertificates } from "../../../src/service/host/index.ts";
+import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
+import type { AccessChange } from "../../../src/service/store/auth/access-types.ts";
+import { hashPassword } from "../../../src/service/wire/passwords.ts";
 import { EtcdClient } from "../../support/etcd-client.ts";
 import { LocalReplicas } from "../service/local-replicas.ts";
 import { RawClient } from "./raw-client.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { DiskFullError, nodeFiles } from "../../../src/host/index.ts";
+import { DiskFullError, nodeFiles } from "../../../src/service/host/index.ts";
 import { fillingFiles } from "../../chaos/harness/filling-files.ts";
 import { SecuredCluster } from "./secured-cluster.ts";
 

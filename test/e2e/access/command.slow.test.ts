@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { readReplicaConfiguration } from "../../../src/server/index.ts";
+import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
 import { command, quorateHere } from "../cli/command.ts";
 import { LocalReplicas } from "../service/local-replicas.ts";
 

@@ -1,8 +1,8 @@
-import type { ReplicaLink } from "../../../src/client/connection/replica-link.ts";
-import { socketConnector } from "../../../src/client/connection/socket-connector.ts";
-import type { Address, Security } from "../../../src/host/index.ts";
 import { encode } from "../../../src/model/index.ts";
-import { livenessCheckMs } from "../../../src/wire/frame-socket.ts";
+import type { ReplicaLink } from "../../../src/service/client/connection/replica-link.ts";
+import { socketConnector } from "../../../src/service/client/connection/socket-connector.ts";
+import type { Address, Security } from "../../../src/service/host/index.ts";
+import { livenessCheckMs } from "../../../src/service/wire/frame-socket.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: tests read any message.
 export type Message = any;

@@ -1,8 +1,8 @@
 // Every operation, what it needs, and its form in each protocol. The needs are written here by hand, not taken from the store.
-import type { Encodable } from "../../../src/server/frontends/etcd/schema/message-types.ts";
-import type { MethodName, methods } from "../../../src/server/frontends/etcd/schema/methods.ts";
-import type { AccessChange, AccessQuestion } from "../../../src/store/auth/access-types.ts";
-import type { OperatorRequest } from "../../../src/wire/client-protocol.ts";
+import type { Encodable } from "../../../src/service/server/frontends/etcd/schema/message-types.ts";
+import type { MethodName, methods } from "../../../src/service/server/frontends/etcd/schema/methods.ts";
+import type { AccessChange, AccessQuestion } from "../../../src/service/store/auth/access-types.ts";
+import type { OperatorRequest } from "../../../src/service/wire/client-protocol.ts";
 
 type Area = "app" | "secret";
 

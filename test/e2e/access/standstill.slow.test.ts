@@ -1,11 +1,11 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, vi } from "vitest";
-import { DiskFullError, nodeFiles } from "../../../src/host/index.ts";
 import type { NodeId } from "../../../src/model/index.ts";
-import type { ReplicaStatus } from "../../../src/replication/index.ts";
-import { readReplicaConfiguration } from "../../../src/server/index.ts";
-import { hashPassword } from "../../../src/wire/passwords.ts";
+import { DiskFullError, nodeFiles } from "../../../src/service/host/index.ts";
+import type { ReplicaStatus } from "../../../src/service/replication/index.ts";
+import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
+import { hashPassword } from "../../../src/service/wire/passwords.ts";
 import { fillingFiles } from "../../chaos/harness/filling-files.ts";
 import { EtcdClient } from "../../support/etcd-client.ts";
 import { Connections, isOffered, type Login, protocols } from "./protocols.ts";

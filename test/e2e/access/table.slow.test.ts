@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { isHealthMethod, methodNames } from "../../../src/server/frontends/etcd/schema/methods.ts";
-import { guardedKinds } from "../../../src/store/auth/permits.ts";
+import { isHealthMethod, methodNames } from "../../../src/service/server/frontends/etcd/schema/methods.ts";
+import { guardedKinds } from "../../../src/service/store/auth/permits.ts";
 import { rows } from "./rows.ts";
 import { runTable } from "./table.ts";
 

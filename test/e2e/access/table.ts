@@ -1,5 +1,5 @@
 import { vi } from "vitest";
-import type { AccessChange } from "../../../src/store/auth/access-types.ts";
+import type { AccessChange } from "../../../src/service/store/auth/access-types.ts";
 import { EtcdClient } from "../../support/etcd-client.ts";
 import { Connections, isOffered, type Login, type Protocol, protocols } from "./protocols.ts";
 import { leaseIn, type Need, type Row, rows, secret } from "./rows.ts";

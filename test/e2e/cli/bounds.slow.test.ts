@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { boundsCells } from "../../../src/lab/catalog/bounds.ts";
+import { boundsCells } from "../../../src/course/lab/catalog/bounds.ts";
 import { quorateHere } from "./command.ts";
 
 /** The command of each small cell, and the exit code that the table predicts for it. */

@@ -7,7 +7,7 @@ describe("quorate run --bug", () => {
   it("shows the changed line as a diff with its location, and the minimal counterexample", () => {
     const { status, stdout } = quorate(["run", causal, "--bug", "no-wait"]);
     expect(status).toBe(1);
-    expect(stdout).toMatch(/^ {2}src\/textbook\/broadcast\/ordered\/waiting-causal-broadcast\.ts:\d+$/m);
+    expect(stdout).toMatch(/^ {2}src\/course\/textbook\/broadcast\/ordered\/waiting-causal-broadcast\.ts:\d+$/m);
     expect(stdout).toMatch(/^ {2}- mayDeliver: \(past, delivered\) => .+\n {2}\+ mayDeliver: \(\) => true$/m);
     expect(stdout).toContain("Causal delivery (CRB5) is violated.");
     const replay = /npx quorate (replay) (q1:\S+)/.exec(stdout)!;

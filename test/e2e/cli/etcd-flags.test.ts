@@ -1,7 +1,7 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { readReplicaConfiguration } from "../../../src/server/index.ts";
+import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
 import { quorateHere, scratchFolder } from "./command.ts";
 
 const folder = scratchFolder();

@@ -82,13 +82,13 @@ describe("an internal error", () => {
     ],
     [
       "a worker that throws when it starts",
-      { module: "runners/workers/search-worker.js", text: "throw new Error('no start');" },
+      { module: "tools/workers/search-worker.js", text: "throw new Error('no start');" },
       run,
       /no start/,
     ],
     [
       "a worker that ends",
-      { module: "runners/workers/search-worker.js", text: "process.exit(9);" },
+      { module: "tools/workers/search-worker.js", text: "process.exit(9);" },
       run,
       /exited with code 9/,
     ],

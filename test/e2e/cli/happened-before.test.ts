@@ -1,9 +1,9 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { runStory } from "../../../src/simulate/index.ts";
-import { causalHistoryScenario } from "../../../src/textbook/snapshots/causal-history.scenario.ts";
-import { writeTrace } from "../../../src/trace/index.ts";
+import { causalHistoryScenario } from "../../../src/course/textbook/snapshots/causal-history.scenario.ts";
+import { runStory } from "../../../src/tools/simulator/index.ts";
+import { writeTrace } from "../../../src/tools/trace/index.ts";
 import { quorateHere, scratchFolder } from "./command.ts";
 
 const folder = scratchFolder();

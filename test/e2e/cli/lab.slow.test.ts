@@ -3,9 +3,9 @@ import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, describe, expect, it } from "vitest";
-import { codeVersion } from "../../../dist/runners/code-version.js";
-import { mutants, scenarios } from "../../../src/lab/index.ts";
-import { dialNames, type Scenario } from "../../../src/simulate/index.ts";
+import { codeVersion } from "../../../dist/tools/package/code-version.js";
+import { mutants, scenarios } from "../../../src/course/lab/index.ts";
+import { dialNames, type Scenario } from "../../../src/tools/simulator/index.ts";
 import { isOneSentence, command as path, quorate, quorateHere, scratchFolder } from "./command.ts";
 
 const folder = scratchFolder();

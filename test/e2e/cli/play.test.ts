@@ -1,8 +1,8 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { readTrace } from "../../../src/trace/index.ts";
-import { raftSituations } from "../../../src/verification/raft/scripted/index.ts";
+import { raftSituations } from "../../../src/course/service-scenarios/raft/scripted/index.ts";
+import { readTrace } from "../../../src/tools/trace/index.ts";
 import { isOneSentence, quorateHere, scratchFolder } from "./command.ts";
 
 const folder = scratchFolder();

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { scenarios } from "../../../src/lab/index.ts";
+import { scenarios } from "../../../src/course/lab/index.ts";
 import { scratchFolder, startQuorate } from "./command.ts";
 import { isRunning, numbersFile, onProcesses } from "./processes.setup.ts";
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Verdict } from "../../../src/check/index.ts";
-import type { ProcessesReport } from "../../../src/search/reports.ts";
+import type { Verdict } from "../../../src/tools/checkers/index.ts";
+import type { ProcessesReport } from "../../../src/tools/reports/reports.ts";
 import { scratchFolder, startQuorate } from "./command.ts";
 
 export interface ProcessesJson {

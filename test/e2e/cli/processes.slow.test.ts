@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { readTrace } from "../../../src/trace/index.ts";
+import { readTrace } from "../../../src/tools/trace/index.ts";
 import { quorateHere } from "./command.ts";
 import { isRunning, numbersFile, onProcesses } from "./processes.setup.ts";
 

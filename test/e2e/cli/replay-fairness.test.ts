@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { findScenario } from "../../../src/lab/index.ts";
-import { prepare, replayString, runOnce } from "../../../src/simulate/index.ts";
+import { findScenario } from "../../../src/course/lab/index.ts";
+import { prepare, replayString, runOnce } from "../../../src/tools/simulator/index.ts";
 import { quorateHere } from "./command.ts";
 
 it("reports unknown, not violated, if the shrinker has delayed a message forever", async () => {

@@ -189,7 +189,7 @@ describe("quorate replay", () => {
   });
 
   it("quorate replay refuses a string from another code version, unless --anyway is given", async () => {
-    const { parseReplay, replayString } = await import("../../../src/simulate/index.ts");
+    const { parseReplay, replayString } = await import("../../../src/tools/simulator/index.ts");
     const other = replayString({ ...parseReplay(violated.replay!), code: "0123456789ab" });
     const refused = await quorateHere(["replay", other]);
     expect(refused.status).toBe(64);

@@ -3,8 +3,8 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, describe, expect, it } from "vitest";
-import { permanentExitCodes } from "../../../src/runners/exit-code.ts";
-import { replicaNodeOptions } from "../../../src/server/config/replica-node-options.ts";
+import { replicaNodeOptions } from "../../../src/service/server/config/replica-node-options.ts";
+import { permanentExitCodes } from "../../../src/tools/errors/exit-code.ts";
 import { scratchFolder } from "./command.ts";
 
 // Tests the systemd unit and the container file of deploy/. test/deploy has the checks that need other programs.

@@ -3,11 +3,11 @@ import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { afterAll, afterEach, describe, expect, it, vi } from "vitest";
-import { DirectoryLock } from "../../../src/host/directory/directory-lock.ts";
-import { storageError } from "../../../src/host/files/node-files.ts";
-import { issueCertificates } from "../../../src/host/index.ts";
-import { listenErrorOf } from "../../../src/host/transport/listen-error.ts";
-import { failureOf } from "../../../src/runners/cli-error.ts";
+import { DirectoryLock } from "../../../src/service/host/directory/directory-lock.ts";
+import { storageError } from "../../../src/service/host/files/node-files.ts";
+import { issueCertificates } from "../../../src/service/host/index.ts";
+import { listenErrorOf } from "../../../src/service/host/transport/listen-error.ts";
+import { failureOf } from "../../../src/tools/errors/cli-error.ts";
 import { quorateHere, scratchFolder } from "./command.ts";
 
 // A supervisor restarts a replica after exit code 75 (temporary), but not after 64 or 74 (permanent).

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } f
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { parseReplay, replayString } from "../../../src/simulate/index.ts";
+import { parseReplay, replayString } from "../../../src/tools/simulator/index.ts";
 import { type Finished, isOneSentence, quorate, quorateHere, scratchFolder, startQuorate } from "./command.ts";
 
 // The scenario files are written outside the repository, with no package.json above them.

@@ -2,12 +2,16 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect } from "vitest";
-import { KeyValueClient } from "../../../src/client/index.ts";
-import { withFiles } from "../../../src/replication/files/with-files.ts";
-import { replicatedService } from "../../../src/replication/index.ts";
-import { type AnyService, type ReplicaServerOptions, readReplicaConfiguration } from "../../../src/server/index.ts";
-import { defaultLayout } from "../../../src/store/backend/stream.ts";
-import { storeOnVolume } from "../../../src/store/kv/key-value-machine.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
+import { withFiles } from "../../../src/service/replication/files/with-files.ts";
+import { replicatedService } from "../../../src/service/replication/index.ts";
+import {
+  type AnyService,
+  type ReplicaServerOptions,
+  readReplicaConfiguration,
+} from "../../../src/service/server/index.ts";
+import { defaultLayout } from "../../../src/service/store/backend/stream.ts";
+import { storeOnVolume } from "../../../src/service/store/kv/key-value-machine.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "../service/local-replicas.ts";
 

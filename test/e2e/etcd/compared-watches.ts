@@ -1,5 +1,5 @@
 // Compares watches. Servers may batch events differently, so each watch is compared by the sequence of its events.
-import type { Encodable } from "../../../src/server/frontends/etcd/schema/message-types.ts";
+import type { Encodable } from "../../../src/service/server/frontends/etcd/schema/message-types.ts";
 import type { EtcdCall } from "../../support/etcd-client.ts";
 import type { RandomRequests } from "./random-requests.ts";
 import { type Plain, plainOf, type ServerPair, type Side } from "./server-pair.ts";

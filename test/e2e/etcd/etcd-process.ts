@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePort, start, terminate } from "../../../bench/service/processes.ts";
-import type { CertificateFiles } from "../../../src/host/index.ts";
+import type { CertificateFiles } from "../../../src/service/host/index.ts";
 import { newestEtcd } from "../../judges/programs.ts";
 import { EtcdClient, tlsOptionsOf } from "../../support/etcd-client.ts";
 import { eventually } from "../processes/replica-processes.ts";

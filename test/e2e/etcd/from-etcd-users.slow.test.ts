@@ -2,8 +2,8 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { KeyValueClient } from "../../../src/client/index.ts";
-import { type CertificateFiles, issueCertificates } from "../../../src/host/index.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
+import { type CertificateFiles, issueCertificates } from "../../../src/service/host/index.ts";
 import { EtcdClient, etcdUrlIn } from "../../support/etcd-client.ts";
 import { quorateHere } from "../cli/command.ts";
 import { LocalReplicas } from "../service/local-replicas.ts";

@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { start, terminate } from "../../../bench/service/processes.ts";
-import type { CertificateFiles } from "../../../src/host/index.ts";
-import { readReplicaConfiguration } from "../../../src/server/index.ts";
-import { readClusterFile } from "../../../src/wire/index.ts";
+import type { CertificateFiles } from "../../../src/service/host/index.ts";
+import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
+import { readClusterFile } from "../../../src/service/wire/index.ts";
 import { newestEtcdctl } from "../../judges/programs.ts";
 import { EtcdClient, etcdUrlIn } from "../../support/etcd-client.ts";
 import { quorateHere } from "../cli/command.ts";

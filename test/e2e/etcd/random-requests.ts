@@ -1,5 +1,5 @@
 import Long from "long";
-import type { Encodable } from "../../../src/server/frontends/etcd/schema/message-types.ts";
+import type { Encodable } from "../../../src/service/server/frontends/etcd/schema/message-types.ts";
 import { Random } from "../../chaos/harness/random.ts";
 
 const bytes = (text: string): Uint8Array => Buffer.from(text, "latin1");

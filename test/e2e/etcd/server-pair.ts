@@ -1,9 +1,9 @@
 import type { OutgoingHttpHeaders } from "node:http2";
 import { isDeepStrictEqual } from "node:util";
 import { expect } from "vitest";
-import type { GrpcRequest } from "../../../src/server/frontends/etcd/grpc/grpc-client.ts";
-import { routes } from "../../../src/server/frontends/etcd/grpc/routes.ts";
-import { grpcPathOf, type MethodName } from "../../../src/server/frontends/etcd/schema/methods.ts";
+import type { GrpcRequest } from "../../../src/service/server/frontends/etcd/grpc/grpc-client.ts";
+import { routes } from "../../../src/service/server/frontends/etcd/grpc/routes.ts";
+import { grpcPathOf, type MethodName } from "../../../src/service/server/frontends/etcd/schema/methods.ts";
 import { type EtcdClient, GrpcError } from "../../support/etcd-client.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: messages of any type, as plain objects.

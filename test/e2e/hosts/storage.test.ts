@@ -2,8 +2,6 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { type Files, holdingFiles, nodeFiles } from "../../../src/host/index.ts";
-import { WriteAheadLog } from "../../../src/host/wal/write-ahead-log.ts";
 import {
   applyFrame,
   copyImage,
@@ -13,7 +11,9 @@ import {
   type Storage,
   type Write,
 } from "../../../src/model/index.ts";
-import { SimulatedDisk } from "../../../src/simulate/engine/simulated-disk.ts";
+import { type Files, holdingFiles, nodeFiles } from "../../../src/service/host/index.ts";
+import { WriteAheadLog } from "../../../src/service/host/wal/write-ahead-log.ts";
+import { SimulatedDisk } from "../../../src/tools/simulator/engine/simulated-disk.ts";
 import { drawing } from "../../support/drawing.ts";
 
 /** A storage instance from its start until its crash. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { findScenario } from "../../../src/lab/index.ts";
-import { prepare, runCampaign, runOnce } from "../../../src/simulate/index.ts";
+import { findScenario } from "../../../src/course/lab/index.ts";
+import { prepare, runCampaign, runOnce } from "../../../src/tools/simulator/index.ts";
 import { runOnSockets } from "../../support/run-on-sockets.ts";
 
 /** Eight dissimilar protocols. `small` holds parameters that are small enough for an exhaustive search. */

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, vi } from "vitest";
-import { runningProcesses } from "../../../src/runners/processes/process-table.ts";
+import { runningProcesses } from "../../../src/tools/child-processes/process-table.ts";
 import { quorateHere, startQuorate } from "../cli/command.ts";
 import { nodeFile, runProgram, store, testArguments } from "./run.ts";
 

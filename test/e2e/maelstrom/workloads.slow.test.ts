@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { workloadNames } from "../../../src/runners/maelstrom/settings.ts";
-import { readTrace } from "../../../src/trace/index.ts";
+import { workloadNames } from "../../../src/tools/maelstrom/settings.ts";
+import { readTrace } from "../../../src/tools/trace/index.ts";
 import { quorateHere } from "../cli/command.ts";
 import { runNode, store } from "./run.ts";
 

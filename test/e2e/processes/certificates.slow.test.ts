@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect, type TLSSocket } from "node:tls";
 import { describe, expect, it } from "vitest";
-import { KeyValueClient } from "../../../src/client/index.ts";
-import { type CertificateFiles, issueCertificates } from "../../../src/host/index.ts";
-import { readClusterFile } from "../../../src/wire/index.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
+import { type CertificateFiles, issueCertificates } from "../../../src/service/host/index.ts";
+import { readClusterFile } from "../../../src/service/wire/index.ts";
 import { eventually, ReplicaProcesses } from "./replica-processes.ts";
 
 const tls = ({ authorityFile, certificateFile, keyFile }: CertificateFiles) => ({

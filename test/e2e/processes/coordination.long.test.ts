@@ -1,8 +1,8 @@
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import type { KeyValueClient } from "../../../src/client/index.ts";
-import { leaderIn } from "../../../src/client/index.ts";
+import type { KeyValueClient } from "../../../src/service/client/index.ts";
+import { leaderIn } from "../../../src/service/client/index.ts";
 import { eventually, ReplicaProcesses, reportsAtOneIndex } from "./replica-processes.ts";
 
 let processes: ReplicaProcesses;

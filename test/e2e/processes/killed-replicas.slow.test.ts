@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { KeyValueClient } from "../../../src/client/index.ts";
+import type { KeyValueClient } from "../../../src/service/client/index.ts";
 import { quorate, ReplicaProcesses, reportsAtOneIndex } from "./replica-processes.ts";
 
 const writers = 8;

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, describe, expect, it } from "vitest";
-import { makeLocalCluster, readLocalCluster, replicasThatRun } from "../../../src/server/index.ts";
+import { makeLocalCluster, readLocalCluster, replicasThatRun } from "../../../src/service/server/index.ts";
 import { eventually } from "./replica-processes.ts";
 
 // Tests that replicas exit with their parent process, and that they survive SIGHUP.

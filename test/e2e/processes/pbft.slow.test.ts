@@ -1,15 +1,15 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { KeyValueClient } from "../../../src/client/index.ts";
-import { replicatedService } from "../../../src/replication/index.ts";
+import { lyingStack } from "../../../src/entries/testing/lying-replica.ts";
+import type { KeyValueClient } from "../../../src/service/client/index.ts";
+import { replicatedService } from "../../../src/service/replication/index.ts";
 import {
   type AnyService,
   ReplicaServer,
   type ReplicaServerOptions,
   readReplicaConfiguration,
   withOverrides,
-} from "../../../src/server/index.ts";
-import { keyValueMachine } from "../../../src/store/index.ts";
-import { lyingStack } from "../../../src/testing/lying-replica.ts";
+} from "../../../src/service/server/index.ts";
+import { keyValueMachine } from "../../../src/service/store/index.ts";
 import { expectNoCoordination } from "../service/without-coordination.ts";
 import { ReplicaProcesses, reportsAtOneIndex } from "./replica-processes.ts";
 

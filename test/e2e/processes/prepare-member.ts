@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { issueCertificates } from "../../../src/host/index.ts";
-import { freePorts } from "../../../src/server/index.ts";
+import { issueCertificates } from "../../../src/service/host/index.ts";
+import { freePorts } from "../../../src/service/server/index.ts";
 import type { ReplicaProcesses } from "./replica-processes.ts";
 
 /** Writes the certificate and config file of a joining replica, and returns its addresses. */

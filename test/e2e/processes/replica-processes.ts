@@ -3,10 +3,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { KeyValueClient } from "../../../src/client/index.ts";
 import type { NodeId } from "../../../src/model/index.ts";
-import { type LocalCluster, makeLocalCluster } from "../../../src/server/index.ts";
-import type { ReplicaReport } from "../../../src/wire/index.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
+import { type LocalCluster, makeLocalCluster } from "../../../src/service/server/index.ts";
+import type { ReplicaReport } from "../../../src/service/wire/index.ts";
 import { builtCommand, type ServeEnd, ServeProcess } from "../../support/serve-process.ts";
 
 /** Runs `quorate` and waits for it to exit. */

@@ -2,8 +2,8 @@ import { connect, createServer, type Server, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { type CommandError, KeyValueClient } from "../../../src/client/index.ts";
-import { readClusterFile } from "../../../src/wire/index.ts";
+import { type CommandError, KeyValueClient } from "../../../src/service/client/index.ts";
+import { readClusterFile } from "../../../src/service/wire/index.ts";
 import { eventually, ReplicaProcesses } from "./replica-processes.ts";
 
 const machine = fileURLToPath(new URL("session-machine.mjs", import.meta.url));

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { ServiceConnection } from "../../../src/client/index.ts";
-import { replicatedService } from "../../../src/replication/index.ts";
-import type { AnyService, ReplicaEvent } from "../../../src/server/index.ts";
+import { ServiceConnection } from "../../../src/service/client/index.ts";
+import { replicatedService } from "../../../src/service/replication/index.ts";
+import type { AnyService, ReplicaEvent } from "../../../src/service/server/index.ts";
 import { quorateHere } from "../cli/command.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";

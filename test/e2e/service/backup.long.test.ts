@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { KeyValueClient } from "../../../src/client/index.ts";
-import { streamRange } from "../../../src/client/kv/range-stream.ts";
-import { testCluster } from "../../../src/testing/start-cluster.ts";
+import { testCluster } from "../../../src/entries/testing/start-cluster.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
+import { streamRange } from "../../../src/service/client/kv/range-stream.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
 const values = 200;

@@ -5,10 +5,10 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { importBackup } from "../../../src/cli/commands/store/kv/import-backup.ts";
 import { get, put } from "../../../src/cli/commands/store/kv/kv.ts";
 import { writeNewFile } from "../../../src/cli/options/new-file.ts";
-import { exportBackup } from "../../../src/client/backup/export-backup.ts";
-import { openBackup } from "../../../src/client/backup/open-backup.ts";
-import { type Entry, KeyValueClient } from "../../../src/client/index.ts";
-import { readClusterFile } from "../../../src/wire/index.ts";
+import { exportBackup } from "../../../src/service/client/backup/export-backup.ts";
+import { openBackup } from "../../../src/service/client/backup/open-backup.ts";
+import { type Entry, KeyValueClient } from "../../../src/service/client/index.ts";
+import { readClusterFile } from "../../../src/service/wire/index.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
 const options = { prefix: "", consistency: "linearizable", timeoutMs: 10_000 } as const;

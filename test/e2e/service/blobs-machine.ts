@@ -1,4 +1,4 @@
-import { type StateMachine, withFiles } from "../../../src/replication/index.ts";
+import { type StateMachine, withFiles } from "../../../src/service/replication/index.ts";
 
 /** Replaces all blobs. */
 export interface Fill {

@@ -4,12 +4,12 @@ import type { IncomingMessage } from "node:http";
 import { request } from "node:https";
 import { dirname } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { KeyValueClient } from "../../../src/client/index.ts";
-import { type Address, type CertificateFiles, issueCertificates } from "../../../src/host/index.ts";
-import type { ReplicaServer } from "../../../src/server/index.ts";
-import type { Caller } from "../../../src/server/requests/caller.ts";
-import { RequestHandler } from "../../../src/server/requests/request-handler.ts";
-import { readClusterFile } from "../../../src/wire/index.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
+import { type Address, type CertificateFiles, issueCertificates } from "../../../src/service/host/index.ts";
+import type { ReplicaServer } from "../../../src/service/server/index.ts";
+import type { Caller } from "../../../src/service/server/requests/caller.ts";
+import { RequestHandler } from "../../../src/service/server/requests/request-handler.ts";
+import { readClusterFile } from "../../../src/service/wire/index.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
 /** Returns a function that lists the requests of one kind that the handlers in this process have seen. */

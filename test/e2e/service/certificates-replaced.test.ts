@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { KeyValueClient } from "../../../src/client/index.ts";
-import { issueCertificates } from "../../../src/host/index.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
+import { issueCertificates } from "../../../src/service/host/index.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
 it("a half-written key during a reload leaves the previous certificate in use for clients", async () => {

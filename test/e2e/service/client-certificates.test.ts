@@ -1,10 +1,10 @@
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { describe, expect, it } from "vitest";
-import { KeyValueClient } from "../../../src/client/index.ts";
-import { issueCertificates, type Security } from "../../../src/host/index.ts";
-import { eventText, type ReplicaEvent } from "../../../src/server/index.ts";
-import { readClusterFile } from "../../../src/wire/index.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
+import { issueCertificates, type Security } from "../../../src/service/host/index.ts";
+import { eventText, type ReplicaEvent } from "../../../src/service/server/index.ts";
+import { readClusterFile } from "../../../src/service/wire/index.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 

@@ -1,11 +1,11 @@
 import { getEventListeners } from "node:events";
 import { setImmediate as turn } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
-import { KeyValueClient, leaderIn } from "../../../src/client/index.ts";
-import { replicatedService } from "../../../src/replication/index.ts";
-import type { AnyService } from "../../../src/server/index.ts";
-import { keyValueMachine } from "../../../src/store/index.ts";
-import { readClusterFile } from "../../../src/wire/index.ts";
+import { KeyValueClient, leaderIn } from "../../../src/service/client/index.ts";
+import { replicatedService } from "../../../src/service/replication/index.ts";
+import type { AnyService } from "../../../src/service/server/index.ts";
+import { keyValueMachine } from "../../../src/service/store/index.ts";
+import { readClusterFile } from "../../../src/service/wire/index.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 

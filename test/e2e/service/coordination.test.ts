@@ -8,8 +8,8 @@ import {
   op,
   type StoreOperation,
   type Watch,
-} from "../../../src/client/index.ts";
-import { type KeyValueAnswer, keyValueMachine } from "../../../src/store/index.ts";
+} from "../../../src/service/client/index.ts";
+import { type KeyValueAnswer, keyValueMachine } from "../../../src/service/store/index.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
 let local: LocalReplicas;

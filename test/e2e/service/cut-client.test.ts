@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { KeyValueClient } from "../../../src/client/index.ts";
-import { readClusterFile } from "../../../src/wire/index.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
+import { readClusterFile } from "../../../src/service/wire/index.ts";
 import { CuttingProxy } from "../../chaos/harness/cutting-proxy.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { checkedCalls } from "../../../src/client/connection/checked-calls.ts";
-import { op } from "../../../src/client/index.ts";
-import { deleteFirst } from "../../../src/client/kv/delete-first.ts";
-import { keyValueLimits } from "../../../src/store/index.ts";
-import { testCluster } from "../../../src/testing/start-cluster.ts";
+import { testCluster } from "../../../src/entries/testing/start-cluster.ts";
+import { checkedCalls } from "../../../src/service/client/connection/checked-calls.ts";
+import { op } from "../../../src/service/client/index.ts";
+import { deleteFirst } from "../../../src/service/client/kv/delete-first.ts";
+import { keyValueLimits } from "../../../src/service/store/index.ts";
 
 it("deleteRange deletes the first keys up to its limit, at one revision", async () => {
   await using cluster = await testCluster({ replicas: 1 });

@@ -3,12 +3,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { NodeHost } from "../../../src/host/index.ts";
+import { replicate } from "../../../src/course/service-scenarios/replication/replicate.ts";
 import { type Module, type Port, stack } from "../../../src/model/index.ts";
-import { makeLocalCluster } from "../../../src/server/index.ts";
-import { serve } from "../../../src/server/serve.ts";
-import { keyValueMachine } from "../../../src/store/index.ts";
-import { replicate } from "../../../src/verification/replication/replicate.ts";
+import { NodeHost } from "../../../src/service/host/index.ts";
+import { makeLocalCluster } from "../../../src/service/server/index.ts";
+import { serve } from "../../../src/service/server/serve.ts";
+import { keyValueMachine } from "../../../src/service/store/index.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
 const temporaryDirectory = (): string => {

@@ -5,9 +5,9 @@ import { request } from "node:https";
 import { connect as dial } from "node:net";
 import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { connect } from "../../../src/client/index.ts";
-import { type CertificateFiles, issueCertificates } from "../../../src/host/index.ts";
-import { readReplicaConfiguration } from "../../../src/server/index.ts";
+import { connect } from "../../../src/service/client/index.ts";
+import { type CertificateFiles, issueCertificates } from "../../../src/service/host/index.ts";
+import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
-import { CommandError, KeyValueClient } from "../../../src/client/index.ts";
-import { DiskFullError, nodeFiles } from "../../../src/host/index.ts";
-import { readReplicaConfiguration } from "../../../src/server/index.ts";
+import { CommandError, KeyValueClient } from "../../../src/service/client/index.ts";
+import { DiskFullError, nodeFiles } from "../../../src/service/host/index.ts";
+import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
 import { filesWith, fileWith } from "../../support/files-with.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 

@@ -1,8 +1,8 @@
 import { rmSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { KeyValueClient } from "../../../src/client/index.ts";
 import type { NodeId } from "../../../src/model/index.ts";
-import { readReplicaConfiguration } from "../../../src/server/index.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
+import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
 import { quorateHere } from "../cli/command.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import type { KeyValueClient, Lock } from "../../../src/client/index.ts";
+import type { KeyValueClient, Lock } from "../../../src/service/client/index.ts";
 import { eventually } from "../processes/replica-processes.ts";
 
 interface Holder {

@@ -1,7 +1,7 @@
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { addressText } from "../../../src/wire/index.ts";
+import { addressText } from "../../../src/service/wire/index.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
 let local: LocalReplicas;

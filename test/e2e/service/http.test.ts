@@ -5,12 +5,12 @@ import { Agent, type RequestOptions, request } from "node:https";
 import { connect } from "node:net";
 import { buffer, text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { KeyValueClient } from "../../../src/client/index.ts";
-import { MemoryFiles } from "../../../src/host/files/memory-files.ts";
-import { readReplicaConfiguration } from "../../../src/server/index.ts";
-import { keyValueLimits } from "../../../src/store/index.ts";
-import { testCluster } from "../../../src/testing/start-cluster.ts";
-import { readClusterFile } from "../../../src/wire/index.ts";
+import { testCluster } from "../../../src/entries/testing/start-cluster.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
+import { MemoryFiles } from "../../../src/service/host/files/memory-files.ts";
+import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
+import { keyValueLimits } from "../../../src/service/store/index.ts";
+import { readClusterFile } from "../../../src/service/wire/index.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
 const { valueBytesMax, keyBytesMax } = keyValueLimits;

@@ -4,13 +4,13 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { type ConnectionOptions, connect, createServer } from "node:tls";
 import { describe, expect, it } from "vitest";
-import { KeyValueClient } from "../../../src/client/index.ts";
-import type { CertificateFiles } from "../../../src/host/index.ts";
-import { authoritiesIn, trustAnchorsIn } from "../../../src/host/tls/authorities.ts";
-import { readReplicaConfiguration } from "../../../src/server/index.ts";
-import { configureReplica } from "../../../src/server/local-cluster/local-cluster.ts";
-import { ClientTrust } from "../../../src/server/pbft/client-trust.ts";
-import { readClusterFile } from "../../../src/wire/index.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
+import type { CertificateFiles } from "../../../src/service/host/index.ts";
+import { authoritiesIn, trustAnchorsIn } from "../../../src/service/host/tls/authorities.ts";
+import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
+import { configureReplica } from "../../../src/service/server/local-cluster/local-cluster.ts";
+import { ClientTrust } from "../../../src/service/server/pbft/client-trust.ts";
+import { readClusterFile } from "../../../src/service/wire/index.ts";
 import {
   clientAuth,
   type Issued,

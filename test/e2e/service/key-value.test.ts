@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { KeyValueClient, leaderIn } from "../../../src/client/index.ts";
 import type { NodeId } from "../../../src/model/index.ts";
+import { KeyValueClient, leaderIn } from "../../../src/service/client/index.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { type StateMachine, slicingOf } from "../../../src/replication/index.ts";
-import { testCluster } from "../../../src/testing/start-cluster.ts";
+import { testCluster } from "../../../src/entries/testing/start-cluster.ts";
+import { type StateMachine, slicingOf } from "../../../src/service/replication/index.ts";
 import { eventually } from "../processes/replica-processes.ts";
 
 const mebibyte = 2 ** 20;

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { ServiceConnection } from "../../../src/client/index.ts";
-import { keyValueMachine } from "../../../src/store/index.ts";
-import { testCluster } from "../../../src/testing/start-cluster.ts";
+import { testCluster } from "../../../src/entries/testing/start-cluster.ts";
+import { ServiceConnection } from "../../../src/service/client/index.ts";
+import { keyValueMachine } from "../../../src/service/store/index.ts";
 
 it("a transfer to a replica that reaches only the leader fails, and is not repeated", async () => {
   await using cluster = await testCluster(keyValueMachine(), { replicas: 5 });

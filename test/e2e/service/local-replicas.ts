@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { NodeId } from "../../../src/model/index.ts";
-import { replicatedService } from "../../../src/replication/index.ts";
+import { replicatedService } from "../../../src/service/replication/index.ts";
 import {
   type AnyService,
   type LocalCluster,
@@ -10,9 +10,9 @@ import {
   ReplicaServer,
   type ReplicaServerOptions,
   readReplicaConfiguration,
-} from "../../../src/server/index.ts";
-import { configureEtcd, type EtcdMode } from "../../../src/server/local-cluster/local-etcd.ts";
-import { keyValueMachine } from "../../../src/store/index.ts";
+} from "../../../src/service/server/index.ts";
+import { configureEtcd, type EtcdMode } from "../../../src/service/server/local-cluster/local-etcd.ts";
+import { keyValueMachine } from "../../../src/service/store/index.ts";
 
 const keyValueService = (storeBytesMax: number): AnyService =>
   replicatedService(keyValueMachine({ storeBytesMax })) as AnyService;

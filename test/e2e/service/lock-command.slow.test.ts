@@ -97,7 +97,7 @@ describe.concurrent("the command under a lock", () => {
   it("the watchdog stops the command even if it never received the command's process id", async () => {
     const marker = `QUORATE_RUN_${randomUUID().replaceAll("-", "")}`;
     const child = spawn("sleep", ["60"], { env: { ...process.env, [marker]: "1" } });
-    spawn(process.execPath, [join(dirname(command), "..", "runners", "processes", "watchdog.js"), marker], {
+    spawn(process.execPath, [join(dirname(command), "..", "tools", "child-processes", "watchdog.js"), marker], {
       stdio: "ignore",
     });
     expect(await once(child, "exit")).toEqual([null, "SIGTERM"]);

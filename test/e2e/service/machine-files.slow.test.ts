@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { ServiceConnection } from "../../../src/client/index.ts";
-import { type Note, notesMachine } from "../../../src/replication/files/test-support/notes.ts";
-import { replicatedService } from "../../../src/replication/index.ts";
-import { type AnyService, readReplicaConfiguration } from "../../../src/server/index.ts";
+import { ServiceConnection } from "../../../src/service/client/index.ts";
+import { type Note, notesMachine } from "../../../src/service/replication/files/test-support/notes.ts";
+import { replicatedService } from "../../../src/service/replication/index.ts";
+import { type AnyService, readReplicaConfiguration } from "../../../src/service/server/index.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { connect } from "../../../src/client/index.ts";
+import { connect } from "../../../src/service/client/index.ts";
 import { eventually, ReplicaProcesses } from "../processes/replica-processes.ts";
 
 it("10,000 waiters for one lock cause no election, and get it in their order", async () => {

@@ -1,9 +1,9 @@
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { ServiceConnection } from "../../../src/client/index.ts";
 import type { NodeId } from "../../../src/model/index.ts";
-import { freePorts, type ReplicaEvent, readReplicaConfiguration } from "../../../src/server/index.ts";
+import { ServiceConnection } from "../../../src/service/client/index.ts";
+import { freePorts, type ReplicaEvent, readReplicaConfiguration } from "../../../src/service/server/index.ts";
 import { quorateHere } from "../cli/command.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";

@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { afterEach, expect, it, vi } from "vitest";
-import { ServerConnections } from "../../../src/client/connection/server-connections.ts";
-import { op } from "../../../src/client/index.ts";
-import { testCluster } from "../../../src/testing/start-cluster.ts";
+import { testCluster } from "../../../src/entries/testing/start-cluster.ts";
+import { ServerConnections } from "../../../src/service/client/connection/server-connections.ts";
+import { op } from "../../../src/service/client/index.ts";
 import { startQuorate } from "../cli/command.ts";
 
 afterEach(() => vi.restoreAllMocks());

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { pbftReplica } from "../../../src/consensus/pbft/index.ts";
 import { network, stack } from "../../../src/model/index.ts";
-import { type StoreMachine, storeApplication } from "../../../src/server/pbft/application.ts";
-import { pbftAdapter } from "../../../src/server/pbft/replica-adapter.ts";
-import { keyValueMachine } from "../../../src/store/index.ts";
+import { pbftReplica } from "../../../src/service/consensus/pbft/index.ts";
+import { type StoreMachine, storeApplication } from "../../../src/service/server/pbft/application.ts";
+import { pbftAdapter } from "../../../src/service/server/pbft/replica-adapter.ts";
+import { keyValueMachine } from "../../../src/service/store/index.ts";
 import { manualHost } from "../../support/manual-host.ts";
 import { codes, signed } from "../../support/pbft-script.ts";
 

@@ -2,21 +2,21 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import { connect } from "../../../src/client/index.ts";
-import { ClientAuthenticator } from "../../../src/client/pbft/client-authenticator.ts";
-import { type CertificateFiles, issueCertificates } from "../../../src/host/index.ts";
 import type { Signed } from "../../../src/model/index.ts";
-import { replicatedService } from "../../../src/replication/index.ts";
-import { openServer } from "../../../src/server/frontends/socket-server.ts";
+import { connect } from "../../../src/service/client/index.ts";
+import { ClientAuthenticator } from "../../../src/service/client/pbft/client-authenticator.ts";
+import { type CertificateFiles, issueCertificates } from "../../../src/service/host/index.ts";
+import { replicatedService } from "../../../src/service/replication/index.ts";
+import { openServer } from "../../../src/service/server/frontends/socket-server.ts";
 import {
   type AnyService,
   makeLocalCluster,
   ReplicaServer,
   readReplicaConfiguration,
-} from "../../../src/server/index.ts";
-import { ClientTrust } from "../../../src/server/pbft/client-trust.ts";
-import { ReplicaAuthenticator } from "../../../src/server/pbft/replica-authenticator.ts";
-import { keyValueMachine } from "../../../src/store/index.ts";
+} from "../../../src/service/server/index.ts";
+import { ClientTrust } from "../../../src/service/server/pbft/client-trust.ts";
+import { ReplicaAuthenticator } from "../../../src/service/server/pbft/replica-authenticator.ts";
+import { keyValueMachine } from "../../../src/service/store/index.ts";
 
 const cluster = "trust";
 const members = [0, 1, 2, 3];

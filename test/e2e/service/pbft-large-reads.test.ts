@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import { storeClient } from "../../../src/client/pbft/store-client.ts";
-import type { Invocations } from "../../../src/consensus/pbft/index.ts";
 import { type Module, stack } from "../../../src/model/index.ts";
-import { defaultClientLimits } from "../../../src/server/frontends/client-limits.ts";
-import { storeApplication } from "../../../src/server/pbft/application.ts";
-import { keyValueMachine } from "../../../src/store/index.ts";
-import { bytesOfOperation, resultIn } from "../../../src/wire/pbft/operation.ts";
+import { storeClient } from "../../../src/service/client/pbft/store-client.ts";
+import type { Invocations } from "../../../src/service/consensus/pbft/index.ts";
+import { defaultClientLimits } from "../../../src/service/server/frontends/client-limits.ts";
+import { storeApplication } from "../../../src/service/server/pbft/application.ts";
+import { keyValueMachine } from "../../../src/service/store/index.ts";
+import { bytesOfOperation, resultIn } from "../../../src/service/wire/pbft/operation.ts";
 import { manualHost } from "../../support/manual-host.ts";
 
 it("answers concurrent PBFT reads that together exceed a message", () => {

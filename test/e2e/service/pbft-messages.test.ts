@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { ReplicaMessage } from "../../../src/consensus/pbft/index.ts";
 import { refusalOf, type Signed } from "../../../src/model/index.ts";
-import { bytesOfOperation } from "../../../src/wire/pbft/operation.ts";
-import { digestOf } from "../../../src/wire/pbft/request-proof.ts";
+import type { ReplicaMessage } from "../../../src/service/consensus/pbft/index.ts";
+import { bytesOfOperation } from "../../../src/service/wire/pbft/operation.ts";
+import { digestOf } from "../../../src/service/wire/pbft/request-proof.ts";
 import { malformed } from "../../conformance/malformed.ts";
 import { type Below, drawing } from "../../support/drawing.ts";
 import { PbftGroup } from "../../support/pbft-group.ts";

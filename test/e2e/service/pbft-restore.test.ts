@@ -2,15 +2,15 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { connect } from "../../../src/client/index.ts";
-import { replicatedService } from "../../../src/replication/index.ts";
+import { connect } from "../../../src/service/client/index.ts";
+import { replicatedService } from "../../../src/service/replication/index.ts";
 import {
   type AnyService,
   makeLocalCluster,
   ReplicaServer,
   readReplicaConfiguration,
-} from "../../../src/server/index.ts";
-import { keyValueMachine } from "../../../src/store/index.ts";
+} from "../../../src/service/server/index.ts";
+import { keyValueMachine } from "../../../src/service/store/index.ts";
 
 it("a running PBFT client continues after the log is wiped, and after a later restart", async () => {
   const directory = mkdtempSync(join(tmpdir(), "quorate-restore-"));

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { connect, type KeyValueCache, type KeyValueClient, op } from "../../../src/client/index.ts";
-import { readClusterFile } from "../../../src/wire/index.ts";
+import { connect, type KeyValueCache, type KeyValueClient, op } from "../../../src/service/client/index.ts";
+import { readClusterFile } from "../../../src/service/wire/index.ts";
 import { CuttingProxy } from "../../chaos/harness/cutting-proxy.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { checkedCalls } from "../../../src/client/connection/checked-calls.ts";
-import type { KeyValueClient } from "../../../src/client/index.ts";
-import { streamRange } from "../../../src/client/kv/range-stream.ts";
-import { QueryError } from "../../../src/client/service-errors.ts";
-import { testCluster } from "../../../src/testing/start-cluster.ts";
+import { testCluster } from "../../../src/entries/testing/start-cluster.ts";
+import { checkedCalls } from "../../../src/service/client/connection/checked-calls.ts";
+import type { KeyValueClient } from "../../../src/service/client/index.ts";
+import { streamRange } from "../../../src/service/client/kv/range-stream.ts";
+import { QueryError } from "../../../src/service/client/service-errors.ts";
 
 const all = { key: "\0", end: "\0" };
 /** Writes four values, each large enough to fill one part of a response. */

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { afterAll, describe, expect, it } from "vitest";
-import { ServiceConnection } from "../../../src/client/index.ts";
+import { ServiceConnection } from "../../../src/service/client/index.ts";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const command = join(root, "dist", "cli", "main.js");

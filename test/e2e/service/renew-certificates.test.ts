@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { issueCertificates, readCredentials } from "../../../src/host/index.ts";
-import { type LocalCluster, makeLocalCluster, renewLocalCertificates } from "../../../src/server/index.ts";
+import { issueCertificates, readCredentials } from "../../../src/service/host/index.ts";
+import { type LocalCluster, makeLocalCluster, renewLocalCertificates } from "../../../src/service/server/index.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-renewal-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { KeyValueClient } from "../../../src/client/index.ts";
-import { configureReplica } from "../../../src/server/local-cluster/local-cluster.ts";
-import { eventText } from "../../../src/server/replica/event-text.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
+import { configureReplica } from "../../../src/service/server/local-cluster/local-cluster.ts";
+import { eventText } from "../../../src/service/server/replica/event-text.ts";
 import { quorateHere } from "../cli/command.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 

@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { KeyValueClient } from "../../../src/client/index.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
 import { quorateHere } from "../cli/command.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 

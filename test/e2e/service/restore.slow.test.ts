@@ -2,7 +2,7 @@ import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { restoreAfter } from "../../../src/cli/options/restore-floor.ts";
-import { KeyValueClient } from "../../../src/client/index.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
 import { quorateHere } from "../cli/command.ts";
 import { eventually, reportsAtOneIndex } from "../processes/replica-processes.ts";
 import { expectEnded, holdAndWatch } from "./holder.ts";

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, describe, expect, it, vi } from "vitest";
+import { replicate } from "../../../src/course/service-scenarios/replication/replicate.ts";
 import { KeyValueClient, readClusterFile, ServiceConnection } from "../../../src/entries/client.ts";
 import {
   freePorts,
@@ -15,7 +16,6 @@ import {
   readReplicaConfiguration,
   serve,
 } from "../../../src/entries/node.ts";
-import { replicate } from "../../../src/verification/replication/replicate.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-serve-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

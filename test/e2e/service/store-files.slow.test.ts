@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { KeyValueClient } from "../../../src/client/index.ts";
-import { replicatedService } from "../../../src/replication/index.ts";
-import { type AnyService, readReplicaConfiguration } from "../../../src/server/index.ts";
-import { keyValueMachine } from "../../../src/store/index.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
+import { replicatedService } from "../../../src/service/replication/index.ts";
+import { type AnyService, readReplicaConfiguration } from "../../../src/service/server/index.ts";
+import { keyValueMachine } from "../../../src/service/store/index.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { hashPlain53, refusalOf } from "../../../src/model/index.ts";
-import type { StoreCommand, StoreQuery } from "../../../src/store/index.ts";
+import type { StoreCommand, StoreQuery } from "../../../src/service/store/index.ts";
 import { runsOf } from "../../support/scale.ts";
 import { RandomStore } from "../../support/store-requests.ts";
 

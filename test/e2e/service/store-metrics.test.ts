@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { KeyValueClient } from "../../../src/client/index.ts";
-import { readReplicaConfiguration } from "../../../src/server/index.ts";
-import { addressText } from "../../../src/wire/index.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
+import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
+import { addressText } from "../../../src/service/wire/index.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { commandWorkMax, newMeter, sliceWork } from "../../../src/replication/apply/work.ts";
-import type { KeyValue, KeyValueOperation, RangeRequest, StoreCommand } from "../../../src/store/index.ts";
-import { prefixKeys } from "../../../src/store/kv/prefix-keys.ts";
+import { commandWorkMax, newMeter, sliceWork } from "../../../src/service/replication/apply/work.ts";
+import type { KeyValue, KeyValueOperation, RangeRequest, StoreCommand } from "../../../src/service/store/index.ts";
+import { prefixKeys } from "../../../src/service/store/kv/prefix-keys.ts";
 import { RandomStore } from "../../support/store-requests.ts";
 
 const queue = prefixKeys("_locks/a/");

@@ -1,11 +1,11 @@
 import { afterAll, afterEach, beforeAll, expect, it, vi } from "vitest";
-import { connect, type KeyValueClient, op } from "../../../src/client/index.ts";
-import { replicatedService } from "../../../src/replication/index.ts";
-import { readReplicaConfiguration } from "../../../src/server/index.ts";
-import { serve } from "../../../src/server/serve.ts";
-import { keyValueMachine } from "../../../src/store/index.ts";
-import { testCluster } from "../../../src/testing/start-cluster.ts";
-import type { TestCluster } from "../../../src/testing/test-cluster.ts";
+import { testCluster } from "../../../src/entries/testing/start-cluster.ts";
+import type { TestCluster } from "../../../src/entries/testing/test-cluster.ts";
+import { connect, type KeyValueClient, op } from "../../../src/service/client/index.ts";
+import { replicatedService } from "../../../src/service/replication/index.ts";
+import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
+import { serve } from "../../../src/service/server/serve.ts";
+import { keyValueMachine } from "../../../src/service/store/index.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
 let cluster: TestCluster<KeyValueClient>;

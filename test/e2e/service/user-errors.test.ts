@@ -1,9 +1,9 @@
 import { dirname } from "node:path";
 import { describe, expect, it } from "vitest";
-import { KeyValueClient, ServiceConnection } from "../../../src/client/index.ts";
-import { issueCertificates, type Security } from "../../../src/host/index.ts";
-import { commandBytesMax, replicatedService, type StateMachine } from "../../../src/replication/index.ts";
-import { type AnyService, ReplicaServer, readReplicaConfiguration } from "../../../src/server/index.ts";
+import { KeyValueClient, ServiceConnection } from "../../../src/service/client/index.ts";
+import { issueCertificates, type Security } from "../../../src/service/host/index.ts";
+import { commandBytesMax, replicatedService, type StateMachine } from "../../../src/service/replication/index.ts";
+import { type AnyService, ReplicaServer, readReplicaConfiguration } from "../../../src/service/server/index.ts";
 import { quorateHere } from "../cli/command.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { compare, type KeyValueClient, op } from "../../../src/client/index.ts";
+import { compare, type KeyValueClient, op } from "../../../src/service/client/index.ts";
 
 /** Asserts that ranges and transactions work, and that calls needing leases or history fail with `sentence`. */
 export const expectNoCoordination = async (kv: KeyValueClient, sentence: RegExp): Promise<void> => {

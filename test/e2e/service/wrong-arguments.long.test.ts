@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { KeyValueClient } from "../../../src/client/index.ts";
+import { KeyValueClient } from "../../../src/service/client/index.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 import { callWrongly } from "./wrong-arguments.ts";
 

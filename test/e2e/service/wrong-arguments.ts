@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { vi } from "vitest";
-import type { KeyValueClient } from "../../../src/client/index.ts";
+import type { KeyValueClient } from "../../../src/service/client/index.ts";
 
 // Random objects passed as options would flood the output with warnings.
 vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);

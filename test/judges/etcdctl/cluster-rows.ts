@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { freePorts } from "../../../src/server/local-cluster/free-ports.ts";
+import { freePorts } from "../../../src/service/server/local-cluster/free-ports.ts";
 import { quorate } from "../../e2e/processes/replica-processes.ts";
 import { EtcdCluster } from "../cluster.ts";
 import { Etcdctl, type Rows } from "./etcdctl.ts";

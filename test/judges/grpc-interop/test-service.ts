@@ -3,17 +3,17 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import protobuf from "protobufjs";
-import { Admission } from "../../../src/server/frontends/admission/admission.ts";
-import { anonymous } from "../../../src/server/frontends/etcd/backend/backend.ts";
-import { Dispatcher } from "../../../src/server/frontends/etcd/dispatcher.ts";
-import { GrpcCall } from "../../../src/server/frontends/etcd/grpc/grpc-call.ts";
-import { serveGrpc } from "../../../src/server/frontends/etcd/grpc/grpc-server.ts";
-import type { Route } from "../../../src/server/frontends/etcd/grpc/routes.ts";
-import { Http2Server } from "../../../src/server/frontends/etcd/http2/http2-server.ts";
-import type { StreamHandler } from "../../../src/server/frontends/etcd/http2/stream-table.ts";
-import type { Output } from "../../../src/server/frontends/etcd/service.ts";
-import { Status } from "../../../src/server/frontends/etcd/statuses.ts";
-import { timeoutMsOf } from "../../../src/server/frontends/etcd/timeouts.ts";
+import { Admission } from "../../../src/service/server/frontends/admission/admission.ts";
+import { anonymous } from "../../../src/service/server/frontends/etcd/backend/backend.ts";
+import { Dispatcher } from "../../../src/service/server/frontends/etcd/dispatcher.ts";
+import { GrpcCall } from "../../../src/service/server/frontends/etcd/grpc/grpc-call.ts";
+import { serveGrpc } from "../../../src/service/server/frontends/etcd/grpc/grpc-server.ts";
+import type { Route } from "../../../src/service/server/frontends/etcd/grpc/routes.ts";
+import { Http2Server } from "../../../src/service/server/frontends/etcd/http2/http2-server.ts";
+import type { StreamHandler } from "../../../src/service/server/frontends/etcd/http2/stream-table.ts";
+import type { Output } from "../../../src/service/server/frontends/etcd/service.ts";
+import { Status } from "../../../src/service/server/frontends/etcd/statuses.ts";
+import { timeoutMsOf } from "../../../src/service/server/frontends/etcd/timeouts.ts";
 
 const { root } = protobuf.parse(`
   syntax = "proto3";

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
-import { freePorts } from "../../../src/server/local-cluster/free-ports.ts";
+import { freePorts } from "../../../src/service/server/local-cluster/free-ports.ts";
 import type { EtcdAccess } from "../cluster.ts";
 import { kubernetesProgram } from "../programs.ts";
 import { type Ended, Running, run } from "../run.ts";

@@ -1,8 +1,8 @@
 // A gRPC client with deadlines and cancellations. It repeats a write whenever any client of etcd would.
 import assert from "node:assert";
-import { frameOf } from "../../../src/server/frontends/etcd/grpc/framing.ts";
-import { codecOf } from "../../../src/server/frontends/etcd/schema/codec.ts";
-import { codes } from "../../../src/server/frontends/etcd/statuses.ts";
+import { frameOf } from "../../../src/service/server/frontends/etcd/grpc/framing.ts";
+import { codecOf } from "../../../src/service/server/frontends/etcd/schema/codec.ts";
+import { codes } from "../../../src/service/server/frontends/etcd/statuses.ts";
 import { GrpcConnection } from "./grpc-connection.ts";
 import { hostOf, ports } from "./layout.ts";
 import type { Access } from "./registers.ts";

@@ -1,7 +1,7 @@
 // The client's side of HTTP/2, as far as small unary calls need it. Node's own client can't run under the simulator.
 import assert from "node:assert";
 import { connect, type Socket } from "node:net";
-import { FrameSplitter, preface } from "../../../src/server/frontends/etcd/http2/frame-splitter.ts";
+import { FrameSplitter, preface } from "../../../src/service/server/frontends/etcd/http2/frame-splitter.ts";
 import {
   encodeFrames,
   errorCodes,
@@ -11,9 +11,9 @@ import {
   noBytes,
   uint31At,
   uint32Of,
-} from "../../../src/server/frontends/etcd/http2/frames.ts";
-import { HpackDecoder } from "../../../src/server/frontends/etcd/http2/hpack-decoder.ts";
-import { encodeFields } from "../../../src/server/frontends/etcd/http2/hpack-encoder.ts";
+} from "../../../src/service/server/frontends/etcd/http2/frames.ts";
+import { HpackDecoder } from "../../../src/service/server/frontends/etcd/http2/hpack-decoder.ts";
+import { encodeFields } from "../../../src/service/server/frontends/etcd/http2/hpack-encoder.ts";
 
 export type GrpcOutcome =
   | { readonly kind: "status"; readonly code: number; readonly text: string; readonly body: Buffer }

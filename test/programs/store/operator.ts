@@ -3,7 +3,7 @@ import assert from "node:assert";
 import { writeFileSync } from "node:fs";
 import type { KeyValueClient } from "../../../src/entries/client.ts";
 import type { Simulator } from "../../../src/entries/programs.ts";
-import { exitUnavailable } from "../../../src/runners/exit-code.ts";
+import { exitUnavailable } from "../../../src/tools/errors/exit-code.ts";
 import { clusterFile, clusterFileText, founders, hostOf, ports, spare } from "./layout.ts";
 import type { Replicas } from "./replicas.ts";
 import { anyOf, below, eventually } from "./steps.ts";

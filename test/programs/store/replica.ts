@@ -1,6 +1,6 @@
 // The program of a replica. It ends as `quorate serve` does, which has no setting for the size of segments.
-import { failureOf } from "../../../src/runners/cli-error.ts";
-import { exitUnavailable } from "../../../src/runners/exit-code.ts";
+import { failureOf } from "../../../src/tools/errors/cli-error.ts";
+import { exitUnavailable } from "../../../src/tools/errors/exit-code.ts";
 import { builds } from "./builds.ts";
 import { configurationOf, type ReplicaSettings, startedLine } from "./layout.ts";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Simulator } from "../../../src/entries/programs.ts";
-import { exitFault, exitUnavailable } from "../../../src/runners/exit-code.ts";
+import { exitFault, exitUnavailable } from "../../../src/tools/errors/exit-code.ts";
 import { type BuildName, builds } from "./builds.ts";
 import { hostOf, type ReplicaSettings, type ReplicaSizes, startedLine } from "./layout.ts";
 import { SyncedLog } from "./synced-log.ts";

@@ -8,7 +8,7 @@ import {
   readSegmentHeader,
   seedOf,
   segmentHeaderBytes,
-} from "../../../src/host/wal/log-format.ts";
+} from "../../../src/service/host/wal/log-format.ts";
 import { dataFolder } from "./layout.ts";
 
 interface Batch {

@@ -1,7 +1,8 @@
 // How replicas replace lost messages: each asks for what it lacks, and gets that and no more.
-import type { Progress } from "../../../src/consensus/pbft/messages.ts";
+
+import { simulatedDigest } from "../../../src/course/textbook/byzantine/simulated-digest.ts";
 import { equal } from "../../../src/model/index.ts";
-import { simulatedDigest } from "../../../src/textbook/byzantine/simulated-digest.ts";
+import type { Progress } from "../../../src/service/consensus/pbft/messages.ts";
 import type { Checkpoints } from "./checkpoints.ts";
 import type { Rounds } from "./rounds.ts";
 import { type Context, hasFired, isPrimary, isSentToAll, range, sentIn } from "./rule.ts";

@@ -1,9 +1,10 @@
 // Checkpoints, state transfer, and the bounds on memory and disk that rest on them.
-import type { StoredCheckpoint, StoredEntry } from "../../../src/consensus/pbft/state.ts";
+
+import { excessOf } from "../../../src/course/service-scenarios/pbft/invariants/memory.ts";
+import { type Checks, checksOf, flawOf } from "../../../src/course/service-scenarios/pbft/invariants/proofs.ts";
+import { simulatedDigest } from "../../../src/course/textbook/byzantine/simulated-digest.ts";
 import { equal } from "../../../src/model/index.ts";
-import { simulatedDigest } from "../../../src/textbook/byzantine/simulated-digest.ts";
-import { excessOf } from "../../../src/verification/pbft/invariants/memory.ts";
-import { type Checks, checksOf, flawOf } from "../../../src/verification/pbft/invariants/proofs.ts";
+import type { StoredCheckpoint, StoredEntry } from "../../../src/service/consensus/pbft/state.ts";
 import { type Context, executedIn, isSentToAll, type Of } from "./rule.ts";
 import { isVerifiable, type Step } from "./subject.ts";
 

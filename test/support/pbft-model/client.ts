@@ -1,9 +1,9 @@
 // A real PBFT client against replicas that answer anything, and a model that predicts what it sends and returns.
 import { deepStrictEqual } from "node:assert";
-import { clientWithIdentities } from "../../../src/consensus/pbft/client.ts";
-import type { ClientMessage, Hello, Outcome, Reply, Request } from "../../../src/consensus/pbft/messages.ts";
 import { equal, network, type Signed, stack } from "../../../src/model/index.ts";
-import { Dice } from "../../../src/simulate/faults/traitors/dice.ts";
+import { clientWithIdentities } from "../../../src/service/consensus/pbft/client.ts";
+import type { ClientMessage, Hello, Outcome, Reply, Request } from "../../../src/service/consensus/pbft/messages.ts";
+import { Dice } from "../../../src/tools/simulator/faults/traitors/dice.ts";
 import { manualHost } from "../manual-host.ts";
 import { spoil } from "./spoil.ts";
 import { isVerifiable, signed } from "./subject.ts";

@@ -1,16 +1,17 @@
 // Plays the clients and all other replicas. It looks at the subject's state, so that most inputs matter to it.
+
+import { type Checks, checksOf } from "../../../src/course/service-scenarios/pbft/invariants/proofs.ts";
+import { simulatedDigest } from "../../../src/course/textbook/byzantine/simulated-digest.ts";
+import type { Signed } from "../../../src/model/index.ts";
 import type {
   Batch,
   Checkpoint,
   Order,
   PreparedCertificate,
   ViewChange,
-} from "../../../src/consensus/pbft/messages.ts";
-import type { PbftState } from "../../../src/consensus/pbft/state.ts";
-import type { Signed } from "../../../src/model/index.ts";
-import type { Dice } from "../../../src/simulate/faults/traitors/dice.ts";
-import { simulatedDigest } from "../../../src/textbook/byzantine/simulated-digest.ts";
-import { type Checks, checksOf } from "../../../src/verification/pbft/invariants/proofs.ts";
+} from "../../../src/service/consensus/pbft/messages.ts";
+import type { PbftState } from "../../../src/service/consensus/pbft/state.ts";
+import type { Dice } from "../../../src/tools/simulator/faults/traitors/dice.ts";
 import { type Decision, decide, emptyHistory } from "./history.ts";
 import { spoil } from "./spoil.ts";
 import {

@@ -1,7 +1,8 @@
 // The sequence of batches on which the cluster agrees, and what a single correct server would make of it.
-import type { Batch, Outcome, Reply } from "../../../src/consensus/pbft/messages.ts";
-import type { LastReply } from "../../../src/consensus/pbft/state.ts";
-import { simulatedDigest } from "../../../src/textbook/byzantine/simulated-digest.ts";
+
+import { simulatedDigest } from "../../../src/course/textbook/byzantine/simulated-digest.ts";
+import type { Batch, Outcome, Reply } from "../../../src/service/consensus/pbft/messages.ts";
+import type { LastReply } from "../../../src/service/consensus/pbft/state.ts";
 import { apply, isKept, type Tally } from "./subject.ts";
 
 /** The content of a checkpoint. */

@@ -1,7 +1,8 @@
 // Which requests wait at a replica, and in which order a primary serves them.
-import type { Batch } from "../../../src/consensus/pbft/messages.ts";
+
+import { simulatedDigest } from "../../../src/course/textbook/byzantine/simulated-digest.ts";
 import { equal } from "../../../src/model/index.ts";
-import { simulatedDigest } from "../../../src/textbook/byzantine/simulated-digest.ts";
+import type { Batch } from "../../../src/service/consensus/pbft/messages.ts";
 import { type Context, executedIn, hasFired, hasInstalledState, isPrimary, isSentToAll, sentIn } from "./rule.ts";
 import { isAuthentic, isTransferable, isVerifiable, type SignedRequest, type Step, sizeOf } from "./subject.ts";
 

@@ -1,7 +1,8 @@
 // The paper's message log, with its predicates `prepared` and `committed-local`. A replica acts exactly when they hold.
-import type { Order } from "../../../src/consensus/pbft/messages.ts";
+
+import { simulatedDigest } from "../../../src/course/textbook/byzantine/simulated-digest.ts";
 import type { Signed } from "../../../src/model/index.ts";
-import { simulatedDigest } from "../../../src/textbook/byzantine/simulated-digest.ts";
+import type { Order } from "../../../src/service/consensus/pbft/messages.ts";
 import type { Requests } from "./requests.ts";
 import { type Context, executedIn, isInWindow, isPrimary, isSentToAll, type Of, sentIn } from "./rule.ts";
 import { isAuthentic, isVerifiable, type Step } from "./subject.ts";

@@ -1,5 +1,5 @@
 import { inspect } from "node:util";
-import { Dice } from "../../../src/simulate/faults/traitors/dice.ts";
+import { Dice } from "../../../src/tools/simulator/faults/traitors/dice.ts";
 import { CatchUp } from "./catch-up.ts";
 import { Checkpoints } from "./checkpoints.ts";
 import { Environment } from "./environment.ts";

@@ -1,4 +1,4 @@
-import type { Dice } from "../../../src/simulate/faults/traitors/dice.ts";
+import type { Dice } from "../../../src/tools/simulator/faults/traitors/dice.ts";
 import { proofs } from "./subject.ts";
 
 const spoilList = (list: readonly unknown[], dice: Dice, n: number): readonly unknown[] => {

@@ -1,7 +1,6 @@
 // One real PBFT replica, and what a test can observe of each of its steps.
-import type { Hello, ReplicaMessage, Reply, Request } from "../../../src/consensus/pbft/messages.ts";
-import { pbftReplica } from "../../../src/consensus/pbft/replica.ts";
-import type { PbftState } from "../../../src/consensus/pbft/state.ts";
+
+import { type Group, groupOf } from "../../../src/course/service-scenarios/pbft/invariants/group.ts";
 import {
   applyFrame,
   copyImage,
@@ -11,8 +10,10 @@ import {
   stack,
   type TimerBox,
 } from "../../../src/model/index.ts";
-import type { Dice } from "../../../src/simulate/faults/traitors/dice.ts";
-import { type Group, groupOf } from "../../../src/verification/pbft/invariants/group.ts";
+import type { Hello, ReplicaMessage, Reply, Request } from "../../../src/service/consensus/pbft/messages.ts";
+import { pbftReplica } from "../../../src/service/consensus/pbft/replica.ts";
+import type { PbftState } from "../../../src/service/consensus/pbft/state.ts";
+import type { Dice } from "../../../src/tools/simulator/faults/traitors/dice.ts";
 import { type ManualHost, manualHost } from "../manual-host.ts";
 
 export type Message = ReplicaMessage<unknown>;

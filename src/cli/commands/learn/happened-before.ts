@@ -1,9 +1,9 @@
 import type { Command } from "commander";
 import type { EventId, TraceEvent } from "../../../model/index.ts";
 import { counted } from "../../../model/text/numbers.ts";
-import { usage } from "../../../runners/cli-error.ts";
-import { exitHolds, exitUnknown, exitViolated } from "../../../runners/exit-code.ts";
-import { wrapText } from "../../../search/text/terminal-text.ts";
+import { usage } from "../../../tools/errors/cli-error.ts";
+import { exitHolds, exitUnknown, exitViolated } from "../../../tools/errors/exit-code.ts";
+import { wrapText } from "../../../tools/reports/text/terminal-text.ts";
 import {
   type Causality,
   causalityOf,
@@ -13,10 +13,10 @@ import {
   TraceError,
   type TraceView,
   viewOf,
-} from "../../../trace/index.ts";
-import { judgeCut, type Relation, relationsIn } from "../../../trace/view/causal-queries.ts";
-import { isStep } from "../../../trace/view/causality.ts";
-import { oneLine } from "../../../trace/view/event-text.ts";
+} from "../../../tools/trace/index.ts";
+import { judgeCut, type Relation, relationsIn } from "../../../tools/trace/view/causal-queries.ts";
+import { isStep } from "../../../tools/trace/view/causality.ts";
+import { oneLine } from "../../../tools/trace/view/event-text.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { readInput } from "../../options/input-file.ts";
 import { print, printJson, terminalOf } from "../../terminal/terminal.ts";

@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type Command, Option } from "commander";
-import { issueCertificates } from "../../../host/index.ts";
-import { clusterNameRule, isClusterName } from "../../../host/tls/member-name.ts";
-import { usage } from "../../../runners/cli-error.ts";
-import { wrapText } from "../../../search/text/terminal-text.ts";
+import { issueCertificates } from "../../../service/host/index.ts";
+import { clusterNameRule, isClusterName } from "../../../service/host/tls/member-name.ts";
+import { usage } from "../../../tools/errors/cli-error.ts";
+import { wrapText } from "../../../tools/reports/text/terminal-text.ts";
 import { exitCodes, idOption } from "../../options/cluster-options.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { hostOption, list, wholeNumber } from "../../options/option-values.ts";

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { usage } from "../../../runners/cli-error.ts";
-import { readReplicaConfiguration } from "../../../server/index.ts";
+import { readReplicaConfiguration } from "../../../service/server/index.ts";
+import { usage } from "../../../tools/errors/cli-error.ts";
 
 /**
  * The data directory that a path names, either directly or through a replica's configuration file. The directory must

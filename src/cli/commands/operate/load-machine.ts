@@ -1,8 +1,8 @@
-import { replicatedService, type StateMachine } from "../../../replication/index.ts";
-import { usage } from "../../../runners/cli-error.ts";
-import { importStateMachine } from "../../../runners/user-files/import-user-file.ts";
-import type { AnyService, ReplicaConfiguration } from "../../../server/index.ts";
-import { keyValueMachine } from "../../../store/index.ts";
+import { replicatedService, type StateMachine } from "../../../service/replication/index.ts";
+import type { AnyService, ReplicaConfiguration } from "../../../service/server/index.ts";
+import { keyValueMachine } from "../../../service/store/index.ts";
+import { usage } from "../../../tools/errors/cli-error.ts";
+import { importStateMachine } from "../../../tools/user-files/import-user-file.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: the types of a user's state machine are unknown here.
 type AnyMachine = StateMachine<any, any, any, any, any>;

@@ -1,7 +1,7 @@
 import type { Command } from "commander";
-import { type LogLine, readLog } from "../../../host/index.ts";
 import { describe } from "../../../model/index.ts";
 import { encodedIn } from "../../../model/plain/describe.ts";
+import { type LogLine, readLog } from "../../../service/host/index.ts";
 import { exitCodes } from "../../options/cluster-options.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { print } from "../../terminal/terminal.ts";

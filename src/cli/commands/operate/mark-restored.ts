@@ -1,7 +1,7 @@
 import type { Command } from "commander";
-import { usage } from "../../../runners/cli-error.ts";
-import { readReplicaConfiguration } from "../../../server/index.ts";
-import { markRestored } from "../../../server/replica/mark-restored.ts";
+import { readReplicaConfiguration } from "../../../service/server/index.ts";
+import { markRestored } from "../../../service/server/replica/mark-restored.ts";
+import { usage } from "../../../tools/errors/cli-error.ts";
 import { exitCodes } from "../../options/cluster-options.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { type FloorFlags, floorWarnings, restoreAfter, revisionOption, warnOf } from "../../options/restore-floor.ts";

@@ -1,7 +1,7 @@
 import type { Command } from "commander";
-import { leaderIn, OperatorError, ServiceConnection } from "../../../client/index.ts";
-import { usage } from "../../../runners/cli-error.ts";
-import { type ReplicaReport, readClusterFile, setClusterMember } from "../../../wire/index.ts";
+import { leaderIn, OperatorError, ServiceConnection } from "../../../service/client/index.ts";
+import { type ReplicaReport, readClusterFile, setClusterMember } from "../../../service/wire/index.ts";
+import { usage } from "../../../tools/errors/cli-error.ts";
 import { type ClusterFlags, clusterFileOf } from "../../options/cluster-flags.ts";
 import { addClusterOptions, exitCodes, idOption } from "../../options/cluster-options.ts";
 import type { Finish } from "../../options/common-options.ts";

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Command } from "commander";
-import { CliError, usage } from "../../../runners/cli-error.ts";
-import { exitUnavailable } from "../../../runners/exit-code.ts";
-import { ReplicaServer, readReplicaConfiguration } from "../../../server/index.ts";
-import { markRestored } from "../../../server/replica/mark-restored.ts";
+import { ReplicaServer, readReplicaConfiguration } from "../../../service/server/index.ts";
+import { markRestored } from "../../../service/server/replica/mark-restored.ts";
+import { CliError, usage } from "../../../tools/errors/cli-error.ts";
+import { exitUnavailable } from "../../../tools/errors/exit-code.ts";
 import { exitCodes } from "../../options/cluster-options.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { type FloorFlags, floorWarnings, restoreAfter, revisionOption, warnOf } from "../../options/restore-floor.ts";

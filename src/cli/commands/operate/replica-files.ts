@@ -1,6 +1,6 @@
 import { type Command, Option } from "commander";
-import { usage } from "../../../runners/cli-error.ts";
-import { readLocalCluster } from "../../../server/local-cluster/local-cluster.ts";
+import { readLocalCluster } from "../../../service/server/local-cluster/local-cluster.ts";
+import { usage } from "../../../tools/errors/cli-error.ts";
 
 /** Selects stopped replicas. */
 export interface ReplicaFlags {

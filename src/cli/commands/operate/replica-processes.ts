@@ -1,11 +1,11 @@
 import type { ChildProcess } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import { errorText } from "../../../host/error-text.ts";
 import type { NodeId } from "../../../model/index.ts";
-import { builtFile } from "../../../runners/built-files.ts";
-import { permanentExitCodes } from "../../../runners/exit-code.ts";
-import { startProgram } from "../../../runners/processes/start-program.ts";
-import { etcdReplicaNodeOptions, readReplicaConfiguration, replicaNodeOptions } from "../../../server/index.ts";
+import { errorText } from "../../../service/host/error-text.ts";
+import { etcdReplicaNodeOptions, readReplicaConfiguration, replicaNodeOptions } from "../../../service/server/index.ts";
+import { startProgram } from "../../../tools/child-processes/start-program.ts";
+import { permanentExitCodes } from "../../../tools/errors/exit-code.ts";
+import { builtFile } from "../../../tools/package/built-files.ts";
 
 /** Starts the built command directly: bin/quorate.mjs would check again whether a clone is built. */
 const command = fileURLToPath(builtFile("cli/main.js"));

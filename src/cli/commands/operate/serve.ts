@@ -1,14 +1,14 @@
 import { closeSync, openSync } from "node:fs";
 import type { Command } from "commander";
-import { shellWord } from "../../../host/shell-word.ts";
-import { usage } from "../../../runners/cli-error.ts";
+import { shellWord } from "../../../service/host/shell-word.ts";
 import {
   eventText,
   ReplicaServer,
   type ReplicaServerOptions,
   readReplicaConfiguration,
-} from "../../../server/index.ts";
-import { addressText } from "../../../wire/index.ts";
+} from "../../../service/server/index.ts";
+import { addressText } from "../../../service/wire/index.ts";
+import { usage } from "../../../tools/errors/cli-error.ts";
 import { exitCodes } from "../../options/cluster-options.ts";
 import { deprecatedAlias, type Finish } from "../../options/common-options.ts";
 import { retentionOption, withRetention } from "../../options/retention-option.ts";

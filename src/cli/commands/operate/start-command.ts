@@ -1,5 +1,5 @@
 import { relative } from "node:path";
-import { shellWord } from "../../../host/shell-word.ts";
+import { shellWord } from "../../../service/host/shell-word.ts";
 
 /** The command that starts one replica from the current directory. */
 export const startCommandOf = (configurationFile: string): string => {

@@ -1,10 +1,10 @@
 import type { Command } from "commander";
-import { leaderIn, ServiceConnection } from "../../../client/index.ts";
 import type { NodeId } from "../../../model/index.ts";
-import { exitUnavailable, exitViolated } from "../../../runners/exit-code.ts";
-import { readLocalCluster, waitingText } from "../../../server/index.ts";
-import { repairText } from "../../../server/replica/repair-text.ts";
-import { addressText, type ReplicaReport, readClusterFile } from "../../../wire/index.ts";
+import { leaderIn, ServiceConnection } from "../../../service/client/index.ts";
+import { readLocalCluster, waitingText } from "../../../service/server/index.ts";
+import { repairText } from "../../../service/server/replica/repair-text.ts";
+import { addressText, type ReplicaReport, readClusterFile } from "../../../service/wire/index.ts";
+import { exitUnavailable, exitViolated } from "../../../tools/errors/exit-code.ts";
 import { type ClusterFlags, clusterFileOf } from "../../options/cluster-flags.ts";
 import { addClusterOptions, exitCodes } from "../../options/cluster-options.ts";
 import type { Finish } from "../../options/common-options.ts";

@@ -1,10 +1,14 @@
 import { Option } from "commander";
-import { shellWord } from "../../../host/shell-word.ts";
-import { usage } from "../../../runners/cli-error.ts";
-import { etcdSecurityOf, etcdUrlOf } from "../../../server/config/etcd-configuration.ts";
-import { type LocalCluster, type ReplicaConfiguration, readReplicaConfiguration } from "../../../server/index.ts";
-import type { EtcdMode } from "../../../server/local-cluster/local-etcd.ts";
-import { readClusterFile } from "../../../wire/index.ts";
+import { shellWord } from "../../../service/host/shell-word.ts";
+import { etcdSecurityOf, etcdUrlOf } from "../../../service/server/config/etcd-configuration.ts";
+import {
+  type LocalCluster,
+  type ReplicaConfiguration,
+  readReplicaConfiguration,
+} from "../../../service/server/index.ts";
+import type { EtcdMode } from "../../../service/server/local-cluster/local-etcd.ts";
+import { readClusterFile } from "../../../service/wire/index.ts";
+import { usage } from "../../../tools/errors/cli-error.ts";
 
 /** Leaves room for the indentation and the backslash in 80 columns. */
 const wordsLengthMax = 74;

@@ -2,12 +2,9 @@ import type { Server } from "node:http";
 import { relative, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Command, Option } from "commander";
-import { leaderIn, ServiceConnection } from "../../../client/index.ts";
-import { shellWord } from "../../../host/shell-word.ts";
 import { counted } from "../../../model/text/numbers.ts";
-import { usage } from "../../../runners/cli-error.ts";
-import { exitUnavailable } from "../../../runners/exit-code.ts";
-import { type Paint, wrapText } from "../../../search/text/terminal-text.ts";
+import { leaderIn, ServiceConnection } from "../../../service/client/index.ts";
+import { shellWord } from "../../../service/host/shell-word.ts";
 import {
   clusterHolder,
   hasLocalCluster,
@@ -18,11 +15,14 @@ import {
   readReplicaConfiguration,
   renewLocalCertificates,
   replicasThatRun,
-} from "../../../server/index.ts";
-import { configureReplicas } from "../../../server/local-cluster/local-cluster.ts";
-import { configureEtcd, type EtcdMode } from "../../../server/local-cluster/local-etcd.ts";
-import { addressText, type ClusterFile, type ReplicaReport, readClusterFile } from "../../../wire/index.ts";
-import { tooFewForPbft } from "../../../wire/pbft/limits.ts";
+} from "../../../service/server/index.ts";
+import { configureReplicas } from "../../../service/server/local-cluster/local-cluster.ts";
+import { configureEtcd, type EtcdMode } from "../../../service/server/local-cluster/local-etcd.ts";
+import { addressText, type ClusterFile, type ReplicaReport, readClusterFile } from "../../../service/wire/index.ts";
+import { tooFewForPbft } from "../../../service/wire/pbft/limits.ts";
+import { usage } from "../../../tools/errors/cli-error.ts";
+import { exitUnavailable } from "../../../tools/errors/exit-code.ts";
+import { type Paint, wrapText } from "../../../tools/reports/text/terminal-text.ts";
 import { exitCodes } from "../../options/cluster-options.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { dataDefault } from "../../options/data-default.ts";

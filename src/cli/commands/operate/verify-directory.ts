@@ -1,6 +1,6 @@
 import type { Command } from "commander";
-import { exitStorage } from "../../../runners/exit-code.ts";
-import { verifyDirectory } from "../../../server/replica/verify-directory.ts";
+import { verifyDirectory } from "../../../service/server/replica/verify-directory.ts";
+import { exitStorage } from "../../../tools/errors/exit-code.ts";
 import { exitCodes } from "../../options/cluster-options.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { print, printJson } from "../../terminal/terminal.ts";

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Command } from "commander";
-import { retryDuringOutages } from "../../../client/coordination/outages.ts";
-import { KeyValueError } from "../../../client/index.ts";
-import { bytesJson } from "../../../client/kv/entry-json.ts";
 import { counted } from "../../../model/text/numbers.ts";
-import { CliError } from "../../../runners/cli-error.ts";
+import { retryDuringOutages } from "../../../service/client/coordination/outages.ts";
+import { KeyValueError } from "../../../service/client/index.ts";
+import { bytesJson } from "../../../service/client/kv/entry-json.ts";
+import { CliError } from "../../../tools/errors/cli-error.ts";
 import { clientCommand, exitCodes, positiveOption, ttlSeconds } from "../../options/cluster-options.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { complain, printJson } from "../../terminal/terminal.ts";

@@ -1,5 +1,5 @@
-import type { KeyValueClient } from "../../../client/index.ts";
-import { exitInterrupted } from "../../../runners/exit-code.ts";
+import type { KeyValueClient } from "../../../service/client/index.ts";
+import { exitInterrupted } from "../../../tools/errors/exit-code.ts";
 import { StopRequest } from "../../process/stop-request.ts";
 import { type KeyValueFlags, withClient } from "./with-client.ts";
 

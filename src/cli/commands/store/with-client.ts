@@ -1,4 +1,4 @@
-import { KeyValueClient } from "../../../client/index.ts";
+import { KeyValueClient } from "../../../service/client/index.ts";
 import { type ClusterFlags, clusterFileOf } from "../../options/cluster-flags.ts";
 import { loginOf } from "../../options/passwords.ts";
 

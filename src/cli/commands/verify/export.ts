@@ -1,6 +1,6 @@
 import { type Command, Option } from "commander";
-import { usage } from "../../../runners/cli-error.ts";
-import { type ExportFormat, exportFormats, exportTrace, readTrace, TraceError } from "../../../trace/index.ts";
+import { usage } from "../../../tools/errors/cli-error.ts";
+import { type ExportFormat, exportFormats, exportTrace, readTrace, TraceError } from "../../../tools/trace/index.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { readInput } from "../../options/input-file.ts";
 import { checkOutputFile, writeOutputFile } from "../../options/output-file.ts";

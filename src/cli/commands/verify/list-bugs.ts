@@ -1,10 +1,10 @@
-import { bugsOf } from "../../../lab/catalog/bugs.ts";
-import { exitHolds } from "../../../runners/exit-code.ts";
-import { loadScenario } from "../../../runners/tasks/load-scenario.ts";
-import type { ScenarioReference } from "../../../runners/workers/search-task.ts";
-import { bugReportOf } from "../../../search/find-bug.ts";
-import { bugListText } from "../../../search/text/bug-text.ts";
-import type { AnyScenario } from "../../../simulate/index.ts";
+import { bugsOf } from "../../../course/lab/catalog/bugs.ts";
+import { exitHolds } from "../../../tools/errors/exit-code.ts";
+import { bugReportOf } from "../../../tools/reports/find-bug.ts";
+import { bugListText } from "../../../tools/reports/text/bug-text.ts";
+import type { AnyScenario } from "../../../tools/simulator/index.ts";
+import type { ScenarioReference } from "../../../tools/workers/search-task.ts";
+import { loadScenario } from "../../../tools/workers/tasks/load-scenario.ts";
 import { print, printJson, terminalOf } from "../../terminal/terminal.ts";
 
 /** Lists the known bugs of a scenario: `--bug` without a name. */

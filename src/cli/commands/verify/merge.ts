@@ -1,8 +1,8 @@
 import { type Command, Option } from "commander";
-import { worst } from "../../../check/index.ts";
-import { exitCodeOf } from "../../../runners/exit-code.ts";
-import { mergeRuns } from "../../../search/shards/merge-runs.ts";
-import { interleaved } from "../../../search/shards/shard.ts";
+import { worst } from "../../../tools/checkers/index.ts";
+import { exitCodeOf } from "../../../tools/errors/exit-code.ts";
+import { mergeRuns } from "../../../tools/reports/shards/merge-runs.ts";
+import { interleaved } from "../../../tools/reports/shards/shard.ts";
 import { exitCodes, type Finish, junitOption } from "../../options/common-options.ts";
 import { checkOutputFile } from "../../options/output-file.ts";
 import { expandWildcards } from "../../options/wildcards.ts";

@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import type { Command } from "commander";
-import { findScenario } from "../../../lab/index.ts";
+import { findScenario } from "../../../course/lab/index.ts";
 import { quoteBack } from "../../../model/text/nearest.ts";
-import { usage } from "../../../runners/cli-error.ts";
-import { codeVersion } from "../../../runners/code-version.ts";
-import type { Searched } from "../../../runners/workers/search-in-worker.ts";
-import type { ScenarioReference } from "../../../runners/workers/search-task.ts";
-import { parseReplay, type Replay } from "../../../simulate/index.ts";
+import { usage } from "../../../tools/errors/cli-error.ts";
+import { codeVersion } from "../../../tools/package/code-version.ts";
+import { parseReplay, type Replay } from "../../../tools/simulator/index.ts";
+import type { Searched } from "../../../tools/workers/search-in-worker.ts";
+import type { ScenarioReference } from "../../../tools/workers/search-task.ts";
 import { exerciseOption, exitCodes, type Finish, stepOption } from "../../options/common-options.ts";
 import { checkOutputFile } from "../../options/output-file.ts";
 import { scenarioArgument, stepSecondsFor, upgradedFrom, withExercise } from "../../options/scenario-argument.ts";

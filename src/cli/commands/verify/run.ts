@@ -1,25 +1,25 @@
 import { randomUUID } from "node:crypto";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { findScenario } from "../../../lab/index.ts";
+import { findScenario } from "../../../course/lab/index.ts";
 import type { SystemModel } from "../../../model/index.ts";
 import { networkModels, nodeModels, timingModels } from "../../../model/index.ts";
 import { grouped } from "../../../model/text/numbers.ts";
-import { usage } from "../../../runners/cli-error.ts";
-import { codeVersion } from "../../../runners/code-version.ts";
-import { scenarioOf } from "../../../runners/tasks/load-scenario.ts";
-import { shrinkSecondsDefault, shrinkStepsDefault } from "../../../runners/tasks/search-clock.ts";
-import { watchLoadedCode } from "../../../runners/user-files/late-code.ts";
-import { defaultWorkers } from "../../../runners/workers/default-workers.ts";
-import type { RunTask, ScenarioReference } from "../../../runners/workers/search-task.ts";
-import { firstSeedFor } from "../../../search/bug-seeds.ts";
-import { bugNamed } from "../../../search/find-bug.ts";
-import type { Settings } from "../../../search/reference-models.ts";
-import type { RunReport } from "../../../search/reports.ts";
-import { type Shard, seedsOf } from "../../../search/shards/shard.ts";
-import { storyNamed } from "../../../search/story.ts";
-import { wrapText } from "../../../search/text/terminal-text.ts";
-import { runsToCover } from "../../../simulate/campaign/fault-coverage.ts";
-import { dialDefinitions, dialNames } from "../../../simulate/scenario/settings.ts";
+import { usage } from "../../../tools/errors/cli-error.ts";
+import { codeVersion } from "../../../tools/package/code-version.ts";
+import { firstSeedFor } from "../../../tools/reports/bug-seeds.ts";
+import { bugNamed } from "../../../tools/reports/find-bug.ts";
+import type { Settings } from "../../../tools/reports/reference-models.ts";
+import type { RunReport } from "../../../tools/reports/reports.ts";
+import { type Shard, seedsOf } from "../../../tools/reports/shards/shard.ts";
+import { storyNamed } from "../../../tools/reports/story.ts";
+import { wrapText } from "../../../tools/reports/text/terminal-text.ts";
+import { runsToCover } from "../../../tools/simulator/campaign/fault-coverage.ts";
+import { dialDefinitions, dialNames } from "../../../tools/simulator/scenario/settings.ts";
+import { watchLoadedCode } from "../../../tools/user-files/late-code.ts";
+import { defaultWorkers } from "../../../tools/workers/default-workers.ts";
+import type { RunTask, ScenarioReference } from "../../../tools/workers/search-task.ts";
+import { scenarioOf } from "../../../tools/workers/tasks/load-scenario.ts";
+import { shrinkSecondsDefault, shrinkStepsDefault } from "../../../tools/workers/tasks/search-clock.ts";
 import {
   exerciseOption,
   exitCodes,

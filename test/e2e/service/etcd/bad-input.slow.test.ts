@@ -4,9 +4,9 @@ import { connect } from "node:net";
 import { createInterface } from "node:readline";
 import fc from "fast-check";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { prefixOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
-import { codecOf } from "../../../../src/server/frontends/etcd/schema/codec.ts";
-import { type MethodName, methodNames, methods } from "../../../../src/server/frontends/etcd/schema/methods.ts";
+import { prefixOf } from "../../../../src/service/server/frontends/etcd/grpc/framing.ts";
+import { codecOf } from "../../../../src/service/server/frontends/etcd/schema/codec.ts";
+import { type MethodName, methodNames, methods } from "../../../../src/service/server/frontends/etcd/schema/methods.ts";
 import { EtcdClient, etcdMetricsAt, etcdUrlIn, type GrpcError } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 

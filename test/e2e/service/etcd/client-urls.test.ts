@@ -1,8 +1,8 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { KeyValueClient } from "../../../../src/client/index.ts";
-import { configureReplica, configureReplicas } from "../../../../src/server/local-cluster/local-cluster.ts";
+import { KeyValueClient } from "../../../../src/service/client/index.ts";
+import { configureReplica, configureReplicas } from "../../../../src/service/server/local-cluster/local-cluster.ts";
 import { EtcdClient, etcdUrlIn } from "../../../support/etcd-client.ts";
 import { quorateHere } from "../../cli/command.ts";
 import { LocalReplicas } from "../local-replicas.ts";

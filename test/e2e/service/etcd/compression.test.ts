@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
-import { encodingOf, prefixOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
-import { codecOf } from "../../../../src/server/frontends/etcd/schema/codec.ts";
+import { encodingOf, prefixOf } from "../../../../src/service/server/frontends/etcd/grpc/framing.ts";
+import { codecOf } from "../../../../src/service/server/frontends/etcd/schema/codec.ts";
 import { EtcdClient } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 

@@ -1,7 +1,7 @@
 import Long from "long";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { LockQueue } from "../../../../src/server/frontends/etcd/services/lock-queue.ts";
-import { timedOut } from "../../../../src/server/frontends/etcd/statuses.ts";
+import { LockQueue } from "../../../../src/service/server/frontends/etcd/services/lock-queue.ts";
+import { timedOut } from "../../../../src/service/server/frontends/etcd/statuses.ts";
 import { EtcdClient } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 

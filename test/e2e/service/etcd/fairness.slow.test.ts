@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { frameOf, prefixOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
-import { codecOf } from "../../../../src/server/frontends/etcd/schema/codec.ts";
-import { readClusterFile } from "../../../../src/wire/index.ts";
+import { frameOf, prefixOf } from "../../../../src/service/server/frontends/etcd/grpc/framing.ts";
+import { codecOf } from "../../../../src/service/server/frontends/etcd/schema/codec.ts";
+import { readClusterFile } from "../../../../src/service/wire/index.ts";
 import { EtcdClient, etcdMetricsAt, etcdUrlIn } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { replicatedService } from "../../../../src/replication/index.ts";
-import type { AnyService } from "../../../../src/server/index.ts";
-import { keyValueMachine } from "../../../../src/store/index.ts";
+import { replicatedService } from "../../../../src/service/replication/index.ts";
+import type { AnyService } from "../../../../src/service/server/index.ts";
+import { keyValueMachine } from "../../../../src/service/store/index.ts";
 import { EtcdClient } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 import { compactorWrite, fillQuota } from "./full-store.ts";

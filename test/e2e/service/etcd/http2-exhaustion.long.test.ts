@@ -4,9 +4,9 @@ import { connect, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { encodingOf, prefixOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
-import { codecOf } from "../../../../src/server/frontends/etcd/schema/codec.ts";
-import { configureEtcd } from "../../../../src/server/local-cluster/local-etcd.ts";
+import { encodingOf, prefixOf } from "../../../../src/service/server/frontends/etcd/grpc/framing.ts";
+import { codecOf } from "../../../../src/service/server/frontends/etcd/schema/codec.ts";
+import { configureEtcd } from "../../../../src/service/server/local-cluster/local-etcd.ts";
 import {
   credit,
   data,

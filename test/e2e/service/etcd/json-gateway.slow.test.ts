@@ -8,8 +8,8 @@ import type { Readable, Writable } from "node:stream";
 import { text } from "node:stream/consumers";
 import type { ConnectionOptions } from "node:tls";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { CertificateFiles } from "../../../../src/host/index.ts";
-import { readClusterFile } from "../../../../src/wire/index.ts";
+import type { CertificateFiles } from "../../../../src/service/host/index.ts";
+import { readClusterFile } from "../../../../src/service/wire/index.ts";
 import { etcdUrlIn, tlsOptionsOf } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 

@@ -4,11 +4,11 @@ import { connect as connectPlain } from "node:net";
 import { join } from "node:path";
 import { type ConnectionOptions, connect } from "node:tls";
 import { describe, expect, it } from "vitest";
-import { issueCertificates } from "../../../../src/host/index.ts";
-import { eventText, readReplicaConfiguration } from "../../../../src/server/index.ts";
-import { freePorts } from "../../../../src/server/local-cluster/free-ports.ts";
-import { configureReplica } from "../../../../src/server/local-cluster/local-cluster.ts";
-import { configureEtcd } from "../../../../src/server/local-cluster/local-etcd.ts";
+import { issueCertificates } from "../../../../src/service/host/index.ts";
+import { eventText, readReplicaConfiguration } from "../../../../src/service/server/index.ts";
+import { freePorts } from "../../../../src/service/server/local-cluster/free-ports.ts";
+import { configureReplica } from "../../../../src/service/server/local-cluster/local-cluster.ts";
+import { configureEtcd } from "../../../../src/service/server/local-cluster/local-etcd.ts";
 import {
   type Issued,
   issue as issueBy,

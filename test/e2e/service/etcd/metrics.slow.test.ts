@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { KeyValueClient } from "../../../../src/client/index.ts";
+import { KeyValueClient } from "../../../../src/service/client/index.ts";
 import { EtcdClient, etcdUrlIn } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 

@@ -2,10 +2,10 @@ import { createHash, randomBytes } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, vi } from "vitest";
-import { SnapshotReader } from "../../../../src/client/backup/snapshot-reader.ts";
-import { KeyValueClient, ServiceConnection } from "../../../../src/client/index.ts";
-import { freePorts, readReplicaConfiguration } from "../../../../src/server/index.ts";
-import { configureReplica } from "../../../../src/server/local-cluster/local-cluster.ts";
+import { SnapshotReader } from "../../../../src/service/client/backup/snapshot-reader.ts";
+import { KeyValueClient, ServiceConnection } from "../../../../src/service/client/index.ts";
+import { freePorts, readReplicaConfiguration } from "../../../../src/service/server/index.ts";
+import { configureReplica } from "../../../../src/service/server/local-cluster/local-cluster.ts";
 import { EtcdClient, etcdUrlIn } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 

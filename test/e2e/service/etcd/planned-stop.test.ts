@@ -3,8 +3,8 @@ import { type IncomingMessage, request } from "node:http";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { expect, it } from "vitest";
-import { frameOf } from "../../../../src/server/frontends/etcd/grpc/framing.ts";
-import { codecOf } from "../../../../src/server/frontends/etcd/schema/codec.ts";
+import { frameOf } from "../../../../src/service/server/frontends/etcd/grpc/framing.ts";
+import { codecOf } from "../../../../src/service/server/frontends/etcd/schema/codec.ts";
 import { EtcdClient, etcdUrlIn } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 

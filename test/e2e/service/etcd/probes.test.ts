@@ -1,9 +1,9 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { expect, it } from "vitest";
-import { AdminListener } from "../../../../src/server/admin/admin-listener.ts";
-import { readReplicaConfiguration } from "../../../../src/server/index.ts";
-import { addressText } from "../../../../src/wire/index.ts";
+import { AdminListener } from "../../../../src/service/server/admin/admin-listener.ts";
+import { readReplicaConfiguration } from "../../../../src/service/server/index.ts";
+import { addressText } from "../../../../src/service/wire/index.ts";
 import { EtcdClient, etcdUrlIn } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 

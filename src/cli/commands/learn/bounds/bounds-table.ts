@@ -1,9 +1,9 @@
-import type { Outcome } from "../../../../check/index.ts";
-import type { BoundedSystem, BoundsCell } from "../../../../lab/catalog/bounds.ts";
+import type { BoundedSystem, BoundsCell } from "../../../../course/lab/catalog/bounds.ts";
 import { counted } from "../../../../model/text/numbers.ts";
-import type { CellReport } from "../../../../search/reports.ts";
-import { type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
-import { markOf } from "../../../../search/text/verdict-text.ts";
+import type { Outcome } from "../../../../tools/checkers/index.ts";
+import type { CellReport } from "../../../../tools/reports/reports.ts";
+import { type Terminal, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
+import { markOf } from "../../../../tools/reports/text/verdict-text.ts";
 import { commandText } from "../lab/scenario-text.ts";
 
 /** A cell with what its search found. */

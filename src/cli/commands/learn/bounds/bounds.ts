@@ -1,11 +1,11 @@
 import { type Command, Option } from "commander";
-import type { Outcome } from "../../../../check/index.ts";
-import { worst } from "../../../../check/index.ts";
-import { type BoundsCell, boundsCells } from "../../../../lab/catalog/bounds.ts";
-import { codeVersion } from "../../../../runners/code-version.ts";
-import { exitCodeOfSearch, exitHolds } from "../../../../runners/exit-code.ts";
-import type { CellTask } from "../../../../runners/workers/search-task.ts";
-import type { CellReport } from "../../../../search/reports.ts";
+import { type BoundsCell, boundsCells } from "../../../../course/lab/catalog/bounds.ts";
+import type { Outcome } from "../../../../tools/checkers/index.ts";
+import { worst } from "../../../../tools/checkers/index.ts";
+import { exitCodeOfSearch, exitHolds } from "../../../../tools/errors/exit-code.ts";
+import { codeVersion } from "../../../../tools/package/code-version.ts";
+import type { CellReport } from "../../../../tools/reports/reports.ts";
+import type { CellTask } from "../../../../tools/workers/search-task.ts";
 import type { Finish } from "../../../options/common-options.ts";
 import { secondsOption } from "../../../options/option-values.ts";
 import { searchAll } from "../../../search/search-all.ts";

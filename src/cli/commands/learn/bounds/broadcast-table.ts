@@ -1,16 +1,16 @@
-import { type Outcome, worst } from "../../../../check/index.ts";
-import { counted } from "../../../../model/text/numbers.ts";
-import { codeVersion } from "../../../../runners/code-version.ts";
-import { exitCodeOfSearch } from "../../../../runners/exit-code.ts";
-import type { CellTask } from "../../../../runners/workers/search-task.ts";
-import type { CellReport } from "../../../../search/reports.ts";
-import { type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
-import { markOf } from "../../../../search/text/verdict-text.ts";
 import {
   broadcastStrengths,
   byBroadcastScenario,
   updateKinds,
-} from "../../../../textbook/replication/by-broadcast.scenario.ts";
+} from "../../../../course/textbook/replication/by-broadcast.scenario.ts";
+import { counted } from "../../../../model/text/numbers.ts";
+import { type Outcome, worst } from "../../../../tools/checkers/index.ts";
+import { exitCodeOfSearch } from "../../../../tools/errors/exit-code.ts";
+import { codeVersion } from "../../../../tools/package/code-version.ts";
+import type { CellReport } from "../../../../tools/reports/reports.ts";
+import { type Terminal, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
+import { markOf } from "../../../../tools/reports/text/verdict-text.ts";
+import type { CellTask } from "../../../../tools/workers/search-task.ts";
 import { searchAll } from "../../../search/search-all.ts";
 import { complain, print, printJson, terminalOf } from "../../../terminal/terminal.ts";
 import { commandText } from "../lab/scenario-text.ts";

@@ -1,9 +1,9 @@
+import { hexagonRuns } from "../../../../course/textbook/byzantine/hexagon.story.ts";
+import { oralMessagesScenario } from "../../../../course/textbook/byzantine/oral-messages.scenario.ts";
 import type { NodeId } from "../../../../model/index.ts";
-import { type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
-import { markOf } from "../../../../search/text/verdict-text.ts";
-import { runStory, type StoryResult } from "../../../../simulate/index.ts";
-import { hexagonRuns } from "../../../../textbook/byzantine/hexagon.story.ts";
-import { oralMessagesScenario } from "../../../../textbook/byzantine/oral-messages.scenario.ts";
+import { type Terminal, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
+import { markOf } from "../../../../tools/reports/text/verdict-text.ts";
+import { runStory, type StoryResult } from "../../../../tools/simulator/index.ts";
 
 /** One of the three runs: the messages that arrived, and the order that each loyal lieutenant obeys. */
 interface Run {

@@ -1,6 +1,6 @@
 import { basename } from "node:path";
 import { stripVTControlCharacters } from "node:util";
-import { escaped } from "../../../../trace/svg/markup.ts";
+import { escaped } from "../../../../tools/trace/svg/markup.ts";
 import { type Grade, resultWord, type TestGrade } from "./grade.ts";
 import { blockedText, scoreText } from "./grade-text.ts";
 import { type Grading, pagePixels, seedDefault } from "./grading.ts";

@@ -1,10 +1,10 @@
 import { readdirSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
-import { errorText } from "../../../../host/error-text.ts";
-import { findExercise } from "../../../../lab/exercises/index.ts";
+import { handInBytesMax, handInText } from "../../../../course/hand-ins/hand-in-text.ts";
+import { findExercise } from "../../../../course/lab/exercises/index.ts";
+import { declaredExercise, type Exercise } from "../../../../course/textbook/exercise.setup.ts";
 import { quoteBack } from "../../../../model/text/nearest.ts";
-import { handInBytesMax, handInText } from "../../../../runners/hand-ins/hand-in-text.ts";
-import { declaredExercise, type Exercise } from "../../../../textbook/exercise.setup.ts";
+import { errorText } from "../../../../service/host/error-text.ts";
 import type { Result } from "./grade.ts";
 
 /** What a file or folder on the command line turned out to be. */

@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
-import { builtFile } from "../../../../runners/built-files.ts";
-import { endText, type ProcessEnd, SupervisedProcess } from "../../../../runners/processes/supervised-process.ts";
-import type { Exercise, ExerciseTest } from "../../../../textbook/exercise.setup.ts";
+import type { Exercise, ExerciseTest } from "../../../../course/textbook/exercise.setup.ts";
+import { endText, type ProcessEnd, SupervisedProcess } from "../../../../tools/child-processes/supervised-process.ts";
+import { builtFile } from "../../../../tools/package/built-files.ts";
 import type { Entry } from "./find-hand-in.ts";
 import { type Grade, scoreTests, type TestGrade, type TestResult } from "./grade.ts";
 import { type Grading, type Judged, leftOut } from "./grading.ts";

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from "node:util";
-import { type Exercise, stages } from "../../../../textbook/exercise.setup.ts";
+import { type Exercise, stages } from "../../../../course/textbook/exercise.setup.ts";
 import type { TestCase } from "../../../terminal/junit.ts";
 import {
   decidingResult,

@@ -1,8 +1,8 @@
+import { stages } from "../../../../course/textbook/exercise.setup.ts";
 import { counted } from "../../../../model/text/numbers.ts";
-import { violationText } from "../../../../search/text/report-text.ts";
-import { escapeControls, type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
-import { markOf } from "../../../../search/text/verdict-text.ts";
-import { stages } from "../../../../textbook/exercise.setup.ts";
+import { violationText } from "../../../../tools/reports/text/report-text.ts";
+import { escapeControls, type Terminal, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
+import { markOf } from "../../../../tools/reports/text/verdict-text.ts";
 import {
   decidingResult,
   type Grade,

@@ -1,6 +1,3 @@
-import { type Outcome, worst } from "../../../../check/index.ts";
-import { counted } from "../../../../model/text/numbers.ts";
-import type { DrawnViolation } from "../../../../search/draw-violation.ts";
 import {
   type Exercise,
   type ExerciseTest,
@@ -8,7 +5,10 @@ import {
   pointsOf,
   type Stage,
   stages,
-} from "../../../../textbook/exercise.setup.ts";
+} from "../../../../course/textbook/exercise.setup.ts";
+import { counted } from "../../../../model/text/numbers.ts";
+import { type Outcome, worst } from "../../../../tools/checkers/index.ts";
+import type { DrawnViolation } from "../../../../tools/reports/draw-violation.ts";
 
 /** The result of one test or stage. */
 export interface Result {

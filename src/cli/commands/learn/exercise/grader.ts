@@ -1,7 +1,7 @@
 // The process that grades one hand-in. It prints a line of JSON for each test. A thread would not be enough: some
 // allocations that fail end the whole process.
 
-import { exerciseOf } from "../../../../runners/hand-ins/load-hand-in.ts";
+import { exerciseOf } from "../../../../course/hand-ins/load-hand-in.ts";
 import type { Grading } from "./grading.ts";
 import { chosenTests, runTests } from "./run-tests.ts";
 

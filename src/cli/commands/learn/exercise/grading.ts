@@ -1,4 +1,4 @@
-import type { Drawing } from "../../../../search/draw-violation.ts";
+import type { Drawing } from "../../../../tools/reports/draw-violation.ts";
 import type { TestResult } from "./grade.ts";
 
 /** The seed of the runs that students see. */

@@ -1,5 +1,5 @@
-import { exercises } from "../../../../lab/exercises/index.ts";
-import { wrapText } from "../../../../search/text/terminal-text.ts";
+import { exercises } from "../../../../course/lab/exercises/index.ts";
+import { wrapText } from "../../../../tools/reports/text/terminal-text.ts";
 import { print, printJson, terminalOf } from "../../../terminal/terminal.ts";
 
 const names = exercises.map(({ name }) => name);

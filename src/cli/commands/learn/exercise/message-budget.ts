@@ -1,7 +1,7 @@
+import type { ExerciseTest } from "../../../../course/textbook/exercise.setup.ts";
 import type { Trace } from "../../../../model/index.ts";
 import { counted, grouped } from "../../../../model/text/numbers.ts";
-import type { ExerciseTest } from "../../../../textbook/exercise.setup.ts";
-import { drawDiagram } from "../../../../trace/index.ts";
+import { drawDiagram } from "../../../../tools/trace/index.ts";
 import type { Grading, Judged } from "./grading.ts";
 
 const rowsMax = 30;

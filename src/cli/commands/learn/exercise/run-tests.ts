@@ -1,9 +1,9 @@
-import { failureOf } from "../../../../runners/cli-error.ts";
-import { exitUsage } from "../../../../runners/exit-code.ts";
-import { exerciseOf } from "../../../../runners/hand-ins/load-hand-in.ts";
-import { searchPool } from "../../../../runners/workers/search-pool.ts";
-import { plainTerminal } from "../../../../search/text/terminal-text.ts";
-import { type Exercise, type ExerciseTest, needsOf } from "../../../../textbook/exercise.setup.ts";
+import { exerciseOf } from "../../../../course/hand-ins/load-hand-in.ts";
+import { type Exercise, type ExerciseTest, needsOf } from "../../../../course/textbook/exercise.setup.ts";
+import { failureOf } from "../../../../tools/errors/cli-error.ts";
+import { exitUsage } from "../../../../tools/errors/exit-code.ts";
+import { plainTerminal } from "../../../../tools/reports/text/terminal-text.ts";
+import { searchPool } from "../../../../tools/workers/search-pool.ts";
 import { stepSecondsFor } from "../../../options/scenario-argument.ts";
 import type { TestResult } from "./grade.ts";
 import { type Grading, type Judged, seedDefault } from "./grading.ts";

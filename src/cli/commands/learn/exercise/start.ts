@@ -1,7 +1,7 @@
 import { lstatSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { usage } from "../../../../runners/cli-error.ts";
-import { loadExercise } from "../../../../runners/hand-ins/load-exercise.ts";
+import { loadExercise } from "../../../../course/hand-ins/load-exercise.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
 import { writeFailure } from "../../../options/output-file.ts";
 import { print } from "../../../terminal/terminal.ts";
 import { taskText } from "./task-text.ts";

@@ -1,13 +1,19 @@
 import { basename } from "node:path";
-import { handInScenario } from "../../../../lab/exercises/hand-in.ts";
-import { idleHandIn } from "../../../../lab/exercises/own-exercise.ts";
-import { toolNames } from "../../../../lab/exercises/toolkit.ts";
+import { handInScenario } from "../../../../course/lab/exercises/hand-in.ts";
+import { idleHandIn } from "../../../../course/lab/exercises/own-exercise.ts";
+import { toolNames } from "../../../../course/lab/exercises/toolkit.ts";
+import {
+  type Exercise,
+  type ExerciseTest,
+  needsOf,
+  pointsOf,
+  runsOf,
+} from "../../../../course/textbook/exercise.setup.ts";
 import type { SystemModel } from "../../../../model/index.ts";
 import { counted, grouped } from "../../../../model/text/numbers.ts";
-import { propertyTitle } from "../../../../search/text/property-title.ts";
-import { widthDefault, wrapText } from "../../../../search/text/terminal-text.ts";
-import { eventsMaxDefault, prepare } from "../../../../simulate/index.ts";
-import { type Exercise, type ExerciseTest, needsOf, pointsOf, runsOf } from "../../../../textbook/exercise.setup.ts";
+import { propertyTitle } from "../../../../tools/reports/text/property-title.ts";
+import { widthDefault, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
+import { eventsMaxDefault, prepare } from "../../../../tools/simulator/index.ts";
 import { handInWords } from "./test-failure.ts";
 
 const meanings: { readonly [Position in SystemModel[keyof SystemModel]]: string } = {

@@ -1,16 +1,16 @@
-import { thrownId } from "../../../../check/properties/thrown-id.ts";
-import { shellWord } from "../../../../host/shell-word.ts";
-import { exerciseErrorText, namesExercise } from "../../../../runners/hand-ins/exercise-error.ts";
-import { handInText } from "../../../../runners/hand-ins/hand-in-text.ts";
-import { isModulePath } from "../../../../runners/user-files/module-path.ts";
-import type { DrawnViolation } from "../../../../search/draw-violation.ts";
-import type { RunReport } from "../../../../search/reports.ts";
-import { propertyTitle } from "../../../../search/text/property-title.ts";
-import { violationText } from "../../../../search/text/report-text.ts";
-import { painter, wrapText } from "../../../../search/text/terminal-text.ts";
-import type { ExerciseTest } from "../../../../textbook/exercise.setup.ts";
-import { svgForPage } from "../../../../trace/export/export-svg.ts";
-import { readTrace } from "../../../../trace/index.ts";
+import { exerciseErrorText, namesExercise } from "../../../../course/hand-ins/exercise-error.ts";
+import { handInText } from "../../../../course/hand-ins/hand-in-text.ts";
+import type { ExerciseTest } from "../../../../course/textbook/exercise.setup.ts";
+import { shellWord } from "../../../../service/host/shell-word.ts";
+import { thrownId } from "../../../../tools/checkers/properties/thrown-id.ts";
+import type { DrawnViolation } from "../../../../tools/reports/draw-violation.ts";
+import type { RunReport } from "../../../../tools/reports/reports.ts";
+import { propertyTitle } from "../../../../tools/reports/text/property-title.ts";
+import { violationText } from "../../../../tools/reports/text/report-text.ts";
+import { painter, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
+import { svgForPage } from "../../../../tools/trace/export/export-svg.ts";
+import { readTrace } from "../../../../tools/trace/index.ts";
+import { isModulePath } from "../../../../tools/user-files/module-path.ts";
 import { type Grading, type Judged, pageDrawing, pagePixels } from "./grading.ts";
 
 /** The quoted words that name a hand-in in a command. */

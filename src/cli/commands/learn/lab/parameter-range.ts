@@ -1,4 +1,4 @@
-import type { ParameterDefinition } from "../../../../simulate/index.ts";
+import type { ParameterDefinition } from "../../../../tools/simulator/index.ts";
 
 /** The values of a parameter: both ends of a range, or each choice. */
 export const rangeOf = (definition: ParameterDefinition): readonly (number | string | boolean)[] => {

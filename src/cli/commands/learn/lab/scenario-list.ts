@@ -1,11 +1,11 @@
-import { scenariosByChapter } from "../../../../lab/course/chapters.ts";
-import type { Found, FoundStep } from "../../../../lab/course/find-in-course.ts";
-import type { GlossaryEntry } from "../../../../lab/course/glossary-entry.ts";
-import type { Concept } from "../../../../lab/course/index.ts";
-import { lessons as allLessons } from "../../../../lab/course/lessons.ts";
+import { scenariosByChapter } from "../../../../course/lab/syllabus/chapters.ts";
+import type { Found, FoundStep } from "../../../../course/lab/syllabus/find-in-course.ts";
+import type { GlossaryEntry } from "../../../../course/lab/syllabus/glossary-entry.ts";
+import type { Concept } from "../../../../course/lab/syllabus/index.ts";
+import { lessons as allLessons } from "../../../../course/lab/syllabus/lessons.ts";
 import { quoteBack } from "../../../../model/text/nearest.ts";
-import { type Paint, wrapText } from "../../../../search/text/terminal-text.ts";
-import type { AnyScenario, Scenario } from "../../../../simulate/index.ts";
+import { type Paint, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
+import type { AnyScenario, Scenario } from "../../../../tools/simulator/index.ts";
 import { commandText, lessonsText } from "./scenario-text.ts";
 
 const plain = (scenarios: readonly AnyScenario[]): readonly Scenario[] => scenarios as unknown as readonly Scenario[];

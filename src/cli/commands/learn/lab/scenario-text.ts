@@ -1,14 +1,14 @@
-import { bugsOf } from "../../../../lab/catalog/bugs.ts";
-import { claimedModels } from "../../../../lab/catalog/claimed-models.ts";
-import { lessons } from "../../../../lab/course/lessons.ts";
-import { findScenario } from "../../../../lab/index.ts";
-import type { Lesson } from "../../../../lesson/index.ts";
+import { bugsOf } from "../../../../course/lab/catalog/bugs.ts";
+import { claimedModels } from "../../../../course/lab/catalog/claimed-models.ts";
+import { findScenario } from "../../../../course/lab/index.ts";
+import { lessons } from "../../../../course/lab/syllabus/lessons.ts";
 import { grouped } from "../../../../model/text/numbers.ts";
-import type { DescribedParameters, ScenarioDescription } from "../../../../runners/tasks/scenario-description.ts";
-import { propertyTitle } from "../../../../search/text/property-title.ts";
-import { modelText } from "../../../../search/text/report-head.ts";
-import { type Paint, wrapText } from "../../../../search/text/terminal-text.ts";
-import { dialDefinitions, type ParameterDefinition } from "../../../../simulate/index.ts";
+import type { Lesson } from "../../../../tools/lesson-engine/index.ts";
+import { propertyTitle } from "../../../../tools/reports/text/property-title.ts";
+import { modelText } from "../../../../tools/reports/text/report-head.ts";
+import { type Paint, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
+import { dialDefinitions, type ParameterDefinition } from "../../../../tools/simulator/index.ts";
+import type { DescribedParameters, ScenarioDescription } from "../../../../tools/workers/tasks/scenario-description.ts";
 import { rangeOf } from "./parameter-range.ts";
 
 const rangeText = (definition: ParameterDefinition): string =>

@@ -1,6 +1,6 @@
-import type { Column, MeasuredTable } from "../../../../lab/measure/measurement.ts";
+import type { Column, MeasuredTable } from "../../../../course/lab/measure/measurement.ts";
 import { grouped } from "../../../../model/text/numbers.ts";
-import { type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
+import { type Terminal, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
 
 const plotHeight = 10;
 const barWidth = 30;

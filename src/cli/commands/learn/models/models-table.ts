@@ -1,8 +1,8 @@
-import { type SearchedStep, weakestOf } from "../../../../lab/catalog/minimum-models.ts";
+import { type SearchedStep, weakestOf } from "../../../../course/lab/catalog/minimum-models.ts";
 import { counted } from "../../../../model/text/numbers.ts";
-import type { CellReport } from "../../../../search/reports.ts";
-import { type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
-import { markOf } from "../../../../search/text/verdict-text.ts";
+import type { CellReport } from "../../../../tools/reports/reports.ts";
+import { type Terminal, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
+import { markOf } from "../../../../tools/reports/text/verdict-text.ts";
 import { commandText } from "../lab/scenario-text.ts";
 
 /** A step of the search for a minimum model, with its evidence. */

@@ -1,13 +1,19 @@
 import { type Command, Option } from "commander";
-import type { Outcome } from "../../../../check/index.ts";
-import { counterexampleCommand } from "../../../../lab/catalog/commands.ts";
-import { type ModelStep, nextStep, problems, stepsMax, weakestOf } from "../../../../lab/catalog/minimum-models.ts";
-import { findScenario } from "../../../../lab/index.ts";
+import { counterexampleCommand } from "../../../../course/lab/catalog/commands.ts";
+import {
+  type ModelStep,
+  nextStep,
+  problems,
+  stepsMax,
+  weakestOf,
+} from "../../../../course/lab/catalog/minimum-models.ts";
+import { findScenario } from "../../../../course/lab/index.ts";
 import type { SystemModel } from "../../../../model/index.ts";
-import { codeVersion } from "../../../../runners/code-version.ts";
-import { exitCodeOfSearch } from "../../../../runners/exit-code.ts";
-import type { CellTask } from "../../../../runners/workers/search-task.ts";
-import type { CellReport } from "../../../../search/reports.ts";
+import type { Outcome } from "../../../../tools/checkers/index.ts";
+import { exitCodeOfSearch } from "../../../../tools/errors/exit-code.ts";
+import { codeVersion } from "../../../../tools/package/code-version.ts";
+import type { CellReport } from "../../../../tools/reports/reports.ts";
+import type { CellTask } from "../../../../tools/workers/search-task.ts";
 import type { Finish } from "../../../options/common-options.ts";
 import { secondsOption } from "../../../options/option-values.ts";
 import { searchAll, workersFor } from "../../../search/search-all.ts";

@@ -1,10 +1,10 @@
 import { realpathSync } from "node:fs";
 import { basename } from "node:path";
-import { bundleHandIn } from "../../../../runners/hand-ins/compile-hand-in.ts";
-import { hashOfHandIn } from "../../../../runners/hand-ins/load-hand-in.ts";
-import { type Bundle, buildBundle } from "../../../../runners/user-files/build-bundle.ts";
-import { isModulePath } from "../../../../runners/user-files/module-path.ts";
-import type { Exercise } from "../../../../textbook/exercise.setup.ts";
+import { bundleHandIn } from "../../../../course/hand-ins/compile-hand-in.ts";
+import { hashOfHandIn } from "../../../../course/hand-ins/load-hand-in.ts";
+import type { Exercise } from "../../../../course/textbook/exercise.setup.ts";
+import { type Bundle, buildBundle } from "../../../../tools/user-files/build-bundle.ts";
+import { isModulePath } from "../../../../tools/user-files/module-path.ts";
 
 /**
  * A hand-in as the module that the studio's worker expects. The worker resets its variables as the grader does. If

@@ -1,8 +1,8 @@
 // Compiles a lecturer's lesson file for the page's worker, which runs its playground.
 import { basename } from "node:path";
 import { parse } from "es-module-lexer/minimal";
-import { buildBundle } from "../../../../runners/user-files/build-bundle.ts";
-import { loadError } from "../../../../runners/user-files/load-error.ts";
+import { buildBundle } from "../../../../tools/user-files/build-bundle.ts";
+import { loadError } from "../../../../tools/user-files/load-error.ts";
 import { digestOf } from "./studio-modules.ts";
 
 /** A lesson file and its imports as JavaScript. It may be published, so it has no comments and no local paths. */

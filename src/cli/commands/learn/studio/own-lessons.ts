@@ -1,19 +1,19 @@
 // Runs a lecturer's lesson files. The page gets the steps as data, and code only for a playground.
 import { readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { entryOf } from "../../../../lab/course/glossary.ts";
-import { outlineOf } from "../../../../lab/course/lesson-outline.ts";
-import { textOf } from "../../../../lab/course/lesson-text.ts";
-import { lessons } from "../../../../lab/course/lessons.ts";
-import { type OwnLesson, playgroundOf, showGame, showSteps } from "../../../../lab/course/show-lesson.ts";
-import type { Lesson } from "../../../../lesson/index.ts";
-import { checkPlayground } from "../../../../lesson/playground/check-playground.ts";
-import type { ShownPlayground } from "../../../../lesson/playground/clip.ts";
-import { shownPlayground } from "../../../../lesson/playground/venue.ts";
-import { usage } from "../../../../runners/cli-error.ts";
-import { importUserFile } from "../../../../runners/user-files/import-user-file.ts";
-import { isModulePath } from "../../../../runners/user-files/module-path.ts";
-import { UsageError } from "../../../../simulate/index.ts";
+import { entryOf } from "../../../../course/lab/syllabus/glossary.ts";
+import { outlineOf } from "../../../../course/lab/syllabus/lesson-outline.ts";
+import { textOf } from "../../../../course/lab/syllabus/lesson-text.ts";
+import { lessons } from "../../../../course/lab/syllabus/lessons.ts";
+import { type OwnLesson, playgroundOf, showGame, showSteps } from "../../../../course/lab/syllabus/show-lesson.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
+import type { Lesson } from "../../../../tools/lesson-engine/index.ts";
+import { checkPlayground } from "../../../../tools/lesson-engine/playground/check-playground.ts";
+import type { ShownPlayground } from "../../../../tools/lesson-engine/playground/clip.ts";
+import { shownPlayground } from "../../../../tools/lesson-engine/playground/venue.ts";
+import { UsageError } from "../../../../tools/simulator/index.ts";
+import { importUserFile } from "../../../../tools/user-files/import-user-file.ts";
+import { isModulePath } from "../../../../tools/user-files/module-path.ts";
 import { complain } from "../../../terminal/terminal.ts";
 import { compileLessonFile, type LessonModule } from "./lesson-module.ts";
 

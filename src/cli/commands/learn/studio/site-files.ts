@@ -3,8 +3,8 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { parse } from "es-module-lexer/minimal";
-import { builtFile, manifestUrl } from "../../../../runners/built-files.ts";
-import { withEsbuild } from "../../../../runners/user-files/esbuild-service.ts";
+import { builtFile, manifestUrl } from "../../../../tools/package/built-files.ts";
+import { withEsbuild } from "../../../../tools/user-files/esbuild-service.ts";
 import type { OwnCourse } from "./own-lessons.ts";
 
 /** The text of each file, by its path in the site. */

@@ -4,10 +4,10 @@ import { createHash } from "node:crypto";
 import { statSync } from "node:fs";
 import { SourceMap } from "node:module";
 import { basename, resolve } from "node:path";
-import { usage } from "../../../../runners/cli-error.ts";
-import { exerciseOf } from "../../../../runners/hand-ins/load-hand-in.ts";
-import { type Bundle, buildBundle } from "../../../../runners/user-files/build-bundle.ts";
-import { loadError } from "../../../../runners/user-files/load-error.ts";
+import { exerciseOf } from "../../../../course/hand-ins/load-hand-in.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
+import { type Bundle, buildBundle } from "../../../../tools/user-files/build-bundle.ts";
+import { loadError } from "../../../../tools/user-files/load-error.ts";
 import { handInBundle } from "./hand-in-bundle.ts";
 
 /** A scenario file and its imports as JavaScript. */

@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from "node:net";
 import { basename } from "node:path";
 import { pipeline } from "node:stream";
-import { builtFile } from "../../../../runners/built-files.ts";
+import { builtFile } from "../../../../tools/package/built-files.ts";
 import type { OwnCourse } from "./own-lessons.ts";
 import { ServedFile } from "./served-file.ts";
 import { ownLessonsPath } from "./site-files.ts";

@@ -1,10 +1,10 @@
 // Programs need Node, so the page can't run a system. The command runs it, and the page gets the trace.
 import { statSync } from "node:fs";
-import { CliError, usage } from "../../../../runners/cli-error.ts";
-import { exitInterrupted } from "../../../../runners/exit-code.ts";
-import { isSystemFile } from "../../../../runners/programs/is-system-file.ts";
-import type { Searched } from "../../../../runners/workers/search-in-worker.ts";
-import { outcomeOf } from "../../../../search/outcome.ts";
+import { isSystemFile } from "../../../../programs/is-system-file.ts";
+import { CliError, usage } from "../../../../tools/errors/cli-error.ts";
+import { exitInterrupted } from "../../../../tools/errors/exit-code.ts";
+import { outcomeOf } from "../../../../tools/reports/outcome.ts";
+import type { Searched } from "../../../../tools/workers/search-in-worker.ts";
 import { scenarioArgument, stepSecondsFor } from "../../../options/scenario-argument.ts";
 import { search } from "../../../search/search.ts";
 import { complain } from "../../../terminal/terminal.ts";

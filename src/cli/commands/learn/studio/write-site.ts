@@ -14,7 +14,7 @@ import {
 } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { isObject } from "../../../../model/arguments/check-argument.ts";
-import { usage } from "../../../../runners/cli-error.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
 import { writeFailure } from "../../../options/output-file.ts";
 import type { SiteFiles } from "./site-files.ts";
 

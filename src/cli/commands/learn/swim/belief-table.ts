@@ -1,4 +1,4 @@
-import type { Belief } from "../../../../textbook/membership/swim-types.ts";
+import type { Belief } from "../../../../course/textbook/membership/swim-types.ts";
 
 /** The list of one member; null if the member does not reply. */
 export interface MemberList {

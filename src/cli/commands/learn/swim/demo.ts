@@ -1,6 +1,6 @@
+import { detectionPeriods, expectedDetectionPeriods } from "../../../../course/textbook/membership/detection-time.ts";
 import { counted } from "../../../../model/text/numbers.ts";
-import { wrapText } from "../../../../search/text/terminal-text.ts";
-import { detectionPeriods, expectedDetectionPeriods } from "../../../../textbook/membership/detection-time.ts";
+import { wrapText } from "../../../../tools/reports/text/terminal-text.ts";
 import { withProcesses } from "../../../search/with-processes.ts";
 import { print, printJson, terminalOf } from "../../../terminal/terminal.ts";
 import { beliefTable, type MemberList } from "./belief-table.ts";

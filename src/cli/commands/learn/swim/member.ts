@@ -1,20 +1,20 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { ClientHost, sessionsOfClient } from "../../../../client/connection/client-host.ts";
-import { type Links, type Module, type Sessions, stack } from "../../../../model/index.ts";
-import { CliError } from "../../../../runners/cli-error.ts";
-import { exitUnavailable } from "../../../../runners/exit-code.ts";
-import { openSwimSocket } from "../../../../runners/swim-socket.ts";
 import {
   type Belief,
   isMember,
   type MemberStatus,
   type SwimMessage,
   swim,
-} from "../../../../textbook/membership/index.ts";
+} from "../../../../course/textbook/membership/index.ts";
+import { type Links, type Module, type Sessions, stack } from "../../../../model/index.ts";
+import { ClientHost, sessionsOfClient } from "../../../../service/client/connection/client-host.ts";
+import { CliError } from "../../../../tools/errors/cli-error.ts";
+import { exitUnavailable } from "../../../../tools/errors/exit-code.ts";
 import { stopSignals } from "../../../process/signals.ts";
 import { StopRequest } from "../../../process/stop-request.ts";
 import { complain, print, printJson, terminalOf } from "../../../terminal/terminal.ts";
 import { beliefTable } from "./belief-table.ts";
+import { openSwimSocket } from "./swim-socket.ts";
 
 /** Options of the commands that run members. */
 export interface ProtocolFlags {

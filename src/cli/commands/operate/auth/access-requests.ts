@@ -1,6 +1,5 @@
-import { accessRefusalTexts } from "../../../../client/connection/refusal-text.ts";
-import { ServiceConnection } from "../../../../client/index.ts";
-import { usage } from "../../../../runners/cli-error.ts";
+import { accessRefusalTexts } from "../../../../service/client/connection/refusal-text.ts";
+import { ServiceConnection } from "../../../../service/client/index.ts";
 import {
   type AccessAnswer,
   type AccessChange,
@@ -11,8 +10,9 @@ import {
   type AccessResult,
   accessLimits,
   operatorRole,
-} from "../../../../store/auth/access-types.ts";
-import { readClusterFile } from "../../../../wire/index.ts";
+} from "../../../../service/store/auth/access-types.ts";
+import { readClusterFile } from "../../../../service/wire/index.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
 import { clusterFileOf } from "../../../options/cluster-flags.ts";
 import { loginOf } from "../../../options/passwords.ts";
 import { print, printJson } from "../../../terminal/terminal.ts";

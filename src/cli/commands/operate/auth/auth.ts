@@ -1,6 +1,6 @@
 import type { Command } from "commander";
-import { accessWithoutTlsText } from "../../../../server/replica/event-text.ts";
-import { readClusterFile } from "../../../../wire/index.ts";
+import { accessWithoutTlsText } from "../../../../service/server/replica/event-text.ts";
+import { readClusterFile } from "../../../../service/wire/index.ts";
 import { clusterFileOf } from "../../../options/cluster-flags.ts";
 import { clientCommand, exitCodes } from "../../../options/cluster-options.ts";
 import type { Finish } from "../../../options/common-options.ts";

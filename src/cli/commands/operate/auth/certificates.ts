@@ -1,9 +1,9 @@
 import { X509Certificate } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import type { Command } from "commander";
-import { nameIn } from "../../../../host/index.ts";
-import { usage } from "../../../../runners/cli-error.ts";
-import { serialOf } from "../../../../store/auth/principal.ts";
+import { nameIn } from "../../../../service/host/index.ts";
+import { serialOf } from "../../../../service/store/auth/principal.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
 import { clientCommand } from "../../../options/cluster-options.ts";
 import type { Finish } from "../../../options/common-options.ts";
 import { change, show } from "./access-requests.ts";

@@ -1,9 +1,9 @@
 import { Argument, type Command, Option } from "commander";
-import { toBytes } from "../../../../client/kv/entries.ts";
-import { bytesJson } from "../../../../client/kv/entry-json.ts";
-import { arrayOf } from "../../../../client/kv/latin1-bytes.ts";
-import { operatorRole, type Permission } from "../../../../store/auth/access-types.ts";
-import { prefixKeys } from "../../../../store/kv/prefix-keys.ts";
+import { toBytes } from "../../../../service/client/kv/entries.ts";
+import { bytesJson } from "../../../../service/client/kv/entry-json.ts";
+import { arrayOf } from "../../../../service/client/kv/latin1-bytes.ts";
+import { operatorRole, type Permission } from "../../../../service/store/auth/access-types.ts";
+import { prefixKeys } from "../../../../service/store/kv/prefix-keys.ts";
 import { clientCommand } from "../../../options/cluster-options.ts";
 import type { Finish } from "../../../options/common-options.ts";
 import { quotedBytes } from "../../store/quoted-bytes.ts";

@@ -1,8 +1,8 @@
 import type { Command } from "commander";
-import { enableHashCosts } from "../../../../client/kv/hash-costs.ts";
-import { usage } from "../../../../runners/cli-error.ts";
-import { type AccessChange, operatorRole } from "../../../../store/auth/access-types.ts";
-import { hashPassword } from "../../../../wire/passwords.ts";
+import { enableHashCosts } from "../../../../service/client/kv/hash-costs.ts";
+import { type AccessChange, operatorRole } from "../../../../service/store/auth/access-types.ts";
+import { hashPassword } from "../../../../service/wire/passwords.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
 import { clientCommand } from "../../../options/cluster-options.ts";
 import type { Finish } from "../../../options/common-options.ts";
 import { readNewPassword } from "../../../options/passwords.ts";

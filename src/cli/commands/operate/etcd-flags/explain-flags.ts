@@ -1,7 +1,7 @@
-import { usage } from "../../../../runners/cli-error.ts";
-import { replicaConfigurationIn } from "../../../../server/config/replica-configuration.ts";
-import { ConfigurationError } from "../../../../wire/configuration-error.ts";
-import { JsonFields } from "../../../../wire/json-fields.ts";
+import { replicaConfigurationIn } from "../../../../service/server/config/replica-configuration.ts";
+import { ConfigurationError } from "../../../../service/wire/configuration-error.ts";
+import { JsonFields } from "../../../../service/wire/json-fields.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
 import { complain, printJson } from "../../../terminal/terminal.ts";
 import { FlagValues } from "./flag-values.ts";
 import { readEtcdFlags } from "./read-flags.ts";

@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
-import type { Address } from "../../../../host/index.ts";
 import { quoteBack } from "../../../../model/text/nearest.ts";
-import { type CliError, usage } from "../../../../runners/cli-error.ts";
-import { addressOf } from "../../../../wire/configuration-fields.ts";
+import type { Address } from "../../../../service/host/index.ts";
+import { addressOf } from "../../../../service/wire/configuration-fields.ts";
+import { type CliError, usage } from "../../../../tools/errors/cli-error.ts";
 import type { EtcdFlag } from "./read-flags.ts";
 
 export interface EtcdUrl {

@@ -1,8 +1,8 @@
 // Makes the content of a replica's configuration file from etcd's flags. Absent flags have etcd's defaults.
 import { resolve } from "node:path";
-import type { Address } from "../../../../host/index.ts";
-import { isLoopback } from "../../../../server/config/etcd-configuration.ts";
-import { addressText } from "../../../../wire/configuration-fields.ts";
+import type { Address } from "../../../../service/host/index.ts";
+import { isLoopback } from "../../../../service/server/config/etcd-configuration.ts";
+import { addressText } from "../../../../service/wire/configuration-fields.ts";
 import type { EtcdUrl, FlagValues } from "./flag-values.ts";
 
 /** The port for native clients, which etcd doesn't have. */

@@ -1,15 +1,19 @@
 import { randomBytes } from "node:crypto";
 import { statSync } from "node:fs";
-import type { VerifiedSnapshot } from "../../../../client/backup/snapshot-reader.ts";
 import { listed } from "../../../../model/text/lists.ts";
 import { byteSize } from "../../../../model/text/numbers.ts";
-import type { Restore } from "../../../../replication/index.ts";
-import type { StateSize } from "../../../../replication/state-machine.ts";
-import { usage } from "../../../../runners/cli-error.ts";
-import { type AnyService, type ReplicaConfiguration, readReplicaConfiguration } from "../../../../server/index.ts";
-import { accessWithoutTlsText } from "../../../../server/replica/event-text.ts";
-import { RestoredDirectory } from "../../../../server/replica/restored-directory.ts";
-import type { SnapshotHeader } from "../../../../wire/snapshot-format.ts";
+import type { VerifiedSnapshot } from "../../../../service/client/backup/snapshot-reader.ts";
+import type { Restore } from "../../../../service/replication/index.ts";
+import type { StateSize } from "../../../../service/replication/state-machine.ts";
+import {
+  type AnyService,
+  type ReplicaConfiguration,
+  readReplicaConfiguration,
+} from "../../../../service/server/index.ts";
+import { accessWithoutTlsText } from "../../../../service/server/replica/event-text.ts";
+import { RestoredDirectory } from "../../../../service/server/replica/restored-directory.ts";
+import type { SnapshotHeader } from "../../../../service/wire/snapshot-format.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
 import { type FloorFlags, floorWarnings, restoreAfter, warnOf } from "../../../options/restore-floor.ts";
 import { print, printJson } from "../../../terminal/terminal.ts";
 import { loadService } from "../load-machine.ts";

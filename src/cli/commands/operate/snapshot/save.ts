@@ -1,10 +1,10 @@
-import type { Output } from "../../../../client/backup/export-backup.ts";
-import { type SaveOptions, saveSnapshot } from "../../../../client/backup/save-snapshot.ts";
-import { DownloadError } from "../../../../client/backup/snapshot-download.ts";
-import type { VerifiedSnapshot } from "../../../../client/backup/snapshot-reader.ts";
-import { CliError, usage } from "../../../../runners/cli-error.ts";
-import { exitUnavailable } from "../../../../runners/exit-code.ts";
-import { readClusterFile } from "../../../../wire/index.ts";
+import type { Output } from "../../../../service/client/backup/export-backup.ts";
+import { type SaveOptions, saveSnapshot } from "../../../../service/client/backup/save-snapshot.ts";
+import { DownloadError } from "../../../../service/client/backup/snapshot-download.ts";
+import type { VerifiedSnapshot } from "../../../../service/client/backup/snapshot-reader.ts";
+import { readClusterFile } from "../../../../service/wire/index.ts";
+import { CliError, usage } from "../../../../tools/errors/cli-error.ts";
+import { exitUnavailable } from "../../../../tools/errors/exit-code.ts";
 import { type ClusterFlags, clusterFileOf } from "../../../options/cluster-flags.ts";
 import { standardOutput, writeNewFile } from "../../../options/new-file.ts";
 import { loginOf } from "../../../options/passwords.ts";

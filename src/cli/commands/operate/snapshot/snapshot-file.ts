@@ -1,9 +1,9 @@
 import { open } from "node:fs/promises";
-import { SnapshotReader, type VerifiedSnapshot } from "../../../../client/backup/snapshot-reader.ts";
-import { errorText } from "../../../../host/error-text.ts";
 import { byteSize, grouped } from "../../../../model/text/numbers.ts";
-import { usage } from "../../../../runners/cli-error.ts";
-import { escapeControls } from "../../../../search/text/terminal-text.ts";
+import { SnapshotReader, type VerifiedSnapshot } from "../../../../service/client/backup/snapshot-reader.ts";
+import { errorText } from "../../../../service/host/error-text.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
+import { escapeControls } from "../../../../tools/reports/text/terminal-text.ts";
 import { duration, ProgressLine } from "../../../terminal/progress.ts";
 
 const readBytes = 1_048_576;

@@ -1,11 +1,11 @@
 import type { Command } from "commander";
-import { type Exported, type ExportOptions, exportBackup } from "../../../../client/backup/export-backup.ts";
-import { type Backup, openBackup } from "../../../../client/backup/open-backup.ts";
-import { KeyValueClient } from "../../../../client/index.ts";
-import { RangeBrokenError } from "../../../../client/kv/range-stream.ts";
 import { counted } from "../../../../model/text/numbers.ts";
-import { usage } from "../../../../runners/cli-error.ts";
-import { readClusterFile } from "../../../../wire/index.ts";
+import { type Exported, type ExportOptions, exportBackup } from "../../../../service/client/backup/export-backup.ts";
+import { type Backup, openBackup } from "../../../../service/client/backup/open-backup.ts";
+import { KeyValueClient } from "../../../../service/client/index.ts";
+import { RangeBrokenError } from "../../../../service/client/kv/range-stream.ts";
+import { readClusterFile } from "../../../../service/wire/index.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
 import { type ClusterFlags, clusterFileOf } from "../../../options/cluster-flags.ts";
 import { addClusterOptions, timeoutOption } from "../../../options/cluster-options.ts";
 import type { Finish } from "../../../options/common-options.ts";

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { releasedFile } from "../../../../../test/released/release.ts";
-import { openBackup } from "../../../../client/backup/open-backup.ts";
+import { openBackup } from "../../../../service/client/backup/open-backup.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-backup-"));
 afterAll(() => rmSync(folder, { recursive: true }));

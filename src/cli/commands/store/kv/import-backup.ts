@@ -1,7 +1,7 @@
-import { Writer } from "../../../../client/backup/backup-writer.ts";
-import type { Backup } from "../../../../client/backup/open-backup.ts";
-import { type KeyValueClient, KeyValueError } from "../../../../client/index.ts";
-import { CliError, failureOf } from "../../../../runners/cli-error.ts";
+import { Writer } from "../../../../service/client/backup/backup-writer.ts";
+import type { Backup } from "../../../../service/client/backup/open-backup.ts";
+import { type KeyValueClient, KeyValueError } from "../../../../service/client/index.ts";
+import { CliError, failureOf } from "../../../../tools/errors/cli-error.ts";
 import { asSentence } from "../../../terminal/say-failure.ts";
 
 /**

@@ -1,7 +1,7 @@
-import type { BackupHeader } from "../../../../client/backup/backup-format.ts";
-import { checkedCalls } from "../../../../client/connection/checked-calls.ts";
-import { type KeyValueClient, OperatorError } from "../../../../client/index.ts";
-import { usage } from "../../../../runners/cli-error.ts";
+import type { BackupHeader } from "../../../../service/client/backup/backup-format.ts";
+import { checkedCalls } from "../../../../service/client/connection/checked-calls.ts";
+import { type KeyValueClient, OperatorError } from "../../../../service/client/index.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
 import { clockFloorMin, type FloorFlags, restoreAfter } from "../../../options/restore-floor.ts";
 import { complain } from "../../../terminal/terminal.ts";
 

@@ -1,16 +1,16 @@
 import { createReadStream } from "node:fs";
 import { type Command, Option } from "commander";
-import type { Output } from "../../../../client/backup/export-backup.ts";
-import type { Entry, KeyValueClient } from "../../../../client/index.ts";
-import { entryJson } from "../../../../client/kv/entry-json.ts";
-import { bytesOf } from "../../../../client/kv/latin1-bytes.ts";
-import { streamRange } from "../../../../client/kv/range-stream.ts";
 import { counted } from "../../../../model/text/numbers.ts";
-import { usage } from "../../../../runners/cli-error.ts";
-import { keyValueLimits } from "../../../../store/index.ts";
-import { prefixKeys } from "../../../../store/kv/prefix-keys.ts";
-import { JsonFields } from "../../../../wire/json-fields.ts";
-import { parseJsonFile } from "../../../../wire/json-file.ts";
+import type { Output } from "../../../../service/client/backup/export-backup.ts";
+import type { Entry, KeyValueClient } from "../../../../service/client/index.ts";
+import { entryJson } from "../../../../service/client/kv/entry-json.ts";
+import { bytesOf } from "../../../../service/client/kv/latin1-bytes.ts";
+import { streamRange } from "../../../../service/client/kv/range-stream.ts";
+import { keyValueLimits } from "../../../../service/store/index.ts";
+import { prefixKeys } from "../../../../service/store/kv/prefix-keys.ts";
+import { JsonFields } from "../../../../service/wire/json-fields.ts";
+import { parseJsonFile } from "../../../../service/wire/json-file.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
 import {
   addClusterOptions,
   clientCommand,

@@ -1,7 +1,7 @@
-import { compare, type KeySelector, KeyValueError, op, type StoreOperation } from "../../../../client/index.ts";
-import { entryJson } from "../../../../client/kv/entry-json.ts";
-import { type KeyValueCompare, keyValueLimits } from "../../../../store/index.ts";
-import type { JsonFields } from "../../../../wire/json-fields.ts";
+import { compare, type KeySelector, KeyValueError, op, type StoreOperation } from "../../../../service/client/index.ts";
+import { entryJson } from "../../../../service/client/kv/entry-json.ts";
+import { type KeyValueCompare, keyValueLimits } from "../../../../service/store/index.ts";
+import type { JsonFields } from "../../../../service/wire/json-fields.ts";
 
 /** An operation, and how its result is printed. */
 interface Step {

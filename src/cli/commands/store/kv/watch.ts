@@ -1,7 +1,7 @@
 import type { Command } from "commander";
-import type { WatchEvent } from "../../../../client/index.ts";
-import { bytesJson, entryJson } from "../../../../client/kv/entry-json.ts";
-import { exitInterrupted } from "../../../../runners/exit-code.ts";
+import type { WatchEvent } from "../../../../service/client/index.ts";
+import { bytesJson, entryJson } from "../../../../service/client/kv/entry-json.ts";
+import { exitInterrupted } from "../../../../tools/errors/exit-code.ts";
 import { clientCommand, positiveOption } from "../../../options/cluster-options.ts";
 import type { Finish } from "../../../options/common-options.ts";
 import { standardOutput } from "../../../options/new-file.ts";

@@ -1,10 +1,10 @@
 import { once } from "node:events";
 import { hostname } from "node:os";
 import { type Command, Option } from "commander";
-import type { KeyValueClient, Leader, Lock } from "../../../../client/index.ts";
-import { bytesJson } from "../../../../client/kv/entry-json.ts";
-import { CliError, usage } from "../../../../runners/cli-error.ts";
-import { exitInterrupted, exitUnavailable } from "../../../../runners/exit-code.ts";
+import type { KeyValueClient, Leader, Lock } from "../../../../service/client/index.ts";
+import { bytesJson } from "../../../../service/client/kv/entry-json.ts";
+import { CliError, usage } from "../../../../tools/errors/cli-error.ts";
+import { exitInterrupted, exitUnavailable } from "../../../../tools/errors/exit-code.ts";
 import { secondsFrom, ttlSeconds, withClientOptions } from "../../../options/cluster-options.ts";
 import type { Finish } from "../../../options/common-options.ts";
 import { print } from "../../../terminal/terminal.ts";

@@ -2,11 +2,11 @@ import type { ChildProcess, SpawnOptions } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, openSync } from "node:fs";
 import { setImmediate as nextIteration, setTimeout as sleep } from "node:timers/promises";
-import { onAbort } from "../../../../host/abort-actions.ts";
-import { missing } from "../../../../runners/cli-error.ts";
-import { ProcessTree } from "../../../../runners/processes/process-tree.ts";
-import { startedProgram } from "../../../../runners/processes/start-program.ts";
-import { Supervisor } from "../../../../runners/processes/supervisor.ts";
+import { onAbort } from "../../../../service/host/abort-actions.ts";
+import { ProcessTree } from "../../../../tools/child-processes/process-tree.ts";
+import { startedProgram } from "../../../../tools/child-processes/start-program.ts";
+import { Supervisor } from "../../../../tools/child-processes/supervisor.ts";
+import { missing } from "../../../../tools/errors/cli-error.ts";
 import { exitCodeOfSignal } from "../../../process/signals.ts";
 
 /**

@@ -1,8 +1,8 @@
-import { queuePrefix } from "../../../../client/coordination/lock.ts";
-import type { Entry, KeyValueClient } from "../../../../client/index.ts";
-import { bytesJson } from "../../../../client/kv/entry-json.ts";
-import { arrayOf } from "../../../../client/kv/latin1-bytes.ts";
 import { grouped } from "../../../../model/text/numbers.ts";
+import { queuePrefix } from "../../../../service/client/coordination/lock.ts";
+import type { Entry, KeyValueClient } from "../../../../service/client/index.ts";
+import { bytesJson } from "../../../../service/client/kv/entry-json.ts";
+import { arrayOf } from "../../../../service/client/kv/latin1-bytes.ts";
 import { print, printJson } from "../../../terminal/terminal.ts";
 import { quotedBytes } from "../quoted-bytes.ts";
 import { exitNot } from "../with-client.ts";

@@ -1,7 +1,7 @@
-import type { RecordedHistory } from "../../../../check/index.ts";
-import { callCountsOf, errorCountsOf, unreadText } from "../../../../check/recorded/call-counts.ts";
 import { counted, grouped } from "../../../../model/text/numbers.ts";
-import { escapeControls, type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
+import type { RecordedHistory } from "../../../../tools/checkers/index.ts";
+import { callCountsOf, errorCountsOf, unreadText } from "../../../../tools/checkers/recorded/call-counts.ts";
+import { escapeControls, type Terminal, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
 
 const functionsShownMax = 20;
 const errorsShownMax = 8;

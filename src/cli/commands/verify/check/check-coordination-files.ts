@@ -1,13 +1,17 @@
-import { guarantees } from "../../../../check/coordination/guarantees.ts";
-import { type CoordinationRecord, checkCoordination, type GuaranteeId } from "../../../../check/coordination/index.ts";
-import { readCoordinationRecords } from "../../../../check/coordination/read-records.ts";
-import { Reading } from "../../../../check/formats/reading.ts";
-import { type SourceFile, worst } from "../../../../check/index.ts";
-import { unreadText } from "../../../../check/recorded/call-counts.ts";
 import { counted, grouped } from "../../../../model/text/numbers.ts";
-import { exitCodeOf } from "../../../../runners/exit-code.ts";
-import { escapeControls, wrapText } from "../../../../search/text/terminal-text.ts";
-import { markOf } from "../../../../search/text/verdict-text.ts";
+import { guarantees } from "../../../../tools/checkers/coordination/guarantees.ts";
+import {
+  type CoordinationRecord,
+  checkCoordination,
+  type GuaranteeId,
+} from "../../../../tools/checkers/coordination/index.ts";
+import { readCoordinationRecords } from "../../../../tools/checkers/coordination/read-records.ts";
+import { Reading } from "../../../../tools/checkers/formats/reading.ts";
+import { type SourceFile, worst } from "../../../../tools/checkers/index.ts";
+import { unreadText } from "../../../../tools/checkers/recorded/call-counts.ts";
+import { exitCodeOf } from "../../../../tools/errors/exit-code.ts";
+import { escapeControls, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
+import { markOf } from "../../../../tools/reports/text/verdict-text.ts";
 import { writeJunit } from "../../../terminal/junit.ts";
 import type { OutputFlags } from "../../../terminal/presentation.ts";
 import { print, printJson, terminalOf } from "../../../terminal/terminal.ts";

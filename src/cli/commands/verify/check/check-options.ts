@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from "commander";
-import type { GuaranteeId } from "../../../../check/coordination/index.ts";
-import { jsonValueOf } from "../../../../check/formats/json-reader.ts";
 import { nearest } from "../../../../model/text/nearest.ts";
+import type { GuaranteeId } from "../../../../tools/checkers/coordination/index.ts";
+import { jsonValueOf } from "../../../../tools/checkers/formats/json-reader.ts";
 import { jsonOption, list } from "../../../options/option-values.ts";
 import { guaranteeIds } from "./check-coordination-files.ts";
 import { checkableConsistencies } from "./checkable.ts";

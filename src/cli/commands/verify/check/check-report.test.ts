@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { readHistory } from "../../../../check/index.ts";
-import { call, checked, textOf } from "../../../../check/test-support/recorded-lines.ts";
-import { plainTerminal } from "../../../../search/text/terminal-text.ts";
+import { readHistory } from "../../../../tools/checkers/index.ts";
+import { call, checked, textOf } from "../../../../tools/checkers/test-support/recorded-lines.ts";
+import { plainTerminal } from "../../../../tools/reports/text/terminal-text.ts";
 import { checkJson, checkText } from "./check-report.ts";
 
 it("shows the counterexample and its unread fields beside a doubt", () => {

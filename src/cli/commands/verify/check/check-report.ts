@@ -1,10 +1,10 @@
-import type { RecordedHistory, RecordedVerdict, ToldCulprit } from "../../../../check/index.ts";
-import { callCountsOf, errorCountsOf } from "../../../../check/recorded/call-counts.ts";
-import { placeOf } from "../../../../check/recorded/recorded-verdict.ts";
-import { shellWord } from "../../../../host/shell-word.ts";
 import { counted } from "../../../../model/text/numbers.ts";
-import { escapeControls, type Style, type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
-import { markOf } from "../../../../search/text/verdict-text.ts";
+import { shellWord } from "../../../../service/host/shell-word.ts";
+import type { RecordedHistory, RecordedVerdict, ToldCulprit } from "../../../../tools/checkers/index.ts";
+import { callCountsOf, errorCountsOf } from "../../../../tools/checkers/recorded/call-counts.ts";
+import { placeOf } from "../../../../tools/checkers/recorded/recorded-verdict.ts";
+import { escapeControls, type Style, type Terminal, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
+import { markOf } from "../../../../tools/reports/text/verdict-text.ts";
 import { callTable } from "./call-table.ts";
 import { intervalDiagram } from "./interval-diagram.ts";
 

@@ -1,15 +1,15 @@
-import { worst } from "../../../../check/index.ts";
-import { counted } from "../../../../model/text/numbers.ts";
-import { usage } from "../../../../runners/cli-error.ts";
-import { type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
-import { markOf } from "../../../../search/text/verdict-text.ts";
 import {
   checkTrace,
   type TraceVerdict,
   tracePropertiesOf,
   tracePropertyNames,
-} from "../../../../textbook/trace-properties.ts";
-import { readTrace } from "../../../../trace/index.ts";
+} from "../../../../course/textbook/trace-properties.ts";
+import { counted } from "../../../../model/text/numbers.ts";
+import { worst } from "../../../../tools/checkers/index.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
+import { type Terminal, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
+import { markOf } from "../../../../tools/reports/text/verdict-text.ts";
+import { readTrace } from "../../../../tools/trace/index.ts";
 
 /** Whether a text is a trace file of quorate. */
 export const isTraceText = (text: string): boolean => /^\{"format":"quorate-trace"/.test(text);

@@ -1,7 +1,8 @@
 import { basename } from "node:path";
 import { type Command, Help, Option } from "commander";
-import type { GuaranteeId } from "../../../../check/coordination/index.ts";
-import { isCoordinationText } from "../../../../check/coordination/read-records.ts";
+import { tracePropertyNames } from "../../../../course/textbook/trace-properties.ts";
+import type { GuaranteeId } from "../../../../tools/checkers/coordination/index.ts";
+import { isCoordinationText } from "../../../../tools/checkers/coordination/read-records.ts";
 import {
   consistencyModels,
   type EventOrder,
@@ -12,13 +13,12 @@ import {
   historyPage,
   objectConsistencies,
   type SourceFile,
-} from "../../../../check/index.ts";
-import { callCountsOf, unreadText } from "../../../../check/recorded/call-counts.ts";
-import { usage } from "../../../../runners/cli-error.ts";
-import { exitCodeOf } from "../../../../runners/exit-code.ts";
-import { plainTerminal, wrapText } from "../../../../search/text/terminal-text.ts";
-import { tracePropertyNames } from "../../../../textbook/trace-properties.ts";
-import { TraceError } from "../../../../trace/index.ts";
+} from "../../../../tools/checkers/index.ts";
+import { callCountsOf, unreadText } from "../../../../tools/checkers/recorded/call-counts.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
+import { exitCodeOf } from "../../../../tools/errors/exit-code.ts";
+import { plainTerminal, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
+import { TraceError } from "../../../../tools/trace/index.ts";
 import { exitCodes, type Finish, junitOption } from "../../../options/common-options.ts";
 import { secondsOption, wholeNumber } from "../../../options/option-values.ts";
 import { checkOutputFile, writeOutputFile } from "../../../options/output-file.ts";

@@ -1,3 +1,4 @@
+import { tracePropertyNames } from "../../../../course/textbook/trace-properties.ts";
 import {
   type ConsistencyModel,
   consistencyModels,
@@ -5,8 +6,7 @@ import {
   type ObjectConsistency,
   objectConsistencies,
   type TransactionWorkload,
-} from "../../../../check/index.ts";
-import { tracePropertyNames } from "../../../../textbook/trace-properties.ts";
+} from "../../../../tools/checkers/index.ts";
 
 const workloads: readonly TransactionWorkload[] = ["list-append", "rw-register"];
 

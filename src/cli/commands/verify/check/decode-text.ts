@@ -1,7 +1,7 @@
 import { constants, isUtf8 } from "node:buffer";
 import { gunzipSync } from "node:zlib";
-import { shownEncoding } from "../../../../host/files/text-encoding.ts";
-import { usage } from "../../../../runners/cli-error.ts";
+import { shownEncoding } from "../../../../service/host/files/text-encoding.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
 
 /** Magic numbers of unsupported files, with a remedy. */
 const otherFiles: readonly (readonly [start: string, what: string, remedy: string])[] = [

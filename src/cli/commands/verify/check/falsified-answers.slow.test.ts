@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { drawing } from "../../../../../test/support/drawing.ts";
 import { isCampaign, runsOf } from "../../../../../test/support/scale.ts";
-import { consistencyModels } from "../../../../check/index.ts";
+import { consistencyModels } from "../../../../tools/checkers/index.ts";
 import { claimOf, holdHistory } from "./hold-history.ts";
 import { parseHistory } from "./parse-history.ts";
 import * as oracles from "./test-support/oracles.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { readHistory } from "../../../../check/index.ts";
-import { call, failed, type Lines, textOf } from "../../../../check/test-support/recorded-lines.ts";
-import { plainTerminal } from "../../../../search/text/terminal-text.ts";
+import { readHistory } from "../../../../tools/checkers/index.ts";
+import { call, failed, type Lines, textOf } from "../../../../tools/checkers/test-support/recorded-lines.ts";
+import { plainTerminal } from "../../../../tools/reports/text/terminal-text.ts";
 import { checkText } from "./check-report.ts";
 import { findInitial } from "./find-initial.ts";
 import { claimOf, holdHistory } from "./hold-history.ts";

@@ -4,9 +4,12 @@ import {
   type RecordedHistory,
   type RecordedVerdict,
   type ToldCulprit,
-} from "../../../../check/index.ts";
-import { InitialValueError } from "../../../../check/models/history-model.ts";
-import { initialCandidates, initialCandidatesOfTransactions } from "../../../../check/recorded/initial-candidates.ts";
+} from "../../../../tools/checkers/index.ts";
+import { InitialValueError } from "../../../../tools/checkers/models/history-model.ts";
+import {
+  initialCandidates,
+  initialCandidatesOfTransactions,
+} from "../../../../tools/checkers/recorded/initial-candidates.ts";
 import { initialOption } from "./check-options.ts";
 import { isOfTransactions, isWorkload } from "./checkable.ts";
 import { type Budget, type Claim, holdHistory } from "./hold-history.ts";

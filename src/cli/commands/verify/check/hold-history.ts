@@ -1,4 +1,5 @@
 import { existsSync, realpathSync } from "node:fs";
+import { nearest, quoteBack } from "../../../../model/text/nearest.ts";
 import {
   checkRecorded,
   checkRecordedTransactions,
@@ -12,9 +13,8 @@ import {
   type ToldOperation,
   tellRecorded,
   tellRecordedTransactions,
-} from "../../../../check/index.ts";
-import { nearest, quoteBack } from "../../../../model/text/nearest.ts";
-import { usage } from "../../../../runners/cli-error.ts";
+} from "../../../../tools/checkers/index.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
 import { checkableModels, isOfObjects, isOfTransactions, isWorkload } from "./checkable.ts";
 import { isSpecificationFile, loadSpecification } from "./user-specification.ts";
 

@@ -1,5 +1,5 @@
-import { clientOf, placeOf, type ToldCulprit, type ToldOperation } from "../../../../check/index.ts";
-import type { Terminal } from "../../../../search/text/terminal-text.ts";
+import { clientOf, placeOf, type ToldCulprit, type ToldOperation } from "../../../../tools/checkers/index.ts";
+import type { Terminal } from "../../../../tools/reports/text/terminal-text.ts";
 
 const rowsMax = 24;
 const textMax = 34;

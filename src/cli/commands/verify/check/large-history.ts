@@ -1,7 +1,7 @@
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
-import { exitCodeOf } from "../../../../runners/exit-code.ts";
-import { startedProgram } from "../../../../runners/processes/start-program.ts";
-import { markOf } from "../../../../search/text/verdict-text.ts";
+import { startedProgram } from "../../../../tools/child-processes/start-program.ts";
+import { exitCodeOf } from "../../../../tools/errors/exit-code.ts";
+import { markOf } from "../../../../tools/reports/text/verdict-text.ts";
 import { exitCodeOfSignal, stopSignals } from "../../../process/signals.ts";
 import { writeJunit } from "../../../terminal/junit.ts";
 import type { OutputFlags } from "../../../terminal/presentation.ts";

@@ -1,11 +1,11 @@
-import { readHistoryFile } from "../../../../check/formats/recorded-history.ts";
+import { readHistoryFile } from "../../../../tools/checkers/formats/recorded-history.ts";
 import {
   type HistoryFormat,
   type ReadHistoryOptions,
   type RecordedHistory,
   readHistoryFiles,
   type SourceFile,
-} from "../../../../check/index.ts";
+} from "../../../../tools/checkers/index.ts";
 import { type TableFormat, tableFormats, withTable } from "./read-table.ts";
 
 const isTableFormat = (format: unknown): format is TableFormat => tableFormats.includes(format as TableFormat);

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import type { SourceFile } from "../../../../check/index.ts";
-import { usage } from "../../../../runners/cli-error.ts";
+import type { SourceFile } from "../../../../tools/checkers/index.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
 import { decodeText } from "./decode-text.ts";
 
 const reasons: { readonly [code: string]: string } = {

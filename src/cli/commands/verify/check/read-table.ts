@@ -1,14 +1,14 @@
 import { CsvError, type Info, parse } from "csv-parse/sync";
-import type { ParsedFile } from "../../../../check/formats/recorded-history.ts";
-import { SourceText } from "../../../../check/formats/source-text.ts";
+import { counted } from "../../../../model/text/numbers.ts";
+import type { ParsedFile } from "../../../../tools/checkers/formats/recorded-history.ts";
+import { SourceText } from "../../../../tools/checkers/formats/source-text.ts";
 import {
   isHistoryHeader,
   missingColumns,
   recordsOfTable,
   type TableRow,
-} from "../../../../check/formats/table-rows.ts";
-import type { SourceFile } from "../../../../check/index.ts";
-import { counted } from "../../../../model/text/numbers.ts";
+} from "../../../../tools/checkers/formats/table-rows.ts";
+import type { SourceFile } from "../../../../tools/checkers/index.ts";
 
 /** The formats of tables. They are parsed here, because the checkers have no dependencies. */
 export const tableFormats = ["csv", "tsv"] as const;

@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
-import type { RecordedSpecification } from "../../../../check/index.ts";
-import { usage } from "../../../../runners/cli-error.ts";
-import { importUserFile } from "../../../../runners/user-files/import-user-file.ts";
-import { isModulePath } from "../../../../runners/user-files/module-path.ts";
+import type { RecordedSpecification } from "../../../../tools/checkers/index.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
+import { importUserFile } from "../../../../tools/user-files/import-user-file.ts";
+import { isModulePath } from "../../../../tools/user-files/module-path.ts";
 
 /** Whether a model is the path of a file. */
 export const isSpecificationFile = (model: string): boolean => isModulePath(model);

@@ -1,13 +1,13 @@
-import { fairnessText } from "../../../../explore/liveness/liveness.ts";
-import { shellWord } from "../../../../host/shell-word.ts";
 import { counted, grouped } from "../../../../model/text/numbers.ts";
-import type { ExploreReport } from "../../../../search/reports.ts";
-import { bugText, missedBugText } from "../../../../search/text/bug-text.ts";
-import { headOf } from "../../../../search/text/report-head.ts";
-import { violationText } from "../../../../search/text/report-text.ts";
-import { type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
-import { verdictLines } from "../../../../search/text/verdict-text.ts";
-import { sentenceOf } from "../../../../trace/index.ts";
+import { shellWord } from "../../../../service/host/shell-word.ts";
+import { fairnessText } from "../../../../tools/explorer/liveness/liveness.ts";
+import type { ExploreReport } from "../../../../tools/reports/reports.ts";
+import { bugText, missedBugText } from "../../../../tools/reports/text/bug-text.ts";
+import { headOf } from "../../../../tools/reports/text/report-head.ts";
+import { violationText } from "../../../../tools/reports/text/report-text.ts";
+import { type Terminal, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
+import { verdictLines } from "../../../../tools/reports/text/verdict-text.ts";
+import { sentenceOf } from "../../../../tools/trace/index.ts";
 
 const bytesAMegabyte = 1 << 20;
 

@@ -1,14 +1,18 @@
 import { type Command, Option } from "commander";
-import { type Outcome, worst } from "../../../../check/index.ts";
 import type { SystemModel } from "../../../../model/index.ts";
 import { networkModels, nodeModels, timingModels } from "../../../../model/index.ts";
 import { grouped } from "../../../../model/text/numbers.ts";
-import { usage } from "../../../../runners/cli-error.ts";
-import { codeVersion } from "../../../../runners/code-version.ts";
-import { exitCodeOfSearch } from "../../../../runners/exit-code.ts";
-import { scenarioOf } from "../../../../runners/tasks/load-scenario.ts";
-import { mutantOf } from "../../../../runners/tasks/mutants.ts";
-import { lostExploration } from "../../../../runners/workers/lost-exploration.ts";
+import { type Outcome, worst } from "../../../../tools/checkers/index.ts";
+import { usage } from "../../../../tools/errors/cli-error.ts";
+import { exitCodeOfSearch } from "../../../../tools/errors/exit-code.ts";
+import { codeVersion } from "../../../../tools/package/code-version.ts";
+import type { DrawnViolation } from "../../../../tools/reports/draw-violation.ts";
+import { bugNamed } from "../../../../tools/reports/find-bug.ts";
+import type { Settings } from "../../../../tools/reports/reference-models.ts";
+import { isReferenceId, referenceOf } from "../../../../tools/reports/reference-models.ts";
+import type { ExploreReport } from "../../../../tools/reports/reports.ts";
+import { propertyTitle } from "../../../../tools/reports/text/property-title.ts";
+import { lostExploration } from "../../../../tools/workers/lost-exploration.ts";
 import {
   type ExploreTask,
   phaseLoading,
@@ -17,13 +21,9 @@ import {
   pulsePhase,
   pulseRuns,
   type ScenarioReference,
-} from "../../../../runners/workers/search-task.ts";
-import type { DrawnViolation } from "../../../../search/draw-violation.ts";
-import { bugNamed } from "../../../../search/find-bug.ts";
-import type { Settings } from "../../../../search/reference-models.ts";
-import { isReferenceId, referenceOf } from "../../../../search/reference-models.ts";
-import type { ExploreReport } from "../../../../search/reports.ts";
-import { propertyTitle } from "../../../../search/text/property-title.ts";
+} from "../../../../tools/workers/search-task.ts";
+import { scenarioOf } from "../../../../tools/workers/tasks/load-scenario.ts";
+import { mutantOf } from "../../../../tools/workers/tasks/mutants.ts";
 import {
   deprecatedAlias,
   exerciseOption,

@@ -1,4 +1,4 @@
-import type { HistoryEvent } from "../../../../runners/maelstrom/recorder.ts";
+import type { HistoryEvent } from "../../../../tools/maelstrom/recorder.ts";
 
 type Operation = readonly [f: string, key: unknown, value: unknown];
 

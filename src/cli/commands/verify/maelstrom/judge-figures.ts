@@ -1,8 +1,8 @@
-import type { Outcome } from "../../../../check/index.ts";
 import { counted, grouped } from "../../../../model/text/numbers.ts";
-import type { FailureExample } from "../../../../runners/maelstrom/recorder.ts";
-import type { Lag } from "../../../../runners/maelstrom/scheduler.ts";
-import type { TestSettings } from "../../../../runners/maelstrom/settings.ts";
+import type { Outcome } from "../../../../tools/checkers/index.ts";
+import type { FailureExample } from "../../../../tools/maelstrom/recorder.ts";
+import type { Lag } from "../../../../tools/maelstrom/scheduler.ts";
+import type { TestSettings } from "../../../../tools/maelstrom/settings.ts";
 import type { Thresholds } from "./challenges.ts";
 import type { Statistics } from "./statistics.ts";
 

@@ -3,6 +3,8 @@
  * without the answers that Maelstrom ignores. What fails only the first check is reported as a stricter rule,
  * as are the violations of stricter-rules.ts.
  */
+
+import { counted } from "../../../../model/text/numbers.ts";
 import {
   type AnomalyKind,
   anomaliesForbiddenBy,
@@ -10,12 +12,11 @@ import {
   type RecordedHistory,
   type RecordedVerdict,
   worst,
-} from "../../../../check/index.ts";
-import { counted } from "../../../../model/text/numbers.ts";
-import { type HistoryEvent, historyText } from "../../../../runners/maelstrom/recorder.ts";
-import type { TestRun } from "../../../../runners/maelstrom/run-test.ts";
-import { setStatistics } from "../../../../runners/maelstrom/set-statistics.ts";
-import type { WorkloadName } from "../../../../runners/maelstrom/settings.ts";
+} from "../../../../tools/checkers/index.ts";
+import { type HistoryEvent, historyText } from "../../../../tools/maelstrom/recorder.ts";
+import type { TestRun } from "../../../../tools/maelstrom/run-test.ts";
+import { setStatistics } from "../../../../tools/maelstrom/set-statistics.ts";
+import type { WorkloadName } from "../../../../tools/maelstrom/settings.ts";
 import { type Claim, claimOf, holdHistory } from "../check/hold-history.ts";
 import { parseHistory } from "../check/parse-history.ts";
 import { futureRead, withoutIgnoredReads } from "./ignored-reads.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import type { HistoryEvent } from "../../../../runners/maelstrom/recorder.ts";
-import type { TestRun } from "../../../../runners/maelstrom/run-test.ts";
-import type { TestSettings, WorkloadName } from "../../../../runners/maelstrom/settings.ts";
+import type { HistoryEvent } from "../../../../tools/maelstrom/recorder.ts";
+import type { TestRun } from "../../../../tools/maelstrom/run-test.ts";
+import type { TestSettings, WorkloadName } from "../../../../tools/maelstrom/settings.ts";
 import { judgeRun } from "./judge-run.ts";
 import type { TestFlags } from "./test-flags.ts";
 

@@ -4,9 +4,9 @@ import {
   type RecordedHistory,
   type RecordedVerdict,
   worst,
-} from "../../../../check/index.ts";
-import type { TestRun } from "../../../../runners/maelstrom/run-test.ts";
-import type { TestSettings } from "../../../../runners/maelstrom/settings.ts";
+} from "../../../../tools/checkers/index.ts";
+import type { TestRun } from "../../../../tools/maelstrom/run-test.ts";
+import type { TestSettings } from "../../../../tools/maelstrom/settings.ts";
 import { asSentence } from "../check/check-report.ts";
 import { challenges } from "./challenges.ts";
 import {

@@ -1,10 +1,10 @@
 import type { Command } from "commander";
-import { errorText } from "../../../../host/error-text.ts";
-import { type CliError, usage } from "../../../../runners/cli-error.ts";
-import { exitCodeOfSearch, exitHolds } from "../../../../runners/exit-code.ts";
-import { type RunOptions, runTest, type TestRun } from "../../../../runners/maelstrom/run-test.ts";
-import type { TestSettings } from "../../../../runners/maelstrom/settings.ts";
-import { escapeControls } from "../../../../search/text/terminal-text.ts";
+import { errorText } from "../../../../service/host/error-text.ts";
+import { type CliError, usage } from "../../../../tools/errors/cli-error.ts";
+import { exitCodeOfSearch, exitHolds } from "../../../../tools/errors/exit-code.ts";
+import { type RunOptions, runTest, type TestRun } from "../../../../tools/maelstrom/run-test.ts";
+import type { TestSettings } from "../../../../tools/maelstrom/settings.ts";
+import { escapeControls } from "../../../../tools/reports/text/terminal-text.ts";
 import { exitCodes, type Finish } from "../../../options/common-options.ts";
 import { checkOutputFile, writeOutputFile } from "../../../options/output-file.ts";
 import { Interrupt } from "../../../process/interrupt.ts";

@@ -1,7 +1,5 @@
 import { existsSync, mkdirSync, rmSync, symlinkSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { historyPage, type ToldCulprit } from "../../../../check/index.ts";
-import { callCountsOf } from "../../../../check/recorded/call-counts.ts";
 import {
   type EventId,
   type TraceEvent,
@@ -10,10 +8,12 @@ import {
   traceFormat,
   traceVersion,
 } from "../../../../model/index.ts";
-import { codeVersion } from "../../../../runners/code-version.ts";
-import { historyText } from "../../../../runners/maelstrom/recorder.ts";
-import type { TestRun } from "../../../../runners/maelstrom/run-test.ts";
-import { eventLine, headerLine } from "../../../../trace/file/trace-file.ts";
+import { historyPage, type ToldCulprit } from "../../../../tools/checkers/index.ts";
+import { callCountsOf } from "../../../../tools/checkers/recorded/call-counts.ts";
+import { historyText } from "../../../../tools/maelstrom/recorder.ts";
+import type { TestRun } from "../../../../tools/maelstrom/run-test.ts";
+import { codeVersion } from "../../../../tools/package/code-version.ts";
+import { eventLine, headerLine } from "../../../../tools/trace/file/trace-file.ts";
 import { writeFailure, writeOutputFile } from "../../../options/output-file.ts";
 import { errorSentences } from "../check/call-table.ts";
 import { tellHistory } from "../check/hold-history.ts";

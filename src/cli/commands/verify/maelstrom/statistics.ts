@@ -1,9 +1,9 @@
 import { counted, grouped } from "../../../../model/text/numbers.ts";
-import { exactText } from "../../../../runners/maelstrom/exact-json.ts";
-import type { MessageCounts } from "../../../../runners/maelstrom/network.ts";
-import type { TestRun } from "../../../../runners/maelstrom/run-test.ts";
-import { type SetStatistics, setStatistics } from "../../../../runners/maelstrom/set-statistics.ts";
-import type { WorkloadName } from "../../../../runners/maelstrom/settings.ts";
+import { exactText } from "../../../../tools/maelstrom/exact-json.ts";
+import type { MessageCounts } from "../../../../tools/maelstrom/network.ts";
+import type { TestRun } from "../../../../tools/maelstrom/run-test.ts";
+import { type SetStatistics, setStatistics } from "../../../../tools/maelstrom/set-statistics.ts";
+import type { WorkloadName } from "../../../../tools/maelstrom/settings.ts";
 
 interface Outcomes {
   ok: number;

@@ -2,13 +2,17 @@
  * A node that does nothing satisfies a weak consistency model. These rules catch such a node. They depend on how the
  * runner's clients behave, so `quorate check` doesn't have them.
  */
-import type { RecordedHistory } from "../../../../check/index.ts";
-import { findEarlyRead } from "../../../../check/recorded/plain-causes.ts";
-import { type TransactionWorkload, transactionHistory } from "../../../../check/recorded/transaction-history.ts";
+
 import { grouped } from "../../../../model/text/numbers.ts";
-import { toBigInt } from "../../../../runners/maelstrom/exact-json.ts";
-import type { HistoryEvent } from "../../../../runners/maelstrom/recorder.ts";
-import type { TestRun } from "../../../../runners/maelstrom/run-test.ts";
+import type { RecordedHistory } from "../../../../tools/checkers/index.ts";
+import { findEarlyRead } from "../../../../tools/checkers/recorded/plain-causes.ts";
+import {
+  type TransactionWorkload,
+  transactionHistory,
+} from "../../../../tools/checkers/recorded/transaction-history.ts";
+import { toBigInt } from "../../../../tools/maelstrom/exact-json.ts";
+import type { HistoryEvent } from "../../../../tools/maelstrom/recorder.ts";
+import type { TestRun } from "../../../../tools/maelstrom/run-test.ts";
 
 /** Returns a sentence on the violation, if there is one. */
 export type StricterRule = (run: TestRun, history: RecordedHistory) => string | undefined;

@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { type ConsistencyModel, consistencyModels } from "../../../../check/index.ts";
+import { type ConsistencyModel, consistencyModels } from "../../../../tools/checkers/index.ts";
 import {
   type FaultKind,
   faultKinds,
@@ -9,7 +9,7 @@ import {
   topologyNames,
   type WorkloadName,
   workloadNames,
-} from "../../../../runners/maelstrom/settings.ts";
+} from "../../../../tools/maelstrom/settings.ts";
 import { junitOption } from "../../../options/common-options.ts";
 import { list, secondsOption, wholeNumber } from "../../../options/option-values.ts";
 import type { OutputFlags } from "../../../terminal/presentation.ts";

@@ -1,9 +1,14 @@
-import type { Outcome, RecordedVerdict, Verdict } from "../../../../check/index.ts";
 import { counted, grouped } from "../../../../model/text/numbers.ts";
-import type { NodeFailure } from "../../../../runners/maelstrom/cluster.ts";
-import { faultKinds } from "../../../../runners/maelstrom/settings.ts";
-import { escapeControls, plainTerminal, type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
-import { markOf, verdictLines } from "../../../../search/text/verdict-text.ts";
+import type { Outcome, RecordedVerdict, Verdict } from "../../../../tools/checkers/index.ts";
+import type { NodeFailure } from "../../../../tools/maelstrom/cluster.ts";
+import { faultKinds } from "../../../../tools/maelstrom/settings.ts";
+import {
+  escapeControls,
+  plainTerminal,
+  type Terminal,
+  wrapText,
+} from "../../../../tools/reports/text/terminal-text.ts";
+import { markOf, verdictLines } from "../../../../tools/reports/text/verdict-text.ts";
 import type { TestCase } from "../../../terminal/junit.ts";
 import type { Presentation } from "../../../terminal/presentation.ts";
 import { terminalOf } from "../../../terminal/terminal.ts";

@@ -1,7 +1,7 @@
-import { worst } from "../../../../check/index.ts";
-import { isClaimed } from "../../../../lab/catalog/claimed-models.ts";
-import { findingOf } from "../../../../search/cell.ts";
-import { modelText } from "../../../../search/text/report-head.ts";
+import { isClaimed } from "../../../../course/lab/catalog/claimed-models.ts";
+import { worst } from "../../../../tools/checkers/index.ts";
+import { findingOf } from "../../../../tools/reports/cell.ts";
+import { modelText } from "../../../../tools/reports/text/report-head.ts";
 import type { TestCase } from "../../../terminal/junit.ts";
 import type { Presentation } from "../../../terminal/presentation.ts";
 import { terminalOf } from "../../../terminal/terminal.ts";

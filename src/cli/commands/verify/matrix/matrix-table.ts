@@ -1,14 +1,14 @@
-import { thrownId } from "../../../../check/properties/thrown-id.ts";
-import { type Claim, claimedModels, describeStep, isClaimed } from "../../../../lab/catalog/claimed-models.ts";
-import { type Expectation, theoryText } from "../../../../lab/catalog/theory.ts";
+import { type Claim, claimedModels, describeStep, isClaimed } from "../../../../course/lab/catalog/claimed-models.ts";
+import { type Expectation, theoryText } from "../../../../course/lab/catalog/theory.ts";
 import { describeModel, type SystemModel } from "../../../../model/index.ts";
 import { counted } from "../../../../model/text/numbers.ts";
-import { findingOf } from "../../../../search/cell.ts";
-import type { CellReport } from "../../../../search/reports.ts";
-import { propertyTitle } from "../../../../search/text/property-title.ts";
-import { modelText } from "../../../../search/text/report-head.ts";
-import { type Terminal, wrapText } from "../../../../search/text/terminal-text.ts";
-import { markOf } from "../../../../search/text/verdict-text.ts";
+import { thrownId } from "../../../../tools/checkers/properties/thrown-id.ts";
+import { findingOf } from "../../../../tools/reports/cell.ts";
+import type { CellReport } from "../../../../tools/reports/reports.ts";
+import { propertyTitle } from "../../../../tools/reports/text/property-title.ts";
+import { modelText } from "../../../../tools/reports/text/report-head.ts";
+import { type Terminal, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
+import { markOf } from "../../../../tools/reports/text/verdict-text.ts";
 
 /** What a search found, and what theory expects. */
 export type MatrixCell = CellReport & Expectation;

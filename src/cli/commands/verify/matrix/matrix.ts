@@ -1,19 +1,19 @@
 import { type Command, Option } from "commander";
-import { isClaimed, isSameModel, modelsAround } from "../../../../lab/catalog/claimed-models.ts";
-import { type Expectation, expectationByClaim, expectationOf } from "../../../../lab/catalog/theory.ts";
-import { findScenario, scenarios } from "../../../../lab/index.ts";
+import { isClaimed, isSameModel, modelsAround } from "../../../../course/lab/catalog/claimed-models.ts";
+import { type Expectation, expectationByClaim, expectationOf } from "../../../../course/lab/catalog/theory.ts";
+import { findScenario, scenarios } from "../../../../course/lab/index.ts";
 import { describeModel, type SystemModel } from "../../../../model/index.ts";
-import { type CliError, usage } from "../../../../runners/cli-error.ts";
-import { codeVersion } from "../../../../runners/code-version.ts";
-import { exitCodeOfSearch, exitFault } from "../../../../runners/exit-code.ts";
-import { type ScenarioDescription, settingsFor } from "../../../../runners/tasks/scenario-description.ts";
-import { type LoadedCode, watchLoadedCode } from "../../../../runners/user-files/late-code.ts";
-import { lossError, lostCell } from "../../../../runners/workers/lost-report.ts";
-import type { CellTask, ScenarioReference } from "../../../../runners/workers/search-task.ts";
-import type { Settings } from "../../../../search/reference-models.ts";
-import type { CellReport } from "../../../../search/reports.ts";
-import { jobsOf, type Shard } from "../../../../search/shards/shard.ts";
-import type { Scenario } from "../../../../simulate/index.ts";
+import { type CliError, usage } from "../../../../tools/errors/cli-error.ts";
+import { exitCodeOfSearch, exitFault } from "../../../../tools/errors/exit-code.ts";
+import { codeVersion } from "../../../../tools/package/code-version.ts";
+import type { Settings } from "../../../../tools/reports/reference-models.ts";
+import type { CellReport } from "../../../../tools/reports/reports.ts";
+import { jobsOf, type Shard } from "../../../../tools/reports/shards/shard.ts";
+import type { Scenario } from "../../../../tools/simulator/index.ts";
+import { type LoadedCode, watchLoadedCode } from "../../../../tools/user-files/late-code.ts";
+import { lossError, lostCell } from "../../../../tools/workers/lost-report.ts";
+import type { CellTask, ScenarioReference } from "../../../../tools/workers/search-task.ts";
+import { type ScenarioDescription, settingsFor } from "../../../../tools/workers/tasks/scenario-description.ts";
 import {
   cacheOption,
   type Finish,

@@ -1,4 +1,4 @@
-import type { MutantReport } from "../../../../search/reports.ts";
+import type { MutantReport } from "../../../../tools/reports/reports.ts";
 
 const row = (...cells: readonly (string | number)[]): string => `| ${cells.join(" | ")} |`;
 

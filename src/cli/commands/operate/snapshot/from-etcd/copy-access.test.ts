@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { usage } from "../../../../../runners/cli-error.ts";
-import { codes, Status } from "../../../../../server/frontends/etcd/statuses.ts";
+import { codes, Status } from "../../../../../service/server/frontends/etcd/statuses.ts";
+import { usage } from "../../../../../tools/errors/cli-error.ts";
 import { permissionsOf, rulesOfEtcd } from "./copy-access.ts";
 import type { EtcdSource } from "./etcd-source.ts";
 

@@ -1,12 +1,19 @@
 // Reads the users and roles of etcd. Its API shows neither passwords nor their hashes.
-import { bytesOf } from "../../../../../client/kv/latin1-bytes.ts";
+
 import { byteSize } from "../../../../../model/text/numbers.ts";
-import { usage } from "../../../../../runners/cli-error.ts";
-import type { Decoded } from "../../../../../server/frontends/etcd/schema/message-types.ts";
-import { codes } from "../../../../../server/frontends/etcd/statuses.ts";
-import { noAccess, type Rules, rulesBytes, type User, withRows } from "../../../../../store/auth/access-state.ts";
-import { accessLimits, type Permission, root } from "../../../../../store/auth/access-types.ts";
-import { hashPassword } from "../../../../../wire/passwords.ts";
+import { bytesOf } from "../../../../../service/client/kv/latin1-bytes.ts";
+import type { Decoded } from "../../../../../service/server/frontends/etcd/schema/message-types.ts";
+import { codes } from "../../../../../service/server/frontends/etcd/statuses.ts";
+import {
+  noAccess,
+  type Rules,
+  rulesBytes,
+  type User,
+  withRows,
+} from "../../../../../service/store/auth/access-state.ts";
+import { accessLimits, type Permission, root } from "../../../../../service/store/auth/access-types.ts";
+import { hashPassword } from "../../../../../service/wire/passwords.ts";
+import { usage } from "../../../../../tools/errors/cli-error.ts";
 import type { EtcdOptions } from "./etcd-options.ts";
 import { type EtcdSource, statusIn } from "./etcd-source.ts";
 

@@ -1,14 +1,15 @@
 // Reads the keys of etcd at one revision, and its leases, as chunks of a snapshot.
-import { bytesOf, copyOf } from "../../../../../client/kv/latin1-bytes.ts";
+
 import { grouped } from "../../../../../model/text/numbers.ts";
-import { usage } from "../../../../../runners/cli-error.ts";
-import { countOf, idOf, int64Of } from "../../../../../server/frontends/etcd/schema/integers.ts";
-import type { Decoded } from "../../../../../server/frontends/etcd/schema/message-types.ts";
-import { etcdTtlMs } from "../../../../../store/etcd/dialect.ts";
-import type { EtcdKeyValue, LeaseId } from "../../../../../store/etcd/etcd-types.ts";
-import { coordinationLimits, keyValueLimits } from "../../../../../store/index.ts";
-import { leaseNumberOf } from "../../../../../store/leases/lease-id.ts";
-import type { ImportedChunk, ImportedLease } from "../../../../../store/snapshots/imported.ts";
+import { bytesOf, copyOf } from "../../../../../service/client/kv/latin1-bytes.ts";
+import { countOf, idOf, int64Of } from "../../../../../service/server/frontends/etcd/schema/integers.ts";
+import type { Decoded } from "../../../../../service/server/frontends/etcd/schema/message-types.ts";
+import { etcdTtlMs } from "../../../../../service/store/etcd/dialect.ts";
+import type { EtcdKeyValue, LeaseId } from "../../../../../service/store/etcd/etcd-types.ts";
+import { coordinationLimits, keyValueLimits } from "../../../../../service/store/index.ts";
+import { leaseNumberOf } from "../../../../../service/store/leases/lease-id.ts";
+import type { ImportedChunk, ImportedLease } from "../../../../../service/store/snapshots/imported.ts";
+import { usage } from "../../../../../tools/errors/cli-error.ts";
 import { pagesOf } from "./etcd-pages.ts";
 import type { EtcdSource } from "./etcd-source.ts";
 

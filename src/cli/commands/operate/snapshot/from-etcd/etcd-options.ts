@@ -1,9 +1,9 @@
 // The options of `quorate snapshot from-etcd`. Their names and environment variables are those of etcdctl.
 import { readFileSync } from "node:fs";
 import { type ConnectionOptions, createSecureContext } from "node:tls";
-import { errorText } from "../../../../../host/error-text.ts";
-import { trustAnchorsIn } from "../../../../../host/tls/authorities.ts";
-import { usage } from "../../../../../runners/cli-error.ts";
+import { errorText } from "../../../../../service/host/error-text.ts";
+import { trustAnchorsIn } from "../../../../../service/host/tls/authorities.ts";
+import { usage } from "../../../../../tools/errors/cli-error.ts";
 
 export interface EtcdFlags {
   readonly endpoints: string;

@@ -1,6 +1,6 @@
 // Reads all keys of a live etcd in pages that cost it little memory and time.
-import { countOf } from "../../../../../server/frontends/etcd/schema/integers.ts";
-import type { Decoded } from "../../../../../server/frontends/etcd/schema/message-types.ts";
+import { countOf } from "../../../../../service/server/frontends/etcd/schema/integers.ts";
+import type { Decoded } from "../../../../../service/server/frontends/etcd/schema/message-types.ts";
 import { type EtcdSource, isTooLong } from "./etcd-source.ts";
 
 /**

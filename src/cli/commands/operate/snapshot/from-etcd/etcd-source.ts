@@ -1,16 +1,16 @@
 import type { ClientHttp2Session } from "node:http2";
 import { setTimeout as sleep } from "node:timers/promises";
-import { CliError, usage } from "../../../../../runners/cli-error.ts";
-import { exitUnavailable, exitUsage } from "../../../../../runners/exit-code.ts";
-import { escapeControls } from "../../../../../search/text/terminal-text.ts";
 import {
   connectGrpc,
   GrpcClientCall,
   type GrpcRequest,
   type GrpcResponse,
   noStatus,
-} from "../../../../../server/frontends/etcd/grpc/grpc-client.ts";
-import { codes, Status, statusOfRefusal } from "../../../../../server/frontends/etcd/statuses.ts";
+} from "../../../../../service/server/frontends/etcd/grpc/grpc-client.ts";
+import { codes, Status, statusOfRefusal } from "../../../../../service/server/frontends/etcd/statuses.ts";
+import { CliError, usage } from "../../../../../tools/errors/cli-error.ts";
+import { exitUnavailable, exitUsage } from "../../../../../tools/errors/exit-code.ts";
+import { escapeControls } from "../../../../../tools/reports/text/terminal-text.ts";
 import type { EtcdOptions } from "./etcd-options.ts";
 
 /** A longer response is refused as soon as its first bytes arrive, which bounds the memory that copying needs. */

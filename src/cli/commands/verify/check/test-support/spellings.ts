@@ -2,7 +2,7 @@
  * Writes a history in each format that `quorate check` accepts, with randomly chosen names and conventions.
  */
 
-import type { SourceFile } from "../../../../../check/index.ts";
+import type { SourceFile } from "../../../../../tools/checkers/index.ts";
 import { type Call, type Draw, pick } from "./reference-objects.ts";
 
 export interface Spelled {

@@ -1,0 +1,53 @@
+import vm from "node:vm";
+import { remedies } from "../../tools/workers/tasks/forbidden-globals.ts";
+
+/**
+ * The classes that the realm shares with the host. The host copies states and messages with its own classes, and
+ * `instanceof` must hold for the copies too.
+ */
+const dataClasses = [Object, Array, Map, Set, Uint8Array];
+
+/**
+ * The script that sets up the new realm. It silences `console`, because a search calls handlers millions of times and
+ * the output is reserved for the report. It freezes the globals, so that simulated processes can't share data through
+ * them.
+ */
+const setUp = `"use strict"; ({ time, chance, timers }, clone, outer) => {
+  const refusal = (name, remedy) => function () {
+    throw new Error(name + " is not available in protocols: " + remedy);
+  };
+  Math.random = refusal("Math.random", chance);
+  globalThis.Date = Object.assign(refusal("Date", time), { now: refusal("Date", time) });
+  for (const name of ["setTimeout", "setInterval", "setImmediate", "queueMicrotask"])
+    globalThis[name] = refusal(name, timers);
+  globalThis.console = Object.fromEntries(Object.keys(console).map((name) => [name, () => {}]));
+  globalThis.structuredClone = (value) => clone(value);
+  const isInstance = Function.prototype[Symbol.hasInstance];
+  for (const twin of outer)
+    Object.defineProperty(globalThis[twin.name], Symbol.hasInstance, {
+      value(value) {
+        return isInstance.call(this, value) || (this === globalThis[twin.name] && value instanceof twin);
+      },
+    });
+  const seen = new Set();
+  const freeze = (value) => {
+    if (Object(value) !== value || seen.has(value)) return;
+    seen.add(value);
+    Object.freeze(value);
+    freeze(Object.getPrototypeOf(value));
+    for (const key of Reflect.ownKeys(value)) freeze(Object.getOwnPropertyDescriptor(value, key).value);
+  };
+  freeze(globalThis);
+}`;
+
+/**
+ * Creates a JavaScript realm that has only the language's own globals, frozen, and none of Node's. It stops accidents
+ * and simple tricks. It is not a sandbox: the objects that handlers receive lead back to the host's realm.
+ */
+export const closedRealm = (): vm.Context => {
+  // The global object of an ordinary context can't be frozen. The types of Node 20 lack the constant.
+  const plainGlobal = Reflect.get(vm.constants, "DONT_CONTEXTIFY") as unknown as vm.Context;
+  const realm = vm.createContext(plainGlobal, { codeGeneration: { strings: false, wasm: false } });
+  vm.runInContext(setUp, realm, { filename: "node:closed-realm" })(remedies, structuredClone, dataClasses);
+  return realm;
+};

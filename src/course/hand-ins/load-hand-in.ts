@@ -1,0 +1,53 @@
+import { realpathSync, statSync } from "node:fs";
+import { basename } from "node:path";
+import { usage } from "../../tools/errors/cli-error.ts";
+import { sourceHash } from "../../tools/package/source-hash.ts";
+import type { AnyScenario } from "../../tools/simulator/index.ts";
+import { hashOfProgram } from "../../tools/user-files/build-bundle.ts";
+import { loadError } from "../../tools/user-files/load-error.ts";
+import { isModulePath } from "../../tools/user-files/module-path.ts";
+import { handInScenario, stackOf } from "../lab/exercises/hand-in.ts";
+import { findExercise } from "../lab/exercises/index.ts";
+import { withoutVariables } from "../lab/exercises/without-variables.ts";
+import { declaredExercise, type Exercise } from "../textbook/exercise.setup.ts";
+import { closedRealm } from "./closed-realm.ts";
+import { compileHandIn } from "./compile-hand-in.ts";
+import { handInBytesMax, handInText } from "./hand-in-text.ts";
+import { loadExercise } from "./load-exercise.ts";
+
+/**
+ * The exercise for which a file is a hand-in, or undefined. `given` is the value of `--exercise`. With it, a file that
+ * solves something else is a usage error, so that the file never runs outside the loader of hand-ins.
+ */
+export const exerciseOf = async (path: string, given?: string): Promise<Exercise | undefined> => {
+  const name = statSync(path).size > handInBytesMax ? undefined : declaredExercise(handInText(path));
+  if (given === undefined) return findExercise(name);
+  const exercise = await loadExercise(given);
+  if (exercise.name === name) return exercise;
+  throw usage(`${basename(path)} lacks the line \`export const exercise = "${exercise.name}";\` of its starting file.`);
+};
+
+/** The hash of a hand-in, together with a teacher's file that defines its exercise. */
+export const hashOfHandIn = async (path: string, given = ""): Promise<string> => {
+  const own = await hashOfProgram(path, []);
+  return isModulePath(given) ? sourceHash([{ name: own, text: await hashOfProgram(realpathSync(given), []) }]) : own;
+};
+
+/** The exercise's scenario with the stacks of a hand-in, and the hash of the file. Throws a usage error. */
+export const loadHandIn = async (
+  exercise: Exercise,
+  path: string,
+  given: string | undefined,
+): Promise<{ readonly scenario: AnyScenario; readonly hash: string }> => {
+  const real = realpathSync(path);
+  const realm = closedRealm();
+  try {
+    const { evaluate, locate } = await compileHandIn(real, exercise.roles, realm);
+    const stacks = exercise.roles.map(
+      (role) => [role, withoutVariables(() => stackOf(evaluate(), role), locate)] as const,
+    );
+    return { scenario: handInScenario(exercise, Object.fromEntries(stacks)), hash: await hashOfHandIn(real, given) };
+  } catch (thrown) {
+    throw loadError(basename(path), thrown);
+  }
+};

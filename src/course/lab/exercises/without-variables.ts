@@ -1,0 +1,59 @@
+import { type AnyBound, type Blueprint, blueprintOf, type ErasedModule } from "../../../model/index.ts";
+import { checkPlainData } from "./check-plain-data.ts";
+
+type Table = { readonly [name: string]: unknown };
+type Rethrown = (thrown: unknown) => unknown;
+
+/** A copy of an object whose functions are looked up anew for each call. */
+const forwarding = <T extends object>(first: T, again: () => T, module: ErasedModule, rethrown: Rethrown): T => {
+  const forward =
+    (name: string) =>
+    (...args: readonly unknown[]): unknown => {
+      try {
+        const table = again() as Table;
+        const result = Reflect.apply(table[name] as () => unknown, table, args);
+        checkPlainData(module, args);
+        return result;
+      } catch (thrown) {
+        throw rethrown(thrown);
+      }
+    };
+  return Object.fromEntries(
+    Object.entries(first).map(([name, value]) => [name, typeof value === "function" ? forward(name) : value]),
+  ) as T;
+};
+
+const forwardingModule = (first: ErasedModule, again: () => ErasedModule, rethrown: Rethrown): ErasedModule => ({
+  ...forwarding(first, again, first, rethrown),
+  upon: Object.fromEntries(
+    Object.entries(first.upon).map(([port, table]) => [
+      port,
+      forwarding(table, () => again().upon[port]!, first, rethrown),
+    ]),
+  ),
+});
+
+/**
+ * Returns a stack like the one from `create`, except that every call of a handler goes to a newly created stack. So a
+ * variable outside the module's state never keeps a value. In a simulation, such a variable would otherwise be shared
+ * by all processes and survive their crashes. `rethrown` may replace a handler's error with a clearer one.
+ */
+export const withoutVariables = (create: () => AnyBound, rethrown: Rethrown = (thrown) => thrown): AnyBound => {
+  // A stack that is used twice gets only one copy, because `shared` recognizes a stack by its identity.
+  const copies = new Map<Blueprint, Blueprint>();
+  const copyOf = (first: Blueprint, again: () => Blueprint): Blueprint => {
+    if (!copies.has(first)) copies.set(first, newCopy(first, again));
+    return copies.get(first)!;
+  };
+  const newCopy = (first: Blueprint, again: () => Blueprint): Blueprint => {
+    const inner = <B extends Blueprint>(whole: B, part: (whole: B) => Blueprint): Blueprint =>
+      copyOf(part(whole), () => part(again() as B));
+    if (first.kind === "network") return first;
+    if (first.kind === "many") return { ...first, template: inner(first, ({ template }) => template) };
+    if (first.kind !== "module") return { ...first, one: inner(first, ({ one }) => one) };
+    const ports = Object.keys(first.below).map((port) => [port, inner(first, ({ below }) => below[port]!)] as const);
+    const module = forwardingModule(first.module, () => (again() as typeof first).module, rethrown);
+    return { kind: "module", module, below: Object.fromEntries(ports) };
+  };
+  return copyOf(blueprintOf(create()), () => blueprintOf(create())) as AnyBound;
+};

@@ -1,0 +1,95 @@
+import type { ErasedModule } from "../../../../model/index.ts";
+import {
+  type AnyScenario,
+  type Fault,
+  integer,
+  prepare,
+  type Scenario,
+  type Setup,
+  UsageError,
+} from "../../../../tools/simulator/index.ts";
+import { type UnknownMachine, upgradeProperties } from "./properties.ts";
+import { upgradingHost } from "./upgrading-host.ts";
+
+/** The time between two restarts, which is enough for an election and a few calls. */
+const stageMs = 300;
+const downMs = 100;
+/** By the first restart, the old version has usually written a log and a snapshot. */
+const firstMs = 800;
+/** Minimum calls of each client, so that every stage has some. */
+const callsMin = 10;
+
+/** Extracts a scenario's state machine and the module that hosts it. */
+const versionOf = (scenario: AnyScenario, which: string): { machine: UnknownMachine; host: ErasedModule } => {
+  const seen = new Map<string, unknown>();
+  const keep = (name: string) => (value: unknown) => seen.set(name, value).get(name);
+  prepare(scenario, {}, {}, { rules: { machine: keep("machine"), host: keep("host") } });
+  if (seen.size < 2)
+    throw new UsageError(
+      `the ${which} scenario, ${scenario.id}, has no replicated state machine: make it with replicate(machine).scenario({ … })`,
+    );
+  return { machine: seen.get("machine") as UnknownMachine, host: seen.get("host") as ErasedModule };
+};
+
+/** Restarts the replicas one by one, and spreads the calls over that time. Random crashes upgrade a replica earlier. */
+const rolling = (setup: Setup, replicas: number): Setup => {
+  const windowMs = Math.max(setup.windowMs ?? 0, firstMs + replicas * stageMs);
+  const restarts = Array.from({ length: replicas }, (_, node): Fault => {
+    const at = firstMs + node * stageMs;
+    return { kind: "crash", at, node, recoverAt: at + downMs };
+  });
+  return {
+    ...setup,
+    windowMs,
+    plan: [...(setup.plan ?? []), ...restarts],
+    workload: (draw) =>
+      setup.workload(draw).map(({ calls, ...script }) => {
+        const pauseMsMax = Math.ceil((2 * windowMs) / calls.length);
+        return { ...script, calls: calls.map((call) => ({ ...call, afterMs: draw.pause("upgrade", pauseMsMax) })) };
+      }),
+  };
+};
+
+/**
+ * A rolling upgrade from one version of a state machine to another. Both scenarios come from `replicate`. Clients make
+ * the calls of the old one, since new commands may only be sent once every replica knows them.
+ *
+ * @throws UsageError.
+ */
+export const upgradeScenario = (from: AnyScenario, to: AnyScenario): AnyScenario => {
+  const [old, next] = [versionOf(from, "old"), versionOf(to, "new")];
+  const { name, version } = old.machine;
+  if (next.machine.name !== name)
+    throw new UsageError(
+      `the state machine "${name}" is now named "${next.machine.name}", and would refuse its snapshots: keep the name`,
+    );
+  if (next.machine.version < version)
+    throw new UsageError(
+      `the version of "${name}" goes down from ${version} to ${next.machine.version}, so it would refuse the old snapshots: are old and new swapped?`,
+    );
+  const base = from as unknown as Scenario;
+  const calls = Math.max(callsMin, Number(base.parameters["calls"]?.default ?? 0));
+  const upgrade: Scenario = {
+    id: `${to.id}-upgrade`,
+    rows: [],
+    title: `${to.title}: a rolling upgrade, with the calls of the old version`,
+    model: { ...base.model, nodes: "crash-recovery" },
+    parameters: { ...base.parameters, calls: integer("calls of each client", calls, 1, 1_000) },
+    setup(parameters, model, rules, settings) {
+      const setup = base.setup(
+        parameters,
+        model,
+        {
+          ...rules,
+          host: () => upgradingHost(old.host, next.host, version),
+        },
+        settings,
+      );
+      // SMR4 would read the states and snapshots of new replicas with the old code.
+      const kept = setup.properties.filter(({ id }) => id !== "SMR4");
+      const properties = [...upgradeProperties(old.machine, next.machine), ...kept];
+      return rolling({ ...setup, properties }, Number(parameters["replicas"]));
+    },
+  };
+  return upgrade as unknown as AnyScenario;
+};

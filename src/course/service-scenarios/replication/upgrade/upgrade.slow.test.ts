@@ -1,0 +1,88 @@
+import { describe, expect, it } from "vitest";
+import { hashPlain53 } from "../../../../model/index.ts";
+import type { StateMachine } from "../../../../service/replication/state-machine.ts";
+import { prepare, runCampaign } from "../../../../tools/simulator/index.ts";
+import { replicate } from "../replicate.ts";
+import { upgradeScenario } from "./upgrade.scenario.ts";
+
+type Counter<State> = StateMachine<State, number, string, null, number>;
+
+const old: Counter<{ count: number }> = {
+  name: "counter",
+  version: 1,
+  init: () => ({ count: 0 }),
+  apply(state, by) {
+    state.count += by;
+    return "done";
+  },
+  query: ({ count }) => count,
+};
+
+const unmigrated: Counter<{ total: number }> = {
+  name: "counter",
+  version: 2,
+  init: () => ({ total: 0 }),
+  apply(state, by) {
+    state.total += by;
+    return "done";
+  },
+  query: ({ total }) => total,
+  hash: ({ total }) => hashPlain53({ count: total }),
+};
+
+const migrated: typeof unmigrated = {
+  ...unmigrated,
+  slicing: {
+    view: (state) => ({ ...state }),
+    slice: (chunk) => ({ chunk, next: null }),
+    restore: (_state, chunk) => ({ total: Object.values(chunk as object)[0] }),
+  },
+};
+
+const scenarioOf = <State>(machine: Counter<State>) =>
+  replicate(machine).scenario({
+    id: "test/counter",
+    title: "A counter",
+    calls: (draw, _client, call) =>
+      call % 3 === 0 ? { kind: "query", query: null } : { kind: "execute", command: draw.between("by", 1, 9) },
+  });
+
+const notHolding = <State>(machine: Counter<State>, runs = 2): readonly string[] =>
+  runCampaign(prepare(upgradeScenario(scenarioOf(old), scenarioOf(machine))), { runs, shrinkRunsMax: 0 })
+    .verdicts.filter(({ verdict }) => verdict !== "holds")
+    .map(({ property, verdict, clause }) => `${property} ${verdict}: ${clause}`);
+
+const starting = (pattern: string): unknown => expect.stringMatching(new RegExp(`^${pattern}`));
+
+describe("an upgrade", () => {
+  it("the upgrade check passes if a new state layout converts old snapshots and keeps the hash", () => {
+    expect(notHolding(migrated, 200)).toEqual([]);
+  });
+
+  it("if the new version answers a command differently, both the log replay and the replica comparison fail", () => {
+    const found = notHolding({ ...old, apply: (state, by, turn) => `${old.apply(state, by, turn)}!` });
+    expect(found).toContainEqual(starting('UPG1 violated.*answers "done", and the new one answers "done!"'));
+    expect(found).toContainEqual(starting("UPG3 violated"));
+  });
+
+  it("the upgrade check fails if a query result differs", () => {
+    expect(notHolding({ ...old, query: () => 0 }, 1)).toContainEqual(starting("UPG1 violated.*the query null"));
+  });
+
+  it("the upgrade check fails if the state hash differs", () => {
+    expect(notHolding({ ...migrated, hash: hashPlain53 }, 1)).toContainEqual(starting("UPG1 violated.*another hash"));
+  });
+
+  it("the upgrade check fails if old snapshots are not converted", () => {
+    expect(notHolding(unmigrated, 1)).toContainEqual(starting("UPG2 violated: when the new version restores"));
+  });
+
+  it("the upgrade check fails if snapshots change and the version does not", () => {
+    expect(notHolding({ ...migrated, version: 1 }, 1)).toContainEqual(starting("UPG2 violated.*did not raise"));
+  });
+
+  it("an upgrade to a different name or a lower version is refused", () => {
+    expect(() => notHolding({ ...old, name: "other" })).toThrow(/keep the name/);
+    expect(() => notHolding({ ...old, version: 0 })).toThrow(/swapped/);
+  });
+});

@@ -1,0 +1,191 @@
+import { type AnyBound, among, type Bound } from "../../../../model/index.ts";
+import { coordinationFeature } from "../../../../service/replication/entry.ts";
+import { withFiles } from "../../../../service/replication/files/with-files.ts";
+import { replicatedService } from "../../../../service/replication/replicated-service.ts";
+import type { ServiceMessage } from "../../../../service/replication/service-messages.ts";
+import type { Layout } from "../../../../service/store/backend/stream.ts";
+import type { Coordinator } from "../../../../service/store/coordinator/coordinator-port.ts";
+import type { CoordinatorRules, StoreService } from "../../../../service/store/coordinator/coordinator-state.ts";
+import type {
+  KeyValueCompare,
+  StoreAnswer,
+  StoreQuery,
+  StoreResult,
+  storeMachine,
+} from "../../../../service/store/index.ts";
+import { storeOnVolume } from "../../../../service/store/kv/key-value-machine.ts";
+import { type AnyProperty, at } from "../../../../tools/checkers/index.ts";
+import type { Call, Draw, Setup } from "../../../../tools/simulator/index.ts";
+import { withIdOffset } from "../../replication/faulty-replicas.ts";
+import { sameStateAtIndex } from "../../replication/properties.ts";
+import { type ReplicationRules, raftLog, sessions } from "../../replication/replicate.ts";
+import { sameStateInEpoch } from "./restore-properties.ts";
+
+/** All rules of these scenarios. */
+export type CoordinationRules = CoordinatorRules & UsageRules & ReplicationRules;
+
+/** How the store is configured and used. */
+export interface UsageRules {
+  /**
+   * The extra time added to each lease. The leader's time advances in steps of `stepMs`, and a step right after the
+   * grant would otherwise shorten the lease.
+   */
+  readonly graceMs: (stepMs: number) => number;
+  /** The conditions of a write under a lock. */
+  readonly conditionsOfWrite: (fence: KeyValueCompare) => readonly KeyValueCompare[];
+  /** What is added to the ids of sessions and leases. */
+  readonly idOffset: (drawn: number) => number;
+  /** Whether a restore raises the revisions and ends the leases. */
+  readonly raisesRevisions: () => boolean;
+}
+
+export const usageRules: UsageRules = {
+  graceMs: (stepMs) => stepMs,
+  conditionsOfWrite: (fence) => [fence],
+  idOffset: (drawn) => drawn,
+  raisesRevisions: () => true,
+};
+
+/** The clients of a scenario, their workload, and the properties to check. */
+interface Clients {
+  readonly replicas: number;
+  readonly clients: number;
+  /** Multiplies the timeouts, for a slow network. */
+  readonly slowdown: number;
+  /** About how long the workload takes without faults. */
+  readonly workMs: number;
+  readonly limits?: Parameters<typeof storeMachine>[0];
+  readonly clientOn: (store: Bound<StoreService>) => AnyBound;
+  readonly calls: (draw: Draw, client: number) => readonly Call[];
+  readonly properties: readonly AnyProperty[];
+  /** Whether all disks may be restored from a backup, once. */
+  readonly isRestored?: boolean;
+  /** Whether leaders log epochs, as they do once all replicas are of this release. A restore needs them. */
+  readonly hasEpochs?: boolean;
+  /** Further faults. */
+  readonly faults?: Setup["faults"];
+}
+
+/** Default handlers that ignore the coordinator's indications. */
+export const coordinatorIgnored: Record<keyof Coordinator["indications"], () => void> = {
+  changed: () => undefined,
+  progressed: () => undefined,
+  connected: () => undefined,
+  renewed: () => undefined,
+  acquired: () => undefined,
+  ended: () => undefined,
+  outcome: () => undefined,
+};
+
+/** The step in which the leader counts the service time. */
+export const countMs = 50;
+const windowMs = 1_200;
+
+/** A layout so small that a few commands fill a file, and a deletion of three keys takes two steps. */
+const smallLayout: Layout = { fileBytesMin: 8, fileBytesMax: 128, tailBytesMax: 6, batchKeys: 1, writeWork: 600_000 };
+
+const machineOf = (rules: Partial<CoordinationRules>, limits: Clients["limits"]) => {
+  const { graceMs, raisesRevisions } = { ...usageRules, ...rules };
+  const bounds = { ttlMsMin: 1, graceMs: graceMs(countMs), changesMax: 6, eventsMax: 1, ...limits };
+  const machine = withFiles((volume): ReturnType<typeof storeOnVolume> => {
+    const correct = storeOnVolume(volume, bounds, smallLayout);
+    const store = { ...correct, ...rules.machine?.(correct) };
+    return {
+      ...store,
+      init() {
+        const state = store.init();
+        store.enable!(state, coordinationFeature);
+        return state;
+      },
+      afterRestore(state, floor) {
+        if (raisesRevisions()) store.afterRestore!(state, floor);
+      },
+    };
+  });
+  return machine as ReturnType<typeof storeMachine>;
+};
+
+/** The options that each run draws. */
+interface Variant {
+  readonly snapshotEvery: number;
+  readonly spreadsQueries: boolean;
+  readonly attemptsMax: number;
+}
+
+const usual: Variant = { snapshotEvery: 10, spreadsQueries: false, attemptsMax: 2 };
+
+const drawVariant = (draw: Draw): Variant => ({
+  snapshotEvery: draw.pick("commands between two snapshots", [usual.snapshotEvery, 3, 40]),
+  spreadsQueries: draw.chance("spreads queries", 0.3),
+  attemptsMax: draw.pick("attempts of a link", [usual.attemptsMax, 12]),
+});
+
+const processesOf = (
+  rules: Partial<CoordinationRules>,
+  about: Clients,
+  { snapshotEvery, spreadsQueries, attemptsMax }: Variant,
+): Setup["processes"] => {
+  const { replicas, clients, clientOn, limits, slowdown, isRestored, hasEpochs = isRestored } = about;
+  const servers = Array.from({ length: replicas }, (_, node) => node);
+  const nodes = Array.from({ length: clients }, (_, client) => replicas + client);
+  const service = replicatedService(machineOf(rules, limits), {
+    hashEvery: 4,
+    replica: { snapshotEvery, countMs, holdMs: 300 * slowdown, ...(hasEpochs && { epochs: "always" }) },
+    rules: { ...rules, host: withIdOffset(rules.idOffset ?? usageRules.idOffset) },
+    client: {
+      timeoutMs: 1_000 * slowdown,
+      retryMs: { from: 60 * slowdown, to: 90 * slowdown },
+      spreadsQueries,
+      // Clients resend requests, as real clients do. In the scenarios that earlier releases already had, they don't, so
+      // that those scenarios keep their runs.
+      ...(hasEpochs && !isRestored && { resendMs: 500 * slowdown }),
+    },
+  });
+  const log = among(
+    servers,
+    raftLog(rules, snapshotEvery, undefined, slowdown, about.faults?.damagedDisks !== undefined),
+  );
+  const door = sessions<ServiceMessage<StoreAnswer, StoreQuery, StoreResult>>("service", 80 * slowdown, attemptsMax);
+  return [
+    ...servers.map((node) => ({
+      name: `replica ${node + 1}`,
+      stack: service.server(log, among([node, ...nodes], door)),
+    })),
+    ...nodes.map((node, client) => ({
+      name: `client ${client + 1}`,
+      stack: clientOn(service.client(servers, among([...servers, node], door))),
+    })),
+  ];
+};
+
+/** Replicas of the store with a short history, and clients that run the production modules. */
+export const coordinationSetup = (rules: Partial<CoordinationRules>, about: Clients): Setup => {
+  const { replicas, clients, calls, properties, workMs, isRestored = false } = about;
+  return {
+    processes: processesOf(rules, about, usual),
+    workload: (draw) =>
+      Array.from({ length: clients }, (_, client) => ({ node: replicas + client, calls: calls(draw, client + 1) })),
+    properties: [...properties, isRestored ? sameStateInEpoch() : at("replica.machine", sameStateAtIndex())],
+    f: Math.floor((replicas - 1) / 2),
+    faults: {
+      candidates: Array.from({ length: replicas }, (_, node) => node),
+      crashes: 2,
+      partitions: 3,
+      pauses: 1,
+      ...about.faults,
+      ...(isRestored && { setBacks: 1, setBackRequest: "markRestored" }),
+    },
+    swarm: (draw) => ({
+      processes: processesOf(rules, about, drawVariant(draw)),
+      faults: { crashes: draw.pick("crashes", [2, 6]) },
+    }),
+    // Double the fault window if there is a restore. The restore should often happen while a lock is held, and
+    // acquiring the first locks takes most of the usual window.
+    windowMs: isRestored ? 2 * windowMs : windowMs,
+    // Keep the liveness timeout short: an obligation that is never met counts as a violation only if eight of these
+    // timeouts fit into the event limit.
+    patienceMs: 2_500 + workMs,
+    adversaryIn: "consensus/flp",
+    dials: { gstMs: 300, boundFactorMax: 5 },
+  };
+};

@@ -1,0 +1,72 @@
+import type { TraceEvent } from "../../../../model/index.ts";
+import type { EventLabel, LessonProperty, Picture } from "../../../../tools/lesson-engine/index.ts";
+import type { Snapshot, StateView } from "../../../../tools/simulator/index.ts";
+import { people } from "../../clocks/logical/stamped-events.setup.ts";
+import type { Relayed } from "../reliable/eager-reliable-broadcast.ts";
+import type { Sequenced } from "./fifo-broadcast.ts";
+import { causalViews, fifoViews, messageTone } from "./hold-back.views.ts";
+import type { Stamped } from "./waiting-causal-broadcast.ts";
+
+export const senderOrder: LessonProperty = {
+  id: "FRB5",
+  name: "Each sender's messages are delivered in the order sent",
+  violated: "A phone showed a message before an earlier one of the same sender.",
+  holds: "Every phone shows each sender's messages in the order in which they were sent.",
+};
+
+export const causesFirst: LessonProperty = {
+  id: "CRB5",
+  name: "No message is delivered before its causes",
+  violated: "A phone showed a message before one that its sender had already seen.",
+  holds: "Every phone shows a message only after all that its sender had seen.",
+};
+
+type Body = string | Sequenced<string> | Stamped<string>;
+
+/** In the playground, messages are not forwarded, so they don't name their origin. */
+const chatOf = ({ node, data }: TraceEvent): Pick<Relayed<Body>, "origin" | "message"> =>
+  "origin" in Object(data) ? (data as Relayed<Body>) : { origin: node!, message: data as Body };
+
+const textOf = (message: Body): string =>
+  typeof message === "string" ? message : "body" in message ? message.body : message.message;
+
+const arrowTextOf = (message: Body): string => {
+  if (typeof message === "string") return message;
+  return "past" in message
+    ? `${message.body} needs [${message.past.join(",")}]`
+    : `#${message.sequence + 1} ${message.message}`;
+};
+
+const eventLabel = (
+  event: TraceEvent,
+  before: readonly TraceEvent[],
+  after: readonly TraceEvent[],
+): EventLabel | null => {
+  const { kind, node, peer, id, cause } = event;
+  if (kind !== "deliver" || peer === node) return null;
+  const text = textOf(chatOf(before.findLast((send) => send.id === cause)!).message);
+  const tone = messageTone(before, text);
+  const [first, ...released] = after
+    .filter((one) => one.kind === "answer" && one.cause === id)
+    .map((one) => (one.data as [number, string])[1]);
+  if (first === undefined) return { text: `hold back ${text}`, tone };
+  return { text: `deliver ${first}`, tone, ...(released.length > 0 && { detail: `then ${released.join(", ")}` }) };
+};
+
+const chatPicture = (legend: string, views: (snapshot: Snapshot) => readonly StateView[]): Picture => ({
+  lanes: people,
+  legend: `${legend} A sender delivers its own message too. Receivers forward each message, in case its sender crashes. Those copies are not drawn.`,
+  message: (send, before) => {
+    const { origin, message } = chatOf(send);
+    return origin === send.node ? { text: arrowTextOf(message), tone: messageTone(before, textOf(message)) } : null;
+  },
+  event: eventLabel,
+  views: (snapshot) => views({ ...snapshot, names: people }),
+});
+
+export const fifoPicture: Picture = chatPicture(
+  "An arrow's tip is a receipt. #1 is its sender's first message.",
+  fifoViews,
+);
+
+export const causalPicture: Picture = chatPicture("A vector counts messages of [Alice, Bob, Carol].", causalViews);

@@ -1,0 +1,90 @@
+import type { NodeId, TraceEvent } from "../../../model/index.ts";
+import { isTraitor, type MessageLabel, type Picture } from "../../../tools/lesson-engine/index.ts";
+import type { Cell, Snapshot, TableView, Tone } from "../../../tools/simulator/index.ts";
+import { commander, orders } from "./council.setup.ts";
+import type { Oral } from "./oral-messages.ts";
+
+export const names: readonly string[] = ["commander", "Ann", "Bob", "Cem", "Dee", "Eli", "Fay"];
+
+export const toneOf = (order: string): Tone => (order === "attack" ? "teal" : "purple");
+const oralOf = ({ data }: TraceEvent): Oral<string> => data as Oral<string>;
+const argumentOf = ({ data }: TraceEvent): string => (data as [string])[0];
+
+const sendOf = (from: NodeId | undefined, to: NodeId | undefined, events: readonly TraceEvent[]) =>
+  events.find(({ kind, node, peer }) => kind === "send" && node === from && peer === to);
+
+/**
+ * A report is a lie if it differs from the order of a loyal commander. If the commander is a traitor, there is no true
+ * order, so no report counts as a lie.
+ */
+const isLie = (report: TraceEvent, events: readonly TraceEvent[]): boolean =>
+  !isTraitor(commander, events) && oralOf(report).value !== oralOf(sendOf(commander, report.node, events)!).value;
+
+/** What a lieutenant has received from the commander, or as another lieutenant's report. */
+export const heardBy = (node: NodeId, from: NodeId, { state }: Snapshot): string | undefined =>
+  state<{ readonly heard: ReadonlyMap<string, string> } | undefined>(node, "")?.heard.get(
+    from === commander ? `${commander}` : `${commander}>${from}`,
+  );
+
+/** In the ring, a loyal lieutenant shows its votes to attack and to retreat. */
+export const votesFace = (node: NodeId, snapshot: Snapshot): Cell | null => {
+  if (node === commander) return { text: "★" };
+  if (isTraitor(node, snapshot.events)) return null;
+  const heard = [...snapshot.names.keys()].flatMap((from) => heardBy(node, from, snapshot) ?? []);
+  return { text: orders.map((order) => heard.filter((one) => one === order).length).join(" : ") };
+};
+
+/** What each loyal lieutenant has received, and decided. */
+export const votesView = ({ events, names: processes }: Snapshot): TableView => {
+  const nodes = [...processes.keys()];
+  const loyal = nodes.filter((node) => node !== commander && !isTraitor(node, events));
+  const heard = (from: NodeId, to: NodeId): Cell => {
+    const send = sendOf(from, to, events);
+    if (send === undefined || !events.some(({ kind, cause }) => kind === "deliver" && cause === send.id))
+      return { text: from === to ? "" : "–" };
+    const { value } = oralOf(send);
+    return { text: value, tone: toneOf(value) };
+  };
+  const obeys = (lieutenant: NodeId): Cell => {
+    const order = events.filter(({ kind, node }) => kind === "answer" && node === lieutenant).map(argumentOf)[0];
+    return order === undefined ? { text: "–" } : { text: `${order}s`, tone: toneOf(order) };
+  };
+  return {
+    kind: "table",
+    title: "What the loyal lieutenants have received",
+    columns: loyal.map((node) => names[node]!),
+    rows: [
+      ...nodes
+        .filter((from) => loyal.some((to) => to !== from))
+        .map((from) => ({ name: `from ${names[from]}`, cells: loyal.map((to) => heard(from, to)) })),
+      { name: "decision", cells: loyal.map(obeys) },
+    ],
+  };
+};
+
+const messageLabel = (send: TraceEvent, before: readonly TraceEvent[]): MessageLabel | null => {
+  const { node, peer } = send;
+  const { value } = oralOf(send);
+  const tone = toneOf(value);
+  if (isTraitor(peer, before) && (node !== commander || isTraitor(node, before))) return null;
+  if (node === commander) return { text: isTraitor(node, before) ? `to ${names[peer!]}: ${value}` : value, tone };
+  return { text: `he said ${value}${isLie(send, before) ? " (lie)" : ""}`, tone };
+};
+
+/**
+ * Draws three or four generals who relay an order once. If `listener` is given, draws only the reports to that general.
+ */
+export const generalsPicture = (generals: number, listener?: NodeId): Picture => ({
+  lanes: names.slice(0, generals),
+  legend: `Red marks a traitor, which the others can't see. “he said” reports the commander's order. “2 : 1” in a circle is two votes to attack and one to retreat. ${
+    listener === undefined ? "Reports to a traitor are not drawn." : `Only the reports to ${names[listener]} are drawn.`
+  }`,
+  message: (send, before) =>
+    listener === undefined || send.node === commander || send.peer === listener ? messageLabel(send, before) : null,
+  event: (event, before) => {
+    if (event.kind !== "answer" || isTraitor(event.node, before)) return null;
+    const order = argumentOf(event);
+    return { text: `${order}s`, tone: toneOf(order) };
+  },
+  views: (snapshot) => [votesView(snapshot)],
+});

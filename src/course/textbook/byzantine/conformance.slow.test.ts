@@ -1,0 +1,4 @@
+import { conformance } from "../../../../test/conformance/suite.ts";
+import { byzantineScenarios } from "./scenarios.ts";
+
+conformance(byzantineScenarios);

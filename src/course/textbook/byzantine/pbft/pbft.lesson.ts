@@ -1,0 +1,347 @@
+import {
+  allArrive,
+  arrives,
+  calls,
+  crashes,
+  drains,
+  fires,
+  type Handler,
+  isArrivalOf,
+  type Lesson,
+  type LessonStep,
+  loses,
+  type Move,
+  summary,
+  together,
+} from "../../../../tools/lesson-engine/index.ts";
+import { loneQuorumPicture, type PbftMessage, pbftPicture } from "./pbft.picture.ts";
+import { pbftPlaygroundOn, skippingCommits } from "./pbft.playground.ts";
+
+type Kind = PbftMessage["kind"];
+
+const client = "client 1";
+const replica = (id: number): string => `replica ${id}`;
+const backups = [1, 2, 3].map(replica);
+
+const all = (kind: Kind): Move => allArrive({ message: { kind } });
+const among = (replicas: readonly string[], kind: Kind): Move => allArrive({ to: replicas, message: { kind } });
+
+/** The client's greeting is not a part of the algorithm, and is not drawn. */
+const greeting = [all("hello"), all("welcome")];
+const request = [calls(client, "invoke", { kind: "write", value: "pay" }), all("request")];
+
+const normalCase: readonly LessonStep[] = [
+  {
+    part: "watch",
+    title: "Pre-prepare: the primary numbers the request",
+    caption:
+      "Four replicas tolerate f = 1 Byzantine fault: one may lie or stay silent. Here R3 [crashes]. A client [sends “pay”]. One replica, the primary, gives this request a sequence number, and tells the others, the backups: [pre-prepare #1 pay].",
+    moves: [...greeting, crashes(replica(3)), ...request],
+    handler: "propose",
+  },
+  {
+    part: "watch",
+    title: "Prepare: the backups compare what they were told",
+    caption:
+      "The primary might have told each backup something else. So each backup repeats the proposal to all: [prepare #1 pay]. That is its vote, and the [pre-prepare #1 pay] is the primary's vote.",
+    moves: [all("pre-prepare")],
+    handler: "prePrepare",
+    question: {
+      text: "What is the largest number of votes, its own included, that a replica can afford to wait for?",
+      options: [
+        { text: "2", reply: "Three replicas are correct, so a third vote will come." },
+        { text: "3", reply: "One replica may stay silent, and the other three will vote.", isRight: true },
+        { text: "4", reply: "The vote of R3 will never come." },
+      ],
+    },
+  },
+  {
+    part: "watch",
+    title: "Commit: each replica announces that it has a quorum",
+    caption:
+      "A quorum is 2f + 1 = 3 replicas. With three equal votes a replica is [prepared]: this primary cannot get a quorum for any other #1. But the others may not know that yet, so it tells them: [commit #1 pay].",
+    moves: [all("prepare")],
+    handler: "advance",
+  },
+  {
+    part: "watch",
+    title: "With a quorum of commits, a replica executes",
+    caption:
+      "Three commits mean that at least two correct replicas are prepared, so #1 survives even a change of primary. Each replica [executes] the payment. The client waits for f + 1 = 2 equal replies, as one [reply] could be a lie.",
+    moves: [all("commit"), all("reply")],
+    handler: "execute",
+    verdict: "holds",
+    story: "The three running replicas have all executed the payment as #1.",
+  },
+];
+
+const threeReplicas: readonly LessonStep[] = [
+  {
+    part: "break",
+    title: "With only three replicas, the primary lies",
+    caption:
+      "One of three replicas may stay silent, so a quorum cannot be larger than 2. The primary R0 is a traitor. It tells R2 [pre-prepare #1 pay], but tells R1 that #1 is empty: [pre-prepare #1 skip]. This is called equivocation.",
+    moves: [...greeting, ...request],
+    handler: "propose",
+    question: {
+      text: "A backup counts the primary's vote and its own. Which proposal gets a quorum of 2?",
+      options: [
+        { text: "Neither", reply: "Each backup has two equal votes without hearing from the other." },
+        { text: "Only pay", reply: "R1 cannot know that skip is a lie." },
+        { text: "Both", reply: "The traitor votes for both.", isRight: true },
+      ],
+    },
+  },
+  {
+    part: "why",
+    title: "Two quorums overlap only in the traitor",
+    caption:
+      "With the traitor's vote, each backup is [prepared]. It cannot wait for the other backup, which might be the faulty one. After [commit #1 skip], R1 [skips #1]. After [commit #1 pay], R2 [executes] the payment as #1.",
+    moves: [all("pre-prepare"), all("prepare"), all("commit")],
+    handler: "execute",
+    verdict: "violated",
+  },
+];
+
+const [R1, R2, R3] = [replica(1), replica(2), replica(3)];
+
+const isBeforeLastPhase = (m: PbftMessage): boolean => m.kind !== "progress" && (m.kind !== "commit" || m.sequence < 2);
+
+/** Leaves out most votes among four replicas, because arrows from all to all would hide each other. */
+const isLeftOutOfFour = (m: PbftMessage, _from: number, to: number): boolean => {
+  if (m.kind === "prepare") return to !== 2 || m.order.body.view > 0;
+  if (m.kind === "commit") return to !== 2 || m.sequence < 2;
+  return m.kind === "view-change" && to !== 1;
+};
+
+const fourReplicas: readonly LessonStep[] = [
+  {
+    part: "fix",
+    title: "Among four replicas, the same lie needs more votes",
+    caption:
+      "Now a quorum is 3 of 4. The traitor tells R2 [pre-prepare #1 pay], and the other two [pre-prepare #1 skip]. Its vote and a backup's own are no longer enough. We follow R2, and draw only the votes that it receives.",
+    moves: [summary("as before: the client sends “pay”", ...greeting, ...request), all("pre-prepare")],
+    handler: "prePrepare",
+  },
+  {
+    part: "fix",
+    title: "Any two quorums share a correct replica",
+    caption:
+      "R1 and R3 have three votes for skip, and are [prepared]. R2 has [no quorum]: pay would need R1 or R3, but a correct replica votes only once. Among 3f + 1 replicas, two quorums always share f + 1, and at most f of those lie.",
+    moves: [among(backups, "prepare")],
+    handler: "advance",
+  },
+  {
+    id: "retry",
+    part: "fix",
+    title: "The client gets no reply, and alerts the backups",
+    caption:
+      "The traitor sends no commit, so R1 and R3 have only two of the three that they need, and execute nothing. The client sends its [request] again, this time to all. The copy for R1 is lost, but R2 and R3 start their timers.",
+    moves: [among(backups, "commit"), fires(client, "retry"), loses(client, R1), allArrive({ from: client })],
+    handler: "request",
+  },
+  {
+    id: "view-change",
+    part: "fix",
+    title: "Backups that wait too long ask for a new primary",
+    caption:
+      "The period of one primary is called a view, and the replicas take turns: view 1 belongs to R1. Each backup that [times out] sends a [view-change]. It includes the signed votes for every proposal that this backup has prepared.",
+    moves: [together(fires(R2, "replica.suspect"), fires(R3, "replica.suspect"))],
+    handler: "suspect",
+    question: {
+      text: "R3 proves that it has prepared “skip” as #1. What must the new primary propose as #1?",
+      options: [
+        { text: "pay", reply: "For all R1 knows, a replica has already executed skip as #1." },
+        { text: "skip", reply: "A prepared proposal may have been executed, so it keeps its number.", isRight: true },
+      ],
+    },
+  },
+  {
+    part: "fix",
+    title: "The new primary keeps what may have been executed",
+    caption:
+      "R1 receives two [view-change] messages, and adds its own: a quorum. It completes the view change with [new-view: #1 skip]. This message includes the three signed ones, so the backups can check that R1 has left nothing out.",
+    moves: [among(backups, "view-change"), among(backups, "new-view")],
+    handler: "viewChange",
+  },
+  {
+    part: "fix",
+    title: "The lie has only cost time",
+    caption:
+      "The backups pass the waiting [request] on, and R1 gives it the next number: [pre-prepare #2 pay]. Each correct replica skips #1 and [executes] the payment as #2, and the client [gets the result].",
+    moves: [
+      among([R1], "request"),
+      among(backups, "pre-prepare"),
+      summary("all phases for #1, and prepare for #2", drains({ to: backups, message: isBeforeLastPhase })),
+      among(backups, "commit"),
+      all("reply"),
+    ],
+    handler: "execute",
+    verdict: "holds",
+    story: "All correct replicas have skipped #1, and executed the payment as #2.",
+  },
+];
+
+const loneQuorum = [
+  summary("as before: the client sends “pay”", ...greeting, ...request),
+  all("pre-prepare"),
+  loses(R3, R1, { kind: "prepare" }),
+  arrives(R1, R3, { kind: "prepare" }),
+];
+const others = [replica(0), R1, R2];
+const changesViewWithoutR3 = [
+  summary("the client sends its request again", fires(client, "retry"), allArrive({ from: client, to: [R1, R2] })),
+  together(fires(R1, "replica.suspect"), fires(R2, "replica.suspect")),
+  among([replica(0), R1], "view-change"),
+  among([R1], "view-change"),
+];
+
+const noCommits: readonly LessonStep[] = [
+  {
+    id: "no-commits",
+    part: "break",
+    title: "Without commits, one replica executes alone",
+    caption:
+      "Is the third phase needed? These replicas execute as soon as they are prepared. The traitor lies as before. R3 receives its third vote, [prepare #1 skip], and [skips #1]. But R1 misses one: [lost prepare #1 skip].",
+    moves: loneQuorum,
+    handler: "advance",
+    question: {
+      text: "Now R3 is slow, and a view change begins. Must the new primary learn that R3 was prepared?",
+      options: [
+        { text: "Yes", reply: "It cannot wait for R3, which might be the faulty one." },
+        { text: "No", reply: "The other three are a quorum, and none of them is prepared.", isRight: true },
+      ],
+    },
+  },
+  {
+    id: "forgotten",
+    part: "why",
+    title: "The view change misses the only prepared replica",
+    caption:
+      "R1 has a quorum of [view-change] messages without R3. None of them proves anything about #1, so R1 announces [new-view: empty]. It takes the number for unused, and gives it to the payment: [pre-prepare #1 pay].",
+    moves: changesViewWithoutR3,
+    handler: "viewChange",
+  },
+  {
+    id: "two-views",
+    part: "why",
+    title: "Prepared is safe only within one view",
+    caption:
+      "In the new view, all may vote again. With [prepare #1 pay], each of R1 and R2 [executes] the payment as #1, which R3 has skipped. R3 knew that a quorum had voted, but not whether any other replica knew it.",
+    moves: [
+      among(others, "new-view"),
+      among(others, "pre-prepare"),
+      allArrive({ to: others, message: { kind: "prepare", order: { body: { view: 1 } } } }),
+    ],
+    handler: "advance",
+    verdict: "violated",
+  },
+];
+
+const withCommits: LessonStep = {
+  id: "commits",
+  part: "fix",
+  title: "Commits prove that the next view will remember",
+  caption:
+    "Now R3 is [prepared], but waits. Three commits would prove that two correct replicas are prepared, and any three view-changes include one of them. Its [commit #1 skip] stays alone, so R3 does not skip, and pay can safely become #1.",
+  moves: [
+    ...loneQuorum,
+    arrives(R3, R1, { kind: "commit" }),
+    summary(
+      "the same view change, then all phases for “pay”",
+      ...changesViewWithoutR3,
+      among([...others, R3], "new-view"),
+      drains({ message: (m: PbftMessage) => m.kind !== "progress" }),
+    ),
+  ],
+  handler: "advance",
+  verdict: "holds",
+  story: "All correct replicas have executed the payment as #1.",
+};
+
+const handler = (file: string, name: string, wanted: Kind): Handler => ({
+  file: `src/service/consensus/pbft/${file}.ts`,
+  anchor: `export const ${name} = `,
+  handles: isArrivalOf({ kind: wanted }),
+});
+
+const handlers: { readonly [name: string]: Handler } = {
+  propose: handler("normal-case", "propose", "request"),
+  prePrepare: handler("normal-case", "advance", "pre-prepare"),
+  advance: handler("normal-case", "advance", "prepare"),
+  request: handler("normal-case", "receiveRequest", "request"),
+  suspect: {
+    file: "src/service/consensus/pbft/replica.ts",
+    anchor: "suspect(s, io) {",
+    handles: ({ name }) => name === "suspect",
+  },
+  execute: handler("normal-case", "execute", "commit"),
+  viewChange: handler("view-change", "countViewChange", "view-change"),
+};
+
+/**
+ * Builds the lesson on the scenario that verifies the service's PBFT. The caller passes that scenario in, because the
+ * textbook can't import it.
+ */
+export const pbftLessonOn = (scenario: Lesson["scenario"]): Omit<Lesson, "number"> => ({
+  id: "pbft",
+  title: "PBFT",
+  problem:
+    "Replicas must execute the same requests in the same order, but up to f of them may lie. Even the primary, which proposes the order, may tell each replica something else.",
+  rule: "PBFT uses 3f + 1 replicas and quorums of 2f + 1, so any two quorums share a correct replica. Prepares fix the order within a view, and commits carry it across a view change. Up to f liars, even the primary, can then only cause delay. Progress needs delays that are eventually bounded.",
+  keywords: ["Practical Byzantine Fault Tolerance", "BFT", "3f + 1", "pre-prepare", "view change", "equivocation"],
+  scenario,
+  parameters: { clients: 1, operations: 1, checkpointEvery: 8 },
+  property: {
+    id: "PBFT1",
+    name: "Correct replicas have the same state after each request number",
+    violated: "One correct replica has executed the payment as #1, and another has skipped #1.",
+  },
+  terms: ["PBFT", "Byzantine fault", "primary", "pre-prepare", "quorum", "equivocation", "view change"],
+  playground: pbftPlaygroundOn(scenario),
+  handlers,
+  runs: [
+    { picture: pbftPicture({ n: 4, faulty: 3 }), steps: normalCase },
+    {
+      action: "Break it: three replicas and a liar",
+      condition: "only 3 replicas",
+      parameters: { n: 3, lies: "orders" },
+      picture: pbftPicture({
+        n: 3,
+        faulty: 0,
+        omitted: {
+          text: "Only the traitor's commits are drawn, and no replies.",
+          fits: ({ kind }, from) => kind === "reply" || (kind === "commit" && from > 0),
+        },
+      }),
+      steps: threeReplicas,
+    },
+    {
+      action: "Fix it: 3f + 1 replicas",
+      parameters: { lies: "orders" },
+      picture: pbftPicture({
+        n: 4,
+        faulty: 0,
+        omitted: {
+          text: "Votes are drawn only to R2 (prepare #1, commit #2), view-changes only to R1.",
+          fits: isLeftOutOfFour,
+        },
+      }),
+      steps: fourReplicas,
+    },
+    {
+      action: "Break it: leave out the commits",
+      condition: "no commit phase",
+      scenario: skippingCommits(scenario),
+      parameters: { lies: "orders" },
+      picture: loneQuorumPicture(false),
+      steps: noCommits,
+    },
+    {
+      action: "Fix it: wait for commits",
+      parameters: { lies: "orders" },
+      picture: loneQuorumPicture(true),
+      steps: [withCommits],
+    },
+  ],
+});

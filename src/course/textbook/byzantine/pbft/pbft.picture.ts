@@ -1,0 +1,258 @@
+import type { NodeId, TraceEvent } from "../../../../model/index.ts";
+import type { ClientMessage, Order, ReplicaMessage } from "../../../../service/consensus/pbft/messages.ts";
+import { settingsOf } from "../../../../service/consensus/pbft/replica.ts";
+import type { EventLabel, MessageLabel, Picture } from "../../../../tools/lesson-engine/index.ts";
+import type {
+  Cell,
+  LinesView,
+  ListsView,
+  QuorumsView,
+  Snapshot,
+  StateView,
+} from "../../../../tools/simulator/index.ts";
+import { batchCell, replicaOf, slotView } from "./pbft.views.ts";
+
+/** Any message of the scenario. */
+export type PbftMessage = ReplicaMessage<unknown> | ClientMessage<unknown, unknown>;
+
+interface Sizes {
+  readonly n: number;
+  readonly quorum: number;
+}
+
+const messageLabel = (send: TraceEvent, before: readonly TraceEvent[]): MessageLabel | null => {
+  const m = send.data as PbftMessage;
+  const entry = ({ sequence, digest }: Pick<Order, "sequence" | "digest">): MessageLabel => {
+    const { text, tone } = batchCell(digest, [...before, send]);
+    return { text: `#${sequence} ${text}`, tone };
+  };
+  const about = (order: Pick<Order, "sequence" | "digest">): MessageLabel => ({
+    ...entry(order),
+    text: `${m.kind} ${entry(order).text}`,
+  });
+  if (m.kind === "pre-prepare" || m.kind === "prepare") return about(m.order.body);
+  if (m.kind === "commit") return about(m);
+  if (m.kind === "request") return { text: "request", tone: "blue" };
+  if (m.kind === "reply") return { text: "reply", tone: "good" };
+  if (m.kind === "new-view")
+    return {
+      text: `new-view: ${m.newView.body.orders.map(({ body }) => entry(body).text).join(", ") || "empty"}`,
+      tone: "purple",
+    };
+  return m.kind === "view-change" ? { text: m.kind, tone: "purple" } : null;
+};
+
+/** The messages of one kind that a replica has sent or received. */
+const messagesAt = <Kind extends PbftMessage["kind"]>(
+  node: NodeId | undefined,
+  how: "send" | "deliver",
+  kind: Kind,
+  events: readonly TraceEvent[],
+) =>
+  events
+    .filter((one) => one.kind === how && one.node === node && (one.data as PbftMessage).kind === kind)
+    .map(({ data }) => data as Extract<PbftMessage, { readonly kind: Kind }>);
+
+/**
+ * Labels an arrival at which a replica emits no event of its own, although the arrival matters. There are two cases:
+ * the replica executes an empty batch, or it has received all prepares and still lacks a quorum.
+ */
+const arrivalLabel = (
+  event: TraceEvent,
+  before: readonly TraceEvent[],
+  after: readonly TraceEvent[],
+  { n, quorum }: Sizes,
+): EventLabel | null => {
+  const { node } = event;
+  const m = event.data as PbftMessage;
+  const own = messagesAt(node, "send", "commit", [...before, ...after.filter(({ at }) => at < event.at + 1)]);
+  // The primary sends no prepare, so a backup receives n − 2 of them.
+  if (
+    m.kind === "prepare" &&
+    own.length === 0 &&
+    messagesAt(node, "deliver", "prepare", [...before, event]).length === n - 2
+  )
+    return { text: "no quorum", tone: "plain" };
+  if (m.kind !== "commit") return null;
+  const { text, tone } = batchCell(m.digest, before);
+  const commits = [...own.slice(0, 1), ...messagesAt(node, "deliver", "commit", [...before, event])];
+  const hasQuorum = commits.filter(({ digest }) => digest === m.digest).length === quorum;
+  return text === "skip" && hasQuorum ? { text: `skips #${m.sequence}`, tone } : null;
+};
+
+const eventLabel = (event: TraceEvent, before: readonly TraceEvent[]): EventLabel | null => {
+  const { kind, name, node, data } = event;
+  if (kind === "call")
+    return { text: `sends “${(data as readonly [{ readonly value: string }])[0].value}”`, tone: "blue" };
+  if (kind === "answer") return { text: "gets the result", tone: "good" };
+  if (kind === "timer" && name === "suspect") return { text: "times out", tone: "purple" };
+  if (kind === "note" && name === "executes") return { text: "executes", tone: "good" };
+  const [commit] = messagesAt(node, "send", "commit", [event]);
+  if (commit === undefined || messagesAt(node, "send", "commit", before).length > 0) return null;
+  return { text: "prepared", tone: batchCell(commit.digest, before).tone };
+};
+
+/** The replicas that have signed each proposal for the first sequence number of view 0. */
+const signersView = (
+  { events }: Snapshot,
+  members: readonly string[],
+  quorum: number,
+  isCounted: boolean,
+): QuorumsView => {
+  const votes = events.flatMap(({ kind, data }) => {
+    const m = data as PbftMessage;
+    return kind === "send" && (m.kind === "pre-prepare" || m.kind === "prepare") && m.order.body.view === 0
+      ? m.order
+      : [];
+  });
+  const sets = [...new Set(votes.map(({ body }) => body.digest))].map((digest) => {
+    const { text, tone } = batchCell(digest, events);
+    return {
+      name: text,
+      tone,
+      members: [...new Set(votes.flatMap(({ body, signer }) => (body.digest === digest ? signer : [])))],
+    };
+  });
+  const view = { kind: "quorums", title: `Who voted (a quorum is ${quorum} of ${members.length})`, members } as const;
+  if (!isCounted) return { ...view, sets, framed: [] };
+  const counted = sets.map((set) => ({
+    ...set,
+    name: `${set.name}: ${set.members.length}${set.members.length < quorum ? ", no quorum" : " ✔"}`,
+  }));
+  const loser = sets.find((set) => set.members.length < quorum);
+  if (loser === undefined) return { ...view, sets: counted };
+  const lacking = [...members.keys()].filter((one) => !loser.members.includes(one));
+  const names = lacking.map((one) => members[one]).join(" or ");
+  return {
+    ...view,
+    sets: counted,
+    framed: lacking.map((member) => ({ member, text: "correct", tone: "good" })),
+    note: { text: `${loser.name} needs ${names}, but they never vote twice.`, tone: "good" },
+  };
+};
+
+const executedBy = (node: NodeId, snapshot: Snapshot): readonly Cell[] =>
+  [...replicaOf(node, snapshot)!.slots.values()]
+    .toSorted((one, other) => one.sequence - other.sequence)
+    .flatMap(({ sequence, executedAs }) => {
+      if (executedAs === null) return [];
+      const { text, tone } = batchCell(executedAs, snapshot.events);
+      return { text: `#${sequence} ${text}`, tone };
+    });
+
+const overlapView = (n: number, quorum: number): LinesView => {
+  const shared = 2 * quorum - n;
+  const lines: readonly Cell[] = [
+    { text: `${quorum} + ${quorum} − ${n} = ${shared} of the ${n} replicas,` },
+    shared > 1
+      ? { text: "and only 1 can be a traitor", tone: "good" }
+      : { text: "which can be the traitor", tone: "bad" },
+  ];
+  return { kind: "lines", title: "Two quorums share at least", lines };
+};
+
+/** The proposals that the new primary must keep, because the view-change messages in its new view prove them. */
+const proofsView = ({ events, names }: Snapshot): readonly ListsView[] =>
+  messagesAt(1, "send", "new-view", events)
+    .slice(0, 1)
+    .map(({ newView }) => ({
+      kind: "lists",
+      title: "The proofs in the view-changes",
+      rows: newView.body.changes
+        .toSorted((one, other) => one.signer - other.signer)
+        .map(({ signer, body }) => ({
+          name: names[signer]!,
+          items: body.prepared.map(({ order }) => {
+            const { text, tone } = batchCell(order.body.digest, events);
+            return { text: `#${order.body.sequence} ${text}`, tone };
+          }),
+        })),
+    }));
+
+/** After a view change, the table of the first view would be empty. */
+const viewsOf = (snapshot: Snapshot, correct: readonly NodeId[], { n, quorum }: Sizes): readonly StateView[] => {
+  const { names } = snapshot;
+  const table = slotView(snapshot, correct, 1);
+  if (correct.includes(0)) return [table];
+  const { view, slots } = replicaOf(1, snapshot)!;
+  const isPrepared = slots.get(1)?.isPrepared === true;
+  const signers = signersView(snapshot, names, quorum, isPrepared);
+  if (view === 0) return isPrepared ? [signers, overlapView(n, quorum)] : [signers];
+  const rows = correct.map((node) => ({ name: names[node]!, items: executedBy(node, snapshot) }));
+  const executed: ListsView = { kind: "lists", title: "Executed, in order", rows };
+  return rows.some(({ items }) => items.length > 0) ? [executed] : proofsView(snapshot);
+};
+
+/** The run that a picture is for. */
+interface Cast {
+  readonly n: number;
+  readonly faulty: NodeId;
+  /** Further messages that are left out, and a sentence for the legend. */
+  readonly omitted?: { readonly text: string; fits(message: PbftMessage, from: NodeId, to: NodeId): boolean };
+}
+
+/** Draws one request. Replica 0 is the first primary, so if it is the faulty one, it lies. */
+export const pbftPicture = ({ n, faulty, omitted }: Cast): Picture => {
+  const replicas = Array.from({ length: n }, (_, node) => node);
+  const names = replicas.map((node) => `R${node}`);
+  const { quorum } = settingsOf({ replicas, application: { init: () => null, apply: () => null } });
+  const sizes = { n, quorum };
+  const liar = faulty === 0 ? faulty : undefined;
+  const role = (lane: number, snapshot: Snapshot): Cell | null => {
+    const view = lane < n ? replicaOf(lane, snapshot)?.view : undefined;
+    if (view === undefined) return null;
+    if (lane === liar) return { text: "traitor", tone: "bad" };
+    const [first] = executedBy(lane, snapshot);
+    if (liar !== undefined && view === 0 && first !== undefined) return { ...first, text: `did ${first.text}` };
+    return view % n === lane ? { text: "primary", tone: "purple" } : { text: "backup" };
+  };
+  return {
+    lanes: [...names, "client"],
+    legend: `“#1 pay”: request number 1 is “pay”. ${omitted === undefined ? "" : `${omitted.text} `}Not drawn: greetings, progress reports, what replicas send to R${faulty}.`,
+    message: (send, before) =>
+      (send.peer === faulty && send.node !== n) || omitted?.fits(send.data as PbftMessage, send.node!, send.peer!)
+        ? null
+        : messageLabel(send, before),
+    event: (event, before, after) => {
+      if (event.node === liar) return null;
+      return event.kind === "deliver" && event.node !== 0
+        ? arrivalLabel(event, before, after, sizes)
+        : eventLabel(event, before);
+    },
+    role,
+    views: (snapshot) =>
+      viewsOf(
+        { ...snapshot, names },
+        replicas.filter((node) => node !== faulty),
+        sizes,
+      ),
+  };
+};
+
+/** Draws four replicas of which only R3 gets a quorum in view 0, with or without the commit phase. */
+export const loneQuorumPicture = (hasCommits: boolean): Picture => {
+  const fits = (m: PbftMessage, from: NodeId, to: NodeId): boolean => {
+    if (m.kind === "new-view" || ("order" in m && m.order.body.view > 0)) return to === 3;
+    if (m.kind === "prepare") return from === 2 || to === 2;
+    return m.kind === "view-change"
+      ? to !== 1
+      : m.kind === "request" || m.kind === "reply" || (m.kind === "commit" && to !== 1);
+  };
+  const picture = pbftPicture({ n: 4, faulty: 0, omitted: { text: "Only the deciding messages are drawn.", fits } });
+  return {
+    ...picture,
+    event: (event, before, after) => {
+      const m = event.data as PbftMessage;
+      if (event.kind !== "deliver") return picture.event!(event, before, after);
+      return !hasCommits && event.node === 3 && m.kind === "prepare" ? { text: "skips #1", tone: "amber" } : null;
+    },
+    role: (lane, snapshot) => {
+      const [first] = lane > 0 && lane < 4 ? executedBy(lane, snapshot) : [];
+      return first === undefined ? picture.role!(lane, snapshot) : { ...first, text: `did ${first.text}` };
+    },
+    views: (snapshot) => {
+      const table = slotView({ ...snapshot, names: picture.lanes! }, [1, 2, 3], 1);
+      return [{ ...table, rows: table.rows.filter(({ name }) => hasCommits || name !== "commits") }];
+    },
+  };
+};

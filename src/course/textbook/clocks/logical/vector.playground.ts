@@ -1,0 +1,134 @@
+import { equal } from "../../../../model/index.ts";
+import type { Deed, Goal, Picture, Playground } from "../../../../tools/lesson-engine/index.ts";
+import { hueOf, type Snapshot } from "../../../../tools/simulator/index.ts";
+import { conversationOf, receipt, sends } from "./conversation.playground.ts";
+import { people, stampedOf } from "./stamped-events.setup.ts";
+import { vectorPicture } from "./vector.picture.ts";
+import { comparisonViews, vectorText, vectorViews } from "./vector.views.ts";
+import { isVectorBefore, type VectorStamp } from "./vector-clock.ts";
+
+const [alice, bob, carol] = [0, 1, 2];
+
+const editsOf = ({ events }: Snapshot) => stampedOf<VectorStamp>(events).filter(({ text }) => text.startsWith("edit"));
+
+const vectorAt = ({ state }: Snapshot, node: number): VectorStamp => state<{ known: VectorStamp }>(node, "").known;
+
+const picture: Picture = {
+  ...vectorPicture,
+  event: (event) => {
+    const [own] = stampedOf<VectorStamp>([event]);
+    return own ? { text: own.text, detail: vectorText(own.stamp), tone: hueOf(own.node + 1) } : null;
+  },
+  views: (snapshot) => {
+    const [one, other] = editsOf(snapshot).slice(-2);
+    const [clocks, ...calculation] = vectorViews({ ...snapshot, names: people });
+    const isReceipt = calculation.length > 0;
+    const compares = other !== undefined && !isReceipt;
+    return [clocks!, ...(compares ? comparisonViews(people, one!, other, snapshot.atFault.size > 0) : calculation)];
+  },
+};
+
+const edits = (at: string, says: string): Deed => ({ kind: "request", at, text: `${at[0]} edits`, says });
+
+const hasLateConflict = (snapshot: Snapshot): boolean => {
+  const all = editsOf(snapshot);
+  const receipts = stampedOf<VectorStamp>(snapshot.events).filter(({ node, carried }) => node === bob && carried);
+  const informed = receipts.find(({ carried }) => carried![alice]! > 0)?.id ?? Number.POSITIVE_INFINITY;
+  const his = all.filter(({ node, id }) => node === bob && id > informed);
+  const hers = all.filter(({ node }) => node === alice);
+  return his.some(({ stamp }) =>
+    hers.some((one) => !isVectorBefore(one.stamp, stamp) && !isVectorBefore(stamp, one.stamp)),
+  );
+};
+
+const target = [2, 2, 1];
+
+const goals: readonly Goal[] = [
+  {
+    id: "hit-a-vector",
+    title: "Hit a vector",
+    text: "Make Carol's vector exactly [2,2,1].",
+    hint: "Carol has only one event, so one message must bring her the news of both others. Sends and receipts count as events.",
+    moral: "A vector describes an event's causal past: here, two events of Alice, two of Bob, and the receipt itself.",
+    coach: (snapshot) =>
+      vectorAt(snapshot, carol)[carol]! > 0 && !equal(vectorAt(snapshot, carol), target)
+        ? "Carol has had her one event, and an entry never shrinks. Undo, or start again."
+        : "",
+    reached: (snapshot) => equal(vectorAt(snapshot, carol), target),
+    solution: {
+      deeds: [
+        edits("Alice", "Alice's two events are an edit and a send."),
+        sends("Alice", "Bob"),
+        receipt,
+        sends("Bob", "Carol", "Bob's two events are the receipt and a send."),
+      ],
+    },
+  },
+  {
+    id: "conflict",
+    title: "Cause a conflict",
+    text: "Let Bob receive a message from Alice, and then edit. Make his edit concurrent with an edit of Alice anyway.",
+    hint: "A message tells Bob only what Alice did before she sent it.",
+    moral:
+      "Each of the two vectors is larger in its author's entry, so neither author knew of the other's edit. A store must keep both versions, or merge them.",
+    reached: hasLateConflict,
+    solution: {
+      deeds: [
+        sends("Alice", "Bob", "Alice sends her copy first."),
+        edits("Alice", "Her edit comes after the send, so the message does not tell of it."),
+        receipt,
+        edits("Bob", "Bob edits without knowing of it."),
+      ],
+    },
+  },
+  {
+    id: "lose-a-cause",
+    title: "Lose a cause",
+    text: "A message now carries only the sender's own entry. Make two events look concurrent, although one happened before the other.",
+    hint: "Between two people, the sender's entry is enough. Involve the third.",
+    moral:
+      "The news had to pass through a third process, which left it out. A message must carry all that its sender knows.",
+    settings: { whole: false },
+    breaks: "VC1",
+    solution: {
+      deeds: [
+        sends("Alice", "Bob", "Bob learns of Alice's event."),
+        receipt,
+        sends("Bob", "Carol", "He does not pass it on."),
+      ],
+    },
+  },
+  {
+    id: "know-more",
+    title: "Know more than Alice",
+    text: "Make Alice's entry larger in Bob's vector than in her own.",
+    hint: "Who ever adds 1 to Alice's entry?",
+    moral:
+      "Only Alice adds to her entry. The others only copy values that she has had, so they can catch up with her, but never get ahead.",
+    reached: (snapshot) => vectorAt(snapshot, bob)[alice]! > vectorAt(snapshot, alice)[alice]!,
+    isImpossible: true,
+    solution: {
+      deeds: [
+        sends("Alice", "Carol", "Bob hears of Alice twice: through Carol, and directly."),
+        receipt,
+        sends("Carol", "Bob"),
+        receipt,
+        sends("Alice", "Bob", "He takes the maximum, not the sum."),
+        receipt,
+      ],
+    },
+  },
+];
+
+export const vectorPlayground: Playground = {
+  caption:
+    "Let Alice, Bob and Carol edit the document and send their copies. After an edit, the vectors of the last two edits show whether they conflict.",
+  view: "diagram",
+  settings: [{ kind: "rule", name: "whole", text: "A message carries the whole vector", bug: "own-entry-only" }],
+  run: () => ({
+    ...conversationOf(people, "edits", (number) => `edit ${number}`),
+    picture,
+    face: (lane, snapshot) => ({ text: vectorAt(snapshot, lane).join(","), tone: hueOf(lane + 1) }),
+  }),
+  goals,
+};

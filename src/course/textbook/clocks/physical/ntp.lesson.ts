@@ -1,0 +1,220 @@
+import {
+  arrives,
+  at,
+  calls,
+  fires,
+  injects,
+  type Lesson,
+  type LessonRun,
+  type Move,
+} from "../../../../tools/lesson-engine/index.ts";
+import {
+  boundsPicture,
+  delayPicture,
+  driftPicture,
+  errorBound,
+  exchangePicture,
+  travelPicture,
+} from "./ntp.picture.ts";
+import { ntpPlayground } from "./ntp.playground.ts";
+import { ntpScenario, ntpSymmetricScenario } from "./ntp.scenario.ts";
+
+const minuteMs = 60_000;
+/** The exchanges start 20 minutes into the run, when the drift has added up to 60 ms. */
+const laterMs = 20 * minuteMs;
+
+const runsSlow = injects({ kind: "clock-drift", node: 1, partsPerMillion: -50 });
+const drifts = at(100, runsSlow);
+
+/** The request, the server's answer and the reply, at these milliseconds of true time. */
+const exchange = (sent: number, received: number, answered: number, returned: number): readonly Move[] => [
+  at(laterMs + sent, calls("client", "synchronise")),
+  at(laterMs + received, arrives("client", "server")),
+  at(laterMs + answered, fires("server", "answer")),
+  at(laterMs + returned, arrives("server", "client")),
+];
+
+const symmetric = exchange(160, 170, 180, 190);
+const slowRequest = exchange(160, 230, 240, 250);
+
+const drift: LessonRun = {
+  picture: driftPicture,
+  steps: [
+    {
+      part: "watch",
+      title: "Clocks drift apart",
+      caption:
+        "Both clocks start at [08:00:00.100], but the client's quartz runs 0.005 % slow. This is its drift. After 20 minutes it shows [08:20:00.040], and the server's shows [08:20:00.100]. This gap of 60 ms is the offset, or skew, and the client does not know it.",
+      moves: [drifts, at(10 * minuteMs + 100, runsSlow), at(laterMs + 100, runsSlow)],
+      handler: "drift",
+    },
+  ],
+};
+
+const normal: LessonRun = {
+  action: "Ask the server for the time",
+  picture: delayPicture,
+  steps: [
+    {
+      part: "watch",
+      title: "The client asks a time server",
+      caption:
+        "This is NTP, the Network Time Protocol. The client sends a [request] when its own clock shows [t1 = 100]. The server receives it when the server's clock shows [t2 = 170].",
+      moves: [drifts, ...symmetric.slice(0, 2)],
+      handler: "ask",
+      question: {
+        text: "Does t2 − t1 = 70 tell how long the request travelled?",
+        options: [
+          { text: "Yes, 70 ms", reply: "t1 and t2 come from different clocks, so the 70 ms include their offset." },
+          { text: "No", reply: "The 70 ms are travel time plus the unknown offset of the clocks.", isRight: true },
+        ],
+      },
+    },
+    {
+      part: "watch",
+      title: "Four timestamps give the network delay",
+      caption:
+        "The [reply] leaves at [t3 = 180], carries t2 and t3, and arrives at [t4 = 130]. The round trip took 30 ms by the client's clock, and the server worked for 10 ms. The other 20 ms are the delay: both travel times together.",
+      moves: symmetric.slice(2),
+      handler: "estimate",
+    },
+  ],
+};
+
+const offset: LessonRun = {
+  action: "Next: find the offset",
+  steps: [
+    {
+      part: "watch",
+      title: "Half of the delay gives the offset",
+      caption:
+        "The client assumes that the reply took half of the delay, 10 ms. Then the server's clock has moved on from [t3 = 180] to 190, while its own shows [t4 = 130]. So the client must correct its clock by an offset of 60 ms.",
+      moves: [drifts, ...symmetric],
+      handler: "estimate",
+      verdict: "holds",
+    },
+  ],
+};
+
+const asymmetric: LessonRun = {
+  action: "Break it: slow down the request",
+  condition: "asymmetric delay",
+  picture: travelPicture,
+  steps: [
+    {
+      part: "break",
+      title: "The request is slower than the reply",
+      caption:
+        "The true offset is 60 ms again. But now the [request] waits in a queue and takes 70 ms, so [t2 = 230]. The reply will take only 10 ms.",
+      moves: [drifts, ...slowRequest.slice(0, 2)],
+      handler: "ask",
+      question: {
+        text: "The client will add half of the whole delay to t3. What happens to its estimate of the offset?",
+        options: [
+          { text: "Too large", reply: "It adds 40 ms for a reply that takes 10 ms.", isRight: true },
+          { text: "Still exact", reply: "Half of the delay is 40 ms, but the reply takes only 10 ms." },
+          { text: "Too small", reply: "It adds 40 ms instead of 10 ms, which is too much." },
+        ],
+      },
+    },
+    {
+      part: "why",
+      title: "Half of the delay is only a guess",
+      caption:
+        "At [t4 = 190] the client finds a delay of 80 ms and guesses 40 ms for the [reply], which took 10 ms, far less than the [^request]. So it estimates an offset of 90 ms, but the true offset is 60 ms.",
+      moves: slowRequest.slice(2),
+      handler: "estimate",
+      verdict: "violated",
+    },
+  ],
+};
+
+const lookalike: LessonRun = {
+  action: "Could a better formula fix it?",
+  picture: travelPicture,
+  steps: [
+    {
+      part: "fix",
+      title: "No formula can detect the asymmetry",
+      caption:
+        "In this other run the true offset is 90 ms, and each message takes 40 ms. The client sees the same [t1 = 100], [t2 = 230], [t3 = 240] and [t4 = 190] as before. It cannot tell the two runs apart, so no formula is right in both.",
+      moves: [at(1, injects({ kind: "clock-step", node: 1, byMs: -90 })), ...exchange(190, 230, 240, 280)],
+      handler: "estimate",
+    },
+  ],
+};
+
+const bounded: LessonRun = {
+  action: "Fix it: state an error bound",
+  scenario: ntpScenario,
+  parameters: { offsetMs: 0 },
+  property: errorBound,
+  picture: boundsPicture,
+  steps: [
+    {
+      part: "fix",
+      title: "The error is at most half of the delay",
+      caption:
+        "Back to the slow [request]. The [reply] took between 0 ms and the whole delay of 80 ms, so the guess of 40 ms is off by at most 40 ms. The client knows that the offset is 90 ± 40 ms: between 50 and 130.",
+      moves: [drifts, ...slowRequest],
+      handler: "estimate",
+      verdict: "holds",
+    },
+    {
+      part: "fix",
+      title: "Ask several times, and trust the shortest delay",
+      caption:
+        "The second try, from [t1 = 220] to [t4 = 260], has a delay of only 10 ms. Its estimate of 62 ms is not exact, but the offset must lie between 57 and 67 ms. So NTP prefers the shortest delay.",
+      moves: exchange(280, 287, 317, 320),
+      handler: "estimate",
+      verdict: "holds",
+    },
+  ],
+};
+
+export const ntpLesson: Omit<Lesson, "number"> = {
+  id: "ntp",
+  title: "Clock drift and NTP",
+  problem:
+    "No two quartz clocks tick at quite the same rate, so they drift apart. How can a computer set its clock from a server whose reply is already old when it arrives?",
+  rule: "Four timestamps give delay = (t4 − t1) − (t3 − t2) and offset = t3 + delay / 2 − t4. If the clocks neither drift nor jump meanwhile, the offset is off by at most delay / 2, and exact if both messages take equally long.",
+  keywords: [
+    "Network Time Protocol",
+    "clock synchronization",
+    "clock skew",
+    "clock offset",
+    "physical clocks",
+    "round-trip time",
+    "Cristian's algorithm",
+  ],
+  terms: ["Drift", "Offset", "NTP", "Timestamp", "Round trip"],
+  scenario: ntpSymmetricScenario,
+  parameters: { offsetMs: 0 },
+  model: { timing: "asynchronous" },
+  property: {
+    id: "NTP2",
+    name: "The estimated offset is exact",
+    violated: "The client's estimate differs from the true offset.",
+    holds: "The client's estimate equals the true offset.",
+  },
+  picture: exchangePicture,
+  handlers: {
+    drift: {
+      file: "src/tools/simulator/engine/node-clock.ts",
+      anchor: "#localUs(nowUs: number)",
+      handles: ({ name }) => name === "clock-drift begin",
+    },
+    ask: {
+      file: "src/course/textbook/clocks/physical/time-client.ts",
+      anchor: "synchronise(_s, io)",
+      handles: ({ kind }) => kind === "call",
+    },
+    estimate: {
+      file: "src/course/textbook/clocks/physical/clock-estimate.ts",
+      anchor: "export const ntpEstimate",
+      handles: ({ name }) => name === "estimate",
+    },
+  },
+  runs: [drift, normal, offset, asymmetric, lookalike, bounded],
+  playground: ntpPlayground,
+};

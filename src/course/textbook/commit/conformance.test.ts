@@ -1,0 +1,4 @@
+import { conformance } from "../../../../test/conformance/suite.ts";
+import { commitScenarios } from "./scenarios.ts";
+
+conformance(commitScenarios);

@@ -1,0 +1,4 @@
+import { mutantsAreFound } from "../../../../test/conformance/mutants.ts";
+import { commitMutants, commitScenarios } from "./scenarios.ts";
+
+mutantsAreFound(commitMutants, commitScenarios);

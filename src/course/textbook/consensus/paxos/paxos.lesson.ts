@@ -1,0 +1,354 @@
+import {
+  arrives,
+  calls,
+  fires,
+  type Handler,
+  isArrivalOf,
+  type Lesson,
+  type LessonStep,
+  loses,
+  type Move,
+  summary,
+  together,
+} from "../../../../tools/lesson-engine/index.ts";
+import { paxosPicture } from "./paxos.picture.ts";
+import { paxosPlayground } from "./paxos.playground.ts";
+import { paxosScenario } from "./paxos.scenario.ts";
+import { paxosFace, paxosRole } from "./ring.playground.ts";
+import { A, B, withSeparateRoles } from "./separate-roles.setup.ts";
+
+/** Acceptors count from 1. */
+const asks = (proposer: string, kind: string, ...acceptors: readonly number[]): Move =>
+  together(...acceptors.map((number) => arrives(proposer, `acceptor ${number}`, { kind })));
+const replies = (proposer: string, message: object, ...acceptors: readonly number[]): Move =>
+  together(...acceptors.map((number) => arrives(`acceptor ${number}`, proposer, message)));
+const starts = (proposer: string, value: string): readonly Move[] => [
+  calls(proposer, "propose", value),
+  fires(proposer, "proposer.retry"),
+];
+
+const promise = { kind: "promise" };
+const accepts = (proposer: string, ballot: number, value: string, ...acceptors: readonly number[]): readonly Move[] => [
+  asks(proposer, "accept", ...acceptors),
+  replies(proposer, { ballot, value }, ...acceptors),
+];
+
+const prepareA = [...starts(A, "cat"), asks(A, "prepare", 1, 2, 3)];
+const promisesA = replies(A, promise, 1, 2, 3);
+const acceptA = [loses(A, "acceptor 3"), ...accepts(A, 1, "cat", 1, 2)];
+const prepareB = [...starts(B, "dog"), loses(B, "acceptor 1"), asks(B, "prepare", 3, 2)];
+const promisesB = [replies(B, promise, 3, 2), loses(B, "acceptor 1")];
+const catIsChosen = [
+  summary("as before: ballot 1 chooses cat", ...prepareA, promisesA, ...acceptA.slice(0, -1)),
+  ...acceptA.slice(-1),
+];
+const catReachesOne = [
+  summary("as before: A prepares ballot 1", ...prepareA),
+  promisesA,
+  loses(A, "acceptor 3"),
+  ...accepts(A, 1, "cat", 1),
+];
+const dogIsChosen = [...prepareB, ...promisesB, ...accepts(B, 2, "dog", 3, 2)];
+
+const ring = { face: paxosFace, clients: [A, B] };
+
+const goal: LessonStep = {
+  id: "goal",
+  part: "watch",
+  title: "Two proposers want different values",
+  caption:
+    "Proposer A [wants cat], and B [wants dog]. Three acceptors vote, and consensus means that only one value ever wins. If votes were final, a tie could last forever. So acceptors may vote again, and Paxos must keep a later majority from overturning an earlier one.",
+  moves: [calls(A, "propose", "cat"), calls(B, "propose", "dog")],
+  handler: "propose",
+  question: {
+    text: "Why not let a single acceptor take the first value that arrives?",
+    options: [
+      { text: "It might pick both", reply: "It keeps its first value, so this would be safe." },
+      {
+        text: "It might crash",
+        reply: "Then no value could be chosen or learned. A majority of three survives one crash.",
+        isRight: true,
+      },
+    ],
+  },
+};
+
+const oneValue: readonly LessonStep[] = [
+  {
+    part: "watch",
+    title: "Phase 1: ask before you propose",
+    caption:
+      "A [wants cat], but another value may have won already, so it asks first. It numbers this attempt as ballot 1, and sends [prepare(1)]. Each acceptor answers [promise(1)]: “I will refuse all lower ballots.”",
+    moves: prepareA,
+    handler: "prepare",
+  },
+  {
+    part: "watch",
+    title: "With promises from a majority, A may propose",
+    caption:
+      "A promise also reports the last value that the acceptor has accepted, if there is one. A needs two of the three promises, a majority. No [promise(1)] reports a value, so A is free to propose its own: [accept(1, cat)].",
+    moves: [promisesA],
+    handler: "promise",
+  },
+  {
+    part: "watch",
+    title: "Phase 2: a majority accepts, and the value is chosen",
+    caption:
+      "Acceptors 1 and 2 write “cat in 1” to disk. A value that a majority accepts in one ballot is chosen, so the [lost accept(1, cat)] does no harm. A is also a learner: it counts two [accepted(1)], and [decides cat].",
+    moves: acceptA,
+    handler: "accept",
+  },
+  {
+    part: "watch",
+    title: "A second proposer asks a different majority",
+    caption:
+      "B has not heard of cat, and [wants dog]. Its [prepare(2)] reaches acceptors 2 and 3. Acceptor 3 has nothing to report: [promise(2)]. Acceptor 2 reports its vote: [promise(2, cat in 1)].",
+    moves: prepareB,
+    handler: "prepare",
+    question: {
+      text: "When the two promises arrive, which value must B propose?",
+      options: [
+        { text: "dog, as its ballot is higher", reply: "Cat may be chosen already, and a choice must never change." },
+        { text: "cat", reply: "B cannot tell whether cat was chosen, so it must assume that it was.", isRight: true },
+        { text: "None: it must ask acceptor 1", reply: "Acceptor 1 may be down forever. A majority has to be enough." },
+      ],
+    },
+  },
+  {
+    part: "watch",
+    title: "B adopts the reported value",
+    caption:
+      "Any two majorities share an acceptor, so B was sure to hear of cat: [promise(2, cat in 1)]. B gives up dog, and sends [accept(2, cat)]. Acceptors 2 and 3 accept, and B [decides cat] too.",
+    moves: [...promisesB, ...accepts(B, 2, "cat", 3, 2)],
+    handler: "promise",
+    verdict: "holds",
+    story: "A and B have both decided cat.",
+  },
+];
+
+const twoValues: readonly LessonStep[] = [
+  {
+    part: "watch",
+    title: "A value with one vote is not chosen",
+    caption:
+      "We start again. This time [accept(1, cat)] reaches only acceptor 1: one copy is lost, and one is slow. A gets a single [accepted(1)], so cat is accepted, but not chosen.",
+    moves: catReachesOne,
+    handler: "accept",
+  },
+  {
+    part: "watch",
+    title: "Another value can still be chosen",
+    caption:
+      "B [wants dog], and its majority does not include acceptor 1. No [promise(2)] reports a value, so B sends [accept(2, dog)] and [decides dog].",
+    moves: dogIsChosen,
+    handler: "promise",
+  },
+  {
+    part: "watch",
+    title: "A promise shuts out lower ballots",
+    caption:
+      "Now A's slow [accept(1, cat)] reaches acceptor 2. Accepting it would give cat a majority too. But acceptor 2 keeps its promise to ballot 2: [refuse(1, promised 2)].",
+    moves: [asks(A, "accept", 2), replies(A, { kind: "refuse" }, 2)],
+    handler: "accept",
+  },
+  {
+    part: "watch",
+    title: "A retries, and gets two different reports",
+    caption:
+      "Proposer A tries again with a higher ballot: [prepare(3)]. Acceptor 1 answers [promise(3, cat in 1)], and acceptor 2 answers [promise(3, dog in 2)].",
+    moves: [fires(A, "proposer.retry"), loses(A, "acceptor 3"), asks(A, "prepare", 1, 2)],
+    handler: "prepare",
+    question: {
+      text: "Which value must A propose?",
+      options: [
+        { text: "cat", reply: "If cat had been chosen, ballot 2 would have carried cat too." },
+        {
+          text: "dog",
+          reply:
+            "It has the higher ballot, whose proposer already checked that no lower ballot could succeed with another value.",
+          isRight: true,
+        },
+      ],
+    },
+  },
+  {
+    part: "watch",
+    title: "The report with the highest ballot wins",
+    caption:
+      "If cat had been chosen in ballot 1, B would have heard of it, and proposed cat. B proposed dog, so only dog can have been chosen. A follows [promise(3, dog in 2)], sends [accept(3, dog)] and [decides dog].",
+    moves: [replies(A, promise, 1, 2), loses(A, "acceptor 3"), ...accepts(A, 3, "dog", 1, 2)],
+    handler: "promise",
+    verdict: "holds",
+    story: "A and B have both decided dog, although acceptor 1 once accepted cat.",
+  },
+];
+
+const all = [1, 2, 3];
+const refuse = { kind: "refuse" };
+
+const duel: readonly LessonStep[] = [
+  {
+    id: "duel",
+    part: "break",
+    title: "A rival can cancel a ballot",
+    caption:
+      "Paxos never chooses two values, but does it always choose one? In this new run, B's [prepare(2)] overtakes A's [accept(1, cat)]. The acceptors promise ballot 2, so A gets only [refuse(1, promised 2)].",
+    moves: [
+      summary("as before: A has promises for ballot 1", ...prepareA, promisesA),
+      ...starts(B, "dog"),
+      asks(B, "prepare", ...all),
+      asks(A, "accept", ...all),
+    ],
+    handler: "accept",
+  },
+  {
+    id: "livelock",
+    part: "why",
+    title: "Duelling proposers can go on forever",
+    caption:
+      "A retries, and its [prepare(3)] overtakes B's [accept(2, dog)]. Now B gets [refuse(2, promised 3)], and could retry with ballot 4. This is a livelock: no process has crashed, and no value is chosen. Paxos alone does not guarantee liveness.",
+    moves: [
+      summary("A is refused, and B gets its promises", replies(A, refuse, ...all), replies(B, promise, ...all)),
+      fires(A, "proposer.retry"),
+      asks(A, "prepare", ...all),
+      asks(B, "accept", ...all),
+    ],
+    handler: "accept",
+    property: { id: "C1", name: "Every correct process eventually decides" },
+    verdict: "pending",
+    story: "Three ballots have started, and no acceptor has accepted a value.",
+  },
+  {
+    id: "back-off",
+    part: "fix",
+    title: "The duel ends when one proposer waits",
+    caption:
+      "B backs off: it waits for a random time before it retries. That gives A the time to finish both phases. Its [accept(3, cat)] meets no higher promise, and A [decides cat].",
+    moves: [replies(B, refuse, ...all), replies(A, promise, ...all), ...accepts(A, 3, "cat", ...all)],
+    handler: "accept",
+  },
+  {
+    id: "multi-paxos",
+    part: "fix",
+    title: "In practice, one leader proposes: Multi-Paxos",
+    caption:
+      "Real systems need a whole log of values, so they run Paxos for each position. They elect one proposer as the leader, which runs phase 1 once for all positions. Each value then costs one round trip, like [^accept(3, cat)] and [^accepted(3)]. Raft works much like this.",
+    moves: [],
+    handler: "accept",
+    property: { id: "OneChosen", name: "At most one value is chosen" },
+    verdict: "holds",
+    story: "Only cat is chosen. A leader helps progress, but safety never depends on it.",
+  },
+];
+
+const handler = (file: string, anchor: string, kind: string): Handler => ({
+  file: `src/course/textbook/consensus/paxos/${file}.ts`,
+  anchor,
+  handles: isArrivalOf({ kind }),
+});
+
+export const paxosLesson: Omit<Lesson, "number"> = {
+  id: "paxos",
+  title: "Paxos",
+  problem:
+    "Several machines must agree on one value, although messages get lost and several of them may propose at once. How can a latecomer be kept from overturning a value that is already chosen?",
+  rule: "A value is chosen once a majority accepts it in one ballot. Acceptors keep promises and votes on disk, and refuse ballots below their promise. A proposer takes a ballot number of its own, gets promises from a majority, and proposes the reported value of the highest ballot, or else its own. Rival proposers can delay a choice, but never change it.",
+  keywords: [
+    "consensus",
+    "single-decree Paxos",
+    "synod",
+    "proposer",
+    "acceptor",
+    "ballot",
+    "prepare promise accept",
+    "Multi-Paxos",
+  ],
+  terms: [
+    "consensus",
+    "proposer",
+    "acceptor",
+    "learner",
+    "ballot",
+    "promise",
+    "majority",
+    "chosen",
+    "agreement",
+    "safety",
+    "liveness",
+    "livelock",
+  ],
+  scenario: withSeparateRoles(paxosScenario),
+  property: {
+    id: "C4",
+    name: "No two processes decide differently",
+    violated: "One proposer has decided cat, and the other dog.",
+  },
+  playground: paxosPlayground,
+  picture: { ...paxosPicture, role: paxosRole },
+  ring: { ...ring, view: "diagram" },
+  handlers: {
+    propose: { ...handler("proposer", "propose(s, io, value) {", ""), handles: ({ kind }) => kind === "call" },
+    prepare: handler("acceptor", 'if (m.kind === "prepare") {', "prepare"),
+    accept: handler("acceptor", "} else {", "accept"),
+    promise: handler("proposer", "deliver(s, io, acceptor, m) {", "promise"),
+  },
+  runs: [
+    { ring, steps: [goal] },
+    { action: "Next: A goes first", steps: oneValue },
+    { action: "Next: a run with two accepted values", steps: twoValues },
+    {
+      action: "Break it: B insists on its own value",
+      bug: "own-value",
+      steps: [
+        {
+          part: "break",
+          title: "B ignores what the promises report",
+          caption:
+            "Back to the first run: cat is chosen, and B receives [promise(2, cat in 1)]. But now it sends [accept(2, dog)] anyway.",
+          moves: [...catIsChosen, ...prepareB, ...promisesB],
+          handler: "promise",
+          question: {
+            text: "Acceptor 2 has accepted cat. Will it accept dog?",
+            options: [
+              { text: "Yes", reply: "An acceptor compares only ballots, and 2 is the one it promised.", isRight: true },
+              {
+                text: "No",
+                reply:
+                  "It cannot know that cat is chosen. If acceptors never changed their vote, three different votes would block them forever.",
+              },
+            ],
+          },
+        },
+        {
+          part: "why",
+          title: "Two values are decided",
+          caption:
+            "Acceptors check only the ballot, so [accept(2, dog)] overwrites cat at acceptor 2. A [^decides cat], but B [decides dog]: agreement, the safety property of consensus, is broken. Only B could have prevented this, by following [^promise(2, cat in 1)].",
+          moves: accepts(B, 2, "dog", 3, 2),
+          handler: "accept",
+          verdict: "violated",
+        },
+      ],
+    },
+    {
+      action: "Fix it: propose the reported value",
+      steps: [
+        {
+          part: "fix",
+          title: "Every higher ballot carries the chosen value",
+          caption:
+            "After [promise(2, cat in 1)], B sends [accept(2, cat)] and [decides cat]. Every later proposer needs a majority too, so its highest report will be cat as well. This safety holds under any timing, and with any number of crashes.",
+          moves: [
+            summary("as before: cat is chosen, B prepares 2", ...catIsChosen, ...prepareB),
+            ...promisesB,
+            ...accepts(B, 2, "cat", 3, 2),
+          ],
+          handler: "promise",
+          verdict: "holds",
+          story: "A and B have both decided cat.",
+        },
+      ],
+    },
+    { action: "Break it again: let the proposers race", steps: duel },
+  ],
+};

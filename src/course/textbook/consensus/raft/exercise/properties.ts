@@ -1,0 +1,94 @@
+import { describe, type NodeId } from "../../../../../model/index.ts";
+import { type AnyProperty, type PropertyEvent, property } from "../../../../../tools/checkers/index.ts";
+import { firstWaiting, noProgress, type Progress, trackProgress } from "../../../pending-requests.setup.ts";
+import { textOf } from "./client.ts";
+
+const indicates = ({ kind, name }: PropertyEvent, wanted: string): boolean => kind === "indication" && name === wanted;
+
+interface Sighting {
+  readonly node: NodeId;
+  readonly event: number;
+}
+
+export const electionSafety: AnyProperty = property<{ readonly leaders: Map<unknown, Sighting> }>({
+  id: "ElectionSafety",
+  name: "Election safety",
+  kind: "safety",
+  text: "At most one server is elected in a term, and a command is applied only after an election.",
+  init: () => ({ leaders: new Map() }),
+  on({ leaders }, observed, report) {
+    const { node, event, args } = observed;
+    if (indicates(observed, "apply") && leaders.size === 0)
+      report.violated(`process ${node} applies a command, but no server has indicated elected(term)`, event);
+    if (!indicates(observed, "elected")) return;
+    report.premise();
+    const [term] = args;
+    if (!Number.isSafeInteger(term))
+      return report.violated(`process ${node} is elected in term ${describe(term)}, which is not an integer`, event);
+    const first = leaders.get(term) ?? { node, event };
+    leaders.set(term, first);
+    if (first.node !== node)
+      report.violated(`process ${first.node} and process ${node} are both elected in term ${term}`, first.event, event);
+  },
+});
+
+interface Applied {
+  readonly commands: (Sighting & { readonly command: string })[];
+  /** How many commands each server has applied since its last start. */
+  readonly counts: number[];
+}
+
+export const stateMachineSafety: AnyProperty = property<Applied>({
+  id: "StateMachineSafety",
+  name: "State machine safety",
+  kind: "safety",
+  text: "All servers apply the same commands in the same order. A restarted server begins again with the first one.",
+  init: ({ nodes }) => ({ commands: [], counts: nodes.map(() => 0) }),
+  on({ commands, counts }, observed, report) {
+    const { kind, node, event, args } = observed;
+    if (kind === "crash") counts[node] = 0;
+    if (!indicates(observed, "apply")) return;
+    const [place, command] = [counts[node]!++, describe(args[0])];
+    const first = commands[place];
+    report.premise();
+    if (first === undefined) return void commands.push({ node, event, command });
+    if (first.command !== command)
+      report.violated(
+        `as command ${place + 1}, process ${first.node} applies ${first.command} and process ${node} applies ${command}`,
+        first.event,
+        event,
+      );
+  },
+});
+
+export const validity: AnyProperty = property<{ readonly texts: Set<unknown> }>({
+  id: "Validity",
+  name: "Validity",
+  kind: "safety",
+  text: "A server applies only commands that were submitted.",
+  init: () => ({ texts: new Set() }),
+  on({ texts }, observed, report) {
+    const { kind, node, event, args } = observed;
+    if (kind === "request") texts.add(args[0]);
+    if (!indicates(observed, "apply")) return;
+    report.premise();
+    if (!texts.has(textOf(args[0])))
+      report.violated(`process ${node} applies ${describe(args[0])}, which was never submitted`, event);
+  },
+});
+
+export const progress: AnyProperty = property<Progress>({
+  id: "Progress",
+  name: "Progress",
+  kind: "liveness",
+  text: "If a majority is up and a client keeps submitting a request to all servers, the client's server applies it.",
+  init: noProgress,
+  on(s, observed, report) {
+    if (observed.kind === "request") report.premise();
+    trackProgress(s, observed, "done");
+  },
+  pending(s, { correct }) {
+    const node = firstWaiting(s, correct);
+    return node === undefined ? null : `process ${node} never applies the request of its client`;
+  },
+});

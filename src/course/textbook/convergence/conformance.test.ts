@@ -1,0 +1,4 @@
+import { conformance } from "../../../../test/conformance/suite.ts";
+import { convergenceScenarios } from "./scenarios.ts";
+
+conformance(convergenceScenarios);

@@ -1,0 +1,4 @@
+import { conformance } from "../../../../test/conformance/suite.ts";
+import { detectorsScenarios } from "./scenarios.ts";
+
+conformance(detectorsScenarios);

@@ -1,0 +1,4 @@
+import { mutantsAreFound } from "../../../../test/conformance/mutants.ts";
+import { detectorsMutants, detectorsScenarios } from "./scenarios.ts";
+
+mutantsAreFound(detectorsMutants, detectorsScenarios);

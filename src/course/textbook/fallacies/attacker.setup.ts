@@ -1,0 +1,51 @@
+import { type Links, type Module, network, type Signed, stack } from "../../../model/index.ts";
+import type { AnyScenario } from "../../../tools/simulator/index.ts";
+import type { Addressed } from "../links/authenticated-link.ts";
+import { type AuthenticatedLinkRules, authenticatedLink } from "../links/index.ts";
+import { secureScenario } from "./secure.scenario.ts";
+
+const [customer, bank, attacker] = [0, 1, 2];
+
+/** The way from the customer to the bank leads through the attacker's router, and neither of them can tell. */
+const route = <M>(): Module<{ provides: Links<M>; uses: { links: Links<M> }; state: Record<never, never> }> => ({
+  name: "tapped route",
+  source: "replay attack",
+  init: () => ({}),
+  upon: {
+    request: { send: (_s, io, _to, message) => io.links.send(attacker, message) },
+    links: { deliver: (_s, io, _from, message) => io.up.deliver(customer, message) },
+  },
+});
+
+const recorder: Module<{
+  provides: { requests: { replay: () => void }; indications: { recorded: () => void } };
+  uses: { links: Links<unknown> };
+  state: { recorded: unknown };
+}> = {
+  name: "recorder",
+  source: "replay attack",
+  init: () => ({ recorded: null }),
+  upon: {
+    request: { replay: (s, io) => io.links.send(bank, s.recorded) },
+    links: {
+      deliver(s, io, _from, message) {
+        s.recorded = message;
+        io.up.recorded();
+        io.links.send(bank, message);
+      },
+    },
+  },
+};
+
+/** The customer and the bank, with an attacker between them as a process of its own. */
+export const withAttacker = (rules: Partial<AuthenticatedLinkRules>): AnyScenario => ({
+  ...secureScenario,
+  setup: (...settings) => {
+    const end = stack(authenticatedLink({ rules }), {
+      stubborn: stack(route<Signed<Addressed<unknown>>>(), { links: network("payments") }),
+    });
+    const ends = ["customer", "bank"].map((name) => ({ name, stack: end }));
+    const processes = [...ends, { name: "attacker", stack: stack(recorder, { links: network("payments") }) }];
+    return { ...secureScenario.setup(...settings), processes };
+  },
+});

@@ -1,0 +1,4 @@
+import { conformance } from "../../../../test/conformance/suite.ts";
+import { registersScenarios } from "./scenarios.ts";
+
+conformance(registersScenarios);

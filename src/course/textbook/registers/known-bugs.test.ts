@@ -1,0 +1,4 @@
+import { mutantsAreFound } from "../../../../test/conformance/mutants.ts";
+import { registersMutants, registersScenarios } from "./scenarios.ts";
+
+mutantsAreFound(registersMutants, registersScenarios);

@@ -1,0 +1,47 @@
+import type { TraceEvent } from "../../../model/index.ts";
+import type { EventLabel, Handler, MessageLabel } from "../../../tools/lesson-engine/index.ts";
+import type { Answered, Asked } from "./quorum-call.ts";
+import { toneOfValue } from "./register.views.ts";
+import type { Versioned } from "./timestamp.ts";
+
+type Message = Partial<Asked<"consult" | Versioned<string>> & Answered<"ack" | Versioned<string>>>;
+
+/** Tests for the four messages of a quorum register. Each test can also serve as the pattern of a move. */
+export const isQuery = (message: Message): boolean => message.question === "consult";
+export const isReport = (message: Message): boolean => typeof message.answer === "object";
+export const isStore = (message: Message): boolean => typeof message.question === "object";
+export const isAck = (message: Message): boolean => message.answer === "ack";
+
+/** Recognizes the events that run a handler by the message that they deliver. */
+export const receives =
+  (fits: (message: Message) => boolean): Handler["handles"] =>
+  ({ kind, data }) =>
+    kind === "deliver" && fits(data as Message);
+
+/** Labels a message in the colour of the value that it carries. */
+export const registerMessage = ({ data }: TraceEvent, before: readonly TraceEvent[]): MessageLabel => {
+  const { question, answer } = data as Message;
+  const content = (question ?? answer)!;
+  if (content === "consult") return { text: "value?", tone: "amber" };
+  if (content === "ack") return { text: "ok", tone: "plain" };
+  const text = `${question === undefined ? "has" : "store"} ${content.value} (v${content.timestamp.counter})`;
+  return { text, tone: toneOfValue(content.value, before) };
+};
+
+/** Labels the messages of a register whose only writer is process 0. Any other process stores only to write back. */
+export const writeBackMessage = (send: TraceEvent, before: readonly TraceEvent[]): MessageLabel => {
+  const label = registerMessage(send, before);
+  return send.node === 0 ? label : { ...label, text: label.text.replace("store", "write back") };
+};
+
+/** Labels the calls and returns of reads and writes. */
+export const registerEvent = (event: TraceEvent, before: readonly TraceEvent[]): EventLabel | null => {
+  if (event.kind !== "call" && event.kind !== "answer") return null;
+  const [value] = event.data as readonly string[];
+  if (event.name === "read") return { text: "reads", tone: "amber" };
+  if (event.name === "writeReturn") return { text: "write done", tone: "good" };
+  return {
+    text: `${event.name === "write" ? "writes" : "gets"} ${value}`,
+    tone: toneOfValue(value, [...before, event]),
+  };
+};

@@ -1,0 +1,4 @@
+import { mutantsAreFound } from "../../../../test/conformance/mutants.ts";
+import { shardingMutants, shardingScenarios } from "./scenarios.ts";
+
+mutantsAreFound(shardingMutants, shardingScenarios);

@@ -1,0 +1,4 @@
+import { conformance } from "../../../../test/conformance/suite.ts";
+import { snapshotsScenarios } from "./scenarios.ts";
+
+conformance(snapshotsScenarios);

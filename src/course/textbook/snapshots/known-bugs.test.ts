@@ -1,0 +1,4 @@
+import { mutantsAreFound } from "../../../../test/conformance/mutants.ts";
+import { snapshotsMutants, snapshotsScenarios } from "./scenarios.ts";
+
+mutantsAreFound(snapshotsMutants, snapshotsScenarios);

@@ -1,0 +1,112 @@
+// A system's file may not have been type-checked, so every field is checked here.
+import {
+  aBoolean,
+  aFunction,
+  anObject,
+  aPath,
+  type Expected,
+  isObject,
+  milliseconds,
+  optional,
+  wholeNumber,
+} from "../model/arguments/check-argument.ts";
+import { describe } from "../model/index.ts";
+import { nearest } from "../model/text/nearest.ts";
+import { UsageError } from "../tools/simulator/index.ts";
+import type { ClusterHosts, ProgramHost, System, SystemFaults } from "./system.ts";
+
+type Fields<Shape> = { readonly [Name in keyof Required<Shape>]: Expected };
+
+const areTexts = (values: readonly unknown[]): boolean => values.every((value) => typeof value === "string");
+const texts: Expected = { words: "an array of strings", accepts: (value) => Array.isArray(value) && areTexts(value) };
+const duration: Expected = {
+  words: `${milliseconds.words}, up to a billion`,
+  accepts: (value) => milliseconds.accepts(value) && (value as number) <= 1e9,
+};
+
+const hostsMax = 32;
+const budget = optional(wholeNumber(0, 100));
+
+const changeFields: Fields<Pick<ProgramHost, "args" | "env">> = {
+  args: optional(texts),
+  env: optional({
+    words: "an object whose values are strings, without TZ (all hosts have the time zone of the quorate command)",
+    accepts: (value) => isObject(value) && areTexts(Object.values(value)) && !("TZ" in value),
+  }),
+};
+
+const programFields: Fields<ProgramHost> = {
+  run: aPath,
+  ...changeFields,
+  disk: optional({ words: 'an absolute path, such as "/data"', accepts: (value) => /^\/./.test(String(value)) }),
+  restart: optional({
+    words: '"always", "on-failure" or "never"',
+    accepts: (value) => value === "always" || value === "on-failure" || value === "never",
+  }),
+  manual: optional(aBoolean),
+  mayThrow: optional(aBoolean),
+};
+
+const clusterFields: Fields<ClusterHosts> = { cluster: wholeNumber(1, 9) };
+
+const faultFields: Fields<SystemFaults> = {
+  crashes: budget,
+  powerLosses: budget,
+  partitions: budget,
+  resets: budget,
+  delays: budget,
+  pauses: budget,
+  clockSteps: budget,
+  fullDisks: budget,
+  damagedDisks: budget,
+  descriptorLimits: budget,
+  hosts: optional(texts),
+  durationMsMax: optional(duration),
+};
+
+const systemFields: Fields<System> = {
+  hosts: anObject,
+  faults: optional(anObject),
+  timeoutMs: optional(duration),
+  linearizable: optional({
+    words: "a specification with an initial value, such as specifications.register(null)",
+    accepts: (value) =>
+      isObject(value) &&
+      typeof value["step"] === "function" &&
+      !(isObject(value["register"]) && value["register"]["initial"] === undefined),
+  }),
+  test: aFunction,
+};
+
+/** Says that `name` is none of the known names, and suggests one. */
+export const unknownText = (what: string, name: string, known: readonly string[]): string => {
+  const near = nearest(name, known);
+  return `${what} "${name}". ${near === undefined ? `Use one of: ${known.join(", ")}` : `Did you mean "${near}"?`}`;
+};
+
+const check = (where: string, value: unknown, fields: { readonly [name: string]: Expected }): void => {
+  if (!isObject(value)) throw new UsageError(`${where} must be an object, not ${describe(value)}`);
+  const unknown = Object.keys(value).find((name) => !Object.hasOwn(fields, name));
+  if (unknown !== undefined) throw new UsageError(unknownText(`${where} has no field`, unknown, Object.keys(fields)));
+  for (const [name, { words, accepts }] of Object.entries(fields))
+    if (!accepts(value[name]))
+      throw new UsageError(`${name} of ${where} must be ${words}, not ${describe(value[name])}`);
+};
+
+/** Checks the second argument of `sim.start`. */
+export const checkChanges = (changes: unknown): void => check("the argument of sim.start", changes, changeFields);
+
+/** Throws UsageError unless every field is known and valid. */
+export const checkSystem = ({ kind: _, ...definition }: System & { readonly kind?: unknown }): void => {
+  check("the system", definition, systemFields);
+  check("faults", definition.faults ?? {}, faultFields);
+  const hosts = Object.entries(definition.hosts);
+  if (hosts.length > hostsMax) throw new UsageError(`a system can have ${hostsMax} hosts, not ${hosts.length}`);
+  for (const [name, host] of hosts) {
+    if (!/^[a-z][a-z\d._-]*$/.test(name) || name === "test" || name === "localhost")
+      throw new UsageError(
+        `"${name}" can't name a host: use a DNS name in lower case, other than "test" and "localhost"`,
+      );
+    check(`the host ${name}`, host, isObject(host) && "cluster" in host ? clusterFields : programFields);
+  }
+};

@@ -1,0 +1,75 @@
+import { realpathSync } from "node:fs";
+import { basename } from "node:path";
+import { usage } from "../tools/errors/cli-error.ts";
+import { type Scenario, UsageError } from "../tools/simulator/index.ts";
+import { registerLoader } from "../tools/user-files/import-user-file.ts";
+import { callLoader } from "../tools/user-files/loader-calls.ts";
+import { checkSystem } from "./check-system.ts";
+import type { Namespace } from "./modules/namespaces.ts";
+import { loadSharedModules } from "./modules/shared-modules.ts";
+import { installSimulation } from "./node/install.ts";
+import { hostsOf } from "./run/hosts.ts";
+import { isSystem, type System } from "./system.ts";
+import { runCalmly, systemScenario } from "./system-scenario.ts";
+import { inNewTurn } from "./system-tasks.ts";
+
+/** The exports of a file. Those of CommonJS may be one level down. */
+const systemsIn = (exports: Namespace): ReadonlyMap<string, System> => {
+  const all = { ...exports, ...(isSystem(exports["default"]) ? {} : Object(exports["default"])) };
+  return new Map(Object.entries(all).filter(([, value]) => isSystem(value)) as [string, System][]);
+};
+
+const chooseName = (names: readonly string[], wanted: string | undefined): string => {
+  const chosen = wanted ?? (names.length === 1 ? names[0] : names.find((name) => name === "default"));
+  if (chosen !== undefined && names.includes(chosen)) return chosen;
+  if (names.length === 0) throw new UsageError("it exports no system: write `export default system({ hosts, test })`");
+  const fault = wanted === undefined ? "exports several systems" : `has no system "${wanted}"`;
+  throw new UsageError(`it ${fault}: add #NAME to the path, one of ${names.join(", ")}`);
+};
+
+/** Evaluates the file in a run without any other host. */
+const readSystems = (file: string): ReadonlyMap<string, System> => {
+  let systems: ReadonlyMap<string, System> | undefined;
+  const testOf = (exports: Namespace) => () => {
+    systems = systemsIn(exports);
+  };
+  const { clause } = runCalmly({ hosts: hostsOf(file, { hosts: {} }), testOf, notTried: [] }, 1);
+  if (systems === undefined || clause !== undefined) throw new UsageError(clause!.replace(/^the test fails: /, ""));
+  return systems;
+};
+
+const describeSystem = (file: string, wanted: string | undefined) => {
+  const systems = readSystems(file);
+  const name = chooseName([...systems.keys()], wanted);
+  const system = systems.get(name)!;
+  checkSystem(system);
+  const testOf =
+    (exports: Namespace): System["test"] =>
+    (sim) =>
+      systemsIn(exports).get(name)!.test(sim);
+  return { name, plan: { ...system, hosts: hostsOf(file, system), testOf } };
+};
+
+/** Loads a file that exports a system. From then on, this thread can simulate programs. */
+export const loadSystem = async (
+  path: string,
+  wanted: string | undefined,
+): Promise<{
+  readonly scenario: Scenario;
+  readonly replayId: string;
+  readonly file: string;
+  readonly isSystem: true;
+}> => {
+  const file = realpathSync(path);
+  await loadSharedModules();
+  registerLoader();
+  installSimulation();
+  const { name, plan } = await inNewTurn(() => describeSystem(file, wanted)).catch((thrown: unknown) => {
+    throw thrown instanceof UsageError ? usage(`${path} cannot be loaded: ${thrown.message}`) : thrown;
+  });
+  const hash = callLoader("hash", file, [...new Set(plan.hosts.map(({ run }) => run))]);
+  const id = name === "default" ? basename(path) : `${basename(path)}#${name}`;
+  // Node's own HTTP code runs inside, so another version of Node may give another run.
+  const replayId = `file:${hash}-node${Number.parseInt(process.versions.node, 10)}`;
+  return { scenario: systemScenario(id, plan) as unknown as Scenario, replayId, file: path, isSystem: true };
+};

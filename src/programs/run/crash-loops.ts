@@ -1,0 +1,97 @@
+import type { NodeId } from "../../model/index.ts";
+import { shortened } from "../shortened.ts";
+import type { Exit } from "../system.ts";
+import type { Outcomes } from "./calls.ts";
+import type { Machine } from "./machine.ts";
+
+/** How the processes of one host have ended. */
+interface Exits {
+  errors: number;
+  hasFinished: boolean;
+  /** The longest life of a process that exited with an error, and of any other. */
+  failingUsMax: number;
+  otherUsMax: number;
+  /** When the latest process ended, unless it exited with 0 or was stopped by the test. */
+  failedAtUs: number | undefined;
+  /** Whether it has exited with an error before any fault. */
+  hasFailedUndisturbed: boolean;
+}
+
+/** A program that has stayed up for this long is taken to work. */
+const provenUs = 10_000_000;
+
+const noExits: Readonly<Exits> = {
+  errors: 0,
+  hasFinished: false,
+  failingUsMax: 0,
+  otherUsMax: 0,
+  failedAtUs: undefined,
+  hasFailedUndisturbed: false,
+};
+
+/** Whether a start has got clearly further than those that failed. */
+const hasWorked = (machine: Machine, { hasFinished, failingUsMax, otherUsMax }: Exits): boolean =>
+  hasFinished || Math.max(otherUsMax, machine.lifeUs) > 1.5 * failingUsMax + 10_000;
+
+/** Leaves out stack frames, and the fields of an error. */
+const lastLineOf = ({ output }: Machine): string => {
+  const line = output.split("\n").findLast((text) => /^[^\s}]/.test(text));
+  return line === undefined ? "" : ` (its last line is: ${shortened(line)})`;
+};
+
+export const crashLoopText = (machine: Machine): string =>
+  `the host ${machine.name} exits with an error at every start${lastLineOf(machine)}`;
+
+/** Notices programs that fail at every start, since the test then checks a system without them. */
+export class CrashLoops {
+  readonly #exits = new Map<NodeId, Exits>();
+
+  exited(machine: Machine, { code }: Exit, lifeUs: number, hasFaultStruck: boolean): void {
+    const { node, host } = machine;
+    if (host.manual === true || host.restart === "never") return;
+    const exits = this.#exits.get(node) ?? { ...noExits };
+    this.#exits.set(node, exits);
+    exits.failedAtUs = code === 0 || machine.isHeldDown ? undefined : machine.nowUs();
+    exits.hasFinished ||= code === 0;
+    if (code === null || code === 0 || machine.isHeldDown) {
+      exits.otherUsMax = Math.max(exits.otherUsMax, lifeUs);
+      return;
+    }
+    exits.errors++;
+    exits.failingUsMax = Math.max(exits.failingUsMax, lifeUs);
+    exits.hasFailedUndisturbed ||= !hasFaultStruck && host.mayThrow !== true;
+  }
+
+  hasFailedSince({ node }: Machine, atUs: number): boolean {
+    return (this.#exits.get(node)?.failedAtUs ?? 0) > atUs;
+  }
+
+  /** Whether a program has failed, and has not yet shown that it can run again. */
+  isRecovering(machine: Machine): boolean {
+    const { process, isStarting } = machine;
+    const isYoung = process === null ? isStarting : machine.lifeUs < provenUs;
+    return isYoung && this.hasFailedSince(machine, 0);
+  }
+
+  /** Whether a program is in a crash loop. */
+  keepsFailing(machine: Machine): boolean {
+    return (this.#exits.get(machine.node) ?? noExits).errors > 1 && this.isRecovering(machine);
+  }
+
+  /** Adds the hosts to the outcomes of the calls. */
+  addTo(calls: Outcomes, machines: readonly Machine[], hasFaultStruck: boolean): Outcomes {
+    const [succeeded, failed] = [{ ...calls.succeeded }, { ...calls.failed }];
+    for (const machine of machines) {
+      const { node, name } = machine;
+      const exits = this.#exits.get(node) ?? noExits;
+      // A fault may have kept a program from failing.
+      if (exits.errors === 0 ? !hasFaultStruck : hasWorked(machine, exits)) succeeded[`host ${name}`] = true;
+      if (exits.hasFailedUndisturbed)
+        failed[`host ${name}`] = {
+          always: crashLoopText(machine),
+          sometimes: `whether the host ${name} is right to exit with an error without any fault`,
+        };
+    }
+    return { succeeded, failed };
+  }
+}

@@ -1,0 +1,99 @@
+/*
+ * Faults are tied to what hosts do, and not to times, because a test may last a millisecond or a minute. A *moment* is
+ * the start or end of a step, or the instant before a write to a socket or a disk. A run without faults counts the moments
+ * and the arriving segments of each host, and a fault picks one of them. So a crash can fall between two synchronous
+ * calls. A host that was idle in that run, such as a standby, goes by the numbers of the busiest host.
+ */
+import type { Choices, NodeId } from "../../model/index.ts";
+import { PlanDraw } from "../../tools/simulator/faults/fault-plan.ts";
+import type { InjectedFault, SystemFaults } from "../system.ts";
+
+export type FaultKind = InjectedFault["kind"];
+
+/** The name of each kind in reports. A kind's position identifies its draws, so add new ones at the end. */
+export const faultNames: { readonly [Kind in FaultKind]: string } = {
+  crashes: "crash",
+  powerLosses: "power loss",
+  partitions: "full partition",
+  resets: "reset",
+  delays: "delay",
+  pauses: "pause",
+  clockSteps: "clock-step",
+  fullDisks: "full disk",
+  damagedDisks: "damaged disk",
+  descriptorLimits: "descriptor limit",
+};
+
+export const faultKinds = Object.keys(faultNames) as readonly FaultKind[];
+
+export const faultsDefault: SystemFaults = { crashes: 1, partitions: 1, resets: 1, delays: 1, pauses: 1 };
+const durationMsMaxDefault = 10_000;
+
+/** By host: how often a fault could strike while faults are on. */
+export interface Occasions {
+  readonly moments: number[];
+  readonly segments: number[];
+}
+
+export const triggerOf = (kind: FaultKind): keyof Occasions =>
+  kind === "resets" || kind === "delays" ? "segments" : "moments";
+
+export interface PlannedFault {
+  readonly kind: FaultKind;
+  readonly node: NodeId;
+  /** The host whose occasions count. */
+  readonly timedBy: NodeId;
+  /** The number of the occasion, from 0. */
+  readonly occasion: number;
+  readonly durationMs: number;
+  /** For the remaining details. */
+  readonly draw: PlanDraw;
+}
+
+/** Above those of the simulator's own kinds, whose decisions have the same names. */
+const firstKindNumber = 100;
+const [kindShare, faultShare] = [0.6, 0.75];
+/** Runs with faults are often longer than the one that was counted. */
+const stretches = [1, 1, 1, 1, 0.25, 1.5, 3];
+const steps = 4_096;
+
+/** Half of the durations are uniform. The others make short ones as likely as long ones. */
+const drawDurationMs = (draw: PlanDraw, maxMs: number): number => {
+  const scaleMs = draw.chance(0.5) ? maxMs / 2 ** draw.below(12) : maxMs;
+  return Math.ceil((scaleMs * (1 + draw.below(steps))) / steps);
+};
+
+/** Each run uses only some kinds of fault, because all at once can hide what one alone would show. */
+export const drawFaults = (
+  choices: Choices,
+  budget: SystemFaults,
+  counted: Occasions,
+  victims: readonly NodeId[],
+): readonly PlannedFault[] =>
+  faultKinds.flatMap((kind, at) => {
+    const counts = counted[triggerOf(kind)];
+    const busiest = counts.indexOf(Math.max(...counts));
+    // A connection of a victim can be hit at either end.
+    const isAtEnds = triggerOf(kind) === "segments";
+    const nodes = counts.flatMap((count, node) => (victims.includes(node) || (isAtEnds && count > 0) ? node : []));
+    const number = firstKindNumber + at;
+    if (!budget[kind] || nodes.length === 0 || !choices.chance("swarm", number, 0, kindShare)) return [];
+    return Array.from({ length: budget[kind] }).flatMap((_, which) => {
+      if (!choices.chance("fault", number, which, faultShare)) return [];
+      const draw = new PlanDraw(choices, kind, which);
+      const node = draw.pick(nodes);
+      const isIdle = counts[node] === 0;
+      const timedBy = isIdle && !isAtEnds && draw.chance(0.5) ? busiest : node;
+      const occasion = Math.floor(
+        (counts[isIdle ? busiest : node]! * draw.pick(stretches) * draw.below(steps)) / steps,
+      );
+      return {
+        kind,
+        node,
+        timedBy,
+        occasion,
+        durationMs: drawDurationMs(draw, budget.durationMsMax ?? durationMsMaxDefault),
+        draw,
+      };
+    });
+  });

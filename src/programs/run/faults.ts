@@ -1,0 +1,248 @@
+import type { NodeId } from "../../model/index.ts";
+import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
+import { damage } from "../disk/damage.ts";
+import type { Connection } from "../network/connection.ts";
+import type { InjectedFault } from "../system.ts";
+import { type FaultKind, faultNames, type Occasions, type PlannedFault, triggerOf } from "./fault-plan.ts";
+import { descriptorsMaxUsual, type Machine } from "./machine.ts";
+
+interface Injected {
+  readonly kind: FaultKind;
+  readonly host: string;
+  untilUs: number;
+}
+
+/** The simulator carries these out, and counts them. */
+const ofSimulator: ReadonlySet<FaultKind> = new Set(["partitions", "pauses", "clockSteps"]);
+
+/** These also hit what a program has left behind. */
+const ofDisks: ReadonlySet<FaultKind> = new Set(["powerLosses", "damagedDisks"]);
+const losingData: ReadonlySet<FaultKind> = new Set(["crashes", ...ofDisks]);
+
+const secondsText = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(1)} s`);
+
+/** Injects the planned faults of one run as their occasions come. */
+export class Faults {
+  /** The occasions so far. */
+  readonly counted: Occasions;
+  readonly #engine: BoxEngine;
+  readonly #machines: readonly Machine[];
+  readonly #victims: ReadonlySet<NodeId>;
+  readonly #plan: readonly PlannedFault[];
+  readonly #injected: Injected[] = [];
+  /** How long a disk stays full if the test doesn't ask for the end of the faults. */
+  readonly #lastingMs: number;
+  /** Each of these frees such a disk. */
+  readonly #endsOfLasting: (() => void)[] = [];
+  #phase: "before" | "on" | "over" = "before";
+
+  constructor(
+    engine: BoxEngine,
+    machines: readonly Machine[],
+    victims: readonly NodeId[],
+    plan: readonly PlannedFault[],
+    lastingMs: number,
+  ) {
+    this.#lastingMs = lastingMs;
+    this.#engine = engine;
+    this.#machines = machines;
+    this.#victims = new Set(victims);
+    this.counted = { moments: machines.map(() => 0), segments: machines.map(() => 0) };
+    this.#plan = plan;
+  }
+
+  begin(): void {
+    if (this.#phase === "before") this.#phase = "on";
+  }
+
+  /** The faults that can lose data and whose occasion has not come. A test of durability needs one after its last write. */
+  get unspent(): readonly PlannedFault[] {
+    if (this.#phase !== "on") return [];
+    return this.#plan.filter(
+      ({ kind, occasion, timedBy }) => losingData.has(kind) && occasion >= this.counted.moments[timedBy]!,
+    );
+  }
+
+  /** Ends the occasions, and the lasting faults. */
+  end(): void {
+    this.#phase = "over";
+    for (const end of this.#endsOfLasting.splice(0)) end();
+  }
+
+  /** Call it in a step of the fault's host. */
+  hit(fault: PlannedFault): void {
+    const machine = this.#machines[fault.node]!;
+    if (machine.process !== null || (machine.hasFinished && ofDisks.has(fault.kind))) this.#hitMachine(fault, machine);
+  }
+
+  /** When the latest fault ends. */
+  get lastEndUs(): number {
+    return Math.max(0, ...this.#injected.map(({ untilUs }) => untilUs));
+  }
+
+  get hasStruck(): boolean {
+    return this.#injected.length > 0;
+  }
+
+  /** A program is right to refuse a damaged disk for good, and others may depend on that program. */
+  get hasDamaged(): boolean {
+    return this.#injected.some(({ kind }) => kind === "damagedDisks");
+  }
+
+  get list(): readonly InjectedFault[] {
+    return this.#injected.map(({ kind, host, untilUs }) => ({ kind, host, isOver: untilUs <= this.#engine.nowUs() }));
+  }
+
+  #due(trigger: keyof Occasions, node: NodeId): readonly PlannedFault[] {
+    const occasion = this.counted[trigger][node]!++;
+    return this.#plan.filter(
+      (fault) => fault.occasion === occasion && fault.timedBy === node && triggerOf(fault.kind) === trigger,
+    );
+  }
+
+  atMoment(node: NodeId): void {
+    const machine = this.#machines[node]!;
+    if (this.#phase !== "on" || (machine.process === null && !machine.hasFinished)) return;
+    for (const fault of this.#due("moments", node)) {
+      const hit = (): void => {
+        if (this.#phase === "on") this.hit(fault);
+      };
+      if (fault.node === node) hit();
+      else this.#machines[fault.node]!.after(0, hit);
+    }
+  }
+
+  beforeData(node: NodeId, connection: Connection): void {
+    const { peer } = connection;
+    if (this.#phase !== "on" || peer === node || !(this.#victims.has(node) || this.#victims.has(peer))) return;
+    const [fault] = this.#due("segments", node);
+    if (fault?.kind === "resets") this.#reset(fault, connection);
+    else if (fault !== undefined) this.#stall(fault, connection);
+  }
+
+  #note({ kind, node }: PlannedFault, durationMs: number): Injected {
+    const injected = { kind, host: this.#machines[node]!.name, untilUs: this.#engine.nowUs() + durationMs * 1_000 };
+    if (!ofSimulator.has(kind)) this.#engine.strike(faultNames[kind]);
+    this.#injected.push(injected);
+    return injected;
+  }
+
+  #reset(fault: PlannedFault, connection: Connection): void {
+    this.#note(fault, 0);
+    if (connection.conversation?.lost(connection.peerSide, "connection reset") === false)
+      this.#engine.tell("fault", fault.node, `the connection with ${this.#machines[connection.peer]!.name} is reset`);
+    connection.send({ kind: "reset" });
+    connection.break();
+  }
+
+  #stall(fault: PlannedFault, connection: Connection): void {
+    const { node, durationMs } = fault;
+    const machine = this.#machines[node]!;
+    this.#note(fault, durationMs);
+    this.#engine.record(
+      "fault",
+      node,
+      `data from ${this.#machines[connection.peer]!.name} is delayed by ${secondsText(durationMs)}`,
+    );
+    connection.isStalled = true;
+    machine.after(durationMs * 1_000, () => {
+      connection.isStalled = false;
+      machine.tcp.advance(connection);
+    });
+  }
+
+  #hitMachine(fault: PlannedFault, machine: Machine): void {
+    const { kind, node, durationMs, draw } = fault;
+    const nowUs = this.#engine.nowUs();
+    const [at, until] = [nowUs / 1_000, (nowUs + durationMs * 1_000) / 1_000];
+    if (kind === "damagedDisks") return this.#damage(fault, machine);
+    if (kind === "fullDisks") return this.#fillDisk(fault, machine);
+    if (kind === "descriptorLimits") return this.#limitDescriptors(fault, machine);
+    this.#note(fault, kind === "clockSteps" ? 0 : durationMs);
+    if (kind === "crashes") machine.kill("is killed", durationMs * 1_000);
+    else if (kind === "powerLosses") this.#cutPower(machine, durationMs * 1_000);
+    else if (kind === "partitions") this.#partition(fault, at, until);
+    else if (kind === "pauses") this.#engine.inject({ kind: "pause", at, until, node });
+    else this.#engine.inject({ kind: "clock-step", at, node, byMs: draw.chance(0.5) ? -durationMs : durationMs });
+  }
+
+  #partition({ node, draw }: PlannedFault, at: number, until: number): void {
+    const nodes = this.#machines.map((_, other) => other);
+    // The hosts that faults must not hit stay together.
+    const spared = nodes.filter((other) => !this.#victims.has(other));
+    const groups = [spared, ...[...this.#victims].flatMap((other) => (other === node ? [] : [[other]]))];
+    const apart = draw.pick(groups);
+    const isAlone = draw.chance(0.5);
+    const beside = groups.filter((group) => group !== apart && !isAlone && draw.chance(0.5)).flat();
+    const left = nodes.filter((other) => other === node || beside.includes(other));
+    const right = nodes.filter((other) => !left.includes(other));
+    const sides = draw.chance(0.5) ? { left, right } : { left: right, right: left };
+    this.#engine.inject({
+      kind: "partition",
+      at,
+      until,
+      form: draw.chance(0.25) ? "one-way" : "full",
+      ...sides,
+    });
+  }
+
+  /** Segments wait while the machine is off, as if their senders kept trying. An idle peer notices only by its probes. */
+  #cutPower(machine: Machine, downUs: number): void {
+    for (const connection of machine.tcp.connections.values()) {
+      const { keepAliveUs = 0 } = this.#machines[connection.peer]!.tcp.connections.get(connection.key ^ 1) ?? {};
+      if (connection.isLive && keepAliveUs > 0)
+        machine.after(Math.max(downUs, keepAliveUs), () => connection.send({ kind: "reset" }));
+    }
+    machine.tcp.closeAll(false);
+    machine.kill("loses power", downUs);
+    for (const loss of machine.files.losePower(machine.random)) machine.remark(loss);
+    this.#engine.suspend(machine.node, this.#engine.nowUs() + downUs);
+  }
+
+  #damage(fault: PlannedFault, machine: Machine): void {
+    const { files, host, random } = machine;
+    const what = damage(files, host.disk ?? "/", random);
+    if (what === undefined) return;
+    this.#note(fault, fault.durationMs);
+    machine.kill(machine.process === null ? what : `is killed, and ${what}`, fault.durationMs * 1_000);
+  }
+
+  #isUnder(kind: FaultKind, { name }: Machine): boolean {
+    return this.list.some((fault) => fault.kind === kind && fault.host === name && !fault.isOver);
+  }
+
+  #fillDisk(fault: PlannedFault, machine: Machine): void {
+    if (this.#isUnder("fullDisks", machine)) return;
+    const { draw, durationMs, node } = fault;
+    const lasts = draw.chance(0.5);
+    const fullMs = lasts ? this.#lastingMs : durationMs;
+    const injected = this.#note(fault, fullMs);
+    machine.files.fill(draw.pick([0, 0, 1, 16]));
+    this.#engine.record("fault", node, "its disk is full");
+    let isFull = true;
+    const free = (): void => {
+      if (!isFull) return;
+      isFull = false;
+      injected.untilUs = Math.min(injected.untilUs, this.#engine.nowUs());
+      machine.files.fill(Number.POSITIVE_INFINITY);
+      this.#engine.record("note", node, "its disk has space again");
+    };
+    machine.after(fullMs * 1_000, free);
+    if (lasts) this.#endsOfLasting.push(free);
+  }
+
+  #limitDescriptors(fault: PlannedFault, machine: Machine): void {
+    if (this.#isUnder("descriptorLimits", machine)) return;
+    const { node, durationMs, draw } = fault;
+    this.#note(fault, durationMs);
+    machine.descriptorsMax = machine.process!.descriptors + draw.below(3);
+    this.#engine.record(
+      "fault",
+      node,
+      `may open only ${machine.descriptorsMax} descriptors for ${secondsText(durationMs)}`,
+    );
+    machine.after(durationMs * 1_000, () => {
+      machine.descriptorsMax = descriptorsMaxUsual;
+    });
+  }
+}

@@ -1,0 +1,78 @@
+// Turns the hosts of a system into one list of machines, each with a program.
+import { existsSync, realpathSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { builtFile } from "../../tools/package/built-files.ts";
+import { UsageError } from "../../tools/simulator/index.ts";
+import { unknownText } from "../check-system.ts";
+import type { ClusterHosts, ProgramHost, System } from "../system.ts";
+
+/** A file that a disk has from the start. */
+export interface ProvidedFile {
+  readonly folder: string;
+  readonly name: string;
+  readonly text: string;
+}
+
+/** A host whose `run` is an absolute path. */
+export interface Host extends ProgramHost {
+  readonly name: string;
+  /** The name under which the system lists it, which for a replica is its cluster's. */
+  readonly group: string;
+  readonly files: readonly ProvidedFile[];
+}
+
+const testHostName = "test";
+
+const configurationFolder = "/etc/quorate";
+const dataFolder = "/var/lib/quorate";
+
+const jsonFile = (name: string, fields: object): ProvidedFile => ({
+  folder: configurationFolder,
+  name: `${name}.json`,
+  text: JSON.stringify({ format: 1, security: { kind: "open" }, ...fields }),
+});
+
+const replicaNames = (group: string, { cluster }: ClusterHosts): readonly string[] =>
+  Array.from({ length: cluster }, (_, id) => `${group}-${id}`);
+
+const clusterFile = (group: string, host: ClusterHosts): ProvidedFile =>
+  jsonFile(group, {
+    cluster: group,
+    members: replicaNames(group, host).map((name, id) => ({ id, client: `${name}:7700` })),
+  });
+
+const replicasOf = (group: string, host: ClusterHosts): readonly Host[] => {
+  const names = replicaNames(group, host);
+  const members = names.map((name, id) => ({ id, peer: `${name}:7600`, client: `${name}:7700` }));
+  return names.map((name, member) => ({
+    name,
+    group,
+    run: fileURLToPath(builtFile("cli/main.js")),
+    args: ["serve", "--config", `${configurationFolder}/${name}.json`],
+    disk: dataFolder,
+    files: [jsonFile(name, { cluster: group, member, directory: dataFolder, members })],
+  }));
+};
+
+const programOf = (name: string, host: ProgramHost, folder: string): Host => {
+  const path = resolve(folder, host.run);
+  if (!existsSync(path)) throw new UsageError(`the host ${name} runs ${host.run}, but there is no file ${path}`);
+  return { ...host, name, group: name, run: realpathSync(path), files: [] };
+};
+
+/** The hosts of the system in `file`. The first one runs the test. */
+export const hostsOf = (file: string, { hosts, faults }: Pick<System, "hosts" | "faults">): readonly Host[] => {
+  const listed = Object.entries(hosts);
+  const shared = listed.flatMap(([name, host]) => ("cluster" in host ? clusterFile(name, host) : []));
+  const all = listed.flatMap(([name, host]) =>
+    "cluster" in host ? replicasOf(name, host) : programOf(name, host, dirname(file)),
+  );
+  const twice = all.find(({ name }, at) => all.findIndex((other) => other.name === name) !== at);
+  if (twice !== undefined) throw new UsageError(`two hosts are called ${twice.name}: rename one`);
+  const known = [...new Set(all.flatMap(({ name, group }) => [group, name]))];
+  const stranger = faults?.hosts?.find((name) => !known.includes(name));
+  if (stranger !== undefined) throw new UsageError(unknownText("faults.hosts names the unknown host", stranger, known));
+  const test: Host = { name: testHostName, group: testHostName, run: file, restart: "never", files: [] };
+  return [test, ...all].map((host) => ({ ...host, files: [...host.files, ...shared] }));
+};

@@ -1,0 +1,250 @@
+import { dirname } from "node:path";
+import { forgetWarnings } from "../../model/arguments/unknown-options.ts";
+import { assert, type EventId, type NodeId } from "../../model/index.ts";
+import type { BoxEngine, BoxRun } from "../../tools/simulator/engine/black-box.ts";
+import type { BoxCaveats } from "../../tools/simulator/engine/run-input.ts";
+import { modules } from "../modules/module-set.ts";
+import type { Namespace } from "../modules/namespaces.ts";
+import { Addresses } from "../network/addresses.ts";
+import type { Segment } from "../network/connection.ts";
+import type { Network } from "../network/tcp-stack.ts";
+import { resetGlobals } from "../node/globals.ts";
+import { canDrain } from "../node/node-internals.ts";
+import { resetShared } from "../node/shared-objects.ts";
+import { type SimulatedProcess, shutdownUsMax } from "../process/simulated-process.ts";
+import type { Exit, System } from "../system.ts";
+import { Calls, testNode } from "./calls.ts";
+import { CrashLoops } from "./crash-loops.ts";
+import type { PlannedFault } from "./fault-plan.ts";
+import { Faults } from "./faults.ts";
+import type { Host } from "./hosts.ts";
+import { Machine, type RunSite } from "./machine.ts";
+import type { SystemProperty } from "./properties.ts";
+import { simulatorOf, type TestSite, warmUpUs } from "./simulator.ts";
+import { errorText, withPlace } from "./texts.ts";
+
+/** What all runs of a system share. */
+export interface SystemPlan extends Pick<System, "faults" | "timeoutMs" | "linearizable"> {
+  readonly hosts: readonly Host[];
+  /** Finds the test among the exports of the system's file, which each run evaluates anew. */
+  testOf(exports: Namespace): System["test"];
+  /** What every verdict has to name as not tried. */
+  readonly notTried: readonly string[];
+}
+
+/** The name of the decisions that vary the network and the disks from run to run. Alternative 0 is the plainest. */
+export const settingDecision = "setting";
+
+/** The hosts that faults may hit. */
+export const victimsOf = ({ hosts, faults: { hosts: named } = {} }: SystemPlan): readonly NodeId[] =>
+  hosts.flatMap(({ name, group }, node) =>
+    node !== testNode && (named?.some((one) => one === name || one === group) ?? true) ? node : [],
+  );
+
+const startGapUs = 100_000;
+const timeoutMsDefault = 120_000;
+
+/** One run of a system: its machines, its faults and its test. */
+export class SystemRun implements BoxRun {
+  isOver = false;
+  readonly faults: Faults;
+  readonly #plan: SystemPlan;
+  readonly #timeoutMs: number;
+  readonly #engine: BoxEngine;
+  readonly #machines: readonly Machine[];
+  readonly #calls: Calls;
+  readonly #exitWaiters: TestSite["exitWaiters"] = new Map();
+  readonly #crashLoops = new CrashLoops();
+  readonly #notTried: Set<string>;
+  #escape: string | undefined;
+  #idle: string | undefined;
+  /** From then on, only the programs can violate a property. */
+  #hasTestEnded = false;
+
+  constructor(plan: SystemPlan, engine: BoxEngine, planned: readonly PlannedFault[]) {
+    assert(canDrain(), "a run of programs must not start inside a microtask");
+    const { hosts, linearizable } = plan;
+    this.#plan = plan;
+    this.#timeoutMs = plan.timeoutMs ?? timeoutMsDefault;
+    this.#engine = engine;
+    this.#notTried = new Set(plan.notTried);
+    const site = this.#site();
+    this.#machines = hosts.map((host, node) => new Machine(site, node, host));
+    this.faults = new Faults(engine, this.#machines, victimsOf(plan), planned, this.#timeoutMs);
+    this.#calls = new Calls({
+      engine,
+      linearizable,
+      escape: site.escape,
+      leaveOut: site.leaveOut,
+      failed: (error) => this.#threw(testNode, error),
+      isUndisturbed: () => !this.faults.hasStruck,
+    });
+  }
+
+  #site(): RunSite {
+    const engine = this.#engine;
+    const { hosts } = this.#plan;
+    const setting = (which: number, values: readonly number[]): number =>
+      values[engine.choices.below(settingDecision, which, 0, values.length)]!;
+    const network: Network = {
+      engine,
+      addresses: new Addresses(hosts.map(({ name }) => name)),
+      windowBytes: setting(0, [4 << 20, 4 << 20, 256 << 10, 32 << 10]),
+      splitEvery: setting(1, [0, 0, 16, 3]),
+      conversations: [],
+      beforeData: (node, connection) => this.faults.beforeData(node, connection),
+    };
+    return {
+      network,
+      folder: dirname(hosts[testNode]!.run),
+      syncUsMax: setting(2, [1_000, 1_000, 5_000, 30_000]),
+      launch: (process) => this.#launch(process),
+      moment: (node) => this.faults.atMoment(node),
+      leaveOut: (what) => this.#notTried.add(what),
+      escape: (why) => this.#undecided(why),
+      threw: (node, error) => this.#threw(node, error),
+      exited: (node, exit, lifeUs) => this.#exited(node, exit, lifeUs),
+    };
+  }
+
+  get caveats(): BoxCaveats {
+    const why = this.isOver ? this.#escape : "a run reached the limit on events before its end: shorten the test";
+    const outcomes = this.#crashLoops.addTo(this.#calls.outcomes, this.#machines, this.faults.hasStruck);
+    return { escape: why, idle: this.#idle, ...outcomes, notTried: [...this.#notTried] };
+  }
+
+  /** Identical hosts that start at the same instant would stay in step, which real ones never do. */
+  boot(node: NodeId): void {
+    const machine = this.#machines[node]!;
+    const delayUs = node === testNode ? (this.#machines.length - 1) * startGapUs + warmUpUs : (node - 1) * startGapUs;
+    if (machine.host.manual !== true) machine.startAfter(delayUs + machine.random.below(startGapUs / 10));
+  }
+
+  deliver(node: NodeId, from: NodeId, segment: unknown): void {
+    const machine = this.#machines[node]!;
+    machine.step(() => machine.tcp.receive(from, segment as Segment));
+  }
+
+  wake(node: NodeId): void {
+    this.#machines[node]!.step();
+  }
+
+  end(): void {
+    for (const machine of this.#machines) machine.dispose();
+    resetGlobals();
+    resetShared();
+    forgetWarnings();
+  }
+
+  #launch(process: SimulatedProcess): void {
+    const isTest = process.machine.node === testNode;
+    if (isTest) this.#watchTime(process);
+    modules().start((exports) => {
+      if (isTest) void this.#test(process, exports);
+    });
+  }
+
+  async #test(test: SimulatedProcess, exports: Namespace): Promise<void> {
+    const [engine, calls] = [this.#engine, this.#calls];
+    const misused = (error: Error): never => {
+      this.#undecided(withPlace(error.message, error));
+      throw error;
+    };
+    try {
+      const site = {
+        engine,
+        calls,
+        misused,
+        recoveryUsMax: (Math.max(timeoutMsDefault, this.#timeoutMs) / 4) * 1_000,
+        leaveOut: (what: string) => this.#notTried.add(what),
+        machines: this.#machines,
+        faults: this.faults,
+        crashLoops: this.#crashLoops,
+        exitWaiters: this.#exitWaiters,
+      };
+      await this.#plan.testOf(exports)(simulatorOf(site));
+      // Node reports an unhandled rejection only once the microtasks have run out.
+      do await Promise.all([...calls.pending.keys()]).then(() => new Promise((done) => setImmediate(done)));
+      while (calls.pending.size > 0);
+      if (Number(test.events.exitCode ?? 0) !== 0) throw new Error(`process.exitCode is ${test.events.exitCode}`);
+    } catch (error) {
+      return this.#threw(testNode, error);
+    }
+    this.#endTest();
+  }
+
+  /** The test has returned. What it has left behind may still fail it. */
+  #endTest(): void {
+    const { lateFailure } = this.#calls;
+    if (lateFailure !== undefined && this.faults.hasDamaged) this.#notTried.add("calls that fail after a damaged disk");
+    else if (lateFailure !== undefined) this.#violate("test", testNode, lateFailure);
+    for (const { name } of this.#machines.filter((machine) => this.#crashLoops.keepsFailing(machine)))
+      this.#notTried.add(`whether the host ${name} recovers, since it was still failing at the end of a run`);
+    this.#hasTestEnded = true;
+    const isInDoubt = this.#machines.some(({ host, process }) => host.mayThrow !== true && process?.mayBeShuttingDown);
+    if (!isInDoubt) return this.#pass();
+    this.faults.end();
+    this.#machines[testNode]!.after(shutdownUsMax, () => this.#pass());
+  }
+
+  #pass(): void {
+    if (this.isOver) return;
+    this.isOver = true;
+    const event = this.#engine.record("note", testNode, "the test passes");
+    this.#idle = this.#calls.idleText;
+    if (this.#idle === undefined) this.#engine.observe(event, testNode, "passed", []);
+  }
+
+  /** Keeps the test's process alive, and ends the run if a call or the test takes too long. */
+  #watchTime(test: SimulatedProcess): void {
+    const [timeoutMs, calls] = [this.#timeoutMs, this.#calls];
+    test.loop.holds++;
+    calls.noteActivity();
+    const check = (): void => {
+      const [oldest] = calls.pending.values();
+      const leftUs =
+        Math.max(oldest?.atUs ?? calls.activeAtUs, this.faults.lastEndUs) + timeoutMs * 1_000 - this.#engine.nowUs();
+      if (leftUs > 0) return void this.#machines[testNode]!.after(Math.ceil(leftUs), check);
+      const within = `within ${timeoutMs / 1_000} s (timeoutMs)`;
+      if (oldest === undefined) this.#violate("calls", testNode, `the test neither ends nor makes a call ${within}`);
+      else
+        this.#violate(
+          "calls",
+          testNode,
+          withPlace(`${oldest.text} does not end ${within}`, oldest.origin),
+          oldest.event,
+        );
+    };
+    check();
+  }
+
+  #threw(node: NodeId, error: unknown): void {
+    const { name, host } = this.#machines[node]!;
+    const text = withPlace(errorText(error), error);
+    if (node === testNode) this.#violate("test", node, `the test fails: ${text}`);
+    else if (host.mayThrow !== true)
+      this.#violate("exceptions", node, `the host ${name} has an uncaught exception: ${text}`);
+  }
+
+  #exited(node: NodeId, exit: Exit, lifeUs: number): void {
+    if (node === testNode) this.#undecided("the test ends its process: return from it instead");
+    this.#crashLoops.exited(this.#machines[node]!, exit, lifeUs, this.faults.hasStruck);
+    for (const done of this.#exitWaiters.get(node) ?? []) done(exit);
+    this.#exitWaiters.delete(node);
+  }
+
+  #violate(property: SystemProperty, node: NodeId, clause: string, ...marked: readonly EventId[]): void {
+    if (this.isOver || (node === testNode && this.#hasTestEnded)) return;
+    this.isOver = true;
+    this.#engine.observe(this.#engine.record("note", node, clause), testNode, "violated", [
+      property,
+      clause,
+      ...marked,
+    ]);
+  }
+
+  #undecided(why: string): void {
+    if (!this.isOver) this.#escape = why;
+    this.isOver = true;
+  }
+}

@@ -1,0 +1,100 @@
+// A system of programs as a scenario of the simulator.
+import { network, type SystemModel } from "../model/index.ts";
+import { admitRun, withBoxCaveats } from "../tools/simulator/campaign/box-verdict.ts";
+import { type BlackBoxes, blackBoxes } from "../tools/simulator/engine/black-box.ts";
+import { hostBoxes, type StartBoxes } from "../tools/simulator/engine/box-host.ts";
+import type { InternalRunResult } from "../tools/simulator/engine/run-input.ts";
+import { type AnyScenario, prepare, runOnce, type Setup, scenario, UsageError } from "../tools/simulator/index.ts";
+import { drawFaults, faultKinds, faultNames, faultsDefault, type Occasions } from "./run/fault-plan.ts";
+import { propertiesOf } from "./run/properties.ts";
+import { drawDecision } from "./run/simulator.ts";
+import { storyOf } from "./run/story.ts";
+import { type SystemPlan, SystemRun, settingDecision, victimsOf } from "./run/system-run.ts";
+
+/** TCP makes the links reliable. Delays are bounded, except for the faults in the budget. */
+const model: SystemModel = { network: "reliable", nodes: "crash-recovery", timing: "eventually-synchronous" };
+const settable: readonly string[] = ["delayMsMin", "delayMsMax", "delays"];
+const editable: ReadonlySet<string> = new Set(["swarm", "fault", settingDecision, drawDecision]);
+
+/** The hosts inject all faults, and the test ends the run. */
+const setupOf = (
+  plan: SystemPlan,
+  faults: readonly string[],
+  start: StartBoxes,
+): Setup & { readonly [blackBoxes]: BlackBoxes } => ({
+  processes: plan.hosts.map(({ name }) => ({ name, stack: network() })),
+  workload: () => [],
+  properties: propertiesOf(plan),
+  faults: { crashes: 0, partitions: 0, pauses: 0, slowNodes: 0, slowDisks: 0 },
+  windowMs: 1e11,
+  dials: { knobs: "as set", gstMs: 0, delayMsMin: 0.2, delayMsMax: 5 },
+  [blackBoxes]: {
+    host: hostBoxes(start),
+    faults,
+    admit: admitRun,
+    weaken: withBoxCaveats,
+    storyOf,
+    mayEdit: ({ name }) => editable.has(name),
+  },
+});
+
+/** Runs a system once without faults. */
+export const runCalmly = (
+  plan: SystemPlan,
+  seed: number,
+): { readonly run: SystemRun; readonly clause: string | undefined } => {
+  let run: SystemRun | undefined;
+  const setup = setupOf(plan, [], (engine) => {
+    run = new SystemRun(plan, engine, []);
+    return run;
+  });
+  const calm = scenario({ id: "calm", title: "calm", model, parameters: {}, setup: () => setup });
+  const { violations, caveats }: InternalRunResult = runOnce(prepare(calm), { kind: "seed", seed, edits: [] });
+  return { run: run!, clause: caveats?.escape ?? violations[0]?.clause };
+};
+
+/** A test may draw its sizes, so one run alone could be far from the usual. */
+const countedSeeds = [1, 2, 3];
+
+const countOccasions = (plan: SystemPlan): Occasions => {
+  const all = countedSeeds.map((seed) => runCalmly(plan, seed).run.faults.counted);
+  const meanOf = (trigger: keyof Occasions): number[] =>
+    plan.hosts.map((_, node) => Math.ceil(all.reduce((sum, counted) => sum + counted[trigger][node]!, 0) / all.length));
+  return { moments: meanOf("moments"), segments: meanOf("segments") };
+};
+
+const checkSettings = (given: SystemModel, settings: object): void => {
+  const other = Object.keys(settings).find((name) => !settable.includes(name));
+  if (other !== undefined)
+    throw new UsageError(
+      `${other} does not apply to programs: set ${settable.join(", ")}, or change the system's faults`,
+    );
+  if (Object.entries(model).some(([name, value]) => Reflect.get(given, name) !== value))
+    throw new UsageError("programs have one system model: change the system's faults instead");
+};
+
+export const systemScenario = (id: string, given: Omit<SystemPlan, "notTried">): AnyScenario => {
+  const budget = given.faults ?? faultsDefault;
+  const [used, unused] = [true, false].map((isUsed) => faultKinds.filter((kind) => Boolean(budget[kind]) === isUsed));
+  const plan = { ...given, notTried: unused!.length === 0 ? [] : [`faults without a budget: ${unused!.join(", ")}`] };
+  let occasions: Occasions | undefined;
+  const start: StartBoxes = (engine) => {
+    if (used!.length === 0) return new SystemRun(plan, engine, []);
+    occasions ??= countOccasions(plan);
+    return new SystemRun(plan, engine, drawFaults(engine.choices, budget, occasions, victimsOf(plan)));
+  };
+  return scenario({
+    id,
+    title: id,
+    model,
+    parameters: {},
+    setup(_parameters, changed, _rules, settings = {}) {
+      checkSettings(changed, settings);
+      return setupOf(
+        plan,
+        used!.map((kind) => faultNames[kind]),
+        start,
+      );
+    },
+  });
+};

@@ -1,0 +1,33 @@
+import type { NodeId } from "../../../model/index.ts";
+import { peerKnows } from "./peer-features.ts";
+import type { Settings } from "./raft-options.ts";
+import type { RaftIO, RaftState } from "./raft-state.ts";
+import type { LogIndex, Repair } from "./replicated-log.ts";
+
+/**
+ * Announced by servers that support repair: as leaders they resend lost entries and files, and as candidates they take
+ * doubtful votes into account.
+ */
+const repairFeature = "repair";
+
+export const knowsRepair = (s: RaftState, { repairs }: Settings, peer: NodeId): boolean =>
+  repairs === "always" || peerKnows(s, peer, repairFeature);
+
+const repairOf = ({ doubt, damage }: RaftState): Repair | null => {
+  if (doubt?.isCertain === true) return "log";
+  if (damage !== undefined) return "files";
+  return doubt === undefined ? null : "last write";
+};
+
+export const sayRepair = (s: RaftState, io: RaftIO): void => io.up.repairing?.(repairOf(s));
+
+/**
+ * Whether the snapshot and committed entries may be indicated to the user. A server with damaged files indicates them
+ * only while it leads, and it stays leader only if no voter has intact files. As a follower it applies nothing, because
+ * the leader's snapshot could otherwise set its state back.
+ */
+export const mayUseState = ({ damage, leading }: RaftState): boolean =>
+  damage === undefined || (damage.isUsable && leading !== null);
+
+/** The index of the oldest snapshot that can replace the damaged files of this follower. */
+export const snapshotNeeded = (s: RaftState): LogIndex => Math.max(s.lastApplied, s.lastIncludedIndex);

@@ -1,0 +1,105 @@
+import { keptRecordsOf } from "../../../model/runtime/disk-loss.ts";
+import { type DirectoryIdentity, identify } from "../directory/directory-identity.ts";
+import { NeededFeatures } from "../directory/needed-features.ts";
+import type { Files } from "../files/files.ts";
+import type { NodeFileStore } from "../files/node-file-store.ts";
+import type { HostEvent, NodeHostOptions } from "../node-host-options.ts";
+import type { WriteAheadLog } from "../wal/write-ahead-log.ts";
+import { CopiedFiles } from "./copied-files.ts";
+import { DiskScan } from "./disk-scan.ts";
+import { assertEndIsKnown, findSuperblock } from "./found-superblock.ts";
+import { LogGuard } from "./log-guard.ts";
+import { repairOptionsOf } from "./repair-options.ts";
+import { Superblock } from "./superblock.ts";
+
+type Source = Extract<HostEvent, { readonly kind: "disk damaged" }>["source"];
+
+const report = ({ onEvent }: NodeHostOptions, source: Source, finding: string): void =>
+  onEvent?.({ kind: "disk damaged", finding, source });
+
+const reportMended = (options: NodeHostOptions, path: string): void =>
+  report(options, "copy", `${path} is damaged or missing`);
+
+/** A locked data directory, together with the parts that detect damage to its files and recover from it. */
+export class GuardedDirectory {
+  readonly identity: DirectoryIdentity;
+  readonly needed: NeededFeatures;
+  readonly logGuard: LogGuard;
+  readonly #options: NodeHostOptions;
+  readonly #files: Files;
+  readonly #superblock: Superblock;
+  readonly #smallFiles: CopiedFiles;
+  #scan: DiskScan | undefined;
+
+  private constructor(
+    options: NodeHostOptions,
+    files: Files,
+    superblock: Superblock,
+    smallFiles: CopiedFiles,
+    identity: DirectoryIdentity,
+  ) {
+    const { directory, featureOf, stack } = options;
+    this.#options = options;
+    this.#files = files;
+    this.#superblock = superblock;
+    this.#smallFiles = smallFiles;
+    this.identity = identity;
+    this.needed = new NeededFeatures(smallFiles, directory, identity, featureOf);
+    this.logGuard = new LogGuard({
+      ...repairOptionsOf(options),
+      directory,
+      files,
+      superblock,
+      needed: this.needed,
+      kept: keptRecordsOf(stack),
+      onLoss: (error) => report(options, "peers", error.finding!),
+    });
+  }
+
+  /** Replaces damaged small files by their copies, and reads the identity. @throws LogCorruptError, and what `identify` throws. */
+  static async open(options: NodeHostOptions, files: Files): Promise<GuardedDirectory> {
+    const { directory, cluster, self } = options;
+    const found = await findSuperblock(files, directory);
+    assertEndIsKnown(found);
+    const superblock = await Superblock.open(files, directory, found);
+    try {
+      const smallFiles = new CopiedFiles(files, directory, superblock);
+      for (const path of [...found.damaged, ...(await smallFiles.mend())]) reportMended(options, path);
+      const identity = await identify(smallFiles, directory, cluster, self);
+      repairOptionsOf(options).onLocked?.(smallFiles);
+      return new GuardedDirectory(options, files, superblock, smallFiles, identity);
+    } catch (error) {
+      await superblock.close();
+      throw error;
+    }
+  }
+
+  /** Complete passes of the scan. */
+  get scans(): number {
+    return this.#scan?.passes ?? 0;
+  }
+
+  startScan(log: WriteAheadLog, fileStore: NodeFileStore | undefined, onFailure: (error: unknown) => void): void {
+    const read = this.#files.readPart?.bind(this.#files);
+    if (read === undefined) return;
+    this.#scan = new DiskScan({
+      read,
+      superblock: this.#superblock,
+      smallFiles: this.#smallFiles,
+      log,
+      fileStore,
+      onMended: (path) => reportMended(this.#options, path),
+      onRewriting: (error) => report(this.#options, "memory", error.finding!),
+      onFailure,
+    });
+    this.#scan.start();
+  }
+
+  /** Call it after the log is closed. Resolves once no more files will change. */
+  async close(): Promise<void> {
+    await this.#scan?.stop();
+    await this.logGuard.settled();
+    await this.#smallFiles.close();
+    await this.#superblock.close();
+  }
+}

@@ -1,0 +1,28 @@
+import type { FileDamage } from "../../../model/files/file-store.ts";
+import type { NodeHostOptions } from "../node-host-options.ts";
+import type { SmallFiles } from "./small-files.ts";
+
+/** Internal options about repair, which a server passes to its host. */
+export interface RepairOptions {
+  /** There is no other member to repair from, so the start fails if synced writes are certainly lost. */
+  readonly isAlone?: boolean;
+  /** The file damage that ended the previous incarnation. */
+  readonly damage?: FileDamage | undefined;
+  /** Receives the file damage that ends this incarnation. */
+  readonly onDamage?: (damage: FileDamage) => void;
+  /** The host has failed, and takes no more requests. Unlike `onFailure`, this is called at once. */
+  readonly onFailing?: () => void;
+  /** Called once the directory is locked. `files` writes a small file together with its copy in the superblock. */
+  readonly onLocked?: (files: SmallFiles) => void;
+}
+
+/** A symbol, so that these are not among the public options. */
+const repairKey = Symbol("repair");
+
+export const withRepair = <Options extends object>(options: Options, repair: RepairOptions): Options => ({
+  ...options,
+  [repairKey]: repair,
+});
+
+export const repairOptionsOf = (options: NodeHostOptions): RepairOptions =>
+  (options as { readonly [repairKey]?: RepairOptions })[repairKey] ?? {};

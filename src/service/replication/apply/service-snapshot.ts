@@ -1,0 +1,181 @@
+import type { FileHead } from "../../../model/files/checked-file.ts";
+import type { ClientUrls } from "../client-urls.ts";
+import type { MemberAddress } from "../entry.ts";
+import type { FileTable, Pin } from "../files/file-table.ts";
+import { plainBytes } from "../plain-bytes.ts";
+import { type ClientSession, type ClientSessions, copySessions } from "../sessions/client-sessions.ts";
+import type { Slicing } from "../state-machine.ts";
+import type { Timeline } from "../timeline.ts";
+
+/** The replicated state of a service. `data` is the state of the state machine. */
+export interface ServiceData<State, Answer> {
+  data: State;
+  sessions: ClientSessions<Answer>;
+  /** The addresses of members that have joined or moved since the cluster was created. */
+  addresses: Map<number, MemberAddress>;
+  /** The service time. */
+  timeMs: number;
+  /** Null until the first epoch. */
+  timeline: Timeline | null;
+  /** The members' etcd URLs. Absent until the log records them. */
+  urls?: ClientUrls;
+}
+
+/** A chunk of a snapshot. The header (`service`) comes first, then the sessions, then the state machine's chunks. */
+export type SnapshotChunk =
+  | {
+      readonly kind: "service";
+      readonly machine: string;
+      readonly version: number;
+      readonly timeMs: number;
+      readonly addresses: ReadonlyMap<number, MemberAddress>;
+      readonly timeline?: Timeline;
+      readonly urls?: ClientUrls;
+      /** The state machine's chunks refer to files. */
+      readonly isCheckpoint?: true;
+    }
+  | { readonly kind: "sessions"; readonly sessions: ClientSessions<unknown> }
+  | { readonly kind: "machine"; readonly chunk: unknown };
+
+/** The files of a checkpoint in progress. */
+export interface Checkpoint {
+  /**
+   * The files as they were when the checkpoint began, plus what its chunks have written. What later commands append is
+   * left out.
+   */
+  readonly heads: Map<number, FileHead>;
+  /** The checkpoint's last chunk, and the number of the sync that this chunk waits for. */
+  last: { readonly number: number; readonly chunk: SnapshotChunk; readonly sync: number } | null;
+}
+
+/** A snapshot in progress: an immutable view of the state, and the position of the next chunk. */
+export interface OutgoingSnapshot<State> extends ServiceData<State, unknown> {
+  readonly index: number;
+  number: number;
+  /** The cursor of the state machine's next chunk. */
+  cursor: string | null;
+  readonly pin?: Pin;
+  readonly checkpoint?: Checkpoint;
+}
+
+/** A snapshot that is being restored. The old state stays in use until the last chunk has arrived. */
+export interface IncomingSnapshot<State, Answer> extends ServiceData<State, Answer> {
+  readonly version: number;
+  readonly table?: FileTable;
+  readonly isCheckpoint?: true;
+}
+
+/** The name and version of a state machine. */
+interface MachineVersion {
+  readonly name: string;
+  readonly version: number;
+}
+
+/** Approximate number of cached answers in one chunk. */
+const endsPerChunk = 1_000;
+/**
+ * Approximate bytes of cached answers in one chunk. Without this limit, large answers would exceed the message size.
+ */
+const bytesPerChunk = 1_048_576;
+
+/** Starts a snapshot of the current state. */
+export const takeSnapshot = <State>(
+  { data, sessions, addresses, timeMs, timeline, urls }: ServiceData<State, unknown>,
+  index: number,
+  slicing: Slicing<State>,
+): OutgoingSnapshot<State> => ({
+  index,
+  data: slicing.view(data),
+  sessions: copySessions(sessions),
+  addresses: new Map(addresses),
+  timeMs,
+  timeline,
+  ...(urls && { urls }),
+  number: 0,
+  cursor: null,
+});
+
+/** Removes and returns the sessions for the next chunk. */
+const takeSessionChunk = (sessions: ClientSessions<unknown>): ClientSessions<unknown> => {
+  const some: Map<number, ClientSession<unknown>> = new Map();
+  let ends = 0;
+  let bytes = 0;
+  for (const [number, session] of sessions) {
+    if (ends >= endsPerChunk || bytes >= bytesPerChunk) break;
+    some.set(number, session);
+    sessions.delete(number);
+    ends += 1 + session.ends.size;
+    bytes += plainBytes(session.ends);
+  }
+  return some;
+};
+
+/** The next chunk of a snapshot, and whether it is the last one. */
+export const nextChunk = <State>(
+  taking: OutgoingSnapshot<State>,
+  slicing: Slicing<State>,
+  { name, version }: MachineVersion,
+): { readonly chunk: SnapshotChunk; readonly isLast: boolean } => {
+  const { sessions, addresses, timeMs, timeline, urls, checkpoint } = taking;
+  if (taking.number++ === 0)
+    return {
+      chunk: {
+        kind: "service",
+        machine: name,
+        version,
+        timeMs,
+        addresses,
+        ...(timeline && { timeline }),
+        ...(urls && { urls }),
+        ...(checkpoint && { isCheckpoint: true }),
+      },
+      isLast: false,
+    };
+  if (sessions.size > 0) return { chunk: { kind: "sessions", sessions: takeSessionChunk(sessions) }, isLast: false };
+  const { chunk, next } = slicing.slice(taking.data, taking.cursor);
+  taking.cursor = next;
+  return { chunk: { kind: "machine", chunk }, isLast: next === null };
+};
+
+/** Thrown if a snapshot belongs to another state machine, or to a newer version than this replica runs. */
+export class SnapshotVersionError extends Error {
+  override readonly name: string = "SnapshotVersionError";
+  /** Identifies this class where `instanceof` can't, for example across workers. */
+  readonly code: "SNAPSHOT_VERSION" = "SNAPSHOT_VERSION";
+}
+
+/** Starts a restore from the header of a snapshot. @throws SnapshotVersionError. */
+export const beginRestore = <State, Answer>(
+  chunk: SnapshotChunk & { readonly kind: "service" },
+  { name, version }: MachineVersion,
+  data: State,
+): IncomingSnapshot<State, Answer> => {
+  if (chunk.machine !== name || chunk.version > version)
+    throw new SnapshotVersionError(
+      `the snapshot is of ${chunk.machine}, version ${chunk.version}; this replica runs ${name}, version ${version}: ` +
+        "start it with the program that the other replicas run",
+    );
+  const { timeMs, addresses, timeline = null, urls, isCheckpoint } = chunk;
+  return {
+    data,
+    sessions: new Map(),
+    addresses: new Map(addresses),
+    timeMs,
+    timeline,
+    ...(urls && { urls }),
+    version: chunk.version,
+    ...(isCheckpoint && { isCheckpoint }),
+  };
+};
+
+/** Adds a chunk that follows the header. */
+export const addChunk = <State, Answer>(
+  incoming: IncomingSnapshot<State, Answer>,
+  chunk: Exclude<SnapshotChunk, { readonly kind: "service" }>,
+  slicing: Slicing<State>,
+): void => {
+  if (chunk.kind === "machine") incoming.data = slicing.restore(incoming.data, chunk.chunk, incoming.version);
+  else
+    for (const [number, session] of copySessions(chunk.sessions as ClientSessions<Answer>))
+      incoming.sessions.set(number, session);
+};

@@ -1,0 +1,113 @@
+import type { LocalFiles } from "../../../model/files/checked-file.ts";
+import { assert } from "../../../model/index.ts";
+import { pinOf } from "../files/file-table.ts";
+import { heldPosition, wakeQueries } from "./answers.ts";
+import { beginCheckpoint, sliceCheckpoint } from "./checkpoints.ts";
+import type { Host, HostIO, Settings } from "./host-options.ts";
+import { newTable, retireTable, settingsOn } from "./hosted-files.ts";
+import {
+  addChunk,
+  beginRestore,
+  type IncomingSnapshot,
+  nextChunk,
+  type SnapshotChunk,
+  SnapshotVersionError,
+  takeSnapshot,
+} from "./service-snapshot.ts";
+
+export const beginSnapshot = (s: Host, { rules, slicing, machine }: Settings, mayBeCheckpoint: boolean): void => {
+  const { table } = s;
+  const isCheckpoint = mayBeCheckpoint && table !== undefined;
+  const taking = takeSnapshot(
+    { ...s, sessions: rules.kept(s.sessions) },
+    s.index,
+    isCheckpoint ? machine.checkpointing! : slicing,
+  );
+  s.taking = {
+    ...taking,
+    ...(table && { pin: pinOf(table) }),
+    ...(isCheckpoint && { checkpoint: beginCheckpoint(table) }),
+  };
+};
+
+/** Emits the next chunk of the snapshot in progress. */
+export const sliceSnapshot = (s: Host, io: HostIO, settings: Settings): void => {
+  const { taking } = s;
+  if (taking === null) return;
+  if (taking.checkpoint !== undefined) return sliceCheckpoint(s, io, settings, taking);
+  const { machine, slicing } = settings;
+  const { index, number } = taking;
+  const { chunk, isLast } = nextChunk(taking, slicing, machine);
+  if (isLast) s.taking = null;
+  io.up.sliced(index, number, chunk, isLast);
+};
+
+/** Replaces the state by a completely restored snapshot. */
+const installSnapshot = (
+  s: Host,
+  io: HostIO,
+  { machine }: Settings,
+  index: number,
+  { data, sessions, addresses, timeMs, timeline, urls, table }: IncomingSnapshot<unknown, unknown>,
+): void => {
+  retireTable(s, s.table);
+  if (table !== undefined) s.table = table;
+  s.data = data;
+  s.sessions = sessions;
+  s.addresses = addresses;
+  s.timeMs = timeMs;
+  s.timeline = timeline;
+  if (urls !== undefined) s.urls = urls;
+  s.index = index;
+  if (table === undefined) s.lastHash = null;
+  s.incoming = null;
+  io.mark("a restored snapshot");
+  io.up.restored(index, timeMs);
+  if (machine.dueMs !== undefined) io.up.due(machine.dueMs(data));
+  io.up.addresses(new Map(addresses));
+};
+
+/** Begins to restore a snapshot. The incoming state gets its own files, separate from those of the current state. */
+const beginIncoming = (
+  s: Host,
+  io: HostIO,
+  settings: Settings,
+  header: SnapshotChunk & { readonly kind: "service" },
+  files: LocalFiles | undefined,
+): void => {
+  retireTable(s, s.incoming?.table);
+  const table = s.table && newTable(s, io, files);
+  const { machine, rules } = settingsOn(io, settings, table);
+  s.incoming = {
+    ...beginRestore(header, machine, rules.restoredInto(machine.init(), s.data)),
+    ...(table && { table }),
+  };
+  if (header.isCheckpoint === true && (table === undefined || files === undefined))
+    throw new SnapshotVersionError(
+      `the snapshot of ${header.machine} refers to files, but this replica's state machine keeps none: ` +
+        "start it with the program that the other replicas run",
+    );
+};
+
+/** Restores one chunk of a snapshot. `files` come with the header of a checkpoint. */
+export const restoreChunk = (
+  s: Host,
+  io: HostIO,
+  present: Settings,
+  index: number,
+  chunk: SnapshotChunk,
+  isLast: boolean,
+  files?: LocalFiles,
+): void => {
+  s.taking = null;
+  if (chunk.kind === "service") beginIncoming(s, io, present, chunk, files);
+  assert(s.incoming !== null, "a snapshot starts with its header");
+  const settings = settingsOn(io, present, s.incoming.table);
+  if (chunk.kind !== "service")
+    addChunk(s.incoming, chunk, s.incoming.isCheckpoint ? settings.machine.checkpointing! : settings.slicing);
+  if (!isLast) return;
+  assert(index >= s.index, "a snapshot never takes the state back");
+  const position = heldPosition(s, present);
+  installSnapshot(s, io, settings, index, s.incoming);
+  wakeQueries(s, io, settings, position);
+};

@@ -1,0 +1,108 @@
+import { describe, expect, it } from "vitest";
+import { replicate } from "../../../course/service-scenarios/replication/replicate.ts";
+import type { CallMaker } from "../../../course/service-scenarios/replication/service-workload.ts";
+import { fileName } from "../../../model/files/checked-file.ts";
+import type { ErasedModule, NodeMachine } from "../../../model/index.ts";
+import { searchedSource } from "../../../tools/simulator/harsh/harsh-source.ts";
+import { type Prepared, prepare, runOnce } from "../../../tools/simulator/index.ts";
+import type { RaftState, StoredSnapshot } from "../../consensus/raft/raft-state.ts";
+import { filesOf } from "../../consensus/raft/snapshot-files.ts";
+import type { Host } from "../apply/host-options.ts";
+import type { ServiceOptions } from "../replicated-service.ts";
+import { liveHeads } from "./file-table.ts";
+import { type Note, notesMachine } from "./test-support/notes.ts";
+
+const calls: CallMaker<Note, null> = (draw, client, call) => {
+  if (draw.chance("reads", 0.25)) return { kind: "query", query: null };
+  const text = `${client}.${call}`.padEnd(draw.pick("size", [7, 300, 300, 1_100]), "x");
+  return { kind: "execute", command: { key: draw.pick("key", ["a", "b", "c"]), text } };
+};
+
+/** Many short crashes on a timely network, so that several checkpoints fall between them. */
+const scenarioWith = (options: ServiceOptions): Prepared => {
+  const service = replicate(notesMachine(1_000), { ...options, replica: { snapshotEvery: 3, ...options.replica } });
+  const about = {
+    id: "test/notes",
+    title: "Notes in files",
+    calls,
+    callsEach: 14,
+    windowMs: 1_500,
+    dials: { gstMs: 0 },
+  };
+  const prepared = prepare(service.scenario(about));
+  return {
+    ...prepared,
+    setup: { ...prepared.setup, faults: { ...prepared.setup.faults, crashes: 12, badReads: 6, downMsMax: 300 } },
+  };
+};
+
+/** A replica hears that all others keep files only when it restarts, so both kinds of snapshots meet. */
+const learnsAtRestart = (correct: ErasedModule) =>
+  ({
+    ...correct,
+    start(s: { features: Map<number, string[]> }, io: { incarnation: number }) {
+      if (io.incarnation > 0) for (const peer of [0, 1, 2]) s.features.set(peer, ["keeps files"]);
+      correct.start!(s as never, io as never);
+    },
+  }) as unknown as ErasedModule;
+
+/** The files that neither state nor snapshot needs; undefined while a transfer, a view or a write may need more. */
+const leftoversOf = (machine: NodeMachine): readonly string[] | undefined => {
+  const raft = machine.at("replica.log")!.state as RaftState;
+  const { table, incoming, taking, answering } = machine.at("replica.machine")!.state as Host;
+  const isInTransfer = raft.receivedFiles || raft.leading?.progress.some((progress) => progress?.transfer);
+  if (isInTransfer || incoming || taking || answering.size > 0 || machine.issued > machine.gate.durable)
+    return undefined;
+  const saved = filesOf(machine.disk.get("replica.log")!.records.get("snapshot") as StoredSnapshot);
+  const needed = [
+    ...[...liveHeads(table!).keys()].map((file) => fileName(table!.folder, file)),
+    ...(saved?.heads ?? []).map(({ file }) => fileName(saved!.folder, file)),
+  ];
+  return machine.host.files!()!
+    .names()
+    .filter((name) => !needed.includes(name));
+};
+
+const runs = process.env["QUORATE_CAMPAIGN"] === undefined ? 25 : 1_000;
+
+describe.each([
+  ["with checkpoints", scenarioWith({})],
+  ["in an upgrade", scenarioWith({ replica: { checkpoints: "announced" }, rules: { replica: learnsAtRestart } })],
+])("a service with files %s", (_name, prepared) => {
+  it("keeps its promises under torn files, bad reads, full disks and crashes", () => {
+    const seen = new Set<string>();
+    for (let seed = 1; seed <= runs; seed++) {
+      const { violations, overdue, struck, marks } = runOnce(prepared, searchedSource(seed));
+      expect({ seed, violations, overdue }).toEqual({ seed, violations: [], overdue: [] });
+      for (const name of [...struck.keys(), ...marks.keys()]) seen.add(name);
+    }
+    const faults = ["file torn", "file set back", "failed read", "damage detected", "failed write"];
+    expect([...seen]).toEqual(expect.arrayContaining([...faults, expect.stringContaining("installs a snapshot")]));
+  }, 1_200_000);
+
+  it("has no hidden state", () => {
+    const hashWith = (rebuild: boolean) =>
+      runOnce(prepared, searchedSource(1), { laws: { rebuild, freeze: true } }).hash;
+    expect(hashWith(true)).toBe(hashWith(false));
+  });
+
+  it("removes the files that neither its state nor its snapshot needs", () => {
+    let [longest, inspected] = [0, 0];
+    for (let seed = 1; seed <= runs / 4; seed++) {
+      // For each leftover, the steps that its replica has taken since.
+      const ages = new Map<string, number>();
+      const afterStep = (_event: number, node: number, machine: unknown): void => {
+        const leftovers = node < 3 ? leftoversOf(machine as NodeMachine) : undefined;
+        if (leftovers !== undefined) inspected++;
+        for (const name of leftovers ?? []) {
+          ages.set(`${node} ${name}`, (ages.get(`${node} ${name}`) ?? 0) + 1);
+        }
+      };
+      runOnce(prepared, searchedSource(seed), { afterStep });
+      longest = Math.max(longest, ...ages.values());
+    }
+    expect(inspected).toBeGreaterThan(1_000);
+    // The files of a transfer that has ended wait for the leader's next check of its quorum.
+    expect(longest).toBeLessThan(100);
+  }, 1_200_000);
+});

@@ -1,0 +1,196 @@
+import type { LocalFiles } from "../../../model/files/checked-file.ts";
+import type { SnapshotChunk } from "../apply/service-snapshot.ts";
+import type { Entry } from "../entry.ts";
+import { keepsFilesFeature } from "../entry.ts";
+import { plainBytes } from "../plain-bytes.ts";
+import { endRestores } from "./operations.ts";
+import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
+import { everyMemberKnows, snapshotInterval, weightOf } from "./replica-state.ts";
+import { diskSpaceOf } from "./space.ts";
+import { adoptUrls } from "./url-records.ts";
+
+/**
+ * Opens the state machine's files when the replica starts, if the log supports files. A log without that support could
+ * neither commit nor remove them.
+ */
+export const openFiles = (io: ReplicaIO): void => {
+  if (io.log.sweepFiles === undefined) return;
+  io.log.sweepFiles();
+  io.machine.openFiles!();
+};
+
+/**
+ * Whether snapshots are checkpoints, which refer to files instead of copying them. The log and every member must
+ * support that. After its first checkpoint a replica can't go back to copies, so an unreachable member doesn't matter
+ * from then on.
+ */
+export const takesCheckpoints = (s: Replica, io: ReplicaIO, { checkpoints }: Settings): boolean =>
+  checkpoints !== undefined &&
+  io.log.sweepFiles !== undefined &&
+  (checkpoints === "always" || s.hasCheckpoint === true || everyMemberKnows(s, io.self, keepsFilesFeature));
+
+/**
+ * For every `bytesPerCommand` bytes of its commands, an entry counts as one more command towards the next checkpoint.
+ * This bounds the log's size. The extra checkpoints are affordable, because the cost of a checkpoint doesn't depend on
+ * the size of the commands.
+ */
+const bytesPerCommand = 1_024;
+
+const weightByBytes = (entry: Entry): number =>
+  entry.kind === "execute"
+    ? Math.floor(entry.runs.reduce((sum, { commands }) => sum + commands.length, 0) / bytesPerCommand)
+    : 0;
+
+/**
+ * Whether the disk has room for the rest of a snapshot, and for the unwritten file data that the snapshot waits for.
+ */
+export const snapshotFits = ({ space }: Replica, io: ReplicaIO, { rules }: Settings): boolean => {
+  if (space === undefined || !rules.checksRoomForSnapshot()) return true;
+  const { freeBytes, reserveBytes, unwrittenBytes, floorBytes } = diskSpaceOf(io);
+  return space.snapshotBytes - space.slicedBytes <= freeBytes + reserveBytes - unwrittenBytes - floorBytes;
+};
+
+/** Passes files that the state machine has released to the log, which removes them once no snapshot needs them. */
+export const onUnusedFiles = (s: Replica, io: ReplicaIO, names: readonly string[]): void => {
+  s.hasUnusedFiles = true;
+  io.log.dropFiles!(names);
+};
+
+export const beginSnapshot = (s: Replica, io: ReplicaIO, settings: Settings, index: number): void => {
+  io.mark("a snapshot");
+  // More entries may be applied before the snapshot starts, so its first chunk corrects this index.
+  s.takingAt = index;
+  s.snapshotWeight = s.weight;
+  delete s.hasUnusedFiles;
+  if (s.space !== undefined) {
+    s.space.idleChecks = 0;
+    s.space.peakBytes = 0;
+  }
+  if (takesCheckpoints(s, io, settings)) io.machine.snapshot(true);
+  else io.machine.snapshot();
+  io.timers.slice.set(0);
+};
+
+/** Abandons the snapshot in progress. The space that it would have freed counts as a gain of the next snapshot. */
+export const abandonSnapshot = (s: Replica, io: ReplicaIO): void => {
+  s.takingAt = null;
+  s.snapshotWeight--;
+  s.hasUnusedFiles = true;
+  s.space!.slicedBytes = 0;
+  io.machine.dropSnapshot!();
+  io.log.dropSnapshot?.();
+};
+
+/** Counts an applied entry, and starts a snapshot if one is due. */
+export const countEntry = (s: Replica, io: ReplicaIO, settings: Settings, index: number, entry: Entry): void => {
+  s.weight += Math.max(weightOf(entry), takesCheckpoints(s, io, settings) ? weightByBytes(entry) : 0);
+  const isDue = s.takingAt === null && s.weight - s.snapshotWeight >= snapshotInterval(s, settings.snapshotEvery);
+  if (isDue && snapshotFits(s, io, settings)) beginSnapshot(s, io, settings, index);
+};
+
+/** Starts a snapshot, unless one is in progress, the last one is up to date, or the disk has no room. */
+export const snapshotNow = (s: Replica, io: ReplicaIO, settings: Settings): void => {
+  if (s.takingAt === null && s.applied > s.snapshotAt && snapshotFits(s, io, settings))
+    beginSnapshot(s, io, settings, s.applied);
+};
+
+/** Replaying fewer commands than this takes less time than starting a process, so a checkpoint would gain little. */
+const commandsBeforeStopMin = 10_000;
+
+/** Takes a checkpoint if the next start would otherwise replay many commands. */
+export const prepareStop = (s: Replica, io: ReplicaIO, settings: Settings): void => {
+  const isWorthIt = s.takingAt !== null || s.weight - s.snapshotWeight >= commandsBeforeStopMin;
+  if (!isWorthIt || !takesCheckpoints(s, io, settings) || !snapshotFits(s, io, settings)) return io.up.stopPrepared!();
+  s.isStopping = true;
+  if (s.takingAt === null) beginSnapshot(s, io, settings, s.applied);
+};
+
+/** Adds up the chunks of a snapshot that is being saved or restored, to estimate the size of the next snapshot. */
+const countChunk = ({ space }: Replica, number: number, chunk: SnapshotChunk, isLast: boolean): void => {
+  if (space === undefined) return;
+  space.idleChecks = 0;
+  space.slicedBytes = (number === 0 ? 0 : space.slicedBytes) + plainBytes(chunk);
+  const excessBytes = space.slicedBytes - space.snapshotBytes;
+  space.misjudgedBytes = isLast ? 0 : space.misjudgedBytes + Math.max(0, excessBytes);
+  space.snapshotBytes = isLast ? space.slicedBytes : Math.max(space.snapshotBytes, space.slicedBytes);
+  if (isLast) space.slicedBytes = 0;
+};
+
+/** Passes a chunk of the new snapshot to the log, and schedules the next one. */
+export const onSliced = (
+  s: Replica,
+  io: ReplicaIO,
+  settings: Settings,
+  index: number,
+  number: number,
+  chunk: SnapshotChunk,
+  isLast: boolean,
+  files?: LocalFiles,
+): void => {
+  if (s.takingAt === null) return io.note("the slice of a snapshot that was given up", index);
+  const disk = s.space && diskSpaceOf(io);
+  countChunk(s, number, chunk, isLast);
+  // The snapshot is larger than expected, or the disk has filled meanwhile.
+  const isTooLarge = disk?.isLow === true && disk.reserveBytes - plainBytes(chunk) < disk.floorBytes;
+  if (isTooLarge && settings.rules.checksRoomForSnapshot()) return abandonSnapshot(s, io);
+  s.takingAt = index;
+  s.chunks = number + 1;
+  if (files !== undefined) s.hasCheckpoint = true;
+  if (files === undefined) io.log.saveSnapshot(index, number, chunk, isLast);
+  else io.log.saveWithFiles!(index, number, chunk, files);
+  if (isLast) return;
+  // On a full disk, wait until this chunk is durable, so that each batch of the write-ahead log has only one chunk.
+  // Such a batch fits into the margin at the end of a spare file.
+  if (disk?.isLow === true) io.whenDurable.chunk();
+  else io.timers.slice.set(0);
+};
+
+/** Passes a chunk of a snapshot from the log to the state machine, which restores it. */
+export const onSnapshotChunk = (
+  s: Replica,
+  io: ReplicaIO,
+  index: number,
+  number: number,
+  chunk: SnapshotChunk,
+  isLast: boolean,
+  files?: LocalFiles,
+): void => {
+  if (files !== undefined) s.hasCheckpoint = true;
+  if (number === 0) s.takingAt = null;
+  // No snapshot may begin during the restore.
+  s.snapshotWeight = s.weight;
+  countChunk(s, number, chunk, isLast);
+  if (s.space !== undefined) s.space.isRestoring = true;
+  if (chunk.kind === "service") s.timeline = chunk.timeline ?? null;
+  if (chunk.kind === "service" && chunk.urls !== undefined) adoptUrls(s, io, chunk.urls);
+  s.chunks = number + 1;
+  if (isLast) s.commit = Math.max(s.commit, index);
+  if (files === undefined) io.machine.restore(index, number, chunk, isLast);
+  else io.machine.restoreWithFiles!(index, chunk, files);
+};
+
+export const onSnapshotSaved = (s: Replica, io: ReplicaIO, index: number): void => {
+  s.snapshotAt = Math.max(s.snapshotAt, index);
+  if (s.takingAt === index) s.takingAt = null;
+  if (s.space !== undefined) {
+    const disk = diskSpaceOf(io);
+    s.space.loggedAt = disk.loggedBytes;
+    if (disk.freeBytes < Number.POSITIVE_INFINITY) disk.compactLog();
+  }
+  if (s.isStopping === true) io.up.stopPrepared!();
+};
+
+/** The state machine has restored a snapshot. */
+export const onRestored = (s: Replica, io: ReplicaIO, index: number, timeMs: number): void => {
+  // An entry that was being applied in several steps may have ended just before the restore, and started a snapshot.
+  // The restore has cancelled that snapshot.
+  s.takingAt = null;
+  s.applied = Math.max(s.applied, index);
+  s.snapshotAt = index;
+  if (s.space !== undefined) s.space.isRestoring = false;
+  s.snapshotWeight = s.weight;
+  s.timeMs = Math.max(s.timeMs, timeMs);
+  s.carriedMs = s.timeMs;
+  s.committedMs = Math.max(s.committedMs, timeMs);
+  endRestores(s, io);
+};

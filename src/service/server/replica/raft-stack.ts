@@ -1,0 +1,99 @@
+import { type Bound, stack } from "../../../model/index.ts";
+import { raft } from "../../consensus/raft/raft.ts";
+import { hostSessions, type NodeHostOptions, nodeFiles } from "../../host/index.ts";
+import { featureNames } from "../../host/transport/features.ts";
+import { etcdFeatures } from "../../replication/client-urls.ts";
+import { keepsFilesFeature } from "../../replication/entry.ts";
+import { featureOfStored, replicatedService, type ServiceOptions } from "../../replication/index.ts";
+import { plainBytes } from "../../replication/plain-bytes.ts";
+import { etcdUrlOf } from "../config/etcd-configuration.ts";
+import type { StoredAccess } from "../requests/rights-gate.ts";
+import { memoryForState, memoryLimits } from "./quota-memory.ts";
+import type { AnyService, ReplicaServerOptions, ServedService } from "./replica-options.ts";
+import type { DirectoryMarks } from "./restore-marker.ts";
+import { reportingAccess } from "./stored-access.ts";
+import type { ReplicaPort } from "./waiting-replica.ts";
+import { watchedMachine } from "./watched-machine.ts";
+
+const electionTimeoutMsDefault = 1_000;
+/**
+ * How much of the log stays in memory. It exceeds what Raft has in flight to a follower or keeps behind a snapshot, so
+ * a healthy cluster never reads its log from the disk.
+ */
+const residentBytesMax = 12 * 1024 * 1024;
+
+/**
+ * Timeouts of Raft in production. A killed leader is noticed by its closed connections, long before the election
+ * timeout.
+ */
+const raftTimes = (electionTimeoutMs: number) =>
+  ({
+    electionTimeoutMs,
+    // Short enough that a leader with a stalled disk is replaced before its clients time out, by default after 10 s.
+    diskPatienceMs: 3 * electionTimeoutMs,
+    heartbeatMs: 100,
+    commitPatienceMs: 5,
+    // When a leader's connections close, the replicas start their elections this far apart, so that the first candidate
+    // can win. If the next replica starts an election nevertheless, it yields.
+    hastyStepMs: 10,
+    // Longer than `hastyStepMs`, since a process that has just started is slow.
+    startStepMs: 100,
+  }) as const;
+
+/** What the protocol between the replicas adds to the options of the host. */
+export type ConsensusOptions = Pick<
+  NodeHostOptions<ReplicaPort>,
+  "storage" | "founding" | "featureOf" | "features" | "signing" | "limits" | "admitsForgetful"
+> & { readonly stack: Bound<ReplicaPort> };
+
+/**
+ * The service as this replica runs it: with the options that its files decide, and with errors reported.
+ */
+const ownService = (
+  { machine, options }: ServedService,
+  replica: ServiceOptions["replica"],
+  onError: (error: unknown, suppressedCount: number) => void,
+): AnyService =>
+  replicatedService(watchedMachine(machine, onError), { ...options, replica: { ...options.replica, ...replica } });
+
+/** A replica that agrees with the others by Raft. */
+export const raftHostOptions = (
+  { configuration, service, raft: options, founds, storage, onEvent }: ReplicaServerOptions,
+  { needsEpochs }: DirectoryMarks,
+  onStoredAccess: (stored: StoredAccess) => void,
+): ConsensusOptions => {
+  const { voters, snapshotEvery } = configuration;
+  const times = raftTimes(options?.electionTimeoutMs ?? configuration.electionTimeoutMs ?? electionTimeoutMsDefault);
+  const kept = snapshotEvery === undefined ? {} : { entriesKept: Math.ceil(snapshotEvery / 2) };
+  const server = raft<unknown, unknown>({
+    ...times,
+    bytesOf: plainBytes,
+    repairs: "announced",
+    ...kept,
+    ...options,
+    voters,
+  });
+  const log = stack(service.machine.access === undefined ? server : reportingAccess(server, onStoredAccess), {
+    sessions: hostSessions<never>("raft") as never,
+  });
+  const keepsFiles = service.machine.onVolume !== undefined && (storage?.files ?? nodeFiles).readNow !== undefined;
+  const replica = {
+    epochs: needsEpochs ? "always" : "announced",
+    checkpoints: "announced",
+    memoryBytes: service.options.replica?.memoryBytes ?? memoryForState(memoryLimits()),
+    ...(snapshotEvery !== undefined && { snapshotEvery }),
+  } as const;
+  return {
+    stack: ownService(service, replica, (error, suppressedCount) =>
+      onEvent?.({ kind: "machine failed", error, untold: suppressedCount }),
+    ).replica(log as never, undefined, hostSessions("forward")),
+    ...(voters.length === 0 ? {} : { founding: { voters, founds: founds === true } }),
+    storage: { residentBytesMax, ...storage },
+    featureOf: featureOfStored,
+    features: [
+      ...featureNames,
+      ...(keepsFiles ? [keepsFilesFeature] : []),
+      ...(configuration.etcd ? etcdFeatures(etcdUrlOf(configuration)) : []),
+    ],
+  };
+};

@@ -1,0 +1,45 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import type { FileDamage } from "../../../model/files/file-store.ts";
+import { damageIn } from "../../host/errors.ts";
+import type { RepairOptions } from "../../host/repair/repair-options.ts";
+import { superblockNames } from "../../host/repair/superblock-format.ts";
+
+/** A disk that causes more restarts than this within a minute needs an operator. */
+const restartsMax = 10;
+const restartWindowMs = 60_000;
+
+/** What a replica remembers of damage across its incarnations within one process. */
+export class Repairs {
+  /** The number of findings since the process started. */
+  damageFound = 0;
+  readonly #directory: string;
+  #next: Pick<RepairOptions, "damage"> = {};
+  #restartsAtMs: readonly number[] = [];
+
+  constructor(directory: string) {
+    this.#directory = directory;
+  }
+
+  /** The options of the next incarnation's host. */
+  takeOptions(): RepairOptions {
+    const next = this.#next;
+    this.#next = {};
+    const onDamage = (damage: FileDamage): void => {
+      this.#next = { damage };
+    };
+    return { ...next, onDamage };
+  }
+
+  /** The damage that has ended an incarnation, if the next one may repair it; otherwise null. */
+  repairableIn(error: Error): string | null {
+    const damage = damageIn(error, this.#directory);
+    // Restart only if the directory still has its identity. Without it, a single replica would start as a new, empty
+    // cluster.
+    const isThere = ["replica.json", ...superblockNames].some((name) => existsSync(join(this.#directory, name)));
+    const now = performance.now();
+    this.#restartsAtMs = [...this.#restartsAtMs.filter((atMs) => now - atMs < restartWindowMs), now];
+    if (damage === null || !isThere || this.#restartsAtMs.length > restartsMax) return null;
+    return damage === error ? damage.finding! : error.message;
+  }
+}

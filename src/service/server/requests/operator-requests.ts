@@ -1,0 +1,160 @@
+import type { NodeId } from "../../../model/index.ts";
+import type { OperationRefusal, OperatorAction, Principal } from "../../replication/index.ts";
+import { showsStandstill } from "../../replication/replica/standstill.ts";
+import type { OperatorAnswer, OperatorRequest, ReplicaReport } from "../../wire/client-protocol.ts";
+import { notOfferedByPbft } from "../../wire/pbft/limits.ts";
+import type { ReplicaPort } from "../replica/waiting-replica.ts";
+import type { AccessQuestions } from "./access-questions.ts";
+import { type RightsGate, showsAccessControl } from "./rights-gate.ts";
+
+/** If the disk delays a new status for longer than this, the operator gets the last known status. */
+const statusMsMax = 500;
+/**
+ * Pending requests are given up after this time. A leader with a stalled disk is replaced, but its answers would still
+ * wait for that disk.
+ */
+const stalledMsMax = 3_000;
+const stallCheckMs = 500;
+
+const operatorKinds: Record<OperatorRequest["kind"], true> = {
+  status: true,
+  transfer: true,
+  "change members": true,
+  address: true,
+  enable: true,
+  restore: true,
+};
+
+export const isOperatorRequest = (request: { readonly kind: string }): request is OperatorRequest =>
+  Object.hasOwn(operatorKinds, request.kind);
+
+/** The action that an operator's request asks of the replica. */
+const actionOf = (request: Exclude<OperatorRequest, { readonly kind: "status" }>): OperatorAction => {
+  if (request.kind === "transfer") return { kind: "transfer", to: request.to };
+  if (request.kind === "address") return { kind: "address", member: request.member, address: request.address };
+  if (request.kind === "enable") return { kind: "enable", feature: request.feature };
+  if (request.kind === "restore") return { kind: "restore", restore: request.restore };
+  const { voters, learners, removed } = request;
+  return { kind: "change members", change: { voters, learners, removed } };
+};
+
+/** The replica that operators' requests are for. */
+export interface OperatedReplica {
+  readonly requests: Pick<ReplicaPort["requests"], "askStatus" | "operate">;
+  /** False with PBFT, where operators can only ask for the status. */
+  readonly acceptsOperations: boolean;
+  readonly hasTls: boolean;
+  /** False once the replica stops. */
+  readonly isRunning: boolean;
+  /** The report for the last known status. */
+  report(): ReplicaReport;
+  /** Emits the last known status again. */
+  repeatStatus(): void;
+}
+
+interface Pending {
+  readonly connection: number;
+  /** The id that the operator gave the request. */
+  readonly id: number;
+  /** Undefined if the state machine has no access control. */
+  readonly principal: Principal | undefined;
+}
+
+interface PendingOperation extends Pending {
+  /**
+   * Whether the client understands that an outcome may be unknown. Clients before release 0.4.0 assume that a failed
+   * request had no effect, so they get no answer instead. They then look for the next leader and retry, which is right
+   * for all requests but transfers.
+   */
+  readonly hearsUnknown: boolean;
+}
+
+const mayOperate = { kind: "may", act: "operate" } as const;
+
+/** Passes the requests of operators to the replica, and matches its indications with the pending requests. */
+export class OperatorRequests {
+  readonly #replica: OperatedReplica;
+  readonly #questions: AccessQuestions;
+  readonly #gate: RightsGate;
+  readonly #respond: (connection: number, answer: OperatorAnswer) => void;
+  readonly #statusRequests: Pending[] = [];
+  readonly #operations = new Map<number, PendingOperation>();
+  #lastOperation = 0;
+
+  constructor(
+    replica: OperatedReplica,
+    questions: AccessQuestions,
+    gate: RightsGate,
+    respond: (connection: number, answer: OperatorAnswer) => void,
+  ) {
+    this.#replica = replica;
+    this.#questions = questions;
+    this.#gate = gate;
+    this.#respond = respond;
+  }
+
+  handle(connection: number, request: OperatorRequest, principal: Principal | undefined): void {
+    const pending = { connection, id: request.id, principal };
+    if (request.kind === "status") {
+      this.#statusRequests.push(pending);
+      setTimeout(() => this.#statusRequests.includes(pending) && this.#replica.repeatStatus(), statusMsMax).unref();
+      return this.#replica.requests.askStatus();
+    }
+    if (!this.#replica.acceptsOperations)
+      return this.#respond(connection, { kind: "failed", id: request.id, why: notOfferedByPbft, leader: null });
+    if (principal === undefined) return this.#operate(pending, request);
+    void this.#questions.ask(mayOperate, principal, "linearizable").then((result) => {
+      if (result?.kind === "access") return this.#operate(pending, request);
+      // If this replica gets no read index, it is not the leader, or is about to step down.
+      this.#respond(connection, { kind: "failed", id: request.id, why: result?.why ?? "not leader", leader: null });
+    });
+  }
+
+  /** Answers all pending status requests. */
+  onStatus(): void {
+    if (this.#statusRequests.length === 0) return;
+    const report = this.#replica.report();
+    const mayBeGuarded = this.#gate.awaitsChanges || (this.#replica.hasTls && showsStandstill(report));
+    const isGuarded = showsAccessControl(report) || mayBeGuarded;
+    for (const { connection, id, principal } of this.#statusRequests.splice(0))
+      if (!isGuarded || principal === undefined) this.#respond(connection, { kind: "report", id, report });
+      else
+        void this.#shown(report, principal).then((shown) =>
+          this.#respond(connection, { kind: "report", id, report: shown }),
+        );
+  }
+
+  onOperated(operation: number, refusal: OperationRefusal | null, leader: NodeId | null): void {
+    const pending = this.#operations.get(operation);
+    if (pending === undefined) return;
+    this.#operations.delete(operation);
+    const { connection, id, hearsUnknown } = pending;
+    if (refusal === "outcome unknown" && !hearsUnknown) return;
+    this.#respond(connection, refusal === null ? { kind: "done", id } : { kind: "failed", id, why: refusal, leader });
+  }
+
+  #operate(pending: Pending, request: Exclude<OperatorRequest, { readonly kind: "status" }>): void {
+    const operation = ++this.#lastOperation;
+    const { acceptsUnknown = false, kind } = request;
+    this.#operations.set(operation, { ...pending, hearsUnknown: acceptsUnknown || kind === "transfer" });
+    if (acceptsUnknown) this.#watchDisk(operation);
+    this.#replica.requests.operate(operation, actionOf(request));
+  }
+
+  #watchDisk(operation: number): void {
+    setTimeout(() => {
+      if (!this.#operations.has(operation) || !this.#replica.isRunning) return;
+      if ((this.#replica.report().syncPendingMs ?? 0) < stalledMsMax) this.#watchDisk(operation);
+      else this.onOperated(operation, "outcome unknown", null);
+    }, stallCheckMs).unref();
+  }
+
+  /**
+   * The status as a principal may see it. Every client needs the status to find the members, but only operators get the
+   * hash of the state, with which a client could test guesses of values.
+   */
+  async #shown(report: ReplicaReport, principal: Principal): Promise<ReplicaReport> {
+    const result = await this.#questions.ask(mayOperate, principal, "serializable", statusMsMax / 2);
+    return result?.kind === "access" ? report : { ...report, stateHash: null, start: "" };
+  }
+}

@@ -1,4 +1,0 @@
-import { conformance } from "../../../test/conformance/suite.ts";
-import { byzantineScenarios } from "./scenarios.ts";
-
-conformance(byzantineScenarios);

@@ -1,4 +1,0 @@
-import { conformance } from "../../../test/conformance/suite.ts";
-import { clocksScenarios } from "./scenarios.ts";
-
-conformance(clocksScenarios);

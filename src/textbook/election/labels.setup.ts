@@ -1,7 +1,0 @@
-import type { Labels } from "../../simulate/index.ts";
-
-/** Diagram labels for elections. */
-export const electionLabels: Labels = {
-  "indication elected": "elected({0:process})",
-  "note discards": "discards {0:process}",
-};

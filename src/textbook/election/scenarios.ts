@@ -1,7 +1,0 @@
-import type { AnyScenario } from "../../simulate/index.ts";
-import { bullyScenario, changRobertsScenario } from "./election.scenario.ts";
-
-export { electionMutants } from "./known-bugs.ts";
-
-/** The lab's elections by messages. Those built on a failure detector are listed with the detectors. */
-export const electionScenarios: readonly AnyScenario[] = [bullyScenario, changRobertsScenario];

@@ -1,4 +1,0 @@
-import { conformance } from "../../../test/conformance/suite.ts";
-import { generalsScenarios } from "./scenarios.ts";
-
-conformance(generalsScenarios);

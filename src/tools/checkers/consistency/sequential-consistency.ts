@@ -1,0 +1,219 @@
+import { describe } from "../../../model/plain/plain.ts";
+import { type EndpointOrder, endpointOrder, never } from "../endpoint-order.ts";
+import { type BestOrder, type Core, coreToReport, removeWhileFailing, shrinkCore, without } from "../failing-core.ts";
+import type { History, Operation } from "../history.ts";
+import type { CheckLimits } from "../linearizability/linearizability.ts";
+import { OrderSearch } from "../linearizability/order-search.ts";
+import { Transitions } from "../linearizability/transitions.ts";
+import { describeOperation, type Specification } from "../specifications/specification.ts";
+import { ProgramOrder } from "./program-order.ts";
+
+/** A counterexample to sequential consistency. */
+export interface SequentialCulprit<State, Input, Output> {
+  /** The failing subhistory. No legal order of these operations respects program order. */
+  readonly operations: History<Input, Output>;
+  /** True if shrinking finished, so that no further operation can be removed. */
+  readonly minimal: boolean;
+  /** A longest legal order of `operations`. It leads from the initial state to the state `after`. */
+  readonly best: { readonly order: readonly Operation<Input, Output>[]; readonly after: State };
+  /** The next operation of each process after `best.order`. None of them is legal in the state `after`. */
+  readonly blocked: readonly Operation<Input, Output>[];
+  readonly sentence: string;
+}
+
+/** The verdict on one history; `holds` and `violated` are exact. */
+export type SequentialVerdict<State, Input, Output> =
+  | { readonly verdict: "holds"; readonly witness: readonly Operation<Input, Output>[]; readonly steps: number }
+  | { readonly verdict: "violated"; readonly culprit: SequentialCulprit<State, Input, Output>; readonly steps: number }
+  | { readonly verdict: "unknown"; readonly reason: string; readonly steps: number };
+
+const explainStepsMin = 200_000;
+const attemptShare = 1 / 20;
+const turnSteps = 262_144;
+
+interface PreparedSearch<State, Input, Output> {
+  readonly search: OrderSearch<State, Input, Output>;
+  readonly programOrder: ProgramOrder;
+  /** Maps the search's operation indices to those of the history. */
+  readonly indices: readonly number[];
+}
+
+class Check<State, Input, Output> {
+  readonly #order: EndpointOrder<Input, Output>;
+  readonly #specification: Specification<State, Input, Output>;
+  readonly #transitions: Transitions<State, Input, Output>;
+  readonly #actions: readonly number[];
+  readonly #start: number;
+  #stepsLeft = 0;
+  #attemptSteps = 0;
+
+  constructor(history: History<Input, Output>, specification: Specification<State, Input, Output>) {
+    this.#order = endpointOrder(history);
+    this.#specification = specification;
+    this.#transitions = new Transitions(specification);
+    this.#start = this.#transitions.stateOf(specification.init());
+    this.#actions = this.#order.operations.map(({ input, output, returnedAt }) =>
+      this.#transitions.actionOf(input, returnedAt === undefined ? undefined : output),
+    );
+  }
+
+  verdict({
+    stepsMax = 10_000_000,
+    bytesMax = 512 * 1024 * 1024,
+    explainStepsMax,
+    expired = () => false,
+  }: CheckLimits): SequentialVerdict<State, Input, Output> {
+    const whole = this.#whole();
+    const { search, indices } = this.#prepare(whole);
+    let isTimedOut = false;
+    const bytes = (): number => search.bytes + this.#transitions.bytes;
+    while (search.result === "open" && search.steps < stepsMax && bytes() <= bytesMax && !isTimedOut) {
+      search.run(Math.min(turnSteps, stepsMax - search.steps));
+      isTimedOut = expired();
+    }
+    const { steps } = search;
+    if (search.result === "open") {
+      const budget = steps >= stepsMax ? `limit of ${stepsMax} steps` : `memory limit of ${bytesMax} bytes`;
+      const limit = isTimedOut ? "time limit" : budget;
+      const reason = `${limit} exceeded while checking ${this.#order.operations.length} operations`;
+      return { verdict: "unknown", reason, steps };
+    }
+    if (search.result === "found") {
+      const witness = search.longest().order.map((at) => this.#order.operations[indices[at]!]!);
+      return { verdict: "holds", witness, steps };
+    }
+    this.#attemptSteps = explainStepsMax ?? Math.max(explainStepsMin, 2 * steps);
+    return { verdict: "violated", culprit: this.#culprit(whole), steps };
+  }
+
+  #whole(): Core {
+    const all = [...this.#order.operations.keys()];
+    const isDetermined = (member: number): boolean => this.#order.returned[member] !== never;
+    return {
+      starts: [this.#start],
+      required: all.filter(isDetermined),
+      optional: all.filter((member) => !isDetermined(member)),
+    };
+  }
+
+  #isReadOnly(member: number): boolean {
+    return this.#transitions.readOnly(this.#actions[member]!);
+  }
+
+  #prepare({ required, optional }: Core): PreparedSearch<State, Input, Output> {
+    const useful = optional.filter((member) => !this.#isReadOnly(member));
+    const indices = [...required, ...useful].sort((a, b) => a - b);
+    const requiredSet = new Set(required);
+    const isRequired = Uint8Array.from(indices, (member) => (requiredSet.has(member) ? 1 : 0));
+    const action = Int32Array.from(indices, (member) => this.#actions[member]!);
+    const operations = indices.map((member) => this.#order.operations[member]!);
+    const programOrder = new ProgramOrder(operations, isRequired, action);
+    const problem = { start: this.#start, action, required: isRequired };
+    return { search: new OrderSearch(this.#transitions, problem, programOrder), programOrder, indices };
+  }
+
+  /**
+   * Searches for a legal order of a candidate counterexample. Returns `undefined` if that takes more than `steps`
+   * steps.
+   */
+  #search(core: Core, steps: number): PreparedSearch<State, Input, Output> | undefined {
+    this.#stepsLeft -= core.required.length + core.optional.length;
+    if (this.#stepsLeft <= 0) return undefined;
+    const found = this.#prepare(core);
+    found.search.run(Math.min(this.#stepsLeft, steps));
+    this.#stepsLeft -= found.search.steps;
+    return found.search.result === "open" ? undefined : found;
+  }
+
+  #fails(core: Core): boolean | undefined {
+    const found = this.#search(core, Math.ceil(this.#attemptSteps * attemptShare));
+    return found === undefined ? undefined : found.search.result === "exhausted";
+  }
+
+  #culprit(whole: Core): SequentialCulprit<State, Input, Output> {
+    this.#stepsLeft = this.#attemptSteps;
+    const fails = (core: Core): boolean | undefined => this.#fails(core);
+    const { core, minimal } = shrinkCore(this.#fewerKeys(whole), {
+      kept: new Set(),
+      isReadOnly: (member) => this.#isReadOnly(member),
+      fails,
+    });
+    this.#stepsLeft = this.#attemptSteps;
+    const isDetermined = (member: number): boolean => this.#order.returned[member] !== never;
+    const shown = coreToReport(core, (subset) => this.#best(subset), isDetermined);
+    return this.#report(shown?.core ?? whole, shown !== undefined && minimal);
+  }
+
+  /**
+   * Shrinks a counterexample by removing all operations on a key, as long as the rest still fails. This is sound,
+   * because removing a key cannot introduce a violation.
+   */
+  #fewerKeys(core: Core): Core {
+    const { keyOf } = this.#specification;
+    if (keyOf === undefined) return core;
+    const keys = this.#order.operations.map(({ input }) => keyOf(input));
+    const distinct = [...new Set(keys)];
+    const membersOf = (subset: ReadonlySet<number>): ReadonlySet<number> =>
+      new Set([...keys.keys()].filter((member) => subset.has(distinct.indexOf(keys[member]!))));
+    const { removed } = removeWhileFailing([...distinct.keys()], (subset) =>
+      this.#fails(without(core, membersOf(subset))),
+    );
+    return without(core, membersOf(removed));
+  }
+
+  #best(core: Core): BestOrder | undefined {
+    const found = this.#search(core, this.#stepsLeft);
+    if (found === undefined) return undefined;
+    const { order, state } = found.search.longest();
+    return { start: this.#start, order: order.map((at) => found.indices[at]!), state };
+  }
+
+  /**
+   * Builds the counterexample to report. It repeats the search to find the longest legal order, and the operations that
+   * cannot follow it.
+   */
+  #report(core: Core, minimal: boolean): SequentialCulprit<State, Input, Output> {
+    const { search, programOrder, indices } = this.#prepare(core);
+    while (search.result === "open") search.run(turnSteps);
+    const { order, state, configuration } = search.longest();
+    const at = (operation: number): Operation<Input, Output> => this.#order.operations[indices[operation]!]!;
+    const used = order.map((operation) => indices[operation]!);
+    const culprit = {
+      operations: [...new Set([...core.required, ...used])]
+        .sort((a, b) => a - b)
+        .map((n) => this.#order.operations[n]!),
+      minimal,
+      best: { order: order.map(at), after: this.#transitions.state(state) },
+      blocked: programOrder.next(configuration).map(at),
+    };
+    return { ...culprit, sentence: sentenceOf(this.#specification, culprit) };
+  }
+}
+
+const listedOperationsMax = 6;
+
+const sentenceOf = <State, Input, Output>(
+  specification: Specification<State, Input, Output>,
+  { best, blocked }: Omit<SequentialCulprit<State, Input, Output>, "sentence">,
+): string => {
+  const named = (operation: Operation<Input, Output>): string => describeOperation(specification, operation);
+  const next = blocked.map((operation) => `${named(operation)} of process ${operation.process}`).join(" and ");
+  const order = best.order.slice(-listedOperationsMax).map(named).join(", then ");
+  const from =
+    order === "" ? "initially" : `at best after ${best.order.length > listedOperationsMax ? "…, " : ""}${order}`;
+  return `no legal order respects program order: ${from}, the ${specification.name} holds ${describe(best.after)}, and ${next} cannot come next`;
+};
+
+/**
+ * Checks sequential consistency (Lamport 1979): whether some legal order of all operations respects each process's
+ * program order. Real time between processes is ignored. An indeterminate operation may take effect at any point after
+ * its predecessors, or never. This uses the same search as linearizability, but on the whole history at once, because
+ * sequential consistency is not a local property.
+ *
+ * Throws `HistoryError` if two completed operations of one process overlap.
+ */
+export const checkSequentialConsistency = <State, Input, Output>(
+  history: History<Input, Output>,
+  specification: Specification<State, Input, Output>,
+  limits: CheckLimits = {},
+): SequentialVerdict<State, Input, Output> => new Check(history, specification).verdict(limits);

@@ -1,0 +1,65 @@
+import type { AnyProperty } from "../../checkers/index.ts";
+import type { Exploration } from "../exploration.ts";
+import type { ExploreOptions } from "../explore-options.ts";
+import { Search } from "../search/search.ts";
+import type { SearchInput } from "../search/search-input.ts";
+import { addInitialStates, inputOf } from "../search/search-setup.ts";
+import { initialStates } from "../states/initial-states.ts";
+import { type LivenessFinding, type LivenessSearch, undecided, violatedBy } from "./liveness-finding.ts";
+import { Quiescence } from "./quiescence.ts";
+
+/** The reason given for a property that reads the time. */
+export const readsTimeText = "the property reads the time, but exhaustive search has no clock";
+
+/** How many processes may stay down forever in a fair run. */
+export const downMaxOf = ({ resolved, prepared }: Exploration): number =>
+  resolved.recovers ? (prepared.setup.f ?? 0) : Number.POSITIVE_INFINITY;
+
+/** A search that stops at the first quiescent state with a pending obligation. */
+export interface QuiescenceSearch extends LivenessSearch {
+  readonly quiescence: Quiescence;
+}
+
+/** Searches until it finds a quiescent state with a pending obligation, or runs out of states or budget. */
+export const searchForQuiescence = (
+  exploration: Exploration,
+  options: ExploreOptions,
+  property: AnyProperty,
+  more: Partial<Pick<SearchInput, "edges" | "onViolation">> = {},
+): QuiescenceSearch => {
+  const { local, steps, monitor, budgets, resolved, prepared } = exploration;
+  const { network } = resolved;
+  const quiescence = new Quiescence({ local, steps, monitor, network, budgets, downMax: downMaxOf(exploration) });
+  // On a lossy network, quiescence assumes that all messages in transit are lost. With bounded delays the network may
+  // not drop messages forever, so a quiescent state would prove nothing.
+  const mayQuiesce = prepared.model.timing === "asynchronous" || network !== "set";
+  const endsAt = mayQuiesce ? (state: Int32Array): boolean => quiescence.look(state) : null;
+  const search = new Search({ ...inputOf(exploration, options), ...more, endsAt });
+  const origins = initialStates(exploration);
+  addInitialStates(search, exploration, origins, null);
+  search.run();
+  return { exploration, search, origins, property, code: options.code ?? "unknown", quiescence };
+};
+
+/** The counterexample that ends in a quiescent state. Null if none was found or the property reads the time. */
+export const quiescentCounterexample = (searched: QuiescenceSearch): LivenessFinding | null => {
+  const { found } = searched.quiescence;
+  if (found === null || searched.exploration.monitor.readsTime(0)) return null;
+  return violatedBy(searched, found.number, { closing: found.closing, loop: [] });
+};
+
+/** Looks only for quiescent counterexamples. `obstacle` tells the user why cycles were not searched. */
+export const findQuiescentViolation = (
+  exploration: Exploration,
+  options: ExploreOptions,
+  property: AnyProperty,
+  obstacle: string,
+): LivenessFinding => {
+  const searched = searchForQuiescence(exploration, options, property);
+  const { distinct, cut } = searched.search;
+  const { monitor, local } = exploration;
+  const seen = cut === null ? `the ${distinct} states` : `the first ${distinct} states`;
+  const why = monitor.readsTime(0) ? readsTimeText : local.refusal;
+  const none = `none of ${seen} ends a run that violates it; runs that never end: ${obstacle}`;
+  return quiescentCounterexample(searched) ?? undecided(searched, why ?? none);
+};

@@ -1,0 +1,34 @@
+import type { KnownOptions } from "../../model/arguments/unknown-options.ts";
+import { nearest } from "../../model/text/nearest.ts";
+import { UsageError } from "../simulator/index.ts";
+
+/** The type of each field. A question mark makes it optional. */
+export type Shape<Of> = { readonly [Name in keyof KnownOptions<Of>]: string };
+
+const typeOf = (value: unknown): string => (Array.isArray(value) ? "array" : value === null ? "null" : typeof value);
+
+export const refuseUnless = (isRight: boolean, place: string, sentence: string): void => {
+  if (!isRight) throw new UsageError(`${place}: ${sentence}`);
+};
+
+/** A scenario has the field `labels`, so authors expect it in a picture too. */
+const meantBy = (name: string, names: readonly string[]): string =>
+  name === "labels" && names.includes("message")
+    ? "message and event, the functions that label messages and events"
+    : (nearest(name, names) ?? names.join(", "));
+
+/** Throws `UsageError` if a field is missing, unknown or of another type. */
+export const checkShape = (value: unknown, shape: { readonly [name: string]: string }, place: string): void => {
+  refuseUnless(typeOf(value) === "object", place, `it must be an object, not ${typeOf(value)}`);
+  const [fields, names] = [value as { readonly [name: string]: unknown }, Object.keys(shape)];
+  for (const name of Object.keys(fields).filter((one) => !names.includes(one)))
+    refuseUnless(false, place, `the field "${name}" is unknown. Use ${meantBy(name, names)}`);
+  for (const [name, type] of Object.entries(shape)) {
+    const [wanted, actual] = [type.replace("?", ""), typeOf(fields[name])];
+    const isRight = actual === wanted || (actual === "undefined" && type.endsWith("?"));
+    refuseUnless(isRight, place, `the field "${name}" must be of the type ${wanted}, not ${actual}`);
+  }
+};
+
+export const checkOneOf = (value: string | undefined, allowed: readonly string[], name: string, place: string): void =>
+  refuseUnless(value === undefined || allowed.includes(value), place, `${name} must be one of ${allowed.join(", ")}`);

@@ -1,0 +1,91 @@
+import type { Cell, RingView } from "../../simulator/index.ts";
+import { type Shape, shape } from "../../trace/svg/markup.ts";
+import { caption, drawCell, type Pen } from "./draw-cells.ts";
+import { type Drawing, moved, text } from "./shapes.ts";
+import { spreadOut } from "./spread-out.ts";
+
+const wrapped = (turns: number): number => turns - Math.floor(turns);
+
+/** A Taylor series, because the sine of the standard library differs between engines. */
+const sineOf = (turns: number): number => {
+  const x = 2 * Math.PI * (turns - Math.round(turns));
+  return x * [14, 12, 10, 8, 6, 4, 2].reduce((rest, n) => 1 - (rest * x * x) / (n * (n + 1)), 1);
+};
+
+/** Angles are in turns, clockwise from the top. */
+const pointAt = (turns: number, radius: number): readonly [number, number] => [
+  radius * sineOf(turns),
+  -radius * sineOf(turns + 0.25),
+];
+
+/** Spreads labels around a circle. The circle is cut open in its widest gap, so that no crowd lies across the cut. */
+const spreadAround = (angles: readonly number[], gap: number): readonly number[] => {
+  const sorted = angles.toSorted((one, other) => one - other);
+  const gaps = sorted.map((angle, at) => wrapped(angle - sorted.at(at - 1)!));
+  const first = sorted[gaps.indexOf(Math.max(...gaps))] ?? 0;
+  const unrolled = angles.map((angle) => first + wrapped(angle - first));
+  return spreadOut(unrolled, Math.min(gap, 1 / angles.length));
+};
+
+/** It has two halves, because one SVG arc can't be a whole circle. */
+const arc = (from: number, to: number, radius: number, paint: Shape["attributes"]): Shape => {
+  const length = wrapped(to - from) || 1;
+  const halves = [0.5, 1].map((share) => `A${radius} ${radius} 0 0 1 ${pointAt(from + share * length, radius)}`);
+  return shape("path", { d: `M${pointAt(from, radius)}${halves.join("")}`, fill: "none", ...paint });
+};
+
+const spoke = ([x1, y1]: readonly [number, number], [x2, y2]: readonly [number, number], paint: Shape["attributes"]) =>
+  shape("line", { x1, y1, x2, y2, ...paint });
+
+/** With more nodes than this, their positions are not written. */
+const numberedNodesMax = 6;
+/** With more nodes than this, only their arcs are drawn. */
+const namedNodesMax = 12;
+
+/** The nodes are inside the ring, and the items outside. */
+export const drawHashRing = ({ size: positions, nodes, items }: RingView, pen: Pen): Drawing => {
+  const { size, palette, width } = pen;
+  const side = size * 1.9;
+  const radius = Math.min(size * 7.5, width / 2 - side * 1.6);
+  const turnsOf = ({ at }: { readonly at: number }): number => wrapped(at / positions) || 0;
+  const colourOf = ({ tone = "plain" }: Cell): string => palette[tone];
+  const label = ({ detail: _detail, ...cell }: Cell, [x, y]: readonly [number, number], isFilled: boolean) => {
+    const box = { x: x - side / 2, y: y - side * 0.42, width: side, height: side * 0.84 };
+    return [shape("rect", { ...box, rx: 6, fill: palette.surface }), ...drawCell(cell, box, isFilled, pen)];
+  };
+  const [inner, outer] = [radius - side * 1.05, radius + side * 1.1];
+  const labelAngles = (marks: readonly { readonly at: number }[], distance: number): readonly number[] =>
+    spreadAround(marks.map(turnsOf), (side * 1.15) / (2 * Math.PI * distance));
+  const [nodeAngles, itemAngles] = [labelAngles(nodes, inner), labelAngles(items, outer)];
+  const arcs = nodes.map((node) => {
+    const others = nodes.filter((other) => other !== node && (node.isPlanned || !other.isPlanned));
+    const length = Math.min(1, ...others.map((other) => wrapped(turnsOf(node) - turnsOf(other)) || 1));
+    const paint = node.isPlanned ? { "stroke-width": 3, "stroke-dasharray": "5 3" } : { "stroke-width": 7 };
+    const distance = radius + (node.isPlanned ? 7 : 0);
+    return arc(turnsOf(node) - length, turnsOf(node), distance, { stroke: colourOf(node), ...paint });
+  });
+  const nodeShapes = (nodes.length > namedNodesMax ? [] : nodes).flatMap((node, at) => {
+    const [turns, angle, fill] = [turnsOf(node), nodeAngles[at]!, colourOf(node)];
+    const paint = { stroke: fill, "stroke-width": 3 };
+    const position = text(`${node.at}`, ...pointAt(angle, inner - side), { size: size - 1, fill, isBold: true });
+    return [
+      spoke(pointAt(turns, radius + 9), pointAt(turns, radius - 5), paint),
+      spoke(pointAt(turns, radius - 5), pointAt(angle, inner), paint),
+      ...label(node, pointAt(angle, inner), !node.isPlanned),
+      ...(nodes.length <= numberedNodesMax && nodes.every((one) => Number.isInteger(one.at)) ? [position] : []),
+    ];
+  });
+  const itemShapes = items.flatMap((item, at) => {
+    const [[cx, cy], middle] = [pointAt(turnsOf(item), radius), pointAt(itemAngles[at]!, outer)];
+    return [
+      spoke([cx, cy], middle, { stroke: colourOf(item) }),
+      shape("circle", { cx, cy, r: 2.2, fill: palette.surface }),
+      ...label(item, middle, item.isFilled === true),
+    ];
+  });
+  const track = shape("circle", { r: radius, fill: "none", stroke: palette.shade, "stroke-width": 7 });
+  const direction = caption("↻", 0, 0, { ...pen, size: size * 2.4 });
+  const height = 2 * outer + side;
+  const shapes = [track, ...arcs, direction, ...nodeShapes, ...itemShapes];
+  return { width, height, shapes: [moved({ width, height, shapes }, width / 2, height / 2)] };
+};

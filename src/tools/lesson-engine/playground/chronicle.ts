@@ -1,0 +1,189 @@
+import { equal, type TraceEvent } from "../../../model/index.ts";
+import { microseconds, type Snapshot } from "../../simulator/index.ts";
+import type { Arrow, Band, Cut, Figure, Point } from "../frame.ts";
+import { type LaneLabel, processOf, roleOf } from "../label-events.ts";
+import type { Clip, Flight, Line } from "./clip.ts";
+import type { LiveRun } from "./live-run.ts";
+import type { LiveFlight } from "./traffic.ts";
+
+type Open<Range> = Omit<Range, "toRow"> & { toRow: number | undefined };
+
+/** How much of the past a clip has. */
+const [pastRows, pastLines] = [16, 8];
+/** Where time is drawn to scale, a longer gap is shortened to this. */
+const gapRowsMax = 8;
+
+/** Whether a label continues a sentence after a name, as "times out" does. */
+const isPredicate = (label: string): boolean => /^[a-z]+[^s]s(?: |$)/.test(label);
+
+/** Reads the events of a live run as they happen, and keeps what a picture of it needs. */
+export class Chronicle {
+  readonly lines: Line[] = [];
+  readonly moments: { readonly atUs: number; readonly row: number }[] = [];
+  readonly #run: LiveRun;
+  /** The events that have been read. A picture gets this array itself, because copies would take quadratic time. */
+  readonly #before: TraceEvent[] = [];
+  readonly #points: (Omit<Point, "isAtFault"> & { readonly events: readonly number[] })[] = [];
+  readonly #rows = new Map<LiveFlight, { sent: number; end?: number }>();
+  readonly #bands: Open<Band>[] = [];
+  readonly #cuts: Open<Cut>[] = [];
+
+  constructor(run: LiveRun) {
+    this.#run = run;
+  }
+
+  /** Reads the new events, routes the messages among them, and returns the events. */
+  read(): readonly TraceEvent[] {
+    const { arena, events, labeller, traffic } = this.#run;
+    const fresh = events.slice(this.#before.length);
+    for (const [at, event] of fresh.entries()) {
+      const message = event.kind === "send" ? labeller.message(event, this.#before) : null;
+      if (message !== null) traffic.sent(event, message).detail = arena.run.details?.(event, this.#run.snapshot) ?? "";
+      if (event.kind === "deliver" || event.kind === "drop") this.#end(event);
+      const label = labeller.event(event, this.#before, fresh.slice(at + 1, at + 100));
+      if (label !== null) this.#addPoints(label, event, fresh);
+      this.#before.push(event);
+    }
+    traffic.route();
+    for (const flight of traffic.open) this.#rowsOf(flight);
+    return fresh;
+  }
+
+  /** Tells what the student did. */
+  tell(text: string): void {
+    this.lines.push({ kind: "action", atUs: this.#run.agenda.now, text });
+  }
+
+  /** Notes the roles and the partition after an instant. */
+  close(snapshot: Snapshot): void {
+    const { arena, cutOff } = this.#run;
+    const isCut = (lane: number): boolean => cutOff.includes(processOf(arena.picture, lane));
+    const rowOfChange = (): number => (this.#run.agenda.now === 0 ? -1 : this.#row());
+    for (const lane of arena.board.lanes.keys()) {
+      const role = roleOf(arena.picture, lane, snapshot);
+      const band = this.#bands.findLast((one) => one.lane === lane && one.toRow === undefined);
+      if (!equal([band?.text, band?.tone], [role?.text, role?.tone])) {
+        if (band !== undefined) band.toRow = rowOfChange();
+        if (role !== null) this.#bands.push({ ...role, lane, fromRow: rowOfChange(), toRow: undefined });
+      }
+      const cut = this.#cuts.find((one) => one.afterLane === lane && one.toRow === undefined);
+      const hasWall = lane + 1 < arena.board.lanes.length && isCut(lane) !== isCut(lane + 1);
+      if (cut !== undefined && !hasWall) cut.toRow = this.#row();
+      if (cut === undefined && hasWall) this.#cuts.push({ afterLane: lane, fromRow: this.#row(), toRow: undefined });
+    }
+  }
+
+  /** What a clip from this time on shows of the run. */
+  since(fromUs: number): Pick<Clip, "flights" | "links" | "lines" | "figure" | "moments" | "lastRow"> {
+    const { arena, traffic, snapshot, agenda } = this.#run;
+    const firstRow = (this.moments.findLast(({ atUs }) => atUs <= fromUs)?.row ?? 0) - pastRows;
+    const moments = this.moments.filter(({ row }) => row >= firstRow);
+    const flights = traffic.flights.filter((one) => (this.#rows.get(one)?.end ?? firstRow) >= firstRow);
+    const arrows = flights.map((flight) => this.#arrowOf(flight));
+    const lastRow = this.#rowAt(agenda.now, 0);
+    const isRecent = ({ toRow = firstRow }: Open<Cut> | Open<Band>): boolean => toRow >= firstRow;
+    const { time } = arena.picture;
+    const figure: Figure = {
+      lanes: arena.board.lanes,
+      rows: Math.max(lastRow, ...arrows.map(({ endRow }) => endRow)) + 1,
+      firstRow: Math.max(0, firstRow),
+      arrows,
+      points: this.#points
+        .filter(({ row }) => row >= firstRow)
+        .map(({ events, ...point }) => ({ ...point, isAtFault: events.some((id) => snapshot.atFault.has(id)) })),
+      summaries: [],
+      bands: this.#bands.filter(isRecent),
+      cuts: this.#cuts.filter(isRecent),
+      times:
+        time === undefined
+          ? []
+          : moments.map(({ row, atUs }) => ({ row, text: time(Math.round(atUs / microseconds)) })),
+    };
+    const firstLine = this.lines.findLastIndex(({ atUs }) => atUs <= fromUs) - pastLines;
+    const plain = ({ id, from, to, text, tone, isReply, path, end }: LiveFlight): Flight => ({
+      id,
+      from,
+      to,
+      text,
+      tone,
+      isReply,
+      path,
+      end,
+    });
+    const links = new Set(traffic.flights.map(({ from, to }) => `${Math.min(from, to)} ${Math.max(from, to)}`));
+    return {
+      figure,
+      moments,
+      links: [...links],
+      lastRow,
+      flights: flights.map(plain),
+      lines: this.lines.slice(Math.max(0, firstLine)),
+    };
+  }
+
+  /** A message in transit ends in the row in which it is expected. */
+  #arrowOf(flight: LiveFlight): Arrow {
+    const { id, from, to, text, tone, end, pending } = flight;
+    const { sent: sentRow, end: endRow } = this.#rowsOf(flight);
+    const dueUs = pending?.dueUs ?? Number.POSITIVE_INFINITY;
+    const sooner = this.#run.traffic.open.filter((one) => one.pending !== undefined && one.pending.dueUs < dueUs);
+    const expected = Math.max(sentRow + 0.5, this.#rowAt(dueUs, 1 + Math.min(sooner.length, gapRowsMax)));
+    const marks = { id: `${id}`, from, to, text, tone, sentRow, isCurrent: true };
+    return { ...marks, fate: end?.fate ?? "in transit", endRow: endRow ?? expected };
+  }
+
+  /** The row of a time: to scale if the picture says so, and otherwise `rows` after the last moment. */
+  #rowAt(atUs: number, rows: number): number {
+    const last = this.moments.at(-1) ?? { atUs: 0, row: rows > 0 ? -1 : 0 };
+    const { msPerRow } = this.#run.arena.picture;
+    if (msPerRow === undefined || this.moments.length === 0) return last.row + rows;
+    // Actions follow each other within an instant, and still need room for their labels.
+    return last.row + Math.max(0.4 * rows, Math.min(gapRowsMax, (atUs - last.atUs) / microseconds / msPerRow));
+  }
+
+  /** The row of the present instant, which thereby becomes a visible moment. */
+  #row(): number {
+    const { now } = this.#run.agenda;
+    if (this.moments.at(-1)?.atUs !== now) this.moments.push({ atUs: now, row: this.#rowAt(now, 1) });
+    return this.moments.at(-1)!.row;
+  }
+
+  #rowsOf(flight: LiveFlight): { sent: number; end?: number } {
+    if (!this.#rows.has(flight)) this.#rows.set(flight, { sent: this.#row() });
+    return this.#rows.get(flight)!;
+  }
+
+  #end({ kind, cause, name }: TraceEvent): void {
+    const { traffic, arena, agenda } = this.#run;
+    const flight = traffic.ended(cause!, kind === "deliver" ? "delivered" : "lost");
+    if (flight === undefined) return;
+    const rows = this.#rowsOf(flight);
+    rows.end = rows.sent === this.#row() ? rows.sent + 0.8 : this.#row();
+    if (name === "lost" && this.lines.at(-1)?.kind === "action" && this.lines.at(-1)!.atUs === agenda.now) return;
+    const [from, to] = [arena.board.lanes[flight.from], arena.board.lanes[flight.to]];
+    const lost = name === "node is down" ? `finds ${to} down` : `to ${to} is lost`;
+    const text = kind === "deliver" ? `${to} receives “${flight.text}” from ${from}.` : `“${flight.text}” ${lost}.`;
+    this.lines.push({ kind: "message", atUs: agenda.now, text });
+  }
+
+  #addPoints({ beside = [], ...main }: LaneLabel, { node }: TraceEvent, fresh: readonly TraceEvent[]): void {
+    const { arena, agenda } = this.#run;
+    const events = fresh.flatMap((one) => (one.node === node ? one.id : []));
+    for (const { lane = main.lane, ...label } of [main, ...beside])
+      this.#points.push({
+        ...label,
+        id: `event ${this.#points.length}`,
+        lane,
+        row: this.#row(),
+        isCurrent: true,
+        events,
+      });
+    const text = `${arena.board.lanes[main.lane]}${isPredicate(main.text) ? "" : ":"} ${main.text}${main.detail === undefined ? "" : ` (${main.detail})`}.`;
+    this.lines.push({
+      kind: "event",
+      atUs: agenda.now,
+      text,
+      bubble: { lane: main.lane, text: main.text, tone: main.tone },
+    });
+  }
+}

@@ -1,0 +1,149 @@
+/*
+ * A run of the simulator that can be changed on the way. It offers the faults and the inputs. Whether the student may
+ * use one is decided in offers.ts.
+ */
+import type { NodeId, TraceEvent } from "../../../model/index.ts";
+import { timerNameOf } from "../../simulator/engine/agenda.ts";
+import { runInputOf } from "../../simulator/engine/run.ts";
+import { type Controls, controlsOf, Simulation } from "../../simulator/engine/simulation.ts";
+import { type Fault, microseconds, type Snapshot, UsageError } from "../../simulator/index.ts";
+import { SnapshotTaker } from "../../simulator/replay/snapshot-taker.ts";
+import { viewOf } from "../../trace/index.ts";
+import { idOf, neverMs } from "../input-steps.ts";
+import { type Labeller, labellerOf } from "../label-events.ts";
+import type { Input, Move } from "../moves.ts";
+import { type Arena, isBetrayal } from "./arena.ts";
+import { type Director, FlowAgenda, type Pending } from "./flow-agenda.ts";
+import { type LiveFlight, messageOf, Traffic } from "./traffic.ts";
+
+/** Each change runs the simulator again from the start, which takes about a tenth of a second at this length. */
+export const eventsMax = 20_000;
+
+type Partition = Extract<Fault, { readonly kind: "partition" }>;
+
+export class LiveRun {
+  readonly arena: Arena;
+  readonly agenda: FlowAgenda;
+  readonly traffic: Traffic;
+  readonly simulation: Simulation;
+  readonly labeller: Labeller;
+  readonly events: readonly TraceEvent[];
+  readonly violations: Controls["violations"];
+  /** The lies that the traitors keep telling, each with the lane of its receiver. */
+  readonly lastingLies: { readonly text: string; readonly to: number }[] = [];
+  readonly #controls: Controls;
+  /** When the opening ended. */
+  startUs: number | undefined;
+  readonly #taker = new SnapshotTaker();
+  readonly #names: readonly string[];
+  #partition: Partition | undefined;
+
+  constructor(arena: Arena, atRest: Director["atRest"]) {
+    const { prepared, choices } = arena;
+    this.arena = arena;
+    this.agenda = new FlowAgenda({ atRest, scheduled: (pending) => this.#scheduled(pending) });
+    this.traffic = new Traffic(arena, this.agenda);
+    this.#names = prepared.setup.processes.map(({ name }) => name);
+    // Writes take no time, so that a process answers at the moment at which a message reaches it.
+    const instant = { ...prepared, dials: { ...prepared.dials, syncMsMin: 0, syncMsMax: 0, quantumMs: 0 } };
+    const { afterStep } = this.#taker;
+    const options = { trace: true, cover: "outside", stopAtViolation: false, eventsMax, afterStep } as const;
+    const source = { kind: "seed", seed: 0, edits: [] } as const;
+    this.simulation = new Simulation(runInputOf(instant, source, choices, { ...options, agenda: this.agenda }));
+    this.#controls = controlsOf(this.simulation);
+    const { trace, violations } = this.#controls;
+    [this.events, this.violations] = [trace.events, violations];
+    this.labeller = labellerOf(arena.picture, viewOf(trace));
+  }
+
+  /** The present state. It is valid only until the next event. */
+  get snapshot(): Snapshot {
+    const atFault = this.violations.flatMap(({ events }) => events);
+    return this.#taker.snapshot(this.#names, this.events, atFault, this.agenda.now / microseconds);
+  }
+
+  /** The processes on the far side of the partition. */
+  get cutOff(): readonly NodeId[] {
+    return this.#partition?.left ?? [];
+  }
+
+  /** The running timer that is due first among those with a name. */
+  timerOf(node: NodeId, name: string): Pending | undefined {
+    return this.agenda.items
+      .filter(({ item }) => item.kind === "timer" && item.node === node && timerNameOf(item.box) === name)
+      .toSorted((one, other) => one.dueUs - other.dueUs)[0];
+  }
+
+  crash(node: NodeId): void {
+    this.#begin({ kind: "crash", node });
+    this.agenda.remove(({ item }) => item.kind === "timer" && item.node === node);
+  }
+
+  start(node: NodeId): void {
+    this.agenda.remove(({ item }) => item.kind === "recover" && item.node === node);
+    this.agenda.add(this.agenda.now, { kind: "recover", node });
+  }
+
+  lose(flight: LiveFlight): void {
+    this.agenda.remove((pending) => pending === flight.pending);
+    this.#controls.lose(messageOf(flight));
+  }
+
+  /** Separates these processes from the others. A network that may lose messages loses those that are crossing. */
+  partition(left: readonly NodeId[]): void {
+    const old = this.#partition;
+    const right = [...this.#names.keys()].filter((node) => !left.includes(node));
+    const fault = { kind: "partition", form: "full", left, right } as const;
+    // The new one begins first. Otherwise a reliable network would deliver the messages that both hold back.
+    this.#partition = left.length === 0 ? undefined : (this.#begin(fault) as Partition);
+    this.agenda.remove(({ item }) => item.kind === "end" && item.fault === old);
+    if (old !== undefined) this.agenda.add(this.agenda.now, { kind: "end", fault: old });
+    if (this.arena.prepared.model.network === "reliable") return;
+    for (const flight of this.traffic.open)
+      if (left.includes(flight.send.node!) !== left.includes(flight.send.peer!)) this.lose(flight);
+  }
+
+  /** Makes a move of a request or an opening. */
+  make(move: Move): void {
+    if (move.kind !== "inputs") throw new UsageError(`a playground has no move of the kind "${move.kind}"`);
+    for (const input of move.inputs.filter((one) => !isBetrayal(one))) this.#input(input);
+  }
+
+  #input(input: Input): void {
+    const { agenda } = this;
+    if (input.kind === "fault" && input.fault.kind === "partition")
+      throw new UsageError(
+        'a playground has one partition, which the student can end: make it with the deed "cut off"',
+      );
+    if (input.kind === "fault") return void this.#begin(input.fault, input.lastsMs);
+    if (input.kind === "heal") return this.partition([]);
+    if (input.kind !== "call" && input.kind !== "recover" && input.kind !== "leave")
+      throw new UsageError("a playground's move must be made with `calls`, `injects`, `heals`, `starts` or `leaves`");
+    const node = idOf(input.process, this.#names);
+    if (input.kind !== "call") {
+      if (input.kind === "recover") return this.start(node);
+      return void agenda.add(agenda.now, { kind: "leave", node });
+    }
+    const script = { node, calls: [{ request: input.request, args: input.args }] };
+    const running = { number: 0, node, script, origins: [0], next: 0, waits: null, over: false };
+    agenda.add(agenda.now, { kind: "call", running, next: 0 });
+  }
+
+  #begin(timeless: object, lastsMs = neverMs): Fault {
+    const at = this.agenda.now / microseconds;
+    const fault = { ...timeless, at, until: at + lastsMs } as Fault;
+    this.agenda.add(this.agenda.now, { kind: "begin", fault });
+    return fault;
+  }
+
+  #scheduled(pending: Pending): void {
+    const { item } = pending;
+    if (item.kind === "message") return this.traffic.scheduled(pending);
+    const { timers = [] } = this.arena.run;
+    const isManual =
+      item.kind === "timer" && timers.some(({ name, isManual }) => isManual && name === timerNameOf(item.box));
+    // The student's faults have no window that ends.
+    const waits = isManual || item.kind === "heal" || pending.dueUs >= neverMs * microseconds;
+    pending.dueUs = waits ? Number.POSITIVE_INFINITY : Math.ceil(pending.dueUs);
+  }
+}

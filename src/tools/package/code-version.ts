@@ -1,0 +1,86 @@
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { builtFile } from "./built-files.ts";
+import { readSource, sourceHash } from "./source-hash.ts";
+
+/**
+ * Everything that determines the course of a run, as paths below `src`: the simulated code, the entries that users'
+ * files import, and how a scenario is found, loaded, limited and replayed. All else only displays runs.
+ */
+export const codeParts: readonly string[] = [
+  "course/lab/catalog",
+  "course/lab/examples",
+  "course/lab/exercises",
+  "course/lab/index.ts",
+  "course/service-scenarios",
+  "course/textbook",
+  "entries/check.ts",
+  "entries/explore.ts",
+  "entries/machines.ts",
+  "entries/model.ts",
+  "entries/protocols",
+  "entries/protocols.ts",
+  "entries/quorate.ts",
+  "entries/released/check.ts",
+  "entries/released/machines.ts",
+  "entries/released/model.ts",
+  "entries/released/protocols.ts",
+  "entries/released/quorate.ts",
+  "entries/released/simulate.ts",
+  "entries/released/trace.ts",
+  "entries/scenarios.ts",
+  "entries/simulate.ts",
+  "entries/trace.ts",
+  "model",
+  "programs",
+  "service/consensus",
+  "service/replication",
+  "service/store",
+  "tools/checkers",
+  "tools/explorer",
+  "tools/simulator",
+  "tools/trace/view/counted-events.ts",
+  "tools/user-files/build-bundle.ts",
+  "tools/user-files/compile-for-programs.ts",
+  "tools/user-files/compile-module.ts",
+  "tools/user-files/import-user-file.ts",
+  "tools/user-files/module-format.ts",
+  "tools/user-files/module-hooks.ts",
+  "tools/user-files/named-imports.ts",
+  "tools/user-files/require-hooks.ts",
+  "tools/user-files/resolve-module.ts",
+  "tools/workers/tasks/forbidden-globals.ts",
+  "tools/workers/tasks/load-scenario.ts",
+  "tools/workers/tasks/mutants.ts",
+  "tools/workers/tasks/replay-search.ts",
+];
+
+/** Tests don't run in a search. Lessons, their pictures and the views of a state only show a run. */
+const isCode = (name: string): boolean =>
+  name.endsWith(".ts") && !/\.(test|test-d|lesson|playground|picture|views)\.ts$/.test(name);
+
+const modulesIn = (path: string): string[] => {
+  if (!existsSync(path)) return [];
+  if (!statSync(path).isDirectory()) return [path];
+  return readdirSync(path).flatMap((name) => {
+    const inside = join(path, name);
+    if (name === "test-support") return [];
+    return statSync(inside).isDirectory() || isCode(name) ? modulesIn(inside) : [];
+  });
+};
+
+/** A hash of the sources that determine the course of a run: twelve hexadecimal digits, the same on every machine. */
+export const codeHash = (folder: string): string => {
+  const sources = codeParts.flatMap((part) => modulesIn(join(folder, part))).map((path) => readSource(folder, path));
+  return sourceHash(sources.sort((one, other) => (one.name < other.name ? -1 : 1)));
+};
+
+let version: string | undefined;
+
+/**
+ * The version of the code that determines runs, for replay strings, traces and cached results. Written by the build.
+ */
+export const codeVersion = (): string => {
+  version ??= readFileSync(builtFile("code-version"), "utf8");
+  return version;
+};

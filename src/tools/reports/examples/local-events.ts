@@ -1,0 +1,36 @@
+import type { TraceEvent } from "../../../model/index.ts";
+import { isForgery, type TraceView } from "../../trace/index.ts";
+import { isTreason } from "../../trace/view/lies.ts";
+
+/** Local events that have a symbol. A message of a process to itself is a `deliver`, or a `send` if it has not arrived. */
+export const symbols = [
+  "timer",
+  "call",
+  "answer",
+  "crash",
+  "recover",
+  "pause",
+  "fault",
+  "note",
+  "deliver",
+  "send",
+] as const;
+
+/** The index of an event's symbol; -1 if it has none. */
+export const symbolOf = ({ kind }: TraceEvent): number => (symbols as readonly string[]).indexOf(kind);
+
+/** The events that a diagram draws on a lane. With `showsOwn`, they include the messages of a process to itself. */
+export const localEventsOf = (view: TraceView, showsOwn: boolean): readonly TraceEvent[] => {
+  const delivered = new Set(
+    showsOwn ? view.events.filter(({ kind }) => kind === "deliver").map(({ cause }) => cause) : [],
+  );
+  const isLocal = (event: TraceEvent): boolean =>
+    event.kind === "deliver" || event.kind === "send"
+      ? showsOwn && event.node === event.peer && !delivered.has(event.id)
+      : symbolOf(event) >= 0 && !isForgery(event) && !isTreason(event);
+  return view.events.flatMap((event) => {
+    if (event.node !== undefined) return isLocal(event) ? [event] : [];
+    // A leap second happens on every clock.
+    return event.name === "leap-second begin" ? view.header.nodes.map(({ id }) => ({ ...event, node: id })) : [];
+  });
+};

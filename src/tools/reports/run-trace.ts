@@ -1,0 +1,20 @@
+import type { Trace } from "../../model/index.ts";
+import type { Prepared, RunResult } from "../simulator/index.ts";
+import { withViolation } from "../trace/index.ts";
+
+/** A run as if it had ended after its first events. */
+export const beginningOf = (result: RunResult, events: number): RunResult => ({
+  ...result,
+  events,
+  violations: result.violations.filter(({ event }) => event < events),
+  trace: { ...result.trace!, events: result.trace!.events.slice(0, events) },
+});
+
+/** The trace of a run, with the wanted violation or else its first one. */
+export const traceOf = ({ setup }: Prepared, { trace, violations }: RunResult, wanted?: string): Trace => {
+  const violation = violations.find(({ property }) => property === wanted) ?? violations[0];
+  if (violation === undefined) return trace!;
+  const { property, clause, events } = violation;
+  const kind = setup.properties.find(({ id }) => id === property)?.kind ?? "safety";
+  return withViolation(trace!, { property, kind, clause, events });
+};

@@ -1,0 +1,234 @@
+import { describe } from "../../../model/index.ts";
+import { counted, grouped } from "../../../model/text/numbers.ts";
+import { sentenceOf } from "../../trace/index.ts";
+import { type DrawnViolation, isOfUpgrade } from "../draw-violation.ts";
+import { missesBug } from "../outcome.ts";
+import { hashUnknown, type RunReport } from "../reports.ts";
+import { bugText, missedBugText } from "./bug-text.ts";
+import { processesCaveats, processesEffort } from "./processes-text.ts";
+import { violationTitle } from "./property-title.ts";
+import { type QuotedWords, replayText, studioText } from "./replay-text.ts";
+import { headOf } from "./report-head.ts";
+import { storyText } from "./story-text.ts";
+import { escapeControls, type Paint, type Terminal, wrapText } from "./terminal-text.ts";
+import { verdictLines } from "./verdict-text.ts";
+
+/**
+ * Reasons why a message was lost. The simulator counts them together with the injected faults, but they are only
+ * effects of faults, so the report leaves them out.
+ */
+const effectsOfFaults: ReadonlySet<string> = new Set([
+  "node is down",
+  "partition cut",
+  "cut off",
+  "lost with its sender",
+]);
+
+const faultsOf = ({ struck }: RunReport): string =>
+  struck
+    .filter(
+      ([fault, count]) =>
+        count > 0 && !effectsOfFaults.has(fault) && !fault.startsWith("traitor ") && !fault.startsWith("message for "),
+    )
+    .sort(([, a], [, b]) => b - a)
+    .map(([fault, count]) => `${fault} ${grouped(count)}×`)
+    .join(" · ");
+
+const windowText = ({ windowMs }: RunReport): string => {
+  if (windowMs === undefined) return "";
+  const [min, max] = [windowMs.min, windowMs.max].map((ms) => grouped(Math.round(ms)));
+  return `Faults ended after ${min === max ? min : `${min} to ${max}`} virtual ms; --set windowMs=N changes that.`;
+};
+
+/** Runs, time, hash; the injected faults, and when they ended. */
+export const effortOf = (report: RunReport, { paint, width, ascii }: Terminal): string => {
+  const { runs, seed, seconds, hash, exhaustive, neverFaulty = [] } = report;
+  const which = exhaustive ? "by enumeration" : runs === 1 ? `with seed ${seed}` : `with seeds from ${seed}`;
+  const hashed = hash === hashUnknown ? "" : `, hash ${hash}`;
+  const simulated = `${counted(runs, exhaustive ? "run" : "random run")} ${which} in ${seconds.toFixed(1)} s${hashed}`;
+  const effort = report.processes === undefined ? simulated : processesEffort(report.processes, seconds);
+  const faults = faultsOf(report);
+  const injected =
+    faults === "" ? "" : `Injected faults: ${ascii ? faults.replaceAll("·", ",").replaceAll("×", "x") : faults}`;
+  const spared = neverFaulty.length === 0 ? "" : `Never faulty: ${escapeControls(neverFaulty.join(", "))}.`;
+  const lines = [effort, injected, spared, windowText(report)].filter((line) => line !== "");
+  return paint(lines.map((line) => wrapText(line, width)).join("\n"), "dim");
+};
+
+/** Formats an adversary's schedule that failed to prevent a decision. */
+const adversaryText = (
+  adversary: NonNullable<RunReport["adversary"]>,
+  terminal: Terminal,
+  file: QuotedWords,
+): string => {
+  const head = `${terminal.paint("An adversary orders the events.", "bold")}\n${wrapText(adversary.text, terminal.width)}`;
+  return [head, adversary.diagram.trimEnd(), replayText(adversary, terminal, file)].join("\n\n");
+};
+
+const sentenceText = (violation: DrawnViolation, { paint, width }: Terminal): string =>
+  violation.property === ""
+    ? ""
+    : `${paint(`${violationTitle(violation)}.`, "bold", "red")}\n${wrapText(sentenceOf(violation.clause), width)}`;
+
+const commandsText = ({ replay, ...more }: DrawnViolation, terminal: Terminal, file: QuotedWords): string =>
+  replay === undefined ? "" : replayText({ ...more, replay }, terminal, file);
+
+const paragraphs = (...texts: readonly string[]): string => texts.filter((text) => text !== "").join("\n\n");
+
+/** The sentence, the diagram, and the commands that replay the run. */
+export const violationText = (violation: DrawnViolation, terminal: Terminal, file: QuotedWords = []): string =>
+  paragraphs(sentenceText(violation, terminal), violation.diagram.trimEnd(), commandsText(violation, terminal, file));
+
+/** What a scenario's `swarm` chose for the run. Choices that are switched off are left out. */
+const settingsText = ({ drawn = [] }: DrawnViolation, { width, paint }: Terminal): string => {
+  const chosen = [...new Set(drawn.map(([name]) => name))].flatMap((name) => {
+    const values = drawn.filter(([one]) => one === name).map(([, value]) => value);
+    if (values.every((value) => value === false)) return [];
+    if (values.length > 1)
+      return `${name} = ${values.map((value) => describe(value)).join(", ")} (${values.length} draws)`;
+    return values[0] === true ? name : `${name} = ${describe(values[0])}`;
+  });
+  return chosen.length === 0
+    ? ""
+    : paint(
+        wrapText(`The scenario varies its settings from run to run. Here it chose: ${chosen.join("; ")}.`, width),
+        "dim",
+      );
+};
+
+/** Like `violationText`, with the run's settings. After a replay, the reader needs no command to replay it. */
+const reportedText = (
+  violation: DrawnViolation,
+  { isReplay }: RunReport,
+  terminal: Terminal,
+  file: QuotedWords,
+): string => {
+  const { diagram, replay } = violation;
+  const commands =
+    isReplay === true && replay !== undefined
+      ? studioText(terminal.nameReplay?.(replay), terminal, file, violation.isStory).join("\n")
+      : commandsText(violation, terminal, file);
+  return paragraphs(sentenceText(violation, terminal), diagram.trimEnd(), settingsText(violation, terminal), commands);
+};
+
+const violationsShownMax = 3;
+
+/** Says why shrinking ended early; undefined if it did not. */
+const shrinkingCutText = (report: RunReport): string | undefined => {
+  const { wasShrinkingCut, wereShrinkStepsSpent, wasInterrupted, violations } = report;
+  if (wasShrinkingCut !== true)
+    return wereShrinkStepsSpent && "Shrinking used all its steps. With more --shrink-steps, the run may get shorter.";
+  if (wasInterrupted !== true)
+    return "Shrinking was cut short by its time limit, so the result depends on this machine's speed. --shrink-seconds gives it more time.";
+  const undrawn = violations.some(({ diagram }) => diagram === "") ? " The replay command draws the run." : "";
+  return `Shrinking was interrupted, so shorter counterexamples may exist.${undrawn}`;
+};
+
+/** A search for a known bug ends once the bug is found, which says little about the other properties. */
+const verdictsShown = ({ bug, verdicts }: RunReport): RunReport["verdicts"] => {
+  const broken = bug === undefined ? [] : verdicts.filter(({ verdict }) => verdict === "violated");
+  return broken.length > 0 ? broken : verdicts;
+};
+
+/**
+ * Says that the time limit ended a search early, if the search found nothing. That matters because a rare bug needs
+ * many runs.
+ */
+const timeLimitText = ({ runs, runsWanted, violations }: RunReport): readonly string[] =>
+  runsWanted === undefined || violations.length > 0
+    ? []
+    : [
+        `The time limit ended the search after ${grouped(runs)} of ${counted(runsWanted, "run")}. --runs ${runsWanted} alone makes them all.`,
+      ];
+
+/** Whether the report's counterexamples may be called minimal. */
+export const wasShrunk = ({ wasShrinkingCut, wereShrinkStepsSpent, isReplay, processes }: RunReport): boolean =>
+  wasShrinkingCut !== true && wereShrinkStepsSpent !== true && isReplay !== true && processes === undefined;
+
+/** The report as text. */
+export const reportText = (report: RunReport, terminal: Terminal, file: QuotedWords = []): string => {
+  const { violations } = report;
+  const shown: Paint = terminal.paint;
+  // A known bug or a wrong upgrade needs one diagram: its other violations have the same cause.
+  const shownMax = report.bug !== undefined || isOfUpgrade(violations[0]?.property ?? "") ? 1 : violationsShownMax;
+  const caveats = report.processes === undefined ? [] : processesCaveats(report.processes);
+  const parts = [
+    `${headOf(report, terminal)}\n${effortOf(report, terminal)}`,
+    ...(report.bug === undefined ? [] : [bugText(report.bug, terminal)]),
+    missesBug(report)
+      ? missedBugText("Search longer with --runs or --seconds.", terminal)
+      : verdictLines(verdictsShown(report), terminal, wasShrunk(report)),
+    ...(caveats.length === 0 ? [] : [caveats.map((text) => wrapText(text, terminal.width)).join("\n")]),
+    ...timeLimitText(report).map((text) => wrapText(text, terminal.width)),
+    ...violations.slice(0, shownMax).map((violation) => reportedText(violation, report, terminal, file)),
+  ];
+  const more = violations.slice(shownMax);
+  if (more.length > 0) {
+    const ids = more.map(({ property }) => property).join(", ");
+    const replays = report.processes === undefined ? " --json prints the strings that replay them." : "";
+    parts.push(shown(wrapText(`Also violated: ${ids}.${replays}`, terminal.width), "dim"));
+  }
+  const cut = shrinkingCutText(report);
+  if (cut !== undefined) parts.push(shown(wrapText(cut, terminal.width), "dim"));
+  if (report.adversary !== undefined) parts.push(adversaryText(report.adversary, terminal, file));
+  if (report.story !== undefined) parts.push(storyText(report.story, terminal));
+  if (report.example !== undefined) parts.push(`${shown("A short run:", "bold")}\n\n${report.example.trimEnd()}`);
+  return `${parts.join("\n\n")}\n`;
+};
+
+/**
+ * The hash of the violating run, if it is not the report's hash, and the options that the scenario drew for that run.
+ */
+const violatingRunOf = (
+  violation: DrawnViolation | undefined,
+): { readonly hash?: string; readonly drawn?: { readonly [name: string]: unknown } } => ({
+  ...(violation?.hash === undefined ? {} : { hash: violation.hash }),
+  ...(violation?.drawn === undefined ? {} : { drawn: Object.fromEntries(violation.drawn) }),
+});
+
+/** The report as JSON. */
+export const reportJson = ({
+  scenario,
+  model,
+  parameters,
+  seed,
+  runs,
+  hash,
+  windowMs,
+  verdicts,
+  violations,
+  bug,
+  story,
+  adversary,
+  wasShrinkingCut,
+  wereShrinkStepsSpent,
+  processes,
+}: RunReport): object => ({
+  scenario,
+  model,
+  parameters,
+  seed,
+  runs,
+  hash,
+  ...(windowMs === undefined ? {} : { windowMs }),
+  ...(wasShrinkingCut === undefined ? {} : { wasShrinkingCut }),
+  ...(wereShrinkStepsSpent === undefined ? {} : { wereShrinkStepsSpent }),
+  ...(processes === undefined ? {} : { processes }),
+  ...(bug === undefined ? {} : { bug }),
+  ...(story === undefined ? {} : { story }),
+  ...(adversary === undefined
+    ? {}
+    : { adversary: { text: adversary.text, replay: adversary.replay, hash: adversary.hash } }),
+  verdicts: verdicts.map(({ property, kind, verdict, strength, exercised, clause, notTried, adversaryIn, replay }) => ({
+    property,
+    kind,
+    verdict,
+    strength,
+    exercised,
+    ...(clause === undefined ? {} : { clause }),
+    ...(notTried === undefined ? {} : { notTried }),
+    ...(adversaryIn === undefined ? {} : { adversaryIn }),
+    ...(replay === undefined ? {} : { replay }),
+    ...violatingRunOf(violations.find((violation) => violation.property === property)),
+  })),
+});

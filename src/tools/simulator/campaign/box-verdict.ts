@@ -1,0 +1,51 @@
+// What changes in a campaign of black boxes, whose determinism the simulator can't enforce.
+import type { Verdict } from "../../checkers/index.ts";
+import type { BlackBoxes } from "../engine/black-box.ts";
+import type { BoxCaveats, InternalRunResult, RunResult } from "../engine/run-input.ts";
+
+/** The caveats of several runs. The earliest reasons are kept, so it doesn't matter how the runs are grouped. */
+const joinCaveats = (one: BoxCaveats | undefined, other: BoxCaveats): BoxCaveats => ({
+  escape: one?.escape ?? other.escape,
+  idle: one?.idle ?? other.idle,
+  succeeded: { ...one?.succeeded, ...other.succeeded },
+  failed: { ...other.failed, ...one?.failed },
+  notTried: [...new Set([...(one?.notTried ?? []), ...other.notTried])]
+    .slice(0, notTriedMax + 1)
+    .fill("and more", notTriedMax),
+});
+
+const notTriedMax = 12;
+const unexplainedMax = 3;
+
+/** A result without its violations, if a second run with the same choices differs. */
+const ifRepeatable = (result: InternalRunResult, again: RunResult, seed: number): InternalRunResult => {
+  if (again.hash === result.hash) return result;
+  const seen = result.violations[0] === undefined ? "" : ` The first time, ${result.violations[0].clause}`;
+  const why = `seed ${seed} gave two different runs, so something escapes the simulation.${seen}`;
+  return { ...result, violations: [], caveats: joinCaveats(result.caveats, { escape: why, notTried: [] }) };
+};
+
+/** Repeats the first run and each failing one, and adds the caveats to those of the earlier runs. */
+export const admitRun: BlackBoxes["admit"] = (totals, result, again, seed) => {
+  const isRepeated = totals.caveats === undefined || result.violations.length > 0;
+  const admitted = isRepeated ? ifRepeatable(result, again(), seed) : result;
+  totals.caveats = joinCaveats(totals.caveats, admitted.caveats!);
+  return admitted;
+};
+
+/** Weakens a verdict by what the runs have left out. A violation stands. */
+export const withBoxCaveats = (verdict: Verdict, caveats: BoxCaveats | undefined): Verdict => {
+  if (caveats === undefined || verdict.verdict === "violated") return verdict;
+  const { failed = {}, succeeded = {} } = caveats;
+  const names = Object.keys(failed).sort();
+  const [broken] = names.filter((name) => succeeded[name] !== true).map((name) => failed[name]!.always);
+  const why = caveats.escape ?? (verdict.exercised === 0 ? caveats.idle : undefined) ?? broken;
+  if (why !== undefined) {
+    const { notTried: _, ...rest } = verdict;
+    return { ...rest, verdict: "unknown", clause: why };
+  }
+  const unexplained = names.slice(0, unexplainedMax).map((name) => failed[name]!.sometimes);
+  if (names.length > unexplainedMax) unexplained.push(`${names.length - unexplainedMax} more such failures`);
+  const notTried = [unexplained, verdict.notTried ?? [], caveats.notTried].flat().join("; ");
+  return verdict.verdict === "holds" && notTried !== "" ? { ...verdict, notTried } : verdict;
+};

@@ -1,0 +1,53 @@
+import { isError, isTypeError } from "../../../model/plain/realm.ts";
+
+/**
+ * Matches the errors for mutating a frozen value: the engine's, and the one that `freeze` throws for a Map or a Set.
+ */
+const frozenChange = /object is not extensible|read only property|Cannot delete property|Cannot redefine|is frozen:/;
+
+/** Captures the file and the line of a stack frame. The path may have parentheses, as in `raft (1).ts`. */
+const frame = /^\s*at (?:[^(]*\((?=.*\)$)|(?:async )?(?!.*\)$))(?!eval at )(.+):(\d+):\d+\)?$/;
+
+const framesIn = (trace: string): readonly (readonly [file: string, line: string])[] =>
+  trace.split("\n").flatMap((line) => {
+    const [, file, number] = frame.exec(line.trimEnd()) ?? [];
+    return file === undefined || number === undefined ? [] : [[file.replace("file://", ""), number] as const];
+  });
+
+/** Path prefixes of this package's code in stack traces. In a single-file bundle, the prefix is that file. */
+const packagePrefixes = (): readonly string[] => {
+  const [own = ""] = framesIn(new Error("here").stack ?? "")[0] ?? [];
+  const [, root, slash] = /^(.*[\\/])(?:src|dist)([\\/])/.exec(own) ?? [];
+  // Both folders can appear, because source maps apply only to modules loaded after they are enabled.
+  if (root !== undefined) return [`${root}src${slash}`, `${root}dist${slash}`];
+  return [/^https?:.*\/chunks\//.exec(own)?.[0] ?? own];
+};
+
+let own: readonly string[] | null = null;
+
+/** The innermost stack frame outside this package, as `file.ts:12`; empty if there is none. */
+export const sourceLineOf = (trace: string): string => {
+  own ??= packagePrefixes();
+  const outside = framesIn(trace).find(
+    ([file]) => !own!.some((folder) => file.startsWith(folder)) && !file.startsWith("node:"),
+  );
+  return outside === undefined ? "" : `${outside[0].replace(/^.*[\\/]/, "")}:${outside[1]}`;
+};
+
+/** Whether a text from `thrownText` reports the mutation of a sent, written or indicated value. */
+export const isChangeAfterSending = (clause: string): boolean => clause.endsWith(changeAfterSending);
+
+const changeAfterSending = "what was sent, written or indicated must not change; modify a copy instead";
+
+/** The message of an exception, with the line of user code that threw it. */
+export const messageWithLine = (thrown: unknown): string => {
+  if (!isError(thrown)) return String(thrown);
+  const place = sourceLineOf(thrown.stack ?? "");
+  return place === "" ? thrown.message : `${thrown.message} (${place})`;
+};
+
+/** Describes an exception from a handler. */
+export const thrownText = (thrown: unknown): string => {
+  const text = messageWithLine(thrown);
+  return isTypeError(thrown) && frozenChange.test(thrown.message) ? `${text}: ${changeAfterSending}` : text;
+};

@@ -1,0 +1,80 @@
+import { activities, activity, clone, diffPlain, hashPlain } from "../../../model/index.ts";
+import { thrownId } from "../../checkers/properties/thrown-id.ts";
+import { thrownText } from "./exception-text.ts";
+import { NodeInspector } from "./node-inspector.ts";
+import { AgendaFullError } from "./ordered-agenda.ts";
+import type { OutputRouter } from "./output-router.ts";
+import { PropertyError } from "./recorder.ts";
+import type { SimulatedNode } from "./simulated-node.ts";
+import { microseconds } from "./virtual-time.ts";
+import type { World } from "./world.ts";
+
+/** Passes one input to a node's protocol stack. The input is a parameter so that a step allocates no closure. */
+export type Handler<I> = (node: SimulatedNode, input: I, world: World) => void;
+
+/** Runs protocol code, one step at a time. After each step it hashes the node's state and checks the invariants. */
+export class StepRunner {
+  readonly #world: World;
+  readonly #outputs: OutputRouter;
+  readonly #inspector: NodeInspector;
+
+  constructor(world: World, outputs: OutputRouter) {
+    this.#world = world;
+    this.#outputs = outputs;
+    this.#inspector = new NodeInspector(world.nodes);
+  }
+
+  /** Runs the step that handles the event with the id `event`. */
+  run<I>(node: SimulatedNode, event: number, handler: Handler<I>, input: I): void {
+    const world = this.#world;
+    const { recorder } = world;
+    this.#outputs.beginBatch(node, event);
+    const tracesChanges = world.input.details === true && recorder.trace !== null;
+    const before = tracesChanges ? clone(node.machine.volatile()) : undefined;
+    activity.word[0] = activities.handler;
+    try {
+      node.rebuild();
+      handler(node, input, world);
+    } catch (thrown) {
+      this.#reportException(node, thrown);
+    }
+    activity.word[0] = activities.none;
+    if (before !== undefined) this.#traceChanges(node, event, before);
+    world.input.afterStep?.(event, node.id, node.machine);
+    this.#outputs.endBatch(node, "step");
+    if (!node.up) return;
+    if (recorder.full) this.#hashState(node);
+    if (recorder.watchesState && node.behaviour === null) this.#checkInvariants(node);
+  }
+
+  #traceChanges(node: SimulatedNode, event: number, before: unknown): void {
+    const after = node.machine.volatile();
+    const changes = diffPlain(before, after);
+    this.#world.recorder.explain(event, { changes, stateHash: hashPlain(0, after) >>> 0 });
+  }
+
+  #hashState(node: SimulatedNode): void {
+    const { recorder } = this.#world;
+    try {
+      node.machine.changed((path, state) => recorder.state(path, state));
+    } catch (thrown) {
+      this.#reportException(node, thrown);
+    }
+  }
+
+  #checkInvariants(node: SimulatedNode): void {
+    const { recorder, agenda } = this.#world;
+    const inspector = this.#inspector;
+    inspector.node = node.id;
+    inspector.event = Math.max(0, recorder.events - 1);
+    inspector.at = agenda.now / microseconds;
+    recorder.inspect(inspector);
+  }
+
+  /** An exception from a correct node's protocol, or a state that is not plain data, is reported as a violation. */
+  #reportException(node: SimulatedNode, thrown: unknown): void {
+    if (thrown instanceof PropertyError || thrown instanceof AgendaFullError) throw thrown;
+    if (node.behaviour !== null || node.hasStorageFailed) return;
+    this.#world.recorder.fail(thrownId, `process ${node.name} throws: ${thrownText(thrown)}`);
+  }
+}

@@ -1,0 +1,27 @@
+import type { Edit } from "../../../model/index.ts";
+import type { RunSource } from "../engine/run-input.ts";
+import { byRoundEdit } from "../faults/rounds/round-runs.ts";
+
+/** The name of the decision that makes a run harsh. Replay strings contain it, so it must not change. */
+export const harshDecision = "harsh";
+
+export const isHarshEdit = ({ name }: Edit): boolean => name === harshDecision;
+
+const harshEdit: Edit = { name: harshDecision, which: 0, count: 0, value: 1 };
+
+/** Every fourth seed gives a run that is not harsh, with the scenario's own settings. */
+const plainEvery = 4;
+
+/**
+ * The source of the run that a random search performs for a seed. Whether the run is harsh is recorded as a separate
+ * edit, and is not drawn from the seed. A seed without edits therefore always gives the plain run, including in links
+ * and replay strings.
+ */
+export const searchedSource = (seed: number): RunSource => ({
+  kind: "seed",
+  seed,
+  edits: seed % plainEvery === 1 ? [] : [harshEdit],
+});
+
+/** The source of a harsh run that draws its faults for each round. Without `roundOf`, it is an ordinary harsh run. */
+export const byRoundSource = (seed: number): RunSource => ({ kind: "seed", seed, edits: [harshEdit, byRoundEdit] });

@@ -1,0 +1,81 @@
+import type { KnownOptions, Remedies } from "../../../model/arguments/unknown-options.ts";
+import type { SystemModel } from "../../../model/index.ts";
+import type { AnyProperty } from "../../checkers/index.ts";
+import type { ScenarioDefinition, Setup } from "./scenario.ts";
+import { dialNames } from "./settings.ts";
+
+// Users' files are loaded without a type check. These lists detect misspelt fields, which would silently weaken a
+// search.
+
+/** The fields of a system model. */
+export const modelFields: KnownOptions<SystemModel> = { network: true, nodes: true, timing: true };
+
+/** The fields of a scenario. */
+export const scenarioFields: KnownOptions<ScenarioDefinition> = {
+  id: true,
+  rows: true,
+  title: true,
+  about: true,
+  labels: true,
+  views: true,
+  model: modelFields,
+  alsoModels: true,
+  notClaimed: true,
+  parameters: true,
+  setup: true,
+  stateSearches: true,
+  tellingRun: true,
+  moreTellingRuns: true,
+  counterexamples: true,
+};
+
+/** The fields of what a scenario's `setup` returns. */
+export const setupFields: KnownOptions<Setup> = {
+  processes: true,
+  workload: true,
+  properties: true,
+  goals: true,
+  swarm: true,
+  plan: true,
+  f: true,
+  vocabulary: true,
+  roundOf: true,
+  distancesMs: true,
+  windowMs: true,
+  patienceMs: true,
+  adversary: true,
+  adversaryIn: true,
+  dials: Object.fromEntries(dialNames.map((name) => [name, true])),
+  bounds: { limits: true, dormant: true, settles: true, foreseenMax: true },
+  // `setupErrors` rejects unknown fields of the fault budget.
+  faults: true,
+};
+
+const remediesFor = (fields: object, remedy: string): Remedies =>
+  new Map(Object.keys(fields).map((name) => [name, remedy]));
+
+/** For a field of the scenario that its `setup` returns. */
+export const belongsInScenario: Remedies = remediesFor(scenarioFields, "Move it into scenario({ … }), beside `setup`.");
+
+/** For a field of the setup that is given to the scenario. */
+export const belongsInSetup: Remedies = remediesFor(setupFields, "Move it into the object that `setup` returns.");
+
+/** The fields of a property, each with the type of its value. */
+export const propertyFields: { readonly [Name in keyof AnyProperty]-?: "string" | "boolean" | "function" | "object" } =
+  {
+    id: "string",
+    name: "string",
+    kind: "string",
+    text: "string",
+    port: "string",
+    init: "function",
+    on: "function",
+    canonical: "function",
+    inspect: "function",
+    view: "object",
+    pending: "function",
+    lasting: "boolean",
+    auxiliary: "boolean",
+    refutedBy: "string",
+    end: "function",
+  };

@@ -1,0 +1,62 @@
+import { isObject } from "../../../model/arguments/check-argument.ts";
+import { editDistance } from "../../../model/index.ts";
+import { propertyFields } from "./known-fields.ts";
+
+/*
+ * A property with a misspelt field checks nothing, and may then hold. Programs may keep custom fields on a property, so
+ * these checks refuse only what can't be meant.
+ */
+
+type Fields = { readonly [name: string]: unknown };
+
+const lettersOf = (word: string): string => [...new Set(word)].sort().join("");
+
+/** One edit turns a short name into another word, such as `end` into `send`, so its typos must keep its letters. */
+const isTypoOf = (written: string, field: string): boolean => {
+  const [a, b] = [written.toLowerCase(), field.toLowerCase()];
+  const distance = editDistance(a, b);
+  if (lettersOf(a) === lettersOf(b)) return distance <= 2;
+  return b.length > 4 && a[0] === b[0] && distance === 1;
+};
+
+const customFieldsOf = (property: Fields): readonly string[] =>
+  Object.keys(property).filter((name) => !Object.hasOwn(propertyFields, name));
+
+/** Finds a custom field that has nearly the name, and also the type, of a field that is absent. */
+const typoError = (property: Fields): string | undefined => {
+  for (const written of customFieldsOf(property))
+    for (const [field, type] of Object.entries(propertyFields))
+      if (property[field] === undefined && typeof property[written] === type && isTypoOf(written, field))
+        return `has no field "${written}"; write "${field}"`;
+  return undefined;
+};
+
+const checkError = (property: Fields): string | undefined => {
+  const { kind, on, inspect, view, pending, end } = property;
+  // Without `pending`, a property that omits its kind works as a safety property.
+  if (kind !== "safety" && kind !== "liveness" && (kind ?? pending) !== undefined)
+    return 'has no valid kind: it must be "safety" or "liveness"';
+  const uncalled = customFieldsOf(property).find((name) => typeof property[name] === "function");
+  if (uncalled === undefined || (pending ?? end) !== undefined) return undefined;
+  if (kind === "liveness") return `waits for nothing, because "${uncalled}" is never called; name it pending`;
+  if ((on ?? inspect ?? view) === undefined)
+    return `checks nothing, because "${uncalled}" is never called; name it on, inspect, pending or end`;
+  return undefined;
+};
+
+const errorOf = (property: unknown): string | undefined => {
+  const incomplete = "must be made by property({ id, kind, text, init, … })";
+  if (!isObject(property)) return incomplete;
+  const isComplete = typeof property["id"] === "string" && typeof property["init"] === "function";
+  return typoError(property) ?? (isComplete ? checkError(property) : incomplete);
+};
+
+/** Checks the properties of a setup. Returns at most one message for each. */
+export const propertyErrors = (properties: unknown): readonly string[] => {
+  if (!Array.isArray(properties)) return ["`properties` of its setup must be a list"];
+  return properties.flatMap((property: unknown, at) => {
+    const name = isObject(property) && typeof property["id"] === "string" ? property["id"] : `number ${at}`;
+    const error = errorOf(property);
+    return error === undefined ? [] : `property ${name} ${error}`;
+  });
+};

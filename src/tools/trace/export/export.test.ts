@@ -1,0 +1,37 @@
+import { describe, expect, it } from "vitest";
+import { TraceBuilder } from "../../../../test/support/trace-builder.ts";
+import { TraceError } from "../file/trace-error.ts";
+import { EXPORT_EVENTS_MAX, exportTrace } from "./export.ts";
+import { type ExportFormat, exportFormats } from "./export-formats.ts";
+import { exportJson } from "./export-json.ts";
+import { exportMermaid } from "./export-mermaid.ts";
+import { exportPerfetto } from "./export-perfetto.ts";
+import { exportShiviz } from "./export-shiviz.ts";
+import { exportSvg } from "./export-svg.ts";
+import { exportText } from "./export-text.ts";
+
+const build = new TraceBuilder(["a", "b"]);
+build.deliver(build.send(0, 1, "m"));
+
+describe("exportTrace", () => {
+  it("calls the exporter of the given format", () => {
+    const trace = build.trace();
+    const exporters = [exportJson, exportShiviz, exportMermaid, exportPerfetto, exportSvg, exportText];
+    expect(exportFormats.map((format) => exportTrace(trace, format))).toEqual(exporters.map((by) => by(trace)));
+  });
+
+  it.each(["pdf", "toString", ""])("rejects the format %j and lists the valid ones", (format) => {
+    expect(() => exportTrace(build.trace(), format as ExportFormat)).toThrow(TraceError);
+    expect(() => exportTrace(build.trace(), format as ExportFormat)).toThrow(
+      `expected one of json, shiviz, mermaid, perfetto, svg, text as a format, found "${format}"`,
+    );
+  });
+
+  it("rejects a trace with more than EXPORT_EVENTS_MAX events", () => {
+    const { header } = build.trace();
+    const events = Array.from({ length: EXPORT_EVENTS_MAX + 1 }, () => build.events[0]!);
+    expect(() => exportTrace({ header, events }, "json")).toThrow(
+      /1000001 events, but an export allows at most 1000000/,
+    );
+  });
+});

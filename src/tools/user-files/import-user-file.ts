@@ -1,0 +1,169 @@
+import { existsSync, realpathSync } from "node:fs";
+import { createRequire, register } from "node:module";
+import { dirname, isAbsolute, relative } from "node:path";
+import { pathToFileURL } from "node:url";
+import { missing, usage } from "../errors/cli-error.ts";
+import { builtFile } from "../package/built-files.ts";
+import { readSource, sourceHash } from "../package/source-hash.ts";
+import { announceCode } from "./late-code.ts";
+import { libraryPath } from "./library-imports.ts";
+import { loadError } from "./load-error.ts";
+import { callLoader } from "./loader-calls.ts";
+import { mayImport } from "./module-path.ts";
+import { onRequire, registerRequireHooks } from "./require-hooks.ts";
+
+type Exports = { readonly [name: string]: unknown };
+
+/** A user's file after it has run. */
+export interface UserModule {
+  readonly exports: Exports;
+  /** The hash of all code that it loaded, except this package. */
+  readonly hash: string;
+}
+
+const { cache: requireCache } = createRequire(import.meta.url);
+const modules = new Map<string, UserModule>();
+let isRegistered = false;
+
+/** Bun and Deno ignore the hooks of `register`. */
+const requireNode = (): void => {
+  const runtime = ["Bun", "Deno"].find((name) => name.toLowerCase() in process.versions);
+  if (runtime !== undefined)
+    throw missing(
+      `${runtime} cannot load your own files for quorate: run the command with Node, as \`npx quorate\` does.`,
+    );
+};
+
+/** Lets this thread load users' files. Needs the globals that a simulation forbids. */
+export const registerLoader = (): void => {
+  if (isRegistered) return;
+  requireNode();
+  isRegistered = true;
+  // Node 26 deprecates `register`, but Node 20 lacks its successor. Users can't act on that warning.
+  const wasQuiet: unknown = Reflect.get(process, "noDeprecation");
+  Reflect.set(process, "noDeprecation", true);
+  register(builtFile("tools/user-files/module-hooks.js"));
+  Reflect.set(process, "noDeprecation", wasQuiet);
+  registerRequireHooks();
+  process.setSourceMapsEnabled(true);
+};
+
+const run = async (path: string, isReplica: boolean): Promise<Exports> => {
+  registerLoader();
+  callLoader("begin", isReplica);
+  try {
+    return await import(pathToFileURL(path).href);
+  } catch (thrown) {
+    // Ask the bundler for the error, since it names the line and Node does not.
+    if (thrown instanceof SyntaxError || Object(thrown).code === "ERR_MODULE_NOT_FOUND") callLoader("diagnose", path);
+    throw thrown;
+  } finally {
+    for (const warning of callLoader("warnings")) process.emitWarning(warning);
+  }
+};
+
+/**
+ * The fields of `module.exports`, since Node detects only some of them as named exports. Undefined for an ES module.
+ */
+const commonJsExports = (path: string, namespace: Exports): Exports | undefined =>
+  path in requireCache && requireCache[path]!.exports === namespace["default"]
+    ? { default: namespace["default"], ...Object(namespace["default"]) }
+    : undefined;
+
+const loading = async <Loaded>(
+  path: string,
+  shown: string,
+  load: (real: string) => Promise<Loaded>,
+): Promise<Loaded> => {
+  if (!existsSync(path)) throw usage(`${shown} cannot be loaded: there is no such file.`);
+  try {
+    return await load(realpathSync(path));
+  } catch (thrown) {
+    throw loadError(shown, thrown);
+  }
+};
+
+/** The user's file that this thread searches. Undefined while a file loads. */
+let searched: { readonly path: string; readonly seen: Set<string> } | undefined;
+
+const hashOfRequired = (specifier: string, importer: string): string => {
+  try {
+    const path = createRequire(importer).resolve(specifier);
+    // Don't hash a native addon, since its bytes differ between platforms.
+    if (path.endsWith(".node")) return "native";
+    const { text } = readSource(dirname(path), path);
+    // This runs inside a step with a time limit, so the slow bundler is used only for ES modules. The dependencies of a
+    // CommonJS module are announced anyway when it requires them.
+    if (!mayImport(text)) return sourceHash([{ name: "", text }]);
+    callLoader("begin", false);
+    return callLoader("hash", path, []);
+  } catch {
+    // `require` reports the cause. The missing file still gets a hash, since a verdict may depend on that failure.
+    return "missing";
+  }
+};
+
+const announceLateRequire = (specifier: string, importer: string): void => {
+  const key = `${importer}\0${specifier}`;
+  if (searched === undefined || searched.seen.has(key)) return;
+  searched.seen.add(key);
+  const folder = dirname(searched.path);
+  const portable = (path: string): string => (isAbsolute(path) ? relative(folder, path).replaceAll("\\", "/") : path);
+  const name = `"${portable(specifier)}" in ${portable(importer)}`;
+  announceCode({ name, hash: hashOfRequired(specifier, importer) });
+};
+
+/** The files that were required since the present user's file began to load. Undefined before the first one. */
+let required: Set<string> | undefined;
+
+const noteRequire = (specifier: string, importer: string): void => {
+  if (searched !== undefined) return announceLateRequire(specifier, importer);
+  try {
+    required!.add(createRequire(importer).resolve(specifier));
+  } catch {
+    // Ignore the error here. The `require` call itself will throw it.
+  }
+};
+
+const runAndHash = async (path: string): Promise<UserModule> => {
+  if (required === undefined) onRequire(noteRequire);
+  const files = new Set<string>();
+  required = files;
+  const namespace = await run(path, false);
+  // Add the dependencies from the require cache. A module that was loaded for an earlier file does not call `require`
+  // again, so its dependencies were not noted.
+  for (const file of files)
+    if (libraryPath(file, "") === undefined)
+      for (const { filename } of requireCache[file]?.children ?? []) files.add(filename);
+  const hash = callLoader("hash", path, [...files]);
+  return { exports: commonJsExports(path, namespace) ?? namespace, hash };
+};
+
+/**
+ * Runs a user's file in TypeScript or JavaScript, once per thread. `quorate` in it means this package. Throws a usage
+ * error that calls the file `shown`.
+ */
+export const importUserFile = (path: string, shown: string): Promise<UserModule> =>
+  loading(path, shown, async (real) => {
+    if (searched?.path === real) return modules.get(real)!;
+    searched = undefined;
+    const module = modules.get(real) ?? (await runAndHash(real));
+    modules.set(real, module);
+    searched = { path: real, seen: new Set() };
+    return module;
+  });
+
+const importValues = (path: string, isReplica: boolean): Promise<readonly unknown[]> =>
+  loading(path, path, async (real) => {
+    const namespace = await run(real, isReplica);
+    return [...Object.values(namespace), ...Object.values(commonJsExports(real, namespace) ?? {})];
+  });
+
+/**
+ * Runs the file of a replica's state machine. Returns its exports in Node's order, which decides which one is used if
+ * several qualify.
+ */
+export const importStateMachine = (path: string): Promise<readonly unknown[]> => importValues(path, true);
+
+/** Runs a user's file without hashing it, and returns its exports. */
+export const importExports = (path: string): Promise<readonly unknown[]> => importValues(path, false);

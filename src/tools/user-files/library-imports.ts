@@ -1,0 +1,60 @@
+import { createRequire } from "node:module";
+import { relative, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import type { OnResolveResult, Platform, Plugin } from "esbuild";
+import { builtFile, manifestUrl } from "../package/built-files.ts";
+
+const dist = fileURLToPath(builtFile(""));
+const nodeEntries = ["quorate/node", "quorate/client", "quorate/testing", "quorate/programs"];
+
+/** Why the studio refuses an import. */
+export const nodeOnlyText = (specifier: string): string =>
+  `it imports "${specifier}", which needs Node, but the studio runs in a browser. Write a trace with \`quorate run FILE --trace TRACE\`, and open that`;
+
+/** Whether an import names this package. */
+export const isLibraryName = (specifier: string): boolean =>
+  specifier === "quorate" || specifier.startsWith("quorate/");
+
+/** The file of this package that an import names. `quorate` means the running copy, wherever the importer is. */
+export const libraryPath = (specifier: string, folder: string): string | undefined => {
+  if (isLibraryName(specifier)) {
+    const require = createRequire(manifestUrl);
+    const { exports } = require("./package.json") as {
+      readonly exports: Record<string, { readonly default?: string }>;
+    };
+    const target = exports[specifier.replace("quorate", ".")];
+    if (target === undefined)
+      throw new Error(`"${specifier}" is not an entry of quorate: docs/reference/platforms.md lists them`);
+    return fileURLToPath(new URL(target.default ?? "package.json", manifestUrl));
+  }
+  const path = resolve(folder, specifier);
+  return path.startsWith(dist) ? path : undefined;
+};
+
+/** Where the studio serves a file of this package. */
+const urlOf = (path: string): string => `/${relative(dist, path).replaceAll("\\", "/")}`;
+
+/** Keeps this package out of a bundle: a second copy would have its own classes and state. */
+export const libraryImports = (platform: Platform): Plugin => ({
+  name: "library-imports",
+  setup: (build) => {
+    build.onResolve({ filter: /./ }, ({ path: written, resolveDir, kind }): OnResolveResult | undefined => {
+      if (platform === "browser" && nodeEntries.includes(written)) return { errors: [{ text: nodeOnlyText(written) }] };
+      try {
+        const file = written.startsWith("file:") ? fileURLToPath(written) : undefined;
+        const path = libraryPath(file ?? written, resolveDir);
+        if (path === undefined) return file === undefined ? undefined : { path: file };
+        if (path.endsWith(".json")) return { path };
+        // An ES module can leave only an `import` external, so a `require` gets a small module that imports and
+        // re-exports.
+        if (kind === "require-call" || kind === "entry-point") return { path, namespace: "library" };
+        return { path: urlOf(path), external: true };
+      } catch (thrown) {
+        return { errors: [{ text: (thrown as Error).message }] };
+      }
+    });
+    build.onLoad({ filter: /./, namespace: "library" }, ({ path }) => ({
+      contents: `export * from ${JSON.stringify(path)};`,
+    }));
+  },
+});

@@ -1,0 +1,75 @@
+import { keepUndecided } from "../../explorer/index.ts";
+import { decideCell, decideLabCell } from "../../reports/cell.ts";
+import type { CellReport } from "../../reports/reports.ts";
+import { type CampaignOptions, type Prepared, prepare } from "../../simulator/index.ts";
+import type { CellTask, SearchNote } from "../search-task.ts";
+import { asReplayable, type Loaded, lawsFor } from "./load-scenario.ts";
+import { notingViolations } from "./note-violations.ts";
+import { noteOf } from "./run-search.ts";
+import { SearchClock } from "./search-clock.ts";
+
+/** Seeds for one cell, as many as the conformance suite uses for a claim. */
+const runsMax = 1_000;
+/** Runs of a cell that is searched exhaustively. */
+const exhaustiveRunsMax = 10_000;
+/**
+ * The runs after the first violation. They may find a shorter counterexample, which is a better start for shrinking.
+ */
+const runsAfterFirst = 50;
+const shrinkRunsMax = 600;
+const shrinkSecondsMin = 0.5;
+const shrinkSecondsMax = 20;
+
+/** The violation, if the scenario's adversary finds a fair run in which no process decides. */
+const brokenByAdversary = (prepared: Prepared, clock: SearchClock): CellReport | undefined => {
+  const { scenario, setup, model } = prepared;
+  if (setup.adversary === undefined || model.timing !== "asynchronous") return undefined;
+  if (keepUndecided(prepared, { beat: () => clock.beat() }).fairness === null) return undefined;
+  return {
+    scenario: scenario.id,
+    model,
+    verdict: "violated",
+    strength: { by: "counterexample", schedule: "adversary" },
+    property: setup.adversary.violates,
+    clause: "no process ever decides",
+  };
+};
+
+/** Searches one cell of the matrix of protocols and system models. */
+export const searchCell = (
+  loaded: Loaded,
+  task: CellTask,
+  pulse: Int32Array,
+  note: (note: SearchNote) => void,
+): CellReport => {
+  const secondsMin = Math.max(shrinkSecondsMin, task.seconds / 2);
+  const clock = new SearchClock(pulse, task.seconds, { secondsMin, secondsMax: shrinkSecondsMax });
+  const prepared = prepare(asReplayable(loaded), task.set, task.model);
+  const known = noteOf(loaded, prepared);
+  note(known);
+  const broken = task.adversary === true ? brokenByAdversary(prepared, clock) : undefined;
+  if (broken !== undefined) return broken;
+  const options: CampaignOptions = {
+    ...clock.options(),
+    ...lawsFor(loaded),
+    ...(task.exhaustive === true ? { exhaustive: true, runs: exhaustiveRunsMax } : { runs: runsMax }),
+    shrinkRunsMax,
+    code: task.code,
+  };
+  const noted = { ...options, ...notingViolations(options, prepared, known, note) };
+  const decide = task.usesStoredRun === true ? decideLabCell : decideCell;
+  const { outcome, runs, verdicts, deciding, settings, neverFaulty } = decide(prepared, noted, runsAfterFirst);
+  return {
+    scenario: loaded.scenario.id,
+    model: prepared.model,
+    verdict: outcome,
+    strength: deciding?.strength ?? { by: "budget", runs },
+    property: outcome === "holds" ? undefined : deciding?.property,
+    propertyName: outcome === "holds" ? undefined : deciding?.name,
+    clause: deciding?.clause,
+    replay: deciding?.replay,
+    settings,
+    neverFaulty,
+    adversaryIn: verdicts.find(({ adversaryIn }) => adversaryIn !== undefined)?.adversaryIn,
+  };
+};

@@ -1,0 +1,216 @@
+import type { KnownBug } from "../../../course/lab/catalog/bugs.ts";
+import { interimReport, ordered, searchAndReport } from "../../reports/campaign-report.ts";
+import { drawStory } from "../../reports/draw-story.ts";
+import { rowsShownOfOne } from "../../reports/draw-violation.ts";
+import { exampleRun } from "../../reports/example-run.ts";
+import { bugReportOf } from "../../reports/find-bug.ts";
+import { type RandomSearchOptions, randomSearch } from "../../reports/random-search.ts";
+import type { RunReport } from "../../reports/reports.ts";
+import { tellExample, tellStory } from "../../reports/story.ts";
+import { blackBoxesOf } from "../../simulator/engine/black-box.ts";
+import {
+  type CampaignOptions,
+  type CampaignResult,
+  type Prepared,
+  runOnce,
+  saveRun,
+  UsageError,
+  writeSavedRun,
+} from "../../simulator/index.ts";
+import { drawDiagram, withViolation, writeTrace } from "../../trace/index.ts";
+import type { AheadTask, RunTask, SearchNote } from "../search-task.ts";
+import { type Loaded, lawsFor, statedProperties } from "./load-scenario.ts";
+import { notingViolations } from "./note-violations.ts";
+import { bugOfTask, prepareTask } from "./prepare-task.ts";
+import { receiveRuns, sendRuns } from "./runs-ahead.ts";
+import { SearchClock, shrinkStepsDefault, shrinkTimeOf } from "./search-clock.ts";
+
+/** The facts about a prepared scenario that are known before it runs. */
+export const noteOf = ({ scenario, replayId }: Loaded, { model, parameters, setup }: Prepared): SearchNote => ({
+  replayId,
+  scenario: scenario.id,
+  title: scenario.title,
+  model,
+  parameters,
+  properties: statedProperties(scenario, setup).map(({ id, name, kind, text }) => ({
+    property: id,
+    ...(name === undefined ? {} : { name }),
+    kind,
+    text,
+  })),
+});
+
+/** The trace of the first violation after shrinking, or of the first run if nothing is violated. */
+const traceText = (
+  prepared: Prepared,
+  result: CampaignResult,
+  task: RunTask,
+  bug: KnownBug | undefined,
+): string | undefined => {
+  if (!task.trace) return undefined;
+  const broken = ordered(result, bug).find(({ property }) => result.counterexamples.has(property));
+  if (broken === undefined) {
+    const { trace } = runOnce(prepared, result.firstSource, { trace: true, code: task.code });
+    return trace === null ? undefined : writeTrace(trace);
+  }
+  const { property, kind } = broken;
+  const { violation, result: run } = result.counterexamples.get(property)!;
+  const { clause, events } = violation;
+  return run.trace === null ? undefined : writeTrace(withViolation(run.trace, { property, kind, clause, events }));
+};
+
+/** The first violated safety property as a saved run. */
+const savedRunOf = ({ scenario }: Loaded, prepared: Prepared, result: CampaignResult): string | undefined => {
+  const { counterexamples } = result;
+  const broken = ordered(result, undefined).find(
+    ({ kind, property }) => kind === "safety" && counterexamples.has(property),
+  );
+  if (broken === undefined) return undefined;
+  const { source } = counterexamples.get(broken.property)!;
+  try {
+    return writeSavedRun({ ...saveRun(prepared, source, broken.property), scenario: scenario.id });
+  } catch (thrown) {
+    // The run can't be saved as steps. Don't fail, because the violation must still be reported.
+    if (thrown instanceof UsageError && source.kind === "seed") return undefined;
+    throw thrown;
+  }
+};
+
+/**
+ * The scenario's story, or else its timed example. A user's file gets no example: it may reuse the id of a lab
+ * scenario, whose example would not fit.
+ */
+const storyOf = ({ scenario }: Loaded, task: RunTask, name: string | undefined): RunReport["story"] =>
+  tellStory(scenario, task.drawing, task.code, name) ??
+  (task.scenario.kind === "id" ? tellExample(scenario, task.drawing, task.code) : undefined);
+
+/**
+ * The runs that the search for an example may take. The limit is a count and not a time, so that a busy machine finds
+ * the same example.
+ */
+const exampleRunsMax = 600;
+
+/** The diagram of a short run, for a scenario without a story. */
+const drawExample = (prepared: Prepared, { drawing, seed }: RunTask, clock: SearchClock): string | undefined => {
+  if (blackBoxesOf(prepared.setup) !== undefined)
+    return drawStory(
+      runOnce(prepared, { kind: "seed", seed, edits: [] }, { trace: true }).trace!,
+      [],
+      drawing,
+      rowsShownOfOne,
+    );
+  let runs = 0;
+  const example = exampleRun(prepared, () => {
+    clock.beat();
+    return ++runs > exampleRunsMax;
+  });
+  return example && drawDiagram(example.trace, { ...drawing, only: example.slice, brief: true });
+};
+
+/** The options that determine the runs. */
+const campaignOf = (loaded: Loaded, task: RunTask, bug: KnownBug | undefined): CampaignOptions => {
+  const first = bug?.violates[0];
+  return {
+    seed: task.seed,
+    runs: task.runs ?? Number.MAX_SAFE_INTEGER,
+    exhaustive: task.exhaustive,
+    code: task.code,
+    ...(bug === undefined ? lawsFor(loaded) : {}),
+    ...(first === undefined ? {} : { first }),
+  };
+};
+
+/** How many more runs are made after the first run that shows a known bug. */
+const runsAfterFound = 20;
+
+/** Ends the search for a known bug soon after finding it. */
+const untilFound = ({ violates }: KnownBug): RandomSearchOptions => ({
+  until: { isWanted: (property) => violates.includes(property), runsAfter: runsAfterFound },
+});
+
+/** Further runs may give a violation that shrinks better. */
+const runsAfterFailure = 50;
+
+const gradingOptions = ({ explains, eventsMax }: NonNullable<RunTask["grading"]>): RandomSearchOptions => ({
+  until: { isWanted: () => true, runsAfter: explains ? runsAfterFailure : 0, eventsMax },
+  ...(!explains && { shrinkRunsMax: 0, stopAtViolation: true }),
+});
+
+/** Computes runs for `searchRuns` in another worker. */
+export const searchAhead = (loaded: Loaded, task: AheadTask): void => {
+  const bug = bugOfTask(loaded, task.run);
+  sendRuns(prepareTask(loaded, task.run), campaignOf(loaded, task.run, bug), task);
+};
+
+const withUnshrunkReplays = <Report extends Pick<RunReport, "violations">>(
+  report: Report,
+  { found = [] }: SearchNote,
+): Report => ({
+  ...report,
+  violations: report.violations.map((violation) => ({
+    ...violation,
+    unshrunkReplay: found.find(({ property }) => property === violation.property)?.replay,
+  })),
+});
+
+/** Runs a scenario as often as requested and reports the results. */
+export const searchRuns = (
+  loaded: Loaded,
+  task: RunTask,
+  pulse: Int32Array,
+  note: (note: SearchNote) => void,
+): RunReport => {
+  const bug = bugOfTask(loaded, task);
+  const prepared = prepareTask(loaded, task);
+  let known = noteOf(loaded, prepared);
+  const remember = (next: SearchNote): void => {
+    known = next;
+    note(next);
+  };
+  note(known);
+  const head = {
+    scenario: loaded.scenario.id,
+    title: loaded.scenario.title,
+    ...(bug === undefined ? {} : { bug: bugReportOf(bug) }),
+  };
+  const clock = new SearchClock(pulse, task.seconds, shrinkTimeOf(task.shrinkSeconds));
+  const options: RandomSearchOptions = {
+    ...clock.options(),
+    shrinkStepsMax: task.shrinkSteps ?? shrinkStepsDefault,
+    ...(task.grading === undefined ? {} : gradingOptions(task.grading)),
+    ...(bug === undefined ? {} : untilFound(bug)),
+    ...campaignOf(loaded, task, bug),
+    ...(task.team === undefined ? {} : { computed: receiveRuns(task.team) }),
+    onInterim: (result) => {
+      const report = withUnshrunkReplays(interimReport(prepared, result, task, bug), known);
+      note({ ...known, interim: { ...head, ...report, seconds: clock.seconds } });
+    },
+  };
+  const noted = { ...options, ...notingViolations(options, prepared, known, remember) };
+  if (task.grading?.explains === false)
+    return { ...head, ...interimReport(prepared, randomSearch(prepared, noted), task, bug), seconds: clock.seconds };
+  const {
+    result,
+    report,
+    adversary: found,
+  } = searchAndReport(prepared, noted, task, { bug, beat: () => clock.beat() });
+  const adversary = found?.report;
+  const { tellsStory = false } = task;
+  const tells = tellsStory !== false && result.verdicts.every(({ verdict }) => verdict === "holds");
+  const storyName = tellsStory === true ? undefined : tellsStory || undefined;
+  const { seconds } = clock;
+  const story = tells ? storyOf(loaded, task, storyName) : undefined;
+  return {
+    ...head,
+    ...withUnshrunkReplays(report, known),
+    seconds,
+    ...(result.complete || clock.stopped || task.exhaustive || task.runs === undefined
+      ? {}
+      : { runsWanted: task.runs }),
+    ...(clock.wasShrinkingCut ? { wasShrinkingCut: true } : {}),
+    trace: task.trace && adversary?.wins === true ? writeTrace(found!.trace) : traceText(prepared, result, task, bug),
+    story,
+    example: tells && story === undefined && adversary === undefined ? drawExample(prepared, task, clock) : undefined,
+    savedRun: task.savesTest === true ? savedRunOf(loaded, prepared, result) : undefined,
+  };
+};
