@@ -55,18 +55,24 @@ function ownLines(source: ts.SourceFile, node: ts.Node): number {
   return lines;
 }
 
-function* longFunctions(source: ts.SourceFile, node: ts.Node): Generator<Finding> {
-  if (isFunction(node)) {
-    const lines = ownLines(source, node);
-    const line = lineOf(source, node.getStart(source));
-    if (lines > functionLinesMax) {
-      yield { line, text: `a function has ${lines} lines, the limit is ${functionLinesMax}: extract a part of it` };
-    }
-  }
-  const inner: ts.Node[] = [];
-  ts.forEachChild(node, (child) => void inner.push(child));
-  for (const child of inner) yield* longFunctions(source, child);
+function nodesOf(source: ts.SourceFile): readonly ts.Node[] {
+  const nodes: ts.Node[] = [];
+  const visit = (node: ts.Node): void => {
+    nodes.push(node);
+    ts.forEachChild(node, visit);
+  };
+  visit(source);
+  return nodes;
 }
+
+/** Says what is wrong with a node, if anything. */
+type Rule = (node: ts.Node, source: ts.SourceFile) => string | undefined;
+
+const longFunction: Rule = (node, source) => {
+  const lines = isFunction(node) ? ownLines(source, node) : 0;
+  if (lines <= functionLinesMax) return undefined;
+  return `a function has ${lines} lines, the limit is ${functionLinesMax}: extract a part of it`;
+};
 
 const testFunctions = /^(it|test|describe|suite|bench|context|ctx|t)$/;
 const waivers = /^(skip|only|todo|skipIf|runIf|fails|retry)$/;
@@ -90,18 +96,41 @@ const waivedBy = (node: ts.Node): string | undefined => {
   return inOptions ? node.name.getText() : undefined;
 };
 
-function* waivedTests(source: ts.SourceFile, node: ts.Node): Generator<Finding> {
+const waivedTest: Rule = (node) => {
   const waiver = waivedBy(node);
-  if (waiver !== undefined) {
-    yield {
-      line: lineOf(source, node.getStart(source)),
-      text: `${waiver} in a test: tests must not be skipped, retried or expected to fail`,
-    };
-  }
-  const inner: ts.Node[] = [];
-  ts.forEachChild(node, (child) => void inner.push(child));
-  for (const child of inner) yield* waivedTests(source, child);
+  return waiver && `${waiver} in a test: tests must not be skipped, retried or expected to fail`;
+};
+
+const declarations = /^(it|test|describe|suite)$/;
+const hooks = /^((before|after|around)(All|Each)|onTest(Finished|Failed))$/;
+/** The functions of `node:child_process` and Playwright whose option `timeout` ends the wait of a test. */
+const waits = /^((spawn|exec|execFile)(Sync)?|fork|launch|goto|reload|waitFor\w*|(dbl)?click|fill|press|screenshot)$/;
+
+const hasTimeout = (node: ts.Node): boolean =>
+  ts.isObjectLiteralExpression(node) && node.properties.some(({ name }) => name?.getText() === "timeout");
+
+/** Options that are not written out could hide a limit. */
+const mayHaveTimeout = (node: ts.Node): boolean =>
+  !ts.isObjectLiteralExpression(node) || hasTimeout(node) || node.properties.some(ts.isSpreadAssignment);
+
+function setsTimeLimit({ expression, arguments: args }: ts.CallExpression): boolean {
+  const [first, second, third] = args;
+  const owner = rootName(expression);
+  const name = ts.isPropertyAccessExpression(expression) ? expression.name.text : owner;
+  if (declarations.test(owner)) return third !== undefined && mayHaveTimeout(second!);
+  if (hooks.test(name)) return second !== undefined;
+  // Without options, `vi.waitFor` and `vi.waitUntil` give up after a second, which no configuration changes.
+  if (owner === "vi") return /^(setConfig|waitFor|waitUntil)$/.test(name);
+  if (owner === "expect" && name === "poll") return second !== undefined && mayHaveTimeout(second);
+  // 0 turns off Playwright's limit of 30 seconds.
+  if (/^setDefault\w*Timeout$/.test(name)) return first?.getText() !== "0";
+  return waits.test(name) && args.some(hasTimeout);
 }
+
+const ownTimeLimit: Rule = (node) =>
+  ts.isCallExpression(node) && setsTimeLimit(node)
+    ? "a time limit in a test: only the Vitest configurations set limits; wait with expect.poll or test/support/until.ts"
+    : undefined;
 
 function* silencedGates(source: ts.SourceFile): Generator<Finding> {
   for (const [index, line] of source.text.split("\n").entries()) {
@@ -118,11 +147,17 @@ function check(path: string): readonly Finding[] {
   const isTest = /\.test(-d)?\.tsx?$/.test(path);
   const place = relative(root, path).replaceAll("\\", "/");
   const isShipped = !isTest && /(^|\/)src\//.test(place);
-  return [
-    ...(isShipped ? longFunctions(source, source) : []),
-    ...(isTest ? waivedTests(source, source) : []),
-    ...silencedGates(source),
-  ];
+  const isTestCode = (isTest || /^test\/|\/test-support\//.test(place)) && !place.startsWith("test/released/");
+  const rules = [isShipped && longFunction, isTest && waivedTest, isTestCode && ownTimeLimit].filter(
+    (rule) => rule !== false,
+  );
+  const findings = nodesOf(source).flatMap((node) =>
+    rules.flatMap((rule) => {
+      const text = rule(node, source);
+      return text ? [{ line: lineOf(source, node.getStart(source)), text }] : [];
+    }),
+  );
+  return [...findings, ...silencedGates(source)];
 }
 
 const folders = process.argv.length > 2 ? process.argv.slice(2) : ["src", "test", "bench", "scripts"];

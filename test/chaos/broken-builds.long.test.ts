@@ -5,7 +5,7 @@ describe("the chaos run detects a broken build", () => {
   beforeAll(() => {
     // Running the script once compiles the harness.
     expect(run(script, ["--help"]).status).toBe(0);
-  }, 300_000);
+  });
 
   it("detects lost writes in the no-sync build, which acknowledges writes before they are durable", () => {
     const { status, stdout } = chaos("--seconds", "3", "--seed", "1", "--broken", "no-sync", "--json");

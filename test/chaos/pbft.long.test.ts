@@ -5,7 +5,7 @@ describe("the chaos run with PBFT", () => {
   beforeAll(() => {
     // Running the script once compiles the harness.
     expect(run(script, ["--help"]).status).toBe(0);
-  }, 300_000);
+  });
 
   it("finds no violation with one Byzantine replica", () => {
     const { status, stdout, stderr } = chaos("--consensus", "pbft", "--seconds", "60", "--seed", "1", "--json");

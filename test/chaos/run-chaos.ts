@@ -23,10 +23,7 @@ export interface Finished {
 
 /** Runs a Node script and waits for it to exit. */
 export const run = (path: string, args: readonly string[]): Finished => {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [path, ...args], {
-    encoding: "utf8",
-    timeout: 900_000,
-  });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [path, ...args], { encoding: "utf8" });
   return { status, stdout, stderr };
 };
 /** Runs the harness without compiling it. `script` must have run before. */

@@ -1,9 +1,7 @@
 import { expect, it } from "vitest";
 import { quorateHere } from "../e2e/cli/command.ts";
 
-it("finds the weakest model of each problem, and each printed command shows a violation", {
-  timeout: 3_600_000,
-}, async () => {
+it("finds the weakest model of each problem, and each printed command shows a violation", async () => {
   const { stdout, status } = await quorateHere(["models", "--markdown", "--seconds", "3000"]);
   expect(status).toBe(0);
   const rows = stdout.split("\n").filter((line) => line.includes("npx quorate"));
@@ -21,7 +19,7 @@ it("finds the weakest model of each problem, and each printed command shows a vi
     expect((await quorateHere([...command.split(" "), "--runs", "100"])).status, command).toBe(1);
 });
 
-it("reports no weakest model and exits with 2 if time runs out", { timeout: 600_000 }, async () => {
+it("reports no weakest model and exits with 2 if time runs out", async () => {
   const { stdout, status } = await quorateHere(["models", "--json", "--seconds", "0.001"]);
   expect(status).toBe(2);
   expect(JSON.parse(stdout).problems).toMatchObject(Array.from({ length: 8 }, () => ({ weakest: null })));

@@ -7,9 +7,6 @@ import { runsOf } from "../support/scale.ts";
 const firstSeed = Number(process.env["QUORATE_FUZZ_SEED"] ?? 1);
 const fuzzMs = Number(process.env["QUORATE_FUZZ_SECONDS"] ?? 0) * 1_000;
 
-/** The timeout of a test that calls `fuzz`. */
-export const fuzzTimeoutMs: number = fuzzMs + 900_000;
-
 /** Runs `count` seeds, 50 times as many in the campaign, and further ones for QUORATE_FUZZ_SECONDS. */
 export const fuzz = async (count: number, run: (draw: Draw) => Promise<void>): Promise<void> => {
   const until = performance.now() + fuzzMs;

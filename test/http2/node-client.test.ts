@@ -7,7 +7,7 @@ import { Http2Server } from "../../src/service/server/frontends/etcd/http2/http2
 import type { Http2Stream } from "../../src/service/server/frontends/etcd/http2/stream.ts";
 import type { Draw } from "../../src/tools/simulator/index.ts";
 import { ensure, ensureEqual } from "../support/for-seeds.ts";
-import { drawText, fuzz, fuzzTimeoutMs, iterations } from "./fuzz.ts";
+import { drawText, fuzz, iterations } from "./fuzz.ts";
 import { memorySockets } from "./memory-sockets.ts";
 
 type Fields = { readonly [name: string]: string };
@@ -157,7 +157,7 @@ const run = async (draw: Draw): Promise<void> => {
   );
   const errors: unknown[] = [];
   const [near, far] = memorySockets(() => draw.between("split", 1, draw.pick("splits", [9, 500, 65_536])));
-  const server = new Http2Server({ helloMsMax: fuzzTimeoutMs, onError: (error) => errors.push(error) });
+  const server = new Http2Server({ helloMsMax: 2 ** 31 - 1, onError: (error) => errors.push(error) });
   server.accept(
     far.on("error", (error) => errors.push(error)),
     (stream, headers) => serve(stream, headers, calls[Number(headers[":path"]!.slice(1))]!),
@@ -198,4 +198,4 @@ const run = async (draw: Draw): Promise<void> => {
   }
 };
 
-it("Node's client and our server exchange drawn calls", () => fuzz(12, run), fuzzTimeoutMs);
+it("Node's client and our server exchange drawn calls", () => fuzz(12, run));

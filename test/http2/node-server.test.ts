@@ -5,7 +5,7 @@ import type { Frame } from "../../src/service/server/frontends/etcd/http2/frames
 import type { Draw } from "../../src/tools/simulator/index.ts";
 import { allowedDifferences, joined, type Reaction, type Step, StepReader } from "./allowed-differences.ts";
 import { DrawnClient } from "./drawn-frames.ts";
-import { fuzz, fuzzTimeoutMs, iterations } from "./fuzz.ts";
+import { fuzz, iterations } from "./fuzz.ts";
 import { memorySockets } from "./memory-sockets.ts";
 import { errorAt, type Fields, frame, framesIn, greeting, textOf } from "./raw-frames.ts";
 import { ok, SteppedConnection } from "./stepped-connection.ts";
@@ -102,34 +102,30 @@ const bytesOf = ({ type, flags, streamId, payload }: Frame): Buffer => frame(typ
 const describeStep = ({ frames, state, fields, ours, node }: Step): string =>
   `the servers disagree\n${JSON.stringify({ state, fields })}\nours: ${JSON.stringify(ours)}\nNode: ${JSON.stringify(node)}\n${frames.map((one) => bytesOf(one).toString("hex")).join("\n")}`;
 
-it(
-  "our server and Node's react alike to drawn and mutated frames",
-  async () => {
-    const counts = new Map<string, number>();
-    const count = (what: string): unknown => counts.set(what, (counts.get(what) ?? 0) + 1);
-    await fuzz(120, async (draw) => {
-      const [client, reader, ours] = [new DrawnClient(draw), new StepReader(), ourServer(draw)];
-      using node = nodeServer();
-      ours(greeting);
-      await node.react(greeting);
-      for (let left = 40; left > 0; left--) {
-        const frames = client.next();
-        const bytes = Buffer.concat(frames.map(bytesOf));
-        const step = reader.read(frames, ours(bytes), await node.react(bytes));
-        if (JSON.stringify(step.ours) !== JSON.stringify(step.node)) {
-          const allowed = allowedDifferences.find(({ applies }) => applies(step));
-          if (allowed === undefined) throw new Error(describeStep(step));
-          count(`${allowed.section}: ${allowed.why}`);
-          // From here on, the servers' states may differ.
-          if (step.ours.kind !== step.node.kind) return;
-        } else count(`both ${step.ours.kind}`);
-        if (step.ours.kind === "closed") return;
-      }
-    });
-    if (process.env["QUORATE_FUZZ_SECONDS"] !== undefined) console.log(counts);
-    // A generator that draws only errors, or none, would test little.
-    expect(counts.get("both served")).toBeGreaterThan(500);
-    for (const kind of ["reset", "closed"]) expect(counts.get(`both ${kind}`)).toBeGreaterThan(10);
-  },
-  fuzzTimeoutMs,
-);
+it("our server and Node's react alike to drawn and mutated frames", async () => {
+  const counts = new Map<string, number>();
+  const count = (what: string): unknown => counts.set(what, (counts.get(what) ?? 0) + 1);
+  await fuzz(120, async (draw) => {
+    const [client, reader, ours] = [new DrawnClient(draw), new StepReader(), ourServer(draw)];
+    using node = nodeServer();
+    ours(greeting);
+    await node.react(greeting);
+    for (let left = 40; left > 0; left--) {
+      const frames = client.next();
+      const bytes = Buffer.concat(frames.map(bytesOf));
+      const step = reader.read(frames, ours(bytes), await node.react(bytes));
+      if (JSON.stringify(step.ours) !== JSON.stringify(step.node)) {
+        const allowed = allowedDifferences.find(({ applies }) => applies(step));
+        if (allowed === undefined) throw new Error(describeStep(step));
+        count(`${allowed.section}: ${allowed.why}`);
+        // From here on, the servers' states may differ.
+        if (step.ours.kind !== step.node.kind) return;
+      } else count(`both ${step.ours.kind}`);
+      if (step.ours.kind === "closed") return;
+    }
+  });
+  if (process.env["QUORATE_FUZZ_SECONDS"] !== undefined) console.log(counts);
+  // A generator that draws only errors, or none, would test little.
+  expect(counts.get("both served")).toBeGreaterThan(500);
+  for (const kind of ["reset", "closed"]) expect(counts.get(`both ${kind}`)).toBeGreaterThan(10);
+});

@@ -10,7 +10,7 @@ const tool = (name: string) => join(folder, "bin", name);
 beforeAll(() => {
   execFileSync("python3", ["-m", "venv", folder]);
   execFileSync(tool("pip"), ["install", "--quiet", "check-jsonschema==0.33.3", "kubernetes-validate==1.33.1"]);
-}, 600_000);
+});
 afterAll(() => rmSync(folder, { recursive: true }));
 
 it.each([

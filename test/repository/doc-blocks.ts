@@ -30,7 +30,7 @@ function blocksOf(markdown: string): readonly Block[] {
 }
 
 function run(args: readonly string[], cwd: string): { readonly status: number | null; readonly output: string } {
-  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: "utf8", timeout: 900_000 });
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: "utf8" });
   return { status, output: stdout + withoutProgress(stderr) };
 }
 

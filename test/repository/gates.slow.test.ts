@@ -266,6 +266,9 @@ describe("style", () => {
   it("the style check reports exactly the violations in the examples", () => {
     const { status, output } = checkStyle("test/repository/gates/style");
     expect(output.split("\n").filter((line) => line.includes("test/repository/gates"))).toEqual([
+      ...expectedFindings(root, "test/repository/gates/style/limits.test.ts").map((place) =>
+        expect.stringContaining(`${place} a time limit in a test`),
+      ),
       "test/repository/gates/style/src/hidden-class.ts:2 a function has 77 lines, the limit is 70: extract a part of it",
       "test/repository/gates/style/src/long-function.ts:2 a function has 74 lines, the limit is 70: extract a part of it",
       "test/repository/gates/style/waived.test.ts:3 .skip in a test: tests must not be skipped, retried or expected to fail",

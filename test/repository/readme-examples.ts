@@ -61,7 +61,7 @@ const withCluster = async (
 export const runExamples = async (node: string, folder: string): Promise<string> => {
   for (const [name, text] of Object.entries(programs)) writeFileSync(join(folder, name), text);
   const run = (...args: readonly string[]): string => {
-    const { status, stdout, stderr } = spawnSync(node, args, { cwd: folder, encoding: "utf8", timeout: 900_000 });
+    const { status, stdout, stderr } = spawnSync(node, args, { cwd: folder, encoding: "utf8" });
     if (status !== 0) throw new Error(`${args.join(" ")} ended with ${status}: ${stdout}${stderr}`);
     return stdout;
   };

@@ -5,9 +5,6 @@ import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
 import { command, type Finished } from "../e2e/cli/command.ts";
 import { launchChromium } from "./launch.ts";
 
-/** A timeout so long that only a hang reaches it. */
-export const hangMs = 300_000;
-
 const studios: ChildProcess[] = [];
 let browser: Browser;
 
@@ -22,7 +19,7 @@ afterAll(async () => {
 
 /** Runs the command and waits for it to exit. */
 export const quorate = (args: readonly string[]): Finished =>
-  spawnSync(process.execPath, [command, ...args], { encoding: "utf8", timeout: hangMs });
+  spawnSync(process.execPath, [command, ...args], { encoding: "utf8" });
 
 /** Starts `quorate studio` until the end of the test file, and returns the address that it prints. */
 export const startStudio = async (...args: readonly string[]): Promise<string> => {
@@ -60,7 +57,7 @@ export const newPage = async (options: BrowserContextOptions): Promise<{ page: P
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, ...options });
   const errors: Error[] = [];
   page.on("pageerror", (error) => errors.push(error));
-  page.setDefaultTimeout(hangMs);
+  page.setDefaultTimeout(0);
   await stopClocks(page);
   return { page, errors };
 };

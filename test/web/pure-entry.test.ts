@@ -36,7 +36,8 @@ describe("the pure entries in Chromium", () => {
     "%s loads and exports the same names",
     async (room) => {
       const page = await browser.newPage();
-      await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`, { timeout: 0 });
+      page.setDefaultTimeout(0);
+      await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
       const path = `/entries/${room === "." ? "quorate" : room}.js`;
       // The script is a string, because the test runner would rewrite an import() inside a function.
       const names = await page.evaluate(`import(${JSON.stringify(path)}).then((room) => Object.keys(room).sort())`);
@@ -50,7 +51,8 @@ describe("the pure entries in Chromium", () => {
 describe("determinism", () => {
   it("the same seed gives the same hash in Chromium as in Node", async () => {
     const page = await browser.newPage();
-    await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`, { timeout: 0 });
+    page.setDefaultTimeout(0);
+    await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
     const script = `Promise.all([import("/entries/scenarios.js"), import("/entries/simulate.js")])
       .then(([{ scenarios }, { runHashes }]) => runHashes(scenarios, [1, 2, 3]))`;
     const inChromium = await page.evaluate(script);

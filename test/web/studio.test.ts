@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import axe from "axe-core";
 import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, it } from "vitest";
-import { click, hangMs, hashOf, idle, open, replayedHash, serve, startStudio } from "./browser.ts";
+import { click, hashOf, idle, open, replayedHash, serve, startStudio } from "./browser.ts";
 
 let url: string;
 beforeAll(async () => {
@@ -245,9 +245,8 @@ describe("accessibility", () => {
     const page = await open(`${url}#story`, { colorScheme: "dark", reducedMotion: "reduce" });
     await page.locator("canvas").waitFor();
     await page.emulateMedia({ media: "print" });
-    const corner = (): Promise<number> =>
-      page.evaluate('document.querySelector("canvas").getContext("2d").getImageData(0, 0, 1, 1).data[0]');
-    await expect.poll(corner, { timeout: hangMs }).toBe(255);
+    const corner = 'document.querySelector("canvas").getContext("2d").getImageData(0, 0, 1, 1).data[0]';
+    while ((await page.evaluate(corner)) !== 255) await page.evaluate("new Promise(requestAnimationFrame)");
     expect(await page.locator(".playback").isVisible()).toBe(false);
   });
 

@@ -39,7 +39,7 @@ describe("the labels of the lab", () => {
       return found === undefined ? [] : [`${one.id}: ${found}`];
     });
     expect(unreadable).toEqual([]);
-  }, 60_000);
+  });
 
   it.each([
     ["consensus/raft-figure-2", "RequestVoteReply(t2, yes)"],

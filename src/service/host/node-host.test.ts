@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { filesWith } from "../../../test/support/files-with.ts";
 import { freeAddresses } from "../../../test/support/run-on-sockets.ts";
+import { until } from "../../../test/support/until.ts";
 import { type Log, type Module, type Port, type Sessions, stack } from "../../model/index.ts";
 import { readTrace, writeTrace } from "../../tools/trace/index.ts";
 import {
@@ -89,10 +90,6 @@ describe("the Node host", () => {
     const host = await NodeHost.start(options);
     hosts.push(host);
     return host;
-  };
-  const until = async (holds: () => boolean): Promise<void> => {
-    for (let tries = 0; tries < 6_000 && !holds(); tries++) await sleep(10);
-    expect(holds()).toBe(true);
   };
   const three = async (): Promise<NodeHostOptions[]> => {
     const addresses = new Map((await freeAddresses(3)).map((address, id) => [id, address]));

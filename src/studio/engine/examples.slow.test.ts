@@ -24,7 +24,7 @@ describe("the first view of a scenario", () => {
         unreadable.push(`${id}: ${messages.count} arrows, ${points.count} points, ${end} columns, ${raw}`);
     }
     expect(unreadable).toEqual([]);
-  }, 60_000);
+  });
 
   it("draws a leap second, which belongs to no process", async () => {
     const scenario = findScenario("clocks/leap-second")!;
@@ -89,7 +89,7 @@ describe("the first view of a scenario", () => {
       "rpc/at-least-once",
       "rpc/no-reply",
     ]);
-  }, 60_000);
+  });
 });
 
 describe("a timed example", () => {

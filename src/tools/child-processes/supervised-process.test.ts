@@ -1,4 +1,4 @@
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import { runningProcesses } from "./process-table.ts";
 import { backlogBytesMax, type ProcessOptions, SupervisedProcess } from "./supervised-process.ts";
 
@@ -14,7 +14,7 @@ it("refuses input beyond its backlog while paused, and delivers all that it took
   while (taken < 100 && child.write(line)) taken++;
   expect(taken * line.length).toSatisfy((bytes: number) => bytes > backlogBytesMax && bytes < 1.1 * backlogBytesMax);
   child.signal("SIGCONT");
-  await vi.waitFor(() => expect(lines).toBe(taken), 30_000);
+  await expect.poll(() => lines).toBe(taken);
   child.signal("SIGKILL");
   expect(await child.ended).toEqual({ kind: "signalled", signal: "SIGKILL" });
 });
@@ -25,7 +25,7 @@ it("ends what a wrapper script started, and ignores input after its end", async 
   child.write("late\n");
   const [pid] = child.lastLines("stdout").map(Number);
   expect(pid).toBeGreaterThan(1);
-  await vi.waitFor(() => expect(runningProcesses("UNUSED").map((one) => one.pid)).not.toContain(pid), 30_000);
+  await expect.poll(() => runningProcesses("UNUSED").map((one) => one.pid)).not.toContain(pid);
 });
 
 it.each([

@@ -1,12 +1,13 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { KeyValueClient } from "../../../src/service/client/index.ts";
 import { issueCertificates } from "../../../src/service/host/index.ts";
 import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
 import type { AccessChange } from "../../../src/service/store/auth/access-types.ts";
 import { hashPassword } from "../../../src/service/wire/passwords.ts";
 import { EtcdClient } from "../../support/etcd-client.ts";
+import { until } from "../../support/until.ts";
 import { LocalReplicas } from "../service/local-replicas.ts";
 import { RawClient } from "./raw-client.ts";
 import { password, SecuredCluster } from "./secured-cluster.ts";
@@ -18,7 +19,7 @@ describe("a cluster with access control", () => {
   let cluster: SecuredCluster;
   beforeAll(async () => {
     cluster = await SecuredCluster.start();
-  }, 60_000);
+  });
   afterAll(() => cluster[Symbol.asyncDispose]());
 
   const etcdAt = (member: number, name: "stranger" | "reader" = "stranger") =>
@@ -39,7 +40,7 @@ describe("a cluster with access control", () => {
     await expect(writer.lock("other")).rejects.toMatchObject({ why: "permission denied" });
     await expect(writer.connection.transferLeadership(1)).rejects.toMatchObject({ why: "permission denied" });
     await cluster.change({ kind: "revoke permission", role: "both", key: "_locks/own/", end: "_locks/own0" });
-    await vi.waitUntil(() => lock.signal.aborted, 10_000);
+    await until(() => lock.signal.aborted);
     await using wrong = await cluster.client("root", { user: "writer", password: "wrong" });
     await expect(wrong.get("app/a")).rejects.toThrow("the user name or the password is wrong");
     await expect(wrong.lease()).rejects.toMatchObject({ why: "authentication failed" });
@@ -50,7 +51,7 @@ describe("a cluster with access control", () => {
     const changes: boolean[] = [];
     const registration = await writer.register("app/up", "1", { onChange: (is) => changes.push(is) });
     await cluster.change({ kind: "revoke role", user: "writer", role: "both" });
-    await vi.waitUntil(() => registration.signal.aborted, 10_000);
+    await until(() => registration.signal.aborted);
     await cluster.change({ kind: "grant role", user: "writer", role: "both" });
     expect(changes).toEqual([false]);
   });
@@ -166,7 +167,7 @@ describe("a cluster with access control", () => {
       .flatMap((entry) => (entry.isFile() ? readFileSync(join(entry.parentPath, entry.name), "latin1") : []))
       .join();
     expect([password, token, "never on disk", "third"].filter((text) => disk.includes(text))).toEqual(["third"]);
-  }, 60_000);
+  });
 });
 
 it("asks for a password on a listener without TLS", async () => {

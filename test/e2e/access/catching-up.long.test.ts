@@ -3,8 +3,6 @@ import { DiskFullError, nodeFiles } from "../../../src/service/host/index.ts";
 import { fillingFiles } from "../../chaos/harness/filling-files.ts";
 import { SecuredCluster } from "./secured-cluster.ts";
 
-const patience = { timeout: 120_000, interval: 50 };
-
 it("a revoked right stays revoked while a follower restores a large state, after its disk was full", async () => {
   await using cluster = await SecuredCluster.start();
   const { local } = cluster;
@@ -17,7 +15,7 @@ it("a revoked right stays revoked while a follower restores a large state, after
   using raw = await cluster.raw("reader", id);
   const isServed = async (): Promise<boolean> =>
     JSON.stringify(await raw.query({ key: "app/key" }, "serializable")).includes("value");
-  await expect.poll(isServed, patience).toBe(true);
+  await expect.poll(isServed).toBe(true);
   disk.setSpace("full");
   for (let count = 0; count < 120; count++) await client.put(`more/${count}`, new Uint8Array(100_000));
   for (let from = 0; from < 300_000; from += 1_000)
@@ -28,5 +26,5 @@ it("a revoked right stays revoked while a follower restores a large state, after
   const { commit } = local.servers.get(await cluster.withRole("leader"))!.status();
   disk.setSpace("enough");
   while (status().applied < commit) expect(await isServed()).toBe(false);
-  await expect.poll(() => status().catchesUp, patience).toBeUndefined();
-}, 300_000);
+  await expect.poll(() => status().catchesUp).toBeUndefined();
+});

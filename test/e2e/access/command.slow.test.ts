@@ -14,7 +14,7 @@ const expectWarningsWithoutTls = async (snapshot: string): Promise<void> => {
   expect(await run("snapshot", "restore", snapshot)).toMatchObject(warned);
   await local.startOne(0);
   expect(await run("auth", "status")).toMatchObject(warned);
-  await expect.poll(() => events, { timeout: 10_000 }).toContain("access control without tls");
+  await expect.poll(() => events).toContain("access control without tls");
 };
 
 it("quorate auth sets up users, whose rights survive a restore, and a certificate recovers root's password", async () => {
@@ -91,4 +91,4 @@ it("quorate auth sets up users, whose rights survive a restore, and a certificat
   await refused("kv get shop/a --user root", /revoked/, "second");
 
   await expectWarningsWithoutTls(saved);
-}, 60_000);
+});

@@ -37,7 +37,7 @@ it("a removed replica ends its etcd streams, and serves no data on any protocol"
   const { content } = await connections.send({ http: ["GET", "/kv/app/a?serializable"] }, "http");
   expect(content).toMatch(/^503 .*was removed/);
   expect(await root.get("app/a", "serializable")).not.toBeNull();
-}, 60_000);
+});
 
 it("a native watch leaves a removed leader", async () => {
   await using cluster = await SecuredCluster.start();
@@ -50,5 +50,5 @@ it("a native watch leaves a removed leader", async () => {
   await root.put("app/a", "2");
   expect(await events.next()).toMatchObject({ done: false });
   using etcd = EtcdClient.of(cluster.local.cluster, member, cluster.filesOf("root"));
-  await expect.poll(() => etcd.call("Status", {}).catch(({ code }) => code), { timeout: 10_000 }).toBe(14);
-}, 60_000);
+  await expect.poll(() => etcd.call("Status", {}).catch(({ code }) => code)).toBe(14);
+});

@@ -1,12 +1,13 @@
 // A replica that restarts without a majority has only its snapshot.
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import type { NodeId } from "../../../src/model/index.ts";
 import { replicatedService } from "../../../src/service/replication/index.ts";
 import { type AnyService, readReplicaConfiguration } from "../../../src/service/server/index.ts";
 import { keyValueMachine } from "../../../src/service/store/index.ts";
 import { EtcdClient } from "../../support/etcd-client.ts";
+import { until } from "../../support/until.ts";
 import { LocalReplicas } from "../service/local-replicas.ts";
 import { RawClient } from "./raw-client.ts";
 import { password, SecuredCluster } from "./secured-cluster.ts";
@@ -25,18 +26,18 @@ const takeSnapshot = async (local: LocalReplicas, write: () => Promise<unknown>)
   for (const id of [0, 1, 2]) await local.startOne(id, { service });
   await write();
   const commit = Math.max(...[...local.servers.values()].map((server) => server.status().commit));
-  await vi.waitUntil(async () => {
+  await until(async () => {
     if (local.servers.get(0)!.status().snapshot >= commit) return true;
     await write();
     return false;
-  }, 30_000);
+  });
   await stopAll(local);
 };
 
 const restartAlone = async (local: LocalReplicas): Promise<void> => {
   await stopAll(local);
   const server = await local.startOne(0);
-  await vi.waitUntil(() => server.status().applied > 0, 30_000);
+  await until(() => server.status().applied > 0);
 };
 
 const expectNothingServed = async (cluster: SecuredCluster): Promise<void> => {
@@ -59,10 +60,7 @@ it("serves nothing by the rights in its snapshot until it has caught up, and the
   const asRoot = async (command: unknown): Promise<void> => {
     using root = await cluster.raw("root", await cluster.withRole("leader"));
     await root.execute(command);
-    await vi.waitUntil(
-      () => new Set([...local.servers.values()].map((one) => one.status().applied)).size === 1,
-      30_000,
-    );
+    await until(() => new Set([...local.servers.values()].map((one) => one.status().applied)).size === 1);
   };
   const startAll = async (ids: readonly NodeId[] = [0, 1, 2]): Promise<void> => {
     for (const id of ids) await local.startOne(id);
@@ -80,16 +78,16 @@ it("serves nothing by the rights in its snapshot until it has caught up, and the
   await expectNothingServed(cluster);
 
   await startAll([1, 2]);
-  await vi.waitUntil(async () => {
+  await until(async () => {
     using root = await cluster.raw("root", 0);
     return (await root.query({ key: "app/a" }, "serializable")).kind === "done";
-  }, 30_000);
+  });
   // The read above may have been linearizable. The replica's own one follows at once.
   await asRoot(put);
   for (const id of [1, 2]) await local.stopOne(id);
   using root = await cluster.raw("root", 0);
   expect(await root.ask(save)).toMatchObject({ kind: "snapshot bytes" });
-}, 120_000);
+});
 
 it("still serves serializable reads and snapshots in a cluster without users", async () => {
   await using local = await LocalReplicas.start({ open: false, etcd: "plain" });
@@ -105,7 +103,7 @@ it("still serves serializable reads and snapshots in a cluster without users", a
   expect(await raw.ask(save)).toMatchObject({ kind: "snapshot bytes" });
   using etcd = EtcdClient.of(local.cluster);
   expect((await etcd.call("MemberList", {})).members).toHaveLength(3);
-}, 120_000);
+});
 
 it("without a majority, accepts a token for local reads only", async () => {
   await using cluster = await SecuredCluster.start();
@@ -123,7 +121,7 @@ it("without a majority, accepts a token for local reads only", async () => {
   await expect(etcd.call("RoleAdd", { name: "a" }, { token, "grpc-timeout": "50m" })).rejects.toMatchObject({
     code: 4,
   });
-}, 120_000);
+});
 
 it("serves nothing after it has lost its log, which is all that showed access control", async () => {
   await using cluster = await SecuredCluster.start();

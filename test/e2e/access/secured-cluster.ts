@@ -1,7 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { expect, vi } from "vitest";
+import { expect } from "vitest";
 import type { NodeId } from "../../../src/model/index.ts";
 import { type ConnectOptions, KeyValueClient } from "../../../src/service/client/index.ts";
 import { type CertificateFiles, issueCertificates, type Security } from "../../../src/service/host/index.ts";
@@ -9,6 +9,7 @@ import { type AccessChange, operatorRole, type Permission } from "../../../src/s
 import { serialOf } from "../../../src/service/store/auth/principal.ts";
 import { readClusterFile } from "../../../src/service/wire/index.ts";
 import { hashPassword } from "../../../src/service/wire/passwords.ts";
+import { until } from "../../support/until.ts";
 import { LocalReplicas } from "../service/local-replicas.ts";
 import { RawClient } from "./raw-client.ts";
 
@@ -72,7 +73,7 @@ export class SecuredCluster implements AsyncDisposable {
       const isSettled = all.every(({ leader, origin }) => origin !== undefined && this.local.servers.has(leader!));
       return isSettled && all.find((status) => status.role === role);
     };
-    return vi.waitUntil(find, 30_000).then(({ id }) => id);
+    return until(find).then(({ id }) => id);
   }
 
   filesOf(name: Certified): Security & CertificateFiles {

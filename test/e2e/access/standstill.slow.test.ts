@@ -1,6 +1,6 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import type { NodeId } from "../../../src/model/index.ts";
 import { DiskFullError, nodeFiles } from "../../../src/service/host/index.ts";
 import type { ReplicaStatus } from "../../../src/service/replication/index.ts";
@@ -8,11 +8,11 @@ import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
 import { hashPassword } from "../../../src/service/wire/passwords.ts";
 import { fillingFiles } from "../../chaos/harness/filling-files.ts";
 import { EtcdClient } from "../../support/etcd-client.ts";
+import { until } from "../../support/until.ts";
 import { Connections, isOffered, type Login, protocols } from "./protocols.ts";
 import type { Row } from "./rows.ts";
 import { type Certified, password, SecuredCluster } from "./secured-cluster.ts";
 
-const patience = { timeout: 60_000, interval: 50 };
 const key = Buffer.from("app/key");
 const range = { key: Buffer.from("app/"), range_end: Buffer.from("app0"), serializable: true };
 
@@ -42,10 +42,10 @@ const leaveBehind = async (cluster: SecuredCluster) => {
   await client.put("app/key", "old value");
   using etcd = EtcdClient.of(local.cluster, id, cluster.filesOf("root"));
   await client.put("large", new Uint8Array(600_000));
-  await expect.poll(() => etcd.call("Range", { key }).then(Boolean, () => false), patience).toBe(true);
+  await expect.poll(() => etcd.call("Range", { key }).then(Boolean, () => false)).toBe(true);
   // It takes a checkpoint, from which it could answer right after a restart.
   await expect
-    .poll(() => etcd.call("Defragment", {}).then(() => local.servers.get(id)!.status().snapshot), patience)
+    .poll(() => etcd.call("Defragment", {}).then(() => local.servers.get(id)!.status().snapshot))
     .toBeGreaterThan(0);
   disk.setSpace("full");
   // More than its reserve, so that no snapshot fits either.
@@ -54,9 +54,9 @@ const leaveBehind = async (cluster: SecuredCluster) => {
     // With such small segments, the reserve is smaller than the backlog that a leader may send at once.
     const commit = Math.max(...[...local.servers.values()].map((server) => server.status().commit));
     const isInStep = (status: ReplicaStatus) => status.commit >= commit - 4 || status.behindForSpace === true;
-    await vi.waitUntil(() => isInStep(local.servers.get(id)!.status()), patience);
+    await until(() => isInStep(local.servers.get(id)!.status()));
   }
-  await expect.poll(() => local.servers.get(id)!.status().behindForSpace, patience).toBe(true);
+  await expect.poll(() => local.servers.get(id)!.status().behindForSpace).toBe(true);
   await client.put("app/key", "new value");
   return { id, disk, start };
 };
@@ -72,10 +72,10 @@ const outcomesAt = async (
   using connections = new Connections(cluster, id, name, login);
   // On a busy machine the replica may briefly lose its leader. It then says so, and clients ask again.
   const answerTo = (request: Request, protocol: (typeof protocols)[number]) =>
-    vi.waitUntil(async () => {
+    until(async () => {
       const outcome = await connections.send(request, protocol);
       return !outcome.content.includes("no leader") && outcome;
-    }, patience);
+    });
   const outcomes = [];
   for (const request of requests)
     for (const protocol of protocols)
@@ -127,7 +127,7 @@ it("a follower that is behind for space serves the leader's data, under the lead
   expect(await etcd.call("Range", range)).toMatchObject({ header: { revision: header!.revision }, kvs: [{}, {}] });
   await using client = await cluster.client("root", { timeoutMs: 60_000 });
   for (let count = 0; count < 6; count++) expect(await client.get("app/own", "serializable")).not.toBeNull();
-}, 120_000);
+});
 
 it("it is closed once access control is enabled, also after a restart, until it has caught up", async () => {
   await using cluster = await SecuredCluster.start();
@@ -149,12 +149,12 @@ it("it is closed once access control is enabled, also after a restart, until it 
   await expectServed(cluster, id, "reader");
   await expectRefused(cluster, id, [...reads, ...forUsers], "stranger");
   disk.setSpace("enough");
-  await expect.poll(() => local.servers.get(id)!.status().behindForSpace, patience).toBeUndefined();
+  await expect.poll(() => local.servers.get(id)!.status().behindForSpace).toBeUndefined();
   using raw = await cluster.raw("reader", id);
   await expect
-    .poll(() => raw.query({ key: "app/key" }, "serializable"), patience)
+    .poll(() => raw.query({ key: "app/key" }, "serializable"))
     .toMatchObject({ response: { entries: [{ value: "new value" }] } });
-}, 120_000);
+});
 
 it("a follower that waits for a repair, and has no room for it, relays in the same way", async () => {
   await using cluster = await SecuredCluster.start();
@@ -166,12 +166,12 @@ it("a follower that waits for a repair, and has no room for it, relays in the sa
   disk.setSpace("full");
   await cluster.change({ kind: "enable" });
   await start();
-  await expect.poll(() => local.servers.get(id)!.status().leader, patience).not.toBeNull();
+  await expect.poll(() => local.servers.get(id)!.status().leader).not.toBeNull();
   await expectServed(cluster, id, "reader");
   await expectRefused(cluster, id, [...reads, ...forUsers, defragment], "stranger");
   await expectNoOwnAnswer(cluster, id);
   expect(local.servers.get(id)!.status().repair).toBe("files");
-}, 120_000);
+});
 
 it("a follower that gets back less space than its backlog needs takes a part of it, and keeps answering", async () => {
   await using cluster = await SecuredCluster.start();
@@ -181,14 +181,14 @@ it("a follower that gets back less space than its backlog needs takes a part of 
   const status = () => cluster.local.servers.get(id)!.status();
   const { commit } = status();
   disk.setSpace("full", 5_000_000);
-  await expect.poll(() => status().commit, patience).toBeGreaterThan(commit);
+  await expect.poll(() => status().commit).toBeGreaterThan(commit);
   // How many entries fit depends on how much of the space refills the reserve, so wait until the follower stops.
   const seen: number[] = [];
   const hasStopped = () => seen.push(status().commit) > 4 && seen.at(-1) === seen.at(-5);
-  await expect.poll(hasStopped, { ...patience, interval: 250 }).toBe(true);
-  await expect.poll(() => status().spaceLow, patience).toBe(true);
+  await expect.poll(hasStopped, { interval: 250 }).toBe(true);
+  await expect.poll(() => status().spaceLow).toBe(true);
   await expectServed(cluster, id, "reader");
   await expectNoOwnAnswer(cluster, id);
   disk.setSpace("enough");
-  await expect.poll(() => status().behindForSpace, patience).toBeUndefined();
-}, 120_000);
+  await expect.poll(() => status().behindForSpace).toBeUndefined();
+});

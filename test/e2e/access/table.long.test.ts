@@ -5,4 +5,4 @@ it("permits and refuses every operation, over every protocol, for every user, at
   const { faults, permitted, refused } = await runTable(() => true);
   expect(faults).toEqual([]);
   expect(Math.min(permitted, refused)).toBeGreaterThan(1_000);
-}, 1_800_000);
+});

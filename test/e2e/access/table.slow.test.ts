@@ -17,4 +17,4 @@ it("permits and refuses a sample of the table of operations, protocols and users
   const { faults, permitted, refused } = await runTable((cell) => cell % 17 === 0);
   expect(faults).toEqual([]);
   expect(Math.min(permitted, refused)).toBeGreaterThan(40);
-}, 120_000);
+});

@@ -1,6 +1,6 @@
-import { vi } from "vitest";
 import type { AccessChange } from "../../../src/service/store/auth/access-types.ts";
 import { EtcdClient } from "../../support/etcd-client.ts";
+import { until } from "../../support/until.ts";
 import { Connections, isOffered, type Login, type Protocol, protocols } from "./protocols.ts";
 import { leaseIn, type Need, type Row, rows, secret } from "./rows.ts";
 import { type Certified, password, SecuredCluster } from "./secured-cluster.ts";
@@ -76,10 +76,10 @@ const resetKeys = async ({ root }: SecuredCluster): Promise<void> => {
 const stateOf = async ({ root }: SecuredCluster): Promise<string> => {
   await root.query({ key: "a" });
   // A busy replica leaves the hash out if it can't check the right to it in time.
-  const { stateHash, configuration, term } = await vi.waitUntil(async () => {
+  const { stateHash, configuration, term } = await until(async () => {
     const { report } = await root.ask({ kind: "status", id: 1 });
     return report.stateHash !== null && report;
-  }, 30_000);
+  });
   return JSON.stringify([stateHash, configuration, term]);
 };
 

@@ -33,7 +33,6 @@ export const quorate = (args: readonly string[], { cwd, env = {}, input }: RunIn
     ...(input === undefined ? {} : { input }),
     encoding: "utf8",
     env: { ...process.env, ...env },
-    timeout: 900_000,
   });
   return { status, stdout, stderr: withoutProgress(stderr) };
 };

@@ -46,7 +46,6 @@ const withBroken = (broken: Broken, args: readonly string[]): Finished => {
   try {
     const { status, stdout, stderr } = spawnSync(process.execPath, [join(dist, "cli", "main.js"), ...args], {
       encoding: "utf8",
-      timeout: 900_000,
     });
     return { status, stdout, stderr };
   } finally {

@@ -41,7 +41,7 @@ export class EtcdProcess implements AsyncDisposable {
     const program = await newestEtcd();
     const etcd = new EtcdProcess(program, await freePort(), `http://127.0.0.1:${await freePort()}`, certificates);
     try {
-      await eventually("etcd serves", () => etcd.#serves(), 60_000);
+      await eventually("etcd serves", () => etcd.#serves());
       return etcd;
     } catch (error) {
       await etcd[Symbol.asyncDispose]();

@@ -68,10 +68,10 @@ it.each([
   vi.unstubAllEnvs();
   const pids = (): readonly number[] =>
     (existsSync(file) ? (readFileSync(file, "utf8").match(/\d+/g) ?? []) : []).map(Number);
-  await vi.waitFor(() => expect(pids()).toHaveLength(2), 30_000);
+  await expect.poll(pids).toHaveLength(2);
   process.kill(pids()[0]!, "SIGSTOP");
   child.kill(signal);
   expect((await finished).status).toBe(status);
   const left = (): readonly unknown[] => runningProcesses("UNUSED").filter(({ pid }) => pids().includes(pid));
-  await vi.waitFor(() => expect(left()).toEqual([]), 30_000);
+  await expect.poll(left).toEqual([]);
 });

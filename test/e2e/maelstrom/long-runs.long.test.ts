@@ -11,14 +11,10 @@ it.each([
   ["4", "g-counter", "--rate 100"],
   ["5b", "kafka", ""],
   ["6c", "txn-rw-register local", "--availability total --nemesis partition"],
-])(
-  "challenge %s is passed by %s",
-  async (challenge, node, repeated) => {
-    const { status, text } = await runNode(node, `--challenge ${challenge} ${repeated}`);
-    expect({ status, text }).toEqual({ status: 0, text: expect.stringContaining(`Challenge ${challenge} passed`) });
-  },
-  120_000,
-);
+])("challenge %s is passed by %s", async (challenge, node, repeated) => {
+  const { status, text } = await runNode(node, `--challenge ${challenge} ${repeated}`);
+  expect({ status, text }).toEqual({ status: 0, text: expect.stringContaining(`Challenge ${challenge} passed`) });
+});
 
 it.each(["lin-kv", "kafka", "txn-list-append", "txn-rw-register", "unique-ids"])(
   "a node that keeps its state in a service passes %s although its calls time out",
@@ -30,7 +26,6 @@ it.each(["lin-kv", "kafka", "txn-list-append", "txn-rw-register", "unique-ids"])
     expect({ status, text }).toEqual({ status: 0, text: expect.stringContaining("did not answer") });
     expect(text).not.toContain("stricter");
   },
-  120_000,
 );
 
 it("the Python node of the guide passes challenge 1", async () => {

@@ -48,7 +48,7 @@ describe("members of a cluster of processes", () => {
       await client.put("led by the new one", "1");
       return [...client.connection.endpoints.keys()];
     };
-    await expect.poll(endpoints, { timeout: 60_000 }).toEqual([0, 1, 2, 3].filter((id) => id !== away));
+    await expect.poll(endpoints).toEqual([0, 1, 2, 3].filter((id) => id !== away));
 
     // After one of the three voters is killed, a majority needs the new member.
     await processes.end([0, 1, 2].find((id) => id !== away && id !== leader)!);

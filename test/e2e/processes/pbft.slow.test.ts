@@ -37,7 +37,7 @@ describe("four replicas on PBFT, as processes", () => {
     await using _liar = await ReplicaServer.start(withOverrides(options, { pbftStack: lyingStack }));
     await using client = await processes.client();
     // The client is ready before it has reached the last replica.
-    await expect.poll(() => termsOf(client), { timeout: 30_000 }).toEqual([0, 0, 0, 0]);
+    await expect.poll(() => termsOf(client)).toEqual([0, 0, 0, 0]);
     for (let at = 0; at < 20; at++) {
       expect(await client.put("lied/about", String(at))).toBe(2 + at);
       expect(await textOf(client, "lied/about")).toBe(String(at));

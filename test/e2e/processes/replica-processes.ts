@@ -2,35 +2,24 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeId } from "../../../src/model/index.ts";
 import { KeyValueClient } from "../../../src/service/client/index.ts";
 import { type LocalCluster, makeLocalCluster } from "../../../src/service/server/index.ts";
 import type { ReplicaReport } from "../../../src/service/wire/index.ts";
 import { builtCommand, type ServeEnd, ServeProcess } from "../../support/serve-process.ts";
+import { until } from "../../support/until.ts";
 
 /** Runs `quorate` and waits for it to exit. */
 export const quorate = (
   ...args: readonly string[]
 ): { readonly status: number | null; readonly stdout: string; readonly output: string } => {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [builtCommand, ...args], {
-    encoding: "utf8",
-    timeout: 900_000,
-  });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [builtCommand, ...args], { encoding: "utf8" });
   return { status, stdout, output: stdout + stderr };
 };
 
-/** Polls until the condition holds. Throws after `msMax`. */
-export const eventually = async (
-  what: string,
-  holds: () => Promise<boolean> | boolean,
-  msMax = 120_000,
-): Promise<void> => {
-  const until = performance.now() + msMax;
-  while (!(await holds())) {
-    if (performance.now() > until) throw new Error(`not within ${msMax} ms: ${what}`);
-    await sleep(20);
-  }
+/** Polls until the condition holds. `what` names it in the failure. */
+export const eventually = async (what: string, holds: () => Promise<boolean> | boolean): Promise<void> => {
+  await until(holds, what);
 };
 
 /** A cluster on this machine whose replicas are `quorate serve` processes. */
@@ -78,11 +67,13 @@ export class ReplicaProcesses implements AsyncDisposable {
 
   /** Starts a replica that is expected to refuse to start, and waits for its exit. */
   async refusal(file: string): Promise<ServeEnd> {
-    const { child, ended } = new ServeProcess(file);
-    const late = setTimeout(() => child.kill("SIGKILL"), 20_000);
-    const end = await ended;
-    clearTimeout(late);
-    return end;
+    const started = new ServeProcess(file);
+    // A replica that starts after all would never exit.
+    started.serving().then(
+      () => started.child.kill("SIGKILL"),
+      () => {},
+    );
+    return started.ended;
   }
 
   /** The output of a running replica so far. */

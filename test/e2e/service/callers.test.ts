@@ -10,6 +10,7 @@ import type { ReplicaServer } from "../../../src/service/server/index.ts";
 import type { Caller } from "../../../src/service/server/requests/caller.ts";
 import { RequestHandler } from "../../../src/service/server/requests/request-handler.ts";
 import { readClusterFile } from "../../../src/service/wire/index.ts";
+import { until } from "../../support/until.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
 /** Returns a function that lists the requests of one kind that the handlers in this process have seen. */
@@ -45,10 +46,7 @@ const https = async (address: Address, files: CertificateFiles, method: string, 
 };
 
 const serverWithRole = ({ servers }: LocalReplicas, role: string): Promise<ReplicaServer> =>
-  vi.waitUntil(
-    () => [...servers.values()].find((server) => server.status().role === role && server.status().leader !== null),
-    30_000,
-  );
+  until(() => [...servers.values()].find((server) => server.status().role === role && server.status().leader !== null));
 
 describe("the request handler", () => {
   it("the handler sees a native client's certificate in its commands and its operator requests", async () => {

@@ -24,8 +24,7 @@ const firstEvents = async (watch: Watch, count: number): Promise<string[]> => {
   return seen;
 };
 
-const queueLength = (name: string) =>
-  expect.poll(async () => (await kv.range({ prefix: `_locks/${name}/` })).count, { timeout: 30_000 });
+const queueLength = (name: string) => expect.poll(async () => (await kv.range({ prefix: `_locks/${name}/` })).count);
 
 beforeAll(async () => {
   local = await LocalReplicas.start();

@@ -53,7 +53,7 @@ describe("deprecated options", () => {
     await sleep(100);
     expect(rang).not.toHaveBeenCalled();
     isHeld = false;
-    await expect.poll(() => rang, { timeout: 30_000 }).toHaveBeenCalledOnce();
+    await expect.poll(() => rang).toHaveBeenCalledOnce();
   });
 
   it("holdsTimers of a replica postpones the election until it returns false", async () => {
@@ -63,7 +63,7 @@ describe("deprecated options", () => {
     await sleep(300);
     expect(leader()).toBeNull();
     isHeld = false;
-    await expect.poll(leader, { timeout: 30_000 }).not.toBeNull();
+    await expect.poll(leader).not.toBeNull();
   });
 
   it("the pbft option of serve wraps the peer links and the replica", async () => {

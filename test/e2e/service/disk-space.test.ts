@@ -66,11 +66,11 @@ describe("a replica whose disk is nearly full", () => {
     const put = client.put("key", "second").catch(() => undefined);
     const { host, port } = readReplicaConfiguration(replicas.cluster.replicaFiles.get(0)!).admin!;
     const health = async (): Promise<string> => (await fetch(`http://${host}:${port}/health/ready`)).text();
-    await expect.poll(health, { interval: 250, timeout: 20_000 }).toBe("not ready: the disk is full\n");
+    await expect.poll(health, { interval: 250 }).toBe("not ready: the disk is full\n");
     expect(await (await fetch(`http://${host}:${port}/metrics`)).text()).toContain("quorate_is_leader 0");
     isFull = false;
     await put;
-    await expect.poll(health, { timeout: 20_000 }).toBe("ready\n");
+    await expect.poll(health).toBe("ready\n");
     await client.put("key", "third");
   });
 

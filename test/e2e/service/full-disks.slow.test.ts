@@ -14,7 +14,6 @@ import { EtcdClient, etcdUrlIn } from "../../support/etcd-client.ts";
 import { quorateHere } from "../cli/command.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
-const patience = { timeout: 60_000, interval: 50 };
 const refused = { why: "disk full", happened: "no" };
 
 /** Replicas with a reserve of 2 MiB and more, which decide about checkpoints every 1.5 s instead of every 15. */
@@ -49,11 +48,10 @@ const startCluster = async (replicas: number, raft: RaftOptions<unknown> = {}) =
     },
     async fill(ids: readonly NodeId[]): Promise<void> {
       const commit = Math.max(...[...local.servers.values()].map((server) => server.status().commit));
-      for (const id of ids)
-        await expect.poll(() => metric(id, "applied_index"), patience).toBeGreaterThanOrEqual(commit);
+      for (const id of ids) await expect.poll(() => metric(id, "applied_index")).toBeGreaterThanOrEqual(commit);
       // The replicas' checks, which size the reserves, run on earlier timers of this process.
       await sleep(500);
-      for (const id of ids) await expect.poll(() => hasReserve(id), patience).toBe(true);
+      for (const id of ids) await expect.poll(() => hasReserve(id)).toBe(true);
       for (const id of ids) disks[id]!.setSpace("full");
     },
     async restart(): Promise<void> {
@@ -97,7 +95,7 @@ it("a full store of 60,000 keys reads, renews and restarts, and gets out by a de
   // More than the reserve passes through the log.
   for (let round = 0; round < 40; round++)
     await Promise.all(Array.from({ length: 500 }, () => client.delete("absent".repeat(200))));
-  await expect.poll(() => cluster.metric(0, "snapshot_index"), patience).toBeGreaterThan(before);
+  await expect.poll(() => cluster.metric(0, "snapshot_index")).toBeGreaterThan(before);
   await cluster.restart();
   await client.connection.execute({ kind: "renew", lease: lease.id } as never);
   expect((await client.list("more/")).length).toBe(count);
@@ -107,7 +105,7 @@ it("a full store of 60,000 keys reads, renews and restarts, and gets out by a de
   const { revision } = await client.deleteRange({ prefix: "services/" });
   await client.compact(revision);
   await etcd.call("Defragment", {});
-  await expect.poll(() => cluster.metric(0, "space_low"), patience).toBe(0);
+  await expect.poll(() => cluster.metric(0, "space_low")).toBe(0);
   await client.put("again", "yes");
   expect(await cluster.metric(0, "store_tombstones")).toBe(0);
   // The events of the compacted revision remain, although its tombstones are gone.
@@ -116,7 +114,7 @@ it("a full store of 60,000 keys reads, renews and restarts, and gets out by a de
     expect(JSON.stringify(events)).toContain(`${revision}`);
     break;
   }
-}, 180_000);
+});
 
 it("with both followers full, the leader refuses puts as not applied, and serves reads and deletions", async () => {
   await using cluster = await startCluster(3);
@@ -130,8 +128,8 @@ it("with both followers full, the leader refuses puts as not applied, and serves
   await cluster.restart();
   expect((await client.list("")).length).toBe(count);
   for (const disk of cluster.disks) disk.setSpace("enough");
-  await expect.poll(() => client.put("other", "1").catch(() => 0), patience).toBeGreaterThan(0);
-}, 120_000);
+  await expect.poll(() => client.put("other", "1").catch(() => 0)).toBeGreaterThan(0);
+});
 
 it("a full follower that was down during an election catches up by the log, since no snapshot fits", async () => {
   await using cluster = await startCluster(3);
@@ -139,8 +137,8 @@ it("a full follower that was down during an election catches up by the log, sinc
   await putMany(client, "big/", 100, new Uint8Array(100_000));
   await cluster.fill([0, 1, 2]);
   await putUntilRefused(client);
-  for (const id of [0, 1, 2]) await expect.poll(() => cluster.metric(id, "space_low"), patience).toBe(1);
-  await expect.poll(cluster.followers, patience).toHaveLength(2);
+  for (const id of [0, 1, 2]) await expect.poll(() => cluster.metric(id, "space_low")).toBe(1);
+  await expect.poll(cluster.followers).toHaveLength(2);
   const [down, other] = cluster.followers() as [NodeId, NodeId];
   await local.stopOne(down);
   const before = await cluster.metric(other, "snapshot_index");
@@ -150,15 +148,15 @@ it("a full follower that was down during an election catches up by the log, sinc
   // A replica that has freed enough of its log to have space again would see no need for a checkpoint.
   using etcd = EtcdClient.of(local.cluster, other);
   await etcd.call("Defragment", {});
-  await expect.poll(() => cluster.metric(other, "snapshot_index"), patience).toBeGreaterThan(before);
+  await expect.poll(() => cluster.metric(other, "snapshot_index")).toBeGreaterThan(before);
   const leader = 3 - down - other;
   await local.stopOne(leader);
   await cluster.start(leader);
   await client.delete("big/0");
   await cluster.start(down);
   const applied = await cluster.metric(other, "applied_index");
-  await expect.poll(() => cluster.metric(down, "applied_index"), patience).toBeGreaterThanOrEqual(applied);
-}, 120_000);
+  await expect.poll(() => cluster.metric(down, "applied_index")).toBeGreaterThanOrEqual(applied);
+});
 
 it("a follower that is full alone falls behind, relays reads and watches to the leader, and catches up", async () => {
   await using cluster = await startCluster(3);
@@ -167,7 +165,7 @@ it("a follower that is full alone falls behind, relays reads and watches to the 
   const [full] = cluster.followers() as [NodeId];
   await cluster.fill([full]);
   for (let count = 0; count < 60; count++) await client.put(`more/${count}`, new Uint8Array(100_000));
-  await expect.poll(() => cluster.metric(full, "behind_for_space"), patience).toBe(1);
+  await expect.poll(() => cluster.metric(full, "behind_for_space")).toBe(1);
   expect(await cluster.page(full, "/health/ready")).toContain("no space for what the leader sends");
   using etcd = EtcdClient.of(cluster.local.cluster, full);
   const key = Buffer.from("key");
@@ -183,8 +181,8 @@ it("a follower that is full alone falls behind, relays reads and watches to the 
   expect([(await health("")).status, (await health("serializable=true")).status]).toEqual([503, 200]);
   // The leader's next checkpoint is small enough for the reserve.
   await client.compact((await client.deleteRange({ prefix: "more/" })).revision);
-  await expect.poll(() => cluster.metric(full, "behind_for_space"), patience).toBe(0);
-}, 120_000);
+  await expect.poll(() => cluster.metric(full, "behind_for_space")).toBe(0);
+});
 
 it("a follower that has no room for a snapshot doesn't hold up the repair of another one", async () => {
   await using cluster = await startCluster(3);
@@ -193,21 +191,21 @@ it("a follower that has no room for a snapshot doesn't hold up the repair of ano
   const [full, damaged] = cluster.followers() as [NodeId, NodeId];
   await cluster.fill([full]);
   for (let count = 0; count < 200; count++) await client.put(`more/${count}`, new Uint8Array(100_000));
-  await expect.poll(() => cluster.metric(full, "behind_for_space"), patience).toBe(1);
+  await expect.poll(() => cluster.metric(full, "behind_for_space")).toBe(1);
   await local.stopOne(damaged);
   const { directory } = readReplicaConfiguration(local.cluster.replicaFiles.get(damaged)!);
   rmSync(join(directory, "files"), { recursive: true });
   await cluster.start(damaged);
   expect(await cluster.metric(damaged, "repairing")).toBe(1);
-  await expect.poll(() => cluster.metric(damaged, "repairing"), patience).toBe(0);
-}, 120_000);
+  await expect.poll(() => cluster.metric(damaged, "repairing")).toBe(0);
+});
 
 it("a full follower with damaged files gives them up for the leader's", async () => {
   await using cluster = await startCluster(3);
   const { client, local } = cluster;
   await putMany(client, "big/", 150, new Uint8Array(100_000).fill(1));
   const [victim] = cluster.followers() as [NodeId];
-  await expect.poll(() => cluster.filesBytes(victim), patience).toBeGreaterThan(15e6);
+  await expect.poll(() => cluster.filesBytes(victim)).toBeGreaterThan(15e6);
   using etcd = EtcdClient.of(local.cluster, victim);
   await etcd.call("Defragment", {});
   await cluster.fill([victim]);
@@ -216,8 +214,8 @@ it("a full follower with damaged files gives them up for the leader's", async ()
   rmSync(join(files, readdirSync(files).sort()[0]!));
   await cluster.start(victim);
   expect(await cluster.metric(victim, "repairing")).toBe(1);
-  await expect.poll(() => cluster.metric(victim, "repairing"), patience).toBe(0);
-}, 120_000);
+  await expect.poll(() => cluster.metric(victim, "repairing")).toBe(0);
+});
 
 it("member promote says that the disk of a learner is too small", async () => {
   await using cluster = await startCluster(2, { catchUpMs: 500, catchUpEntries: 1 });
@@ -227,7 +225,7 @@ it("member promote says that the disk of a learner is too small", async () => {
   await client.connection.changeMembers({ learners: [learner] });
   await cluster.fill([learner]);
   for (let count = 0; count < 60; count++) await client.put(`more/${count}`, new Uint8Array(100_000));
-  await expect.poll(() => cluster.metric(learner, "behind_for_space"), patience).toBe(1);
+  await expect.poll(() => cluster.metric(learner, "behind_for_space")).toBe(1);
   const { status, stderr } = await quorateHere([
     "member",
     "promote",
@@ -236,7 +234,7 @@ it("member promote says that the disk of a learner is too small", async () => {
     local.cluster.clusterFile,
   ]);
   expect([status, stderr]).toEqual([64, expect.stringMatching(/its disk has no space.*enlarge its volume/s)]);
-}, 120_000);
+});
 
 it("without a reserve, reads go on, and deletions are soon refused", async () => {
   await using cluster = await startCluster(1);
@@ -248,14 +246,14 @@ it("without a reserve, reads go on, and deletions are soon refused", async () =>
     await nodeFiles.remove(join(directory, "reserve", name));
   disks[0]!.setSpace("full");
   await cluster.start(0);
-  await expect.poll(() => cluster.metric(0, "space_low"), patience).toBe(1);
+  await expect.poll(() => cluster.metric(0, "space_low")).toBe(1);
   // What the log has preallocated carries some, depending on where it has stopped.
   const deleteMany = async (): Promise<void> => {
     for (let count = 0; count < 200; count++) await client.delete("absent".repeat(1_000));
   };
   await expect(deleteMany()).rejects.toMatchObject(refused);
   expect(await client.get("key/1")).not.toBeNull();
-}, 120_000);
+});
 
 it.each(["by itself under a trickle of puts", "at once for Defragment"])(
   "the space of deleted values returns %s",
@@ -264,14 +262,13 @@ it.each(["by itself under a trickle of puts", "at once for Defragment"])(
     const { client } = cluster;
     using etcd = EtcdClient.of(cluster.local.cluster);
     await putMany(client, "big/", 45, new Uint8Array(1_000_000));
-    await expect.poll(() => cluster.metric(0, "snapshot_index"), patience).toBeGreaterThan(0);
+    await expect.poll(() => cluster.metric(0, "snapshot_index")).toBeGreaterThan(0);
     await client.compact((await client.deleteRange({ prefix: "big/" })).revision);
     const filesBytes = async (): Promise<number> => {
       if (how.startsWith("by itself")) await client.put("heartbeat", "1");
       else await etcd.call("Defragment", {});
       return cluster.filesBytes(0);
     };
-    await expect.poll(filesBytes, patience).toBeLessThan(1_500_000);
+    await expect.poll(filesBytes).toBeLessThan(1_500_000);
   },
-  120_000,
 );

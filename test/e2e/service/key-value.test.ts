@@ -28,7 +28,7 @@ const lead = async ({ connection }: KeyValueClient, id: NodeId): Promise<void> =
     return false;
   };
   // On a busy machine one request may take 15 s.
-  await eventually(`replica ${id} leads`, isLeading, 60_000);
+  await eventually(`replica ${id} leads`, isLeading);
 };
 
 describe("a replicated key-value store on sockets and disks", () => {

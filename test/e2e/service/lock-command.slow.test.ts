@@ -122,9 +122,9 @@ describe.concurrent("the command under a lock", () => {
     const { child, holder, worker } = await holding("tty", "(sh worker.sh tty >/dev/tty &); sleep 200", onTerminal);
     const isSuspended = () => [holder, worker].map((pid) => /\) [TD]/.test(readFileSync(`/proc/${pid}/stat`, "utf8")));
     process.kill(holder, "SIGTSTP");
-    await expect.poll(isSuspended, { timeout: 60_000 }).toEqual([true, true]);
+    await expect.poll(isSuspended).toEqual([true, true]);
     process.kill(holder, "SIGCONT");
-    await expect.poll(isSuspended, { timeout: 60_000 }).toEqual([false, false]);
+    await expect.poll(isSuspended).toEqual([false, false]);
     process.kill(holder, "SIGTERM");
     expect(await doneAtHandover("tty")).toBe("cleaned\n");
     child.stdin!.end("\n");

@@ -8,7 +8,7 @@ let local: LocalReplicas;
 let kv: KeyValueClient;
 const text = (bytes: Uint8Array) => Buffer.from(bytes).toString();
 const contentOf = (cache: KeyValueCache) => cache.list().map(({ key, value }) => `${text(key)}=${text(value)}`);
-const soon = <T>(read: () => T) => expect.poll(read, { timeout: 60_000 });
+const soon = <T>(read: () => T) => expect.poll(read);
 
 beforeAll(async () => {
   local = await LocalReplicas.start({ replicas: 1 });

@@ -30,7 +30,6 @@ const called = (name: string): unknown => {
   const { status, stdout, stderr } = spawnSync(process.execPath, ["--import", tsx, "program.mts"], {
     cwd: folder,
     encoding: "utf8",
-    timeout: 900_000,
   });
   if (status !== 0) throw new Error(`${name} ended with ${status}: ${stdout}${stderr}`);
   return JSON.parse(stdout.trimEnd().split("\n").at(-1)!).returned;
@@ -57,7 +56,7 @@ const statusFields =
   );
 
 const quorate = (...args: readonly string[]) =>
-  spawnSync(process.execPath, [command, ...args], { cwd: folder, encoding: "utf8", timeout: 900_000 });
+  spawnSync(process.execPath, [command, ...args], { cwd: folder, encoding: "utf8" });
 
 interface Said {
   readonly alreadyRunning: boolean;

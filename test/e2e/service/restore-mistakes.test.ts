@@ -23,5 +23,5 @@ it("a restore warns of a small quota, and replicas name a forgotten --id", async
   await configureReplica(replicaFiles.get(1)!, { quotaBytes: 100_000 });
   expect(await restore(1)).toMatchObject({ status: 0, stderr: expect.stringContaining("raise the quota") });
   for (const member of [0, 1]) await target.startOne(member);
-  await expect.poll(() => lines.join(), { timeout: 10_000 }).toContain("were restored with different ids");
+  await expect.poll(() => lines.join()).toContain("were restored with different ids");
 });

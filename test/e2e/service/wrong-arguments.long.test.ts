@@ -8,4 +8,4 @@ it("10,000 calls with wrong arguments never close the client or misreport their 
   await using client = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile });
   expect(await callWrongly(client, 10_000)).toEqual([]);
   expect(replicas.failures).toEqual([]);
-}, 600_000);
+});

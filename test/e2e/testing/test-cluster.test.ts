@@ -3,7 +3,8 @@ import { existsSync } from "node:fs";
 import { promisify } from "node:util";
 import { replicate } from "quorate";
 import { testCluster } from "quorate/testing";
-import { describe, expect, expectTypeOf, it, vi } from "vitest";
+import { describe, expect, expectTypeOf, it } from "vitest";
+import { until } from "../../support/until.ts";
 
 const counter = (version: number, factor = 1) =>
   replicate(
@@ -19,8 +20,6 @@ const counter = (version: number, factor = 1) =>
     },
     { hashEvery: 4 },
   );
-
-const eventually = (check: () => unknown): Promise<unknown> => vi.waitFor(check, { timeout: 60_000, interval: 10 });
 
 describe("a test cluster", () => {
   it.each([1, 3, 5])(
@@ -44,7 +43,7 @@ describe("a test cluster", () => {
       expect(await cluster.leader()).not.toBe(old);
       expect(await cluster.client.execute(1)).toBe(2);
       await cluster.heal();
-      await eventually(() => expect(new Set(cluster.ids.map((id) => cluster.status(id)?.stateHash)).size).toBe(1));
+      await expect.poll(() => new Set(cluster.ids.map((id) => cluster.status(id)?.stateHash)).size).toBe(1);
     },
   );
 
@@ -75,7 +74,7 @@ describe("a test cluster", () => {
     await cluster.client.put("a", "1");
     await expect(lonely.get("a")).rejects.toMatchObject({ why: "timeout" });
     await cluster.heal();
-    await eventually(async () => expect(await lonely.get("a")).not.toBeNull());
+    await expect.poll(() => lonely.get("a")).not.toBeNull();
   });
 
   it("restarts a custom state machine from snapshots with a newer version, and refuses a downgrade", async () => {
@@ -85,16 +84,16 @@ describe("a test cluster", () => {
     await Promise.all(cluster.ids.map((id) => cluster.restart(id, counter(2))));
     expect(await cluster.client.query(null)).toBe(50);
     for (let at = 0; at < 25; at++) await cluster.client.execute(1);
-    await eventually(() => expect(cluster.status(0)?.snapshot).toBeGreaterThan(60));
+    await expect.poll(() => cluster.status(0)?.snapshot).toBeGreaterThan(60);
     await expect(cluster.restart(0, counter(1))).rejects.toMatchObject({ code: "SNAPSHOT_VERSION" });
   });
 
   it("fails the test in which replicas diverged", async () => {
     const cluster = await testCluster(counter(1));
     await cluster.restart(1, counter(1, 2));
-    await eventually(async () => {
+    await until(async () => {
       await cluster.client.execute(1);
-      expect(cluster.ids.some((id) => cluster.status(id)?.divergedAt !== null)).toBe(true);
+      return cluster.ids.some((id) => cluster.status(id)!.divergedAt !== null);
     });
     await expect(cluster.close()).rejects.toThrow(/ALARM/);
   });

@@ -15,7 +15,7 @@ const credentials = {
 
 /** Defines a test that can connect to single replicas. */
 const judge = (name, body) =>
-  test(name, { timeout: 120_000 }, (context) =>
+  test(name, (context) =>
     body((replica, options = {}) => {
       const client = new etcd3.Etcd3({ hosts: hosts[replica], credentials, ...options });
       context.after(() => client.close());

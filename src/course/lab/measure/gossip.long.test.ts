@@ -1,9 +1,7 @@
 import { expect, it } from "vitest";
 import { gossipResidue } from "./gossip.ts";
 
-it("B42: among 1,000 processes the mean residue of 1,000 seeds is within 10 % of the formula", {
-  timeout: 3_600_000,
-}, () => {
+it("B42: among 1,000 processes the mean residue of 1,000 seeds is within 10 % of the formula", () => {
   const [table] = gossipResidue.measure({ n: 1_000, runs: 1_000 } as never);
   const [single, ...rows] = table!.rows;
   expect(single![2]).toBeCloseTo(0.96, 2);

@@ -37,4 +37,4 @@ it("a single replica follows the model after a crash at each of its writes and s
   expect([...seen]).toEqual(
     expect.arrayContaining(["file torn", "file set back", expect.stringContaining("a restored snapshot")]),
   );
-}, 3_600_000);
+});

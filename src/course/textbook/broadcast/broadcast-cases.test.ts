@@ -13,9 +13,7 @@ import { lamportTotalOrderScenario, sequencerScenario } from "./ordered/total-or
 import { uniformBroadcastAgreement } from "./properties.ts";
 import { lazyReliableScenario } from "./reliable/reliable.scenario.ts";
 
-const timeout = 120_000;
-
-describe("total order by Lamport clocks", { timeout }, () => {
+describe("total order by Lamport clocks", () => {
   it("Lamport total order stays safe but blocks if a process crashes", () => {
     const prepared = prepare(lamportTotalOrderScenario, { f: 1 });
     const broken = new Set<string>();
@@ -46,7 +44,7 @@ describe("total order by Lamport clocks", { timeout }, () => {
   });
 });
 
-describe("lazy reliable broadcast and its failure detector", { timeout }, () => {
+describe("lazy reliable broadcast and its failure detector", () => {
   const broken = (detector: string, runs: number): string | undefined =>
     firstViolated(
       prepare(lazyReliableScenario, { detector }, { network: "reliable" }),
@@ -79,7 +77,7 @@ describe("lazy reliable broadcast and its failure detector", { timeout }, () => 
   });
 });
 
-describe("the message size of causal broadcast", { timeout }, () => {
+describe("the message size of causal broadcast", () => {
   const run = (scenario: AnyScenario, messages: number): RunResult =>
     runOnce(
       // Roughly one message in transit at a time: delays are far shorter than the pauses.
@@ -117,7 +115,7 @@ describe("the message size of causal broadcast", { timeout }, () => {
   });
 });
 
-describe("sequencer-based total order is only as uniform as the broadcast below it", { timeout }, () => {
+describe("sequencer-based total order is only as uniform as the broadcast below it", () => {
   // The sequencer delivers and crashes before a lost message is retransmitted. The others then block, which this test
   // ignores.
   const broken = (below: string, runs: number): string | undefined =>

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { setImmediate as nextIteration } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { until } from "../../../../test/support/until.ts";
 import { applyFrame, type Write } from "../../../model/index.ts";
 import { DiskFullError } from "../errors.ts";
 import type { WriteAheadLogOptions } from "../wal/log-options.ts";
@@ -61,8 +62,7 @@ const passSeconds = async (seconds: number): Promise<void> => {
   }
 };
 
-const until = (holds: () => boolean): Promise<unknown> =>
-  vi.waitUntil(() => passSeconds(1).then(holds), { timeout: 20_000, interval: 1 });
+const passTimeUntil = (holds: () => boolean): Promise<unknown> => until(() => passSeconds(1).then(holds));
 
 type Options = Pick<WriteAheadLogOptions, "segmentBytes" | "before">;
 
@@ -78,7 +78,7 @@ const nodeOn = async (files: Volume, options: Options = { segmentBytes }, mayShr
   const crash = (): Promise<unknown> => Promise.all([log.abandon(), store.abandon(), space.close()]);
   onTestFinished(async () => void (await crash()));
   space.reserveFor(0, mayShrink);
-  await until(() => space.isLow || space.size.bytes >= space.size.targetBytes);
+  await passTimeUntil(() => space.isLow || space.size.bytes >= space.size.targetBytes);
   // Writes don't wait for space here, so this rejects if there is none.
   const write = (one: Write): Promise<void> => {
     applyFrame(log.image, [one]);
@@ -129,7 +129,7 @@ it("space is low from the first failed allocation until the reserve is whole aga
   await passSeconds(3);
   expect([events, space.size.bytes < space.size.targetBytes]).toEqual([["low"], true]);
   files.capacity = Number.POSITIVE_INFINITY;
-  await until(() => !space.isLow);
+  await passTimeUntil(() => !space.isLow);
   expect([events, space.size.bytes]).toEqual([["low", "back"], space.size.targetBytes]);
 });
 
@@ -156,10 +156,10 @@ it("files wait in memory on a full disk, and take space from the reserve only fo
   const { space, store } = await nodeOn(files);
   files.fill();
   store.append("values", new Uint8Array(100_000));
-  await until(() => store.isWaiting);
+  await passTimeUntil(() => store.isWaiting);
   expect([space.size.bytes, space.unwrittenBytes]).toEqual([space.size.targetBytes, 100_000]);
   const number = store.sync();
-  await until(() => store.synced === number);
+  await passTimeUntil(() => store.synced === number);
   expect([files.bytesIn(join("nowhere", "files")), space.unwrittenBytes]).toEqual([100_000, 0]);
 });
 
@@ -187,14 +187,14 @@ it("a sync of files and a compaction of the log both end, although the reserve h
   const { space, store, events } = await nodeWithSparseLog(files);
   // Half of it waits until the size stops growing.
   for (let call = 0; call < 2; call++) space.reserveFor(1_000_000, true);
-  await until(() => space.size.bytes >= space.size.targetBytes);
+  await passTimeUntil(() => space.size.bytes >= space.size.targetBytes);
   files.fill();
   space.noteFull(new DiskFullError("full"));
   store.append("values", new Uint8Array(1_400_000));
   const number = store.sync();
   // The periodic check plans the compaction while the files are being written.
   vi.advanceTimersByTime(1_000);
-  await until(() => store.synced === number || events.length > 1);
+  await passTimeUntil(() => store.synced === number || events.length > 1);
   expect(events.filter((event) => event !== "back")).toEqual(["low"]);
   expect(files.bytesIn(join("nowhere", "log"))).toBeLessThan(2_000_000);
 });
@@ -224,7 +224,7 @@ it("small files that return to the reserve are joined, so that the log can run i
   const names = Array.from({ length: 30 }, (_, at) => `file ${at}`);
   for (const name of names) store.append(name, new Uint8Array(10_000));
   const first = store.sync();
-  await until(() => store.synced === first);
+  await passTimeUntil(() => store.synced === first);
   files.fill();
   await set("x".repeat(500_000));
   const before = space.spareBytes;
@@ -237,9 +237,9 @@ it("a start keeps the whole reserve until its user knows how much it needs", asy
   const files = new Volume();
   const first = await nodeOn(files);
   first.space.reserveFor(2_000_000, true);
-  await until(() => first.space.size.bytes > 1_500_000);
+  await passTimeUntil(() => first.space.size.bytes > 1_500_000);
   first.space.reserveFor(2_000_000, true);
-  await until(() => first.space.size.bytes > 2_000_000);
+  await passTimeUntil(() => first.space.size.bytes > 2_000_000);
   await first.crash();
   const { space } = await nodeOn(files, { segmentBytes }, false);
   await passSeconds(10);

@@ -2,7 +2,8 @@ import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setImmediate as nextIteration } from "node:timers/promises";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
+import { until } from "../../../../test/support/until.ts";
 import { seeded } from "../../../model/index.ts";
 import { MemoryFiles } from "./memory-files.ts";
 import { NodeDiskSpace } from "./node-disk-space.ts";
@@ -21,7 +22,7 @@ const opened = async (files = new MemoryFiles()) => {
 
 const synced = async (store: NodeFileStore): Promise<void> => {
   const number = store.sync();
-  await vi.waitUntil(() => store.synced >= number, { timeout: 60_000, interval: 1 });
+  await until(() => store.synced >= number);
 };
 
 it.each([1, 2, 3])(
@@ -60,11 +61,11 @@ it("a full disk delays the sync until there is space, and more waits in memory t
   files.before = () => Promise.reject(Object.assign(new Error("full"), { code: "ENOSPC" }));
   store.append("a", new Uint8Array(17 * 1024 * 1024).fill(7));
   store.sync();
-  await vi.waitUntil(() => events.length > 0, { timeout: 60_000 });
+  await until(() => events.length > 0);
   expect([store.synced, store.isBacklogged, store.read("a", 5, 1)[0]]).toEqual([0, false, 7]);
   files.before = async () => {};
   await synced(store);
-  await expect.poll(() => events, { timeout: 60_000 }).toEqual(["space low", "space back"]);
+  await expect.poll(() => events).toEqual(["space low", "space back"]);
 });
 
 it("a removal does not wait behind a write that needs its space", async () => {
@@ -76,7 +77,7 @@ it("a removal does not wait behind a write that needs its space", async () => {
   files.open = (path) => (files.contents.has(join("files", "old")) ? Promise.reject(full) : open(path));
   store.append("new", Uint8Array.of(1));
   store.sync();
-  await vi.waitUntil(() => events.length > 0, { timeout: 60_000 });
+  await until(() => events.length > 0);
   store.remove("old");
   await synced(store);
   expect(events[0]).toBe("space low");
@@ -87,7 +88,7 @@ it("a failed write ends the node, and no sync completes", async () => {
   files.before = () => Promise.reject(Object.assign(new Error("broken"), { code: "EIO" }));
   store.append("a", Uint8Array.of(1));
   store.sync();
-  await vi.waitUntil(() => events.length > 0, { timeout: 60_000 });
+  await until(() => events.length > 0);
   await store.abandon();
   expect([store.synced, events]).toEqual([0, ["StorageFailedError"]]);
 });
@@ -114,7 +115,7 @@ it("a file that is removed before anything was written needs no directory", asyn
   store.remove("short-lived");
   store.append("kept", Uint8Array.of(2));
   const number = store.sync();
-  await vi.waitUntil(() => store.synced >= number || failures.length > 0, { timeout: 60_000, interval: 1 });
+  await until(() => store.synced >= number || failures.length > 0);
   expect(failures).toEqual([]);
   expect(readdirSync(join(folder, "files"))).toEqual(["kept"]);
 });

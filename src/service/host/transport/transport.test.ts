@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect as connectTls } from "node:tls";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { until } from "../../../../test/support/until.ts";
 import type { NodeId } from "../../../model/index.ts";
 import type { Address } from "../address.ts";
 import { ListenError } from "../errors.ts";
@@ -66,11 +67,6 @@ const makeTransport = (
   });
   open.push(transport);
   return { transport, seen };
-};
-
-const until = async (holds: () => boolean): Promise<void> => {
-  for (let tries = 0; tries < 6_000 && !holds(); tries++) await sleep(5);
-  expect(holds()).toBe(true);
 };
 
 const loopback = { host: "127.0.0.1", port: 0 };

@@ -78,7 +78,7 @@ describe.each([
     }
     const faults = ["file torn", "file set back", "failed read", "damage detected", "failed write"];
     expect([...seen]).toEqual(expect.arrayContaining([...faults, expect.stringContaining("installs a snapshot")]));
-  }, 1_200_000);
+  });
 
   it("has no hidden state", () => {
     const hashWith = (rebuild: boolean) =>
@@ -104,5 +104,5 @@ describe.each([
     expect(inspected).toBeGreaterThan(1_000);
     // The files of a transfer that has ended wait for the leader's next check of its quorum.
     expect(longest).toBeLessThan(100);
-  }, 1_200_000);
+  });
 });

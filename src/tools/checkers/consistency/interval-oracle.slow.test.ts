@@ -106,7 +106,7 @@ it.each<[string, string, Kind<unknown>]>([
   ["final-interval", "counter", counter],
   ["interval", "set", set],
   ["final-interval", "set", set],
-])("%s of a %s agrees with a search of all views", { timeout: 600_000 }, (consistency, model, kind) => {
+])("%s of a %s agrees with a search of all views", (consistency, model, kind) => {
   const draw = drawing(1);
   const isFinalOnly = consistency === "final-interval";
   const seen = { holds: 0, violated: 0, unknown: 0 };

@@ -66,23 +66,19 @@ const randomHistory = (seed: number): readonly Call[] => {
   });
 };
 
-it(
-  "an unordered queue with repeated elements, timeouts and drains gets the verdict of a brute-force search",
-  () => {
-    const counts = { holds: 0, violated: 0 };
-    const seeds = runsOf(3_000, 100_000);
-    for (let seed = 1; seed <= seeds; seed++) {
-      const history = randomHistory(seed);
-      const { culprit, reason } = checkDelivery(history, [], false);
-      const verdict = hasOrder([], history) ? "holds" : "violated";
-      counts[verdict]++;
-      if ((reason ?? (culprit === undefined ? "holds" : "violated")) !== verdict)
-        expect.fail(`seed ${seed}: expected ${verdict} for ${JSON.stringify(history)}`);
-    }
-    expect(Math.min(counts.holds, counts.violated)).toBeGreaterThan(seeds / 20);
-  },
-  runsOf(30_000, 600_000),
-);
+it("an unordered queue with repeated elements, timeouts and drains gets the verdict of a brute-force search", () => {
+  const counts = { holds: 0, violated: 0 };
+  const seeds = runsOf(3_000, 100_000);
+  for (let seed = 1; seed <= seeds; seed++) {
+    const history = randomHistory(seed);
+    const { culprit, reason } = checkDelivery(history, [], false);
+    const verdict = hasOrder([], history) ? "holds" : "violated";
+    counts[verdict]++;
+    if ((reason ?? (culprit === undefined ? "holds" : "violated")) !== verdict)
+      expect.fail(`seed ${seed}: expected ${verdict} for ${JSON.stringify(history)}`);
+  }
+  expect(Math.min(counts.holds, counts.violated)).toBeGreaterThan(seeds / 20);
+});
 
 it("a search that reaches its limit gives a reason", () => {
   const history = Array.from({ length: 25 }, (_, at): Call => {

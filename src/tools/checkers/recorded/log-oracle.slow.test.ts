@@ -157,7 +157,7 @@ const mayBeTaken = (parts: Parts, { offset, span: sent }: Send, isGroup: boolean
     return (position ?? -1) < offset! && (next === undefined || sent.start < next.span.end);
   });
 
-it("the log check agrees with a search of all logs", { timeout: 600_000 }, () => {
+it("the log check agrees with a search of all logs", () => {
   const draw = drawing(1);
   const seen = { holds: 0, violated: 0, unknown: 0, lost: 0, taken: 0 };
   for (let run = 0; run < runsOf(3_000, 100_000); run++) {

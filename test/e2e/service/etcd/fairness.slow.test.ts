@@ -23,7 +23,7 @@ it("serves another connection of the same user before a throttled backlog, and d
   for (let at = 0; at < 1_100; at++) busy.call("Txn", comparing(large, key)).then(count, count);
   const canceled = busy.open("Txn").send(comparing(large, last));
   canceled.end();
-  await expect.poll(async () => (await metrics())["calls_total"], { timeout: 5_000 }).toBeGreaterThan(1_102);
+  await expect.poll(async () => (await metrics())["calls_total"]).toBeGreaterThan(1_102);
   canceled.cancel();
   const { ID } = await busy.call("LeaseGrant", { TTL: 60 });
   const renewal = other.open("LeaseKeepAlive").send({ ID });
@@ -33,7 +33,7 @@ it("serves another connection of the same user before a throttled backlog, and d
   expect(ended).toBeLessThan(200);
   // The backlog is cheap from now on.
   await other.call("Put", { key: large });
-  await expect.poll(() => ended, { timeout: 10_000 }).toBe(1_100);
+  await expect.poll(() => ended).toBe(1_100);
   expect((await other.call("Range", { key: last })).kvs).toEqual([]);
 });
 

@@ -103,7 +103,7 @@ it("a restarted replica reports its earlier revision, or that it has no leader",
   await expect(after.call("Status", {}, { "grpc-timeout": "50m" })).rejects.toThrow("deadline exceeded");
   expect((await after.call("Status", {})).errors).toEqual(["etcdserver: no leader"]);
   await cluster.startOne(1);
-  await expect.poll(() => cluster.servers.get(0)!.status().leader, { timeout: 30_000 }).not.toBeNull();
+  await expect.poll(() => cluster.servers.get(0)!.status().leader).not.toBeNull();
   expect(await after.call("Status", {})).toMatchObject({ errors: [], header: { revision } });
 });
 

@@ -1,12 +1,13 @@
 import { createHash, randomBytes } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import { SnapshotReader } from "../../../../src/service/client/backup/snapshot-reader.ts";
 import { KeyValueClient, ServiceConnection } from "../../../../src/service/client/index.ts";
 import { freePorts, readReplicaConfiguration } from "../../../../src/service/server/index.ts";
 import { configureReplica } from "../../../../src/service/server/local-cluster/local-cluster.ts";
 import { EtcdClient, etcdUrlIn } from "../../../support/etcd-client.ts";
+import { until } from "../../../support/until.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 
 const key = Buffer.from("a");
@@ -102,7 +103,10 @@ describe("etcd's Maintenance service", () => {
       for (let next = await call.next(); next !== null; next = await call.next()) blobs.push(next.blob);
       return Buffer.concat(blobs);
     };
-    const file = await vi.waitFor(save, 60_000);
+    // The replica frees the places of the stalled calls when it sees their connection close.
+    const file = await until(() =>
+      save().catch((error: Error) => void expect(error.message).toContain("too many snapshots")),
+    );
     expect(file.length % 512).toBe(32);
     const verify = (bytes: Buffer) =>
       new SnapshotReader(
@@ -126,7 +130,7 @@ it("responses that read no key have the store's revision, also at a replica that
   await watch.next();
   // While the replica logs its URL, its status is that of the last durable write.
   const identity = join(readReplicaConfiguration(local.cluster.replicaFiles.get(0)!).directory, "replica.json");
-  await expect.poll(() => readFileSync(identity, "utf8"), { timeout: 20_000 }).toContain("client urls");
+  await expect.poll(() => readFileSync(identity, "utf8")).toContain("client urls");
   for (const call of [
     () => client.call("Alarm", {}),
     () => client.call("Status", {}),

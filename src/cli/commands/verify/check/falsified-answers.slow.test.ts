@@ -355,32 +355,23 @@ describe.each(
   workloads.map((one) => [[one.model, one.consistency, one.variant].filter(Boolean).join(", "), one] as const),
 )("%s: a correct history is never violated and a falsified one never holds", (_name, workload) => {
   const { isRarelyDecided = false, needsUniqueValues = false } = workload;
-  const timeoutMs = runsOf(30_000, 600_000);
 
-  it(
-    "in every spelling",
-    async () => {
-      const seeds = runsOf(4, 100) * (isRarelyDecided ? 3 : 1);
-      const conditionsOf = () => ({ repeats: false, timeouts: 1 });
-      // A checker that never decides would pass the rest of this test.
-      expect(await decidedShare(workload, { seeds, conditionsOf, isHard: false })).toBeGreaterThan(
-        isRarelyDecided ? 0.1 : 0.45,
-      );
-    },
-    timeoutMs,
-  );
+  it("in every spelling", async () => {
+    const seeds = runsOf(4, 100) * (isRarelyDecided ? 3 : 1);
+    const conditionsOf = () => ({ repeats: false, timeouts: 1 });
+    // A checker that never decides would pass the rest of this test.
+    expect(await decidedShare(workload, { seeds, conditionsOf, isHard: false })).toBeGreaterThan(
+      isRarelyDecided ? 0.1 : 0.45,
+    );
+  });
 
-  it(
-    "with repeated values and many timeouts",
-    async () => {
-      const conditionsOf = (seed: number) => ({
-        repeats: seed % (needsUniqueValues ? 2 : 4) > 0,
-        timeouts: seed % 3 === 0 ? 1 : 3,
-      });
-      expect(await decidedShare(workload, { seeds: runsOf(30, 1_000), conditionsOf, isHard: true })).toBeGreaterThan(
-        isRarelyDecided ? 0 : 0.1,
-      );
-    },
-    timeoutMs,
-  );
+  it("with repeated values and many timeouts", async () => {
+    const conditionsOf = (seed: number) => ({
+      repeats: seed % (needsUniqueValues ? 2 : 4) > 0,
+      timeouts: seed % 3 === 0 ? 1 : 3,
+    });
+    expect(await decidedShare(workload, { seeds: runsOf(30, 1_000), conditionsOf, isHard: true })).toBeGreaterThan(
+      isRarelyDecided ? 0 : 0.1,
+    );
+  });
 });

@@ -29,16 +29,12 @@ it.each<[string, Partial<CoordinationRules>, string]>([
   ["the list of leases", unchecked("leases"), "ACC2"],
   ["watches", unchecked("changes"), "ACC3"],
   ["a quiet watch when the rules change", withGuard(() => ({ version: () => 0 })), "ACC4"],
-])(
-  "finds a guard that does not check %s",
-  (_what, rules, property) => {
-    const prepared = prepare(accessScenario, { replicas: 1 }, {}, { rules });
-    const isFound = Array.from({ length: 300 }, (_, seed) => seed).some((seed) =>
-      runOnce(prepared, searchedSource(seed), { cover: "outside", stopAtViolation: property }).violations.some(
-        (violation) => violation.property === property,
-      ),
-    );
-    expect(isFound).toBe(true);
-  },
-  120_000,
-);
+])("finds a guard that does not check %s", (_what, rules, property) => {
+  const prepared = prepare(accessScenario, { replicas: 1 }, {}, { rules });
+  const isFound = Array.from({ length: 300 }, (_, seed) => seed).some((seed) =>
+    runOnce(prepared, searchedSource(seed), { cover: "outside", stopAtViolation: property }).violations.some(
+      (violation) => violation.property === property,
+    ),
+  );
+  expect(isFound).toBe(true);
+});

@@ -9,4 +9,4 @@ it("figure 2 holds in every order of events, with three servers, two terms and t
   const { complete, verdicts } = explore(prepare(figure2Scenario, { user: "leader" }), options);
   expect(complete).toBe(true);
   expect(verdicts.filter(({ verdict }) => verdict !== "holds")).toEqual([]);
-}, 3_600_000);
+});
