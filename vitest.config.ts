@@ -2,22 +2,11 @@ import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { projectOf, testFiles } from "./scripts/test/test-files.mjs";
+import { isCampaign } from "./test/support/scale.ts";
 
-// A test file belongs to a tier by its name: *.long.test.ts runs only in `npm run campaign`, *.slow.test.ts in `.ci/run`
-// too, and every other one in `npm test` too.
-const isCampaign = process.env["QUORATE_CAMPAIGN"] === "1";
-const tiers = (process.env["QUORATE_TIERS"] ?? "fast,slow").split(",");
-const otherTiers = [
-  ...(isCampaign ? [] : ["**/*.long.test.ts"]),
-  ...(tiers.includes("slow") ? [] : ["**/*.slow.test.ts"]),
-  ...(tiers.includes("fast") ? [] : ["**/!(*.slow).test.ts"]),
-];
-
-const commands = [
-  "test/repository/*.test.ts",
-  "test/{e2e/cli,exercises,conformance,determinism}/**/*.test.ts",
-  "src/{cli,programs,course/hand-ins,tools/{child-processes,errors,maelstrom,package,real-processes,user-files,workers},service/{wire,client,server}}/**/*.test.ts",
-];
+const allFiles = testFiles();
+const filesOf = (project: string): string[] => allFiles.filter((file) => projectOf(file) === project);
 
 const measureFile = "scripts/test/measure-file.mjs";
 
@@ -46,38 +35,28 @@ const workers = {
 
 const withProcesses = {
   ...workers,
-  exclude: ["test/repository/gates/**", "test/web/**", "test/judges/**", ...otherTiers],
   setupFiles: [measureFile],
   hookTimeout: 600_000,
   expect: { poll: { timeout: 60_000 } },
 } satisfies TestProjectInlineConfiguration["test"];
 
-/** The files that take longest. If one of them started last, the other cores would be idle for minutes. */
-const longest = /\/(docs|user-file|conformance|playgrounds|course-page|package)\.slow\.test\.ts$/;
-
-/** Without earlier results, Vitest would guess a file's duration from its size. */
-class LongestFirst extends BaseSequencer {
+/** The runner passes the longest files first. Vitest would guess a file's duration from its size. */
+class InGivenOrder extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rankOf = ({ project, moduleId }: TestSpecification): number =>
-      2 * project.config.sequence.groupOrder + (longest.test(moduleId) ? 0 : 1);
-    return (await super.sort(files)).sort((one, other) => rankOf(one) - rankOf(other));
+    return files;
   }
 }
 
 export default defineConfig({
   test: {
-    sequence: { sequencer: LongestFirst },
+    sequence: { sequencer: InGivenOrder },
     projects: [
       // Pure code keeps no global state, so its files share one module graph: isolation alone would be most of the time.
       {
         test: {
           ...workers,
           name: "pure",
-          include: ["src/**/*.test.ts"],
-          exclude: [
-            "src/{cli,programs,course/hand-ins,tools/{child-processes,errors,maelstrom,package,real-processes,user-files,workers},service/{host,wire,client,server}}/**",
-            ...otherTiers,
-          ],
+          include: filesOf("pure"),
           setupFiles: [measureFile, "test/support/fast-check-seed.ts"],
           // Both cores of a small machine; by itself vitest would leave one of two to others.
           maxWorkers: Math.max(2, availableParallelism() - 1),
@@ -89,7 +68,7 @@ export default defineConfig({
         test: {
           ...withProcesses,
           name: "commands",
-          include: commands,
+          include: filesOf("commands"),
           // From Node 22 on, the many short processes share their compiled code.
           env: {
             NODE_COMPILE_CACHE: fileURLToPath(new URL(".cache/compiled", import.meta.url)),
@@ -105,10 +84,20 @@ export default defineConfig({
         test: {
           ...withProcesses,
           name: "processes",
-          include: ["test/**/*.test.ts", "src/service/host/**/*.test.ts"],
-          exclude: [...withProcesses.exclude, ...commands],
+          include: filesOf("processes"),
           maxWorkers: 1,
           sequence: { groupOrder: 2 },
+        },
+      },
+      {
+        test: {
+          name: "web",
+          include: filesOf("web"),
+          testTimeout: 900_000,
+          hookTimeout: 900_000,
+          // One browser keeps about one and a half cores busy.
+          maxWorkers: 2,
+          sequence: { groupOrder: 3 },
         },
       },
     ],

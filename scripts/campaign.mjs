@@ -1,12 +1,12 @@
-// `npm run campaign`: the checks that are too slow for `npm test`. It runs all tests with more seeds, including
-// *.long.test.ts, then those in Chromium, the chaos run and the judges. `npm run campaign -- PART…` runs only these parts,
-// and "tests" stands for all parts with test files. `--list` only prints the parts and their files. `--chaos-seconds N`
-// sets how long the chaos run and the judges inject faults.
+// `npm run campaign`: all tests, with more seeds than elsewhere, then the chaos run and the judges. `npm run campaign --
+// PART…` runs only these parts, and "tests" stands for all whose name ends in "-tests". `--list` only prints the parts and
+// their files, or with `--json` their names. `--chaos-seconds N` sets how long the chaos run and the judges inject faults.
 import { ensureReady, refuse } from "./build/setup.mjs";
 import { filesOfPart, testPartNames } from "./test/campaign-parts.mjs";
-import { measuredStage } from "./test/costs.mjs";
+import { wholeFiles } from "./test/picks.mjs";
 import { node } from "./test/run-node.mjs";
 import { runWithSummary } from "./test/run-stages.mjs";
+import { seededStage } from "./test/test-stages.mjs";
 
 const args = process.argv.slice(2);
 const at = args.indexOf("--chaos-seconds");
@@ -15,26 +15,28 @@ if (!/^[1-9]\d*$/.test(chaosSeconds)) refuse(64, "--chaos-seconds takes a whole 
 
 const testParts = testPartNames.map((name) => {
   const files = filesOfPart(name);
-  return { ...measuredStage(name, { tiers: ["fast", "slow"], files }), files };
+  return { ...seededStage(name, () => wholeFiles(files)), files };
 });
 const parts = [
   ...testParts,
-  { name: "web", run: () => node("scripts/test-web.mjs") },
   { name: "chaos", run: () => node("scripts/chaos.mjs", "--seconds", chaosSeconds) },
   { name: "judges", run: () => node("scripts/judges.mjs", "--seconds", chaosSeconds) },
 ];
 
 function partsNamed(name) {
-  if (name === "tests") return testParts;
+  if (name === "tests") return parts.filter((part) => part.name.endsWith("-tests"));
   const names = ["tests", ...parts.map((part) => part.name)];
   if (!names.includes(name)) refuse(64, `there is no part "${name}"; the parts are:\n  ${names.join("\n  ")}`);
   return parts.filter((part) => part.name === name);
 }
 
-const named = args.filter((arg) => arg !== "--list");
+const named = args.filter((arg) => !["--list", "--json"].includes(arg));
 const wanted = named.length === 0 ? parts : [...new Set(named.flatMap(partsNamed))];
 
-if (args.includes("--list")) {
+if (args.includes("--json")) {
+  if (!args.includes("--list")) refuse(64, "--json needs --list.");
+  console.log(JSON.stringify(wanted.map(({ name }) => name)));
+} else if (args.includes("--list")) {
   for (const { name, files = [] } of wanted) console.log([name, ...files].join("\n  "));
 } else {
   ensureReady();

@@ -1,23 +1,15 @@
 // `npm run quick -- [PATH…]`: what to run after each change. Formats and lints the files or folders, checks their types
-// and runs their closest tests. Without a path it takes the files that differ from HEAD. `--all` adds the further tests
-// of pure code, and `--list` only prints the tests.
+// and runs a few tests that run them. Without a path it takes the files that differ from HEAD. `--all` adds their further
+// tests, and `--list` only prints the tests.
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { build, ensureInstalled, ensureNode, generate, generated, refuse, root } from "./build/setup.mjs";
 import { checkTypes, isOutsideProjects, lintFiles } from "./test/check-files.mjs";
+import { wholeFiles } from "./test/picks.mjs";
 import { runWithSummary } from "./test/run-stages.mjs";
 import { runTests } from "./test/run-tests.mjs";
-import { filesIn, fromRoot, isPure, testFiles, tierOf } from "./test/test-files.mjs";
-
-function namedPath(arg) {
-  if (arg.startsWith("--")) refuse(64, `there is no option ${arg}; the options are --all and --list.`);
-  // npm runs scripts in the package root. INIT_CWD is the user's working directory.
-  const path = resolve(process.env.INIT_CWD ?? ".", arg);
-  if (!existsSync(path)) refuse(64, `there is no file or folder ${path}.`);
-  if (fromRoot(path).split("/")[0] === "..") refuse(64, `${path} is outside of this repository.`);
-  return fromRoot(path);
-}
+import { filesIn, isPure, namedPath, needsLargeTools, testFiles } from "./test/test-files.mjs";
 
 function listWithGit(...args) {
   const { status, stdout } = spawnSync("git", [...args, "-z"], { cwd: root, encoding: "utf8" });
@@ -46,15 +38,18 @@ const { needsBuild, needsGenerated, relatedTests } = await import("./test/relate
 // A deleted file leaves only the types of its importers to check.
 const paths = changed.filter((path) => existsSync(join(root, path)));
 const files = paths.flatMap(filesIn);
-const shortTests = testFiles().filter((test) => tierOf(test) !== "long");
-const { closest, further, untested, unreached } = relatedTests(paths, shortTests);
-const tests = args.includes("--all") ? [...closest, ...further].sort() : closest;
+const runnable = testFiles().filter((test) => !needsLargeTools(test) || files.includes(test));
+const { picks: closest, further, untested } = relatedTests(paths, runnable);
+const picks = args.includes("--all") ? wholeFiles([...closest.map(({ file }) => file), ...further]) : closest;
+const tests = [...new Set(picks.map(({ file }) => file))].sort();
 saveImports();
 
 const otherTests =
-  "Browser tests run with `npm run test:web`, long ones with `npm run campaign`, and those of pages with `npm run quick -- test/repository/docs.slow.test.ts`.";
-// The user expects tests for a path that they name, but a change of a page has none.
-const missingTests = named.length > 0 && untested.length > 0 && `no test imports ${untested.join(", ")}. ${otherTests}`;
+  "Write a test that imports it, or record anew which tests run it: `npm run test:sources`. The studio's tests run with `npm run test:web`, and those of pages with `npm run quick -- test/repository/docs.slow.test.ts`.";
+// The user expects tests for a path that they name, and for changed code. A change of a page has none.
+const isWithout = (path) => (isModule(path) ? untested.includes(path) : named.length > 0 && tests.length === 0);
+const without = paths.filter((path) => isWithout(path) && (named.length > 0 || path.startsWith("src/")));
+const missingTests = without.length > 0 && `no test is known to run ${without.join(", ")}. ${otherTests}`;
 if (args.includes("--list")) {
   if (missingTests) refuse(1, missingTests);
   for (const test of tests) console.log(test);
@@ -63,8 +58,9 @@ if (args.includes("--list")) {
 
 function testStage(name, selected) {
   // Each further worker loads the modules again, which costs more than a few pure files take.
-  const options = selected.length <= 4 && selected.every(isPure) ? ["--no-file-parallelism"] : [];
-  return selected.length > 0 && { name, run: () => runTests({ tiers: ["fast", "slow"], files: selected, options }) };
+  const options = selected.length <= 4 && selected.every(isPure) ? { fileParallelism: false } : {};
+  const run = () => runTests({ picks: picks.filter(({ file }) => selected.includes(file)), options });
+  return selected.length > 0 && { name, run };
 }
 
 const outside = files.filter(isOutsideProjects);
@@ -94,7 +90,6 @@ function listed(title, items) {
     : [`  ${title}`, ...[...items.slice(0, listedMax), ...rest].map((item) => `    ${item}`)];
 }
 
-const withoutTests = [...new Set([...untested, ...unreached])];
 await runWithSummary(stages.filter(Boolean), {
   notes: [
     "Left out:",
@@ -102,7 +97,7 @@ await runWithSummary(stages.filter(Boolean), {
       "further tests of this code (add --all):",
       further.filter((test) => !tests.includes(test)),
     ),
-    ...listed("tests of these files, since no selected test imports them:", withoutTests.filter(isModule)),
+    ...listed("tests of these files, since none is known to run them:", untested),
     ...listed(
       "tests of these files, which are not code:",
       paths.filter((path) => files.includes(path) && !isModule(path)),

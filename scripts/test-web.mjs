@@ -1,20 +1,14 @@
-// `npm run test:web`: runs the browser tests in the system's Chromium. No browser is downloaded.
-import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
-import { join } from "node:path";
-import { ensureReady, refuse, root } from "./build/setup.mjs";
+// `npm run test:web -- [PART OF A PATH…]`: runs the browser tests in the system's Chromium.
+import { ensureReady, refuse } from "./build/setup.mjs";
+import { wholeFiles } from "./test/picks.mjs";
+import { runWithSummary } from "./test/run-stages.mjs";
+import { runTests } from "./test/run-tests.mjs";
+import { projectOf, testFiles } from "./test/test-files.mjs";
 
-const usual = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
-const candidates = process.env.CHROMIUM ? [process.env.CHROMIUM] : usual;
-const chromium = candidates.find((path) => existsSync(path));
-if (chromium === undefined) {
-  refuse(
-    69,
-    `Chromium is missing at ${candidates.join(", ")}: install it (Debian: apt-get install chromium) or set CHROMIUM to its path.`,
-  );
-}
+const all = testFiles().filter((file) => projectOf(file) === "web");
+const parts = process.argv.slice(2);
+const unknown = parts.find((part) => !all.some((file) => file.includes(part)));
+if (unknown !== undefined) refuse(64, `no file in test/web has "${unknown}" in its path.`);
+const picks = wholeFiles(all.filter((file) => parts.length === 0 || parts.some((part) => file.includes(part))));
 ensureReady();
-const vitest = join(root, "node_modules", "vitest", "vitest.mjs");
-const args = [vitest, "run", "--config", "vitest.web.config.ts", ...process.argv.slice(2)];
-const env = { ...process.env, CHROMIUM: chromium };
-process.exitCode = spawnSync(process.execPath, args, { cwd: root, stdio: "inherit", env }).status ?? 1;
+await runWithSummary([{ name: "web", run: () => runTests({ picks }) }]);

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { storedCosts } from "../test/costs.mjs";
 
 export const root = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -91,7 +92,10 @@ const withVerification = (folder: string): readonly string[] =>
     (one) => existsSync(join(root, one)),
   );
 
+/** Longer files would not fit into the time of a mutant. */
+const testFileSecondsMax = 60;
+
 export const testsIn = (folder: string): readonly string[] =>
   withVerification(folder)
     .flatMap(filesIn)
-    .filter((path) => /(?<!\.long)\.test\.ts$/.test(path));
+    .filter((path) => path.endsWith(".test.ts") && (storedCosts()[path]?.seconds ?? 0) <= testFileSecondsMax);

@@ -16,10 +16,13 @@ const parts = {
   "windows-tests": isIn(/^test\/windows\//),
   "simulated-store-tests": isIn(/^test\/programs\/store\//),
   "program-tests": isIn(/^test\/programs\//),
+  web: isIn(/^test\/web\//),
   "other-tests": () => true,
 };
 
 export const testPartNames = Object.keys(parts);
 
+const allFiles = testFiles();
+
 export const filesOfPart = (name) =>
-  testFiles().filter((file) => testPartNames.find((part) => parts[part](file)) === name);
+  allFiles.filter((file) => testPartNames.find((part) => parts[part](file)) === name);

@@ -33,10 +33,6 @@ function resolve(importer, specifier) {
   return isModule(source) ? source : undefined;
 }
 
-/** The command, workers and child processes are started by the path of their built file. */
-const builtPaths = (text) =>
-  [...text.matchAll(/(?:builtFile\("|dist\/(?!entries))([\w/-]+)\.js"/g)].map(([, path]) => `src/${path}.ts`);
-
 /** Names dist/, the package or its command in code. A false match only costs a build. */
 const mentionsBuild =
   /^(?!\s*(\/\/|\/?\*)).*(["'`/]dist["'`/]|builtFile\(|quorate\.mjs|#internals|(from |\()"quorate["/])/m;
@@ -55,7 +51,6 @@ function parse(path) {
     ...dynamicImports.map(({ moduleRequest: { start, end } }) => link(text.slice(start + 1, end - 1))),
     // A test starts a script of its own by its URL.
     ...[...text.matchAll(/new URL\(\s*"(\.[^"]+)"/g)].map(([, specifier]) => link(specifier)),
-    ...builtPaths(text).map((file) => ({ file })),
   ];
   const values = staticExports.flatMap(({ entries }) => entries).filter(({ isType }) => !isType);
   const reexports = values

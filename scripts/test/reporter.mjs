@@ -12,8 +12,18 @@ function failuresOf(module) {
   return [...module.errors().map(firstLine), ...suites.map((suite) => suite.fullName), ...tests];
 }
 
-// biome-ignore lint/style/noDefaultExport: Vitest loads a reporter by its default export.
-export default class FailureReporter extends DefaultReporter {
+/** The name that Vitest matches against a pattern. */
+const nameOf = (test) => (test.parent.type === "module" ? test.name : `${nameOf(test.parent)} ${test.name}`);
+
+/** The seconds of each test that has passed, by its name. */
+function secondsOfTests(module) {
+  const seconds = {};
+  for (const test of module.children.allTests("passed"))
+    seconds[nameOf(test)] = (seconds[nameOf(test)] ?? 0) + test.diagnostic().duration / 1000;
+  return seconds;
+}
+
+export class FailureReporter extends DefaultReporter {
   constructor() {
     super({ summary: false, silent: "passed-only" });
   }
@@ -23,9 +33,7 @@ export default class FailureReporter extends DefaultReporter {
     this.ctx = vitest;
   }
 
-  onTestRunStart(specifications) {
-    return send({ kind: "start", fileCount: specifications.length });
-  }
+  onTestRunStart() {}
 
   printTestModule() {}
 
@@ -37,19 +45,19 @@ export default class FailureReporter extends DefaultReporter {
       kind: "file",
       file: module.relativeModuleId,
       passed: [...module.children.allTests("passed")].length,
-      failures: failuresOf(module),
+      failures: failuresOf(module).map((failure) => ({ file: module.relativeModuleId, failure })),
+      tests: secondsOfTests(module),
       seconds: (collectDuration + duration) / 1000,
-      cpuSeconds: module.meta().cpuSeconds,
+      ...module.meta(),
     });
   }
 
   onTestRunEnd(modules, errors) {
-    if (modules.length === 0 && errors.length === 0) this.ctx.logger.printNoTestFound(this.ctx.filenamePattern);
     this.printErrorsSummary([], errors);
     const unfinished = modules.filter((module) => ["queued", "pending"].includes(module.state()));
     return send({
       kind: "end",
-      problems: [
+      failures: [
         ...errors.map((error) => ({ file: error.VITEST_TEST_PATH, failure: `unhandled error: ${firstLine(error)}` })),
         ...unfinished.map((module) => ({ file: module.moduleId, failure: "the file did not finish" })),
       ],

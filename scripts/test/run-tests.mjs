@@ -1,43 +1,38 @@
-// Runs tests in two parallel Vitest processes: one for I/O-bound tests, and one for CPU-bound tests.
+// Runs tests in *lanes*, each a Vitest process. The I/O-bound tests run beside the CPU-bound ones. The browser comes
+// last, since it keeps both cores busy.
 import { fork } from "node:child_process";
 import { once } from "node:events";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../build/setup.mjs";
+import { refuse, root } from "../build/setup.mjs";
+import { storedCosts } from "./costs.mjs";
+import { merged } from "./picks.mjs";
 import { showProgress } from "./progress.mjs";
-import { bin } from "./run-node.mjs";
 import { fromRoot, projectOf } from "./test-files.mjs";
 
-const reporter = join(root, "scripts", "test", "reporter.mjs");
-const lanes = [["processes"], ["pure", "commands"]];
+const rounds = [[["processes"], ["pure", "commands"]], [["web"]]];
 
-function environmentOf(tiers) {
-  const env = { ...process.env, QUORATE_TIERS: tiers.join(",") };
-  const usesRegistry = tiers.includes("slow") || env.QUORATE_CAMPAIGN === "1";
-  // Node 20 parses extra certificates at every start, which takes 0.2 s for a system bundle. Only npm needs them.
-  return usesRegistry ? env : { ...env, NODE_EXTRA_CA_CERTS: undefined };
+/** No browser is downloaded. */
+function findChromium() {
+  const usual = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
+  const candidates = process.env.CHROMIUM ? [process.env.CHROMIUM] : usual;
+  const remedy = "install it (Debian: apt-get install chromium) or set CHROMIUM to its path";
+  return candidates.find(existsSync) ?? refuse(69, `Chromium is missing at ${candidates.join(", ")}: ${remedy}.`);
 }
 
-/** The arguments of each Vitest process that has tests to run. */
-function argumentsOfLanes(files) {
-  return lanes.flatMap((projects) => {
-    const own = files?.filter((file) => projects.includes(projectOf(file)));
-    return own?.length === 0 ? [] : [[...projects.map((name) => `--project=${name}`), ...(own ?? [])]];
-  });
+function environmentOf(picks, variables) {
+  const { NODE_EXTRA_CA_CERTS, ...env } = process.env;
+  return {
+    // Node 20 parses extra certificates at every start, which takes 0.2 s for a system bundle. Only npm needs them.
+    ...(NODE_EXTRA_CA_CERTS !== undefined && { QUORATE_REGISTRY_CA_CERTS: NODE_EXTRA_CA_CERTS }),
+    ...env,
+    ...(picks.some(({ file }) => projectOf(file) === "web") && { CHROMIUM: findChromium() }),
+    ...variables,
+  };
 }
 
-function record(results, message) {
-  if (message.kind === "start") results.fileCount += message.fileCount;
-  if (message.kind === "file") {
-    const { file, seconds, cpuSeconds, passed, failures } = message;
-    results.costs.push({ file, seconds, cpuSeconds });
-    results.passed += passed;
-    results.failures.push(...failures.map((failure) => ({ file, failure })));
-  }
-  if (message.kind === "end") results.failures.push(...message.problems);
-}
-
-async function runVitest(args, env, results, progress) {
-  const child = fork(bin("vitest", "vitest.mjs"), ["run", `--reporter=${reporter}`, ...args], {
+async function runLane(task, env, progress, receive) {
+  const child = fork(join(root, "scripts", "test", "vitest-lane.mjs"), {
     cwd: root,
     env,
     stdio: ["ignore", "pipe", "pipe", "ipc"],
@@ -50,17 +45,19 @@ async function runVitest(args, env, results, progress) {
   let hasEnded = false;
   child.on("message", (message) => {
     hasEnded ||= message.kind === "end";
-    record(results, message);
+    receive(message);
   });
+  child.send(task);
   const [code, signal] = await once(child, "close");
-  if (!hasEnded) results.failures.push({ failure: `Vitest ended early, with ${signal ?? `exit code ${code}`}` });
-  return code === 0 && hasEnded;
+  const failure = `Vitest ended early, with ${signal ?? `exit code ${code}`}`;
+  if (!hasEnded) receive({ kind: "end", failures: [{ failure }] });
+  return code === 0;
 }
 
 const count = (number) => number.toLocaleString("en-US");
 
-function countsOf({ costs, fileCount, passed, failures }) {
-  const files = costs.length === fileCount ? count(fileCount) : `${count(costs.length)} of ${count(fileCount)}`;
+function countsOf({ ended, fileCount, passed, failures }) {
+  const files = ended.length === fileCount ? count(fileCount) : `${count(ended.length)} of ${count(fileCount)}`;
   return `${files} ${fileCount === 1 ? "file" : "files"}, ${count(passed)} passed, ${count(failures.length)} failed`;
 }
 
@@ -73,16 +70,52 @@ function failureLines(failures) {
   return [...byFile].flatMap(([place, names]) => [`failed: ${place}`, ...names]);
 }
 
+/** A pick with the message `missing` must select a test. Otherwise a new name would take a test out of the core. */
+function missingTests(picks, ended) {
+  const isMissing = ({ file, pattern = "" }) => {
+    const result = ended.find((one) => one.file === file);
+    if (result === undefined) return !existsSync(join(root, file));
+    return result.failures.length === 0 && !Object.keys(result.tests).some((name) => new RegExp(pattern).test(name));
+  };
+  return picks
+    .filter((pick) => pick.missing && isMissing(pick))
+    .map(({ file, missing }) => ({ file, failure: missing }));
+}
+
+/** If a long file started last, the other cores would be idle for minutes. */
+function longestFirst(picks) {
+  const costs = storedCosts();
+  const secondsOf = ({ file }) => costs[file]?.seconds ?? 0;
+  return picks.toSorted((one, other) => secondsOf(other) - secondsOf(one));
+}
+
 /**
- * Runs the `tiers` named in vitest.config.ts, or only their `files`. `options` go to Vitest. Resolves with `ok`, the lines
- * of a `summary`, and the `costs` of each file.
+ * Runs picks. `options` go to Vitest, and `variables` into the tests' environment. `onFile` receives the result of each
+ * file. Resolves with `ok`, the lines of a `summary`, and the results of the files that have `ended`.
  */
-export async function runTests({ tiers, files, options = [] }) {
-  const results = { fileCount: 0, passed: 0, failures: [], costs: [] };
+export async function runTests({ picks, options = {}, variables = {}, onFile = () => {} }) {
+  const files = longestFirst(merged(picks.filter(({ file }) => existsSync(join(root, file)))));
+  const env = environmentOf(files, variables);
+  const results = { fileCount: files.length, passed: 0, failures: [], ended: [] };
+  const receive = (message) => {
+    results.failures.push(...message.failures);
+    if (message.kind !== "file") return;
+    results.passed += message.passed;
+    results.ended.push(message);
+    onFile(message);
+  };
   const startMs = performance.now();
   const progress = showProgress(() => `${Math.round((performance.now() - startMs) / 1000)} s: ${countsOf(results)}`);
-  const env = environmentOf(tiers);
-  const runs = argumentsOfLanes(files).map((args) => runVitest([...options, ...args], env, results, progress));
-  const ok = (await Promise.all(runs).finally(progress.stop)).every(Boolean);
-  return { ok, summary: [...failureLines(results.failures), countsOf(results)], costs: results.costs };
+  const outcomes = [];
+  for (const lanes of rounds) {
+    const runs = lanes
+      .map((projects) => files.filter(({ file }) => projects.includes(projectOf(file))))
+      .filter((own) => own.length > 0)
+      .map((own) => runLane({ picks: own, options }, env, progress, receive));
+    outcomes.push(...(await Promise.all(runs)));
+  }
+  progress.stop();
+  results.failures.push(...missingTests(picks, results.ended));
+  const ok = outcomes.every(Boolean) && results.failures.length === 0;
+  return { ok, summary: [...failureLines(results.failures), countsOf(results)], ended: results.ended };
 }

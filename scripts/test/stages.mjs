@@ -1,9 +1,9 @@
 // The stages of `npm test` and `npm run check`.
 
 import { build, compile, ensureInstalled, ensureNode, refuse } from "../build/setup.mjs";
-import { measuredStage } from "./costs.mjs";
 import { bin, node } from "./run-node.mjs";
 import { runWithSummary } from "./run-stages.mjs";
+import { coreStage, fastStage, sliceStage } from "./test-stages.mjs";
 
 /** All stages, in order. */
 const stages = [
@@ -40,9 +40,9 @@ const stages = [
     run: () => node("scripts/gates/package.mjs"),
     remedy: "fix the package problems above.",
   },
-  measuredStage("tests", { tiers: ["fast"] }),
-  measuredStage("slow-tests", { tiers: ["slow"] }),
-  measuredStage("all-tests", { tiers: ["fast", "slow"] }),
+  fastStage,
+  coreStage,
+  sliceStage,
 ];
 
 /** The stages of `npm test`. The others are slow and rarely fail, so `.ci/run` runs them. */

@@ -1,8 +1,7 @@
-// The test files of vitest.config.ts, without the second that Vitest needs to list them. A test compares the two lists.
-// Paths are relative to the root and have forward slashes.
-import { readdirSync, statSync } from "node:fs";
+// The test files, and the Vitest project of each. Paths are relative to the root and have forward slashes.
+import { existsSync, readdirSync, statSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
-import { root } from "../build/setup.mjs";
+import { refuse, root } from "../build/setup.mjs";
 
 export const fromRoot = (path) => relative(root, resolve(root, path)).replaceAll(sep, "/");
 
@@ -17,21 +16,49 @@ export function filesIn(path) {
     });
 }
 
-const hasOtherRunner = (file) => /^test\/(web|judges|repository\/gates)\//.test(file);
+/** The judges have a runner of their own, and the examples of the gates are not tests. */
+const isTest = (file) => file.endsWith(".test.ts") && !/^test\/(judges|repository\/gates)\//.test(file);
 
-/** The files of all tiers. */
-export const testFiles = () =>
-  ["src", "test"].flatMap(filesIn).filter((file) => file.endsWith(".test.ts") && !hasOtherRunner(file));
+export const testFiles = () => ["src", "test"].flatMap(filesIn).filter(isTest);
 
-export const tierOf = (test) => /\.(slow|long)\.test\.ts$/.exec(test)?.[1] ?? "fast";
+const foldersOnNode = [
+  ...["host", "wire", "client", "server"].map((name) => `service/${name}`),
+  ...["child-processes", "errors", "maelstrom", "package", "real-processes", "user-files", "workers"].map(
+    (name) => `tools/${name}`,
+  ),
+  ...["programs", "course/hand-ins", "entries/testing", "cli"],
+];
 
 /** Whether a source or test belongs to the project "pure", whose tests start no process and don't load dist/. */
 export const isPure = (file) =>
-  /^src\/(?!(service\/(host|wire|client|server)|tools\/(child-processes|errors|maelstrom|package|real-processes|user-files|workers)|programs|course\/hand-ins|cli)\/)/.test(
-    file,
-  );
+  file.startsWith("src/") && !foldersOnNode.some((folder) => file.startsWith(`src/${folder}/`));
 
 const startsCommands = (test) =>
-  /^(src\/(?!service\/host\/)|test\/(repository|e2e\/cli|exercises|conformance|determinism)\/)/.test(test);
+  /^(src\/(?!service\/host\/)|test\/(repository|e2e\/cli|exercises|conformance|determinism|programs|attacks|course)\/)/.test(
+    test,
+  );
 
-export const projectOf = (test) => (isPure(test) ? "pure" : startsCommands(test) ? "commands" : "processes");
+export function projectOf(test) {
+  if (isPure(test)) return "pure";
+  if (test.startsWith("test/web/")) return "web";
+  return startsCommands(test) ? "commands" : "processes";
+}
+
+/** Whether `npm test` runs a test file. */
+export const isFast = (test) => !test.endsWith(".slow.test.ts") && projectOf(test) !== "web";
+
+/** These download or build Wine, etcd, Kubernetes, Prometheus, or several versions of Node and of package managers. */
+export const needsLargeTools = (test) =>
+  /^test\/(deploy\/|windows\/|e2e\/etcd\/(differential|real-etcd)\.|repository\/(installing|campaign-examples)\.)/.test(
+    test,
+  );
+
+/** Resolves an argument of a script. */
+export function namedPath(arg) {
+  if (arg.startsWith("--")) refuse(64, `there is no option ${arg}.`);
+  // npm runs scripts in the package root. INIT_CWD is the user's working directory.
+  const path = resolve(process.env.INIT_CWD ?? ".", arg);
+  if (!existsSync(path)) refuse(64, `there is no file or folder ${path}.`);
+  if (fromRoot(path).split("/")[0] === "..") refuse(64, `${path} is outside of this repository.`);
+  return fromRoot(path);
+}

@@ -8,7 +8,8 @@ import {
   runOnce,
   type Scenario,
 } from "../../src/tools/simulator/index.ts";
-import { isCampaign, runsOf } from "../support/scale.ts";
+import { searchThatMustHold } from "../support/must-hold.ts";
+import { freshSeeds, isCampaign, runsOf } from "../support/scale.ts";
 import { brokenAtKnownSeed, collectSeed } from "./known-seeds.ts";
 import { untilFound } from "./until-found.ts";
 
@@ -63,12 +64,9 @@ export const conformance = (
       for (const model of [scenario.model, ...(scenario.alsoModels ?? [])]) {
         it(`holds in ${model.network} × ${model.nodes} × ${model.timing}`, () => {
           const prepared = prepare(scenario as unknown as AnyScenario, {}, model);
-          const { verdicts, struck, marks } = runCampaign(prepared, {
-            runs: seeds,
-            cover: "outside",
-            // The test for hidden state, below, covers frozen messages.
-            laws: { rebuild: false, freeze: false },
-          });
+          // The test for hidden state, below, covers frozen messages.
+          const laws = { rebuild: false, freeze: false };
+          const { verdicts, struck, marks } = searchThatMustHold(prepared, { runs: seeds, cover: "outside", laws });
           for (const mark of marks.keys()) reached.add(mark);
           expect(verdicts.length).toBeGreaterThan(0);
           expect(
@@ -89,7 +87,7 @@ export const conformance = (
 
       it("keeps no hidden state and does not alias what it sends", () => {
         const prepared = prepare(scenario as unknown as AnyScenario);
-        for (let seed = 1; seed <= lawSeeds; seed++) {
+        for (const seed of freshSeeds(lawSeeds)) {
           const plain = runOnce(prepared, { kind: "seed", seed, edits: [] }, { eventsMax: 3_000 });
           const checked = runOnce(
             prepared,

@@ -2,9 +2,8 @@ import { setImmediate as nextIteration } from "node:timers/promises";
 import { seeded } from "../../src/model/index.ts";
 import type { Draw } from "../../src/tools/simulator/index.ts";
 import { drawFrom } from "../../src/tools/simulator/scenario/workload.ts";
-import { runsOf } from "../support/scale.ts";
+import { firstSeed, runsOf } from "../support/scale.ts";
 
-const firstSeed = Number(process.env["QUORATE_FUZZ_SEED"] ?? 1);
 const fuzzMs = Number(process.env["QUORATE_FUZZ_SECONDS"] ?? 0) * 1_000;
 
 /** Runs `count` seeds, 50 times as many in the campaign, and further ones for QUORATE_FUZZ_SECONDS. */
@@ -15,7 +14,7 @@ export const fuzz = async (count: number, run: (draw: Draw) => Promise<void>): P
     try {
       await run(drawFrom(seeded(seed)));
     } catch (error) {
-      (error as Error).message = `QUORATE_FUZZ_SEED=${seed}: ${(error as Error).message}`;
+      (error as Error).message = `QUORATE_FIRST_SEED=${seed}: ${(error as Error).message}`;
       throw error;
     }
   }

@@ -10,7 +10,7 @@ import { outcomeOf } from "../../src/tools/reports/outcome.ts";
 import { prepare } from "../../src/tools/simulator/index.ts";
 import { quorateHere } from "../e2e/cli/command.ts";
 import { readCommand } from "../support/read-command.ts";
-import { isCampaign, runsOf } from "../support/scale.ts";
+import { runsOf } from "../support/scale.ts";
 
 const page = readFileSync(new URL("../../docs/learn/course.md", import.meta.url), "utf8");
 const commands = [...page.matchAll(/`npx quorate (\w+ [^`]+|models)`/g)].map(([, command]) => command!);
@@ -77,17 +77,15 @@ describe("docs/learn/course.md", () => {
     expect(commands.slice(0, allLessons.length)).toEqual(allLessons.map(({ id }) => `studio lesson/${id}`));
   });
 
-  // `models` runs in course/minimum-models.long.test.ts. The other slow commands run only in the campaign.
-  const elsewhere = isCampaign ? /^(lab|models)/ : /^(lab|models|measure (gossip|sharding)|bounds --broadcasts)/;
+  // `models` runs in course/minimum-models.slow.test.ts.
+  const elsewhere = /^(lab|models)/;
   const lessons = course
     .flatMap((chapter) => chapter.concepts)
     .map((concept) => [commandOf(concept) ?? "lab", concept.violates] as const);
-  // Several concepts may share a command, and some commands take minutes. Only the campaign runs them all.
+  // Several concepts may share a command.
   const distinct = [...new Map(lessons.map((one) => [one.join(), one])).values()];
   const here = distinct.filter(([command]) => !elsewhere.test(command));
-  it.each(here.filter((_, at) => isCampaign || at % 3 === 0))(
-    "the command %s gives the verdict that the page states",
-    async (command, violates) =>
-      command.startsWith("run") ? expectVerdict(command, violates) : expectSuccess(command),
+  it.each(here)("the command %s gives the verdict that the page states", async (command, violates) =>
+    command.startsWith("run") ? expectVerdict(command, violates) : expectSuccess(command),
   );
 });

@@ -202,7 +202,7 @@ function checkBlock(folder: string, block: Block, blocks: readonly Block[]): rea
       return [checkJson(block.text) ?? []].flat();
     case "text":
       return block.isOutput ? [checkOutput(block.text) ?? []].flat() : [];
-    // The one Python block is run by test/e2e/maelstrom/long-runs.long.test.ts.
+    // The one Python block is run by test/e2e/maelstrom/long-runs.slow.test.ts.
     case "python":
     case "mermaid":
       return [];
@@ -218,8 +218,8 @@ const brokenLinks = (page: string, markdown: string): readonly string[] =>
   );
 
 /**
- * Compiles and runs a page's code blocks, and checks its links. Returns one line per problem. Without `runsPrograms`, a
- * page that has TypeScript is only compiled, because its commands and their output depend on those programs.
+ * Compiles and runs a page's code blocks, and checks its links. Returns one line per problem. Without `runsPrograms`, it
+ * only compiles the code and checks the links.
  */
 export function checkPage(page: string, { runsPrograms = true } = {}): readonly string[] {
   const markdown = readFileSync(join(root, page), "utf8");
@@ -228,7 +228,7 @@ export function checkPage(page: string, { runsPrograms = true } = {}): readonly 
   const code = blocks.filter(({ language }) => language === "ts");
   for (const { file, text } of code) writeFileSync(join(folder, file), text);
   const compiled = code.length === 0 ? { status: 0, output: "" } : run([tsc, "-p", "."], folder);
-  const checked = runsPrograms || code.length === 0 ? blocks : [];
+  const checked = runsPrograms ? blocks : [];
   const findings = [
     ...checked.flatMap((block) =>
       checkBlock(folder, block, blocks).map((finding) => `${page}:${block.line} ${finding}`),

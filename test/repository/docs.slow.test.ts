@@ -1,7 +1,6 @@
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { isCampaign } from "../support/scale.ts";
 import { checkPage } from "./doc-blocks.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -14,10 +13,14 @@ const pages = [
 ];
 
 describe("the code blocks of the documentation", () => {
-  it.each(pages)("%s has only working code blocks and links", (page) => {
-    const runsPrograms = isCampaign || /(README|tutorial)\.md$/.test(page);
-    expect(checkPage(page, { runsPrograms })).toEqual([]);
+  it.each(pages)("%s has code that compiles, and links that work", (page) => {
+    expect(checkPage(page, { runsPrograms: false })).toEqual([]);
   });
+
+  it.each(pages.filter((page) => readFileSync(`${root}${page}`, "utf8").includes("```")))(
+    "%s has programs and commands that do what it says",
+    (page) => expect(checkPage(page)).toEqual([]),
+  );
 
   it("the check passes correct blocks", () => {
     expect(checkPage("test/repository/gates/docs/right-blocks.md")).toEqual([]);

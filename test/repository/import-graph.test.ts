@@ -3,7 +3,6 @@ import { existsSync, readFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { describe, expect, it } from "vitest";
-// @ts-expect-error: the scripts have no types.
 import { isPure } from "../../scripts/test/test-files.mjs";
 import { importsOf } from "./import-graph.ts";
 

@@ -6,6 +6,7 @@ import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ordinaryProject, ordinaryWords, writeFiles } from "../support/project.ts";
+import { registryVariables } from "../support/registry.ts";
 import { runExamples } from "./readme-examples.ts";
 
 // Tests the package as a user receives it: packed, and installed in an empty folder.
@@ -24,7 +25,8 @@ let packed: readonly string[] = [];
 
 function run(command: string, args: readonly string[], cwd: string): string {
   const shell = process.platform === "win32" && command === "npm";
-  const { status, stdout, stderr, error } = spawnSync(command, args, { cwd, encoding: "utf8", shell });
+  const env = { ...process.env, ...(command === "npm" && registryVariables) };
+  const { status, stdout, stderr, error } = spawnSync(command, args, { cwd, encoding: "utf8", shell, env });
   if (status !== 0)
     throw new Error(`${command} ${args.join(" ")} ended with ${status}: ${error?.message ?? ""}${stdout}${stderr}`);
   return stdout;

@@ -26,7 +26,13 @@ export function scratchClone(): ScratchClone {
   symlinkSync(join(root, "node_modules"), join(folder, "node_modules"));
   git(folder, "add", "--all");
   git(folder, "-c", "user.name=test", "-c", "user.email=test@example.com", "commit", "--quiet", "--message=Start");
-  const env = { ...process.env, INIT_CWD: folder, NO_COLOR: "1", QUORATE_CAMPAIGN: undefined };
+  const env = {
+    ...process.env,
+    INIT_CWD: folder,
+    NO_COLOR: "1",
+    QUORATE_CAMPAIGN: undefined,
+    QUORATE_ROTATION: undefined,
+  };
   return {
     folder,
     run(...args) {

@@ -1,4 +1,4 @@
 import fc from "fast-check";
+import { firstSeed } from "./scale.ts";
 
-// A fixed seed makes the property-based tests reproducible.
-fc.configureGlobal({ seed: 20_261_120 });
+fc.configureGlobal({ seed: 20_261_119 + firstSeed });

@@ -13,8 +13,7 @@ import { stepIdsOf } from "../../src/tools/lesson-engine/step-ids.ts";
 import { exampleLesson, examplePlayground, exampleWithGame } from "../support/example-lesson.ts";
 import { seriousFindings } from "./accessibility.ts";
 import { click, newPage, open, quorate, serve } from "./browser.ts";
-import { lessonSample } from "./lesson-sample.ts";
-import { choose, listed, mouse, playFast, press, settled, spot, standing } from "./playground-controls.ts";
+import { choose, keepWorker, listed, mouse, playFast, press, settled, spot, standing } from "./playground-controls.ts";
 
 const types: Record<string, string> = {
   ".html": "text/html",
@@ -55,6 +54,8 @@ const win = async (page: Page, solution: readonly string[]): Promise<void> => {
   await page.getByText("You win.").waitFor();
 };
 
+const drawingOfStep = (at: number): string => `main[data-step="${at + 1}"] .space-time :is(.drawing > svg, .points)`;
+
 const titleOf = (page: Page) => page.locator(".caption h2").evaluate((title) => title.firstChild!.textContent);
 
 /** Presents the step on a projector of 1024 by 768 pixels, and returns to the page. */
@@ -72,6 +73,32 @@ const expectToFitProjector = async (page: Page): Promise<void> => {
   await page.setViewportSize(viewport);
 };
 
+// This is the part of a walk that is cheap enough for every change.
+describe("the page of a lesson", () => {
+  let shared: Awaited<ReturnType<typeof newPage>>;
+  beforeAll(async () => {
+    shared = await newPage({ reducedMotion: "reduce" });
+    await keepWorker(shared.page);
+  });
+  afterAll(() => shared.page.close());
+
+  it.each(lessons)("shows each step of $id with its verdict, and then its playground", async ({ id, runs }) => {
+    const { page, errors } = shared;
+    const ids = stepIdsOf({ runs });
+    for (const [at, { title, verdict }] of runs.flatMap((run) => run.steps).entries()) {
+      await page.goto(`${urls.served}#lesson/${id}/${ids[at]}`);
+      const shown = await page.waitForFunction(`document.querySelector('${drawingOfStep(at)}') && {
+        title: document.querySelector(".caption h2").firstChild.textContent,
+        isViolated: document.querySelector(".outcome.violated") !== null,
+      }`);
+      expect(await shown.jsonValue()).toEqual({ title, isViolated: verdict === "violated" });
+    }
+    await page.goto(`${urls.served}#lesson/${id}/play`);
+    await settled(page);
+    expect(errors.splice(0)).toEqual([]);
+  });
+});
+
 describe.each([
   { site: "served", viewport: { width: 1440, height: 900 }, colorScheme: "light" },
   { site: "static", viewport: { width: 390, height: 844 }, colorScheme: "dark" },
@@ -83,49 +110,46 @@ describe.each([
   });
   afterAll(() => shared.page.close());
 
-  it.each(lessonSample(site === "served" ? 0 : 6))(
-    "walks through $id, with caption and picture on the first screen",
-    async ({ id, runs, rule }) => {
-      const { page, errors } = shared;
-      await page.goto(`${urls[site]}#lesson/${id}`);
-      const steps = runs.flatMap((run) => run.steps);
-      const ids = stepIdsOf({ runs });
-      const ruleStep = steps.findLastIndex(({ part }) => part !== "play");
-      // Axe takes most of the time, so it sees one step of each lesson, and each site another kind of step.
-      const audited = site === "served" ? steps.findIndex(({ question }) => question) : ruleStep;
-      for (const [at, { title, question, verdict, game }] of steps.entries()) {
-        if (at > 0) await page.locator(".pager .primary").click();
-        await page.locator(`main[data-step="${at + 1}"] .space-time :is(.drawing > svg, .points)`).waitFor();
-        expect(await titleOf(page)).toBe(title);
-        await page.waitForURL(({ hash }) => hash === `#lesson/${id}/${ids[at]}`);
-        const main = page.locator("main[data-main=state] .state, main:not([data-main=state]) .space-time");
-        const picture = (await main.boundingBox())!;
-        expect(picture.y + picture.height, title).toBeLessThan(viewport.height);
-        expect(await page.evaluate("document.documentElement.scrollWidth"), title).toBe(viewport.width);
-        expect(await page.locator(".outcome.violated").count()).toBe(Number(verdict === "violated"));
-        if (game === undefined) expect(await page.locator(".code mark").textContent()).not.toBe("");
-        else await win(page, game.solution);
-        if (question !== undefined) await click(page, question.options.find(({ isRight }) => isRight)!.text);
-        if (at === 0) expect(await page.locator(".exercise").count()).toBe(0);
-        if (at === audited || game !== undefined) expect(await seriousFindings(page)).toEqual([]);
-        if (at !== ruleStep) continue;
-        await expectToFitProjector(page);
-        await click(page, "Sum it up: the rule");
-        expect(await page.locator(".rule").textContent()).toContain(rule);
-        const card = (await page.locator(".rule").boundingBox())!;
-        expect(card.y + card.height).toBeLessThan(viewport.height - 60);
-      }
-      await page.locator(".pager .primary").click();
-      await settled(page);
+  it.each(lessons)("walks through $id, with caption and picture on the first screen", async ({ id, runs, rule }) => {
+    const { page, errors } = shared;
+    await page.goto(`${urls[site]}#lesson/${id}`);
+    const steps = runs.flatMap((run) => run.steps);
+    const ids = stepIdsOf({ runs });
+    const ruleStep = steps.findLastIndex(({ part }) => part !== "play");
+    // Axe takes most of the time, so it sees one step of each lesson, and each site another kind of step.
+    const audited = site === "served" ? steps.findIndex(({ question }) => question) : ruleStep;
+    for (const [at, { title, question, verdict, game }] of steps.entries()) {
+      if (at > 0) await page.locator(".pager .primary").click();
+      await page.locator(drawingOfStep(at)).waitFor();
+      expect(await titleOf(page)).toBe(title);
+      await page.waitForURL(({ hash }) => hash === `#lesson/${id}/${ids[at]}`);
+      const main = page.locator("main[data-main=state] .state, main:not([data-main=state]) .space-time");
+      const picture = (await main.boundingBox())!;
+      expect(picture.y + picture.height, title).toBeLessThan(viewport.height);
+      expect(await page.evaluate("document.documentElement.scrollWidth"), title).toBe(viewport.width);
+      expect(await page.locator(".outcome.violated").count()).toBe(Number(verdict === "violated"));
+      if (game === undefined) expect(await page.locator(".code mark").textContent()).not.toBe("");
+      else await win(page, game.solution);
+      if (question !== undefined) await click(page, question.options.find(({ isRight }) => isRight)!.text);
+      if (at === 0) expect(await page.locator(".exercise").count()).toBe(0);
+      if (at === audited || game !== undefined) expect(await seriousFindings(page)).toEqual([]);
+      if (at !== ruleStep) continue;
+      await expectToFitProjector(page);
+      await click(page, "Sum it up: the rule");
       expect(await page.locator(".rule").textContent()).toContain(rule);
-      expect(await page.locator(".exercise code").allTextContents()).toEqual(
-        exercises.filter(({ lesson }) => lesson === id).map(({ name }) => `npx quorate exercise start ${name}`),
-      );
-      const next = lessons[lessons.findIndex((one) => one.id === id) + 1];
-      expect(await page.locator(".pager .primary").getAttribute("href")).toBe(next ? `#lesson/${next.id}` : "#lessons");
-      expect(errors.splice(0)).toEqual([]);
-    },
-  );
+      const card = (await page.locator(".rule").boundingBox())!;
+      expect(card.y + card.height).toBeLessThan(viewport.height - 60);
+    }
+    await page.locator(".pager .primary").click();
+    await settled(page);
+    expect(await page.locator(".rule").textContent()).toContain(rule);
+    expect(await page.locator(".exercise code").allTextContents()).toEqual(
+      exercises.filter(({ lesson }) => lesson === id).map(({ name }) => `npx quorate exercise start ${name}`),
+    );
+    const next = lessons[lessons.findIndex((one) => one.id === id) + 1];
+    expect(await page.locator(".pager .primary").getAttribute("href")).toBe(next ? `#lesson/${next.id}` : "#lessons");
+    expect(errors.splice(0)).toEqual([]);
+  });
 
   it("lists a lecturer's lesson first, shows its words as text, and plays its game", async () => {
     const page = await open(`${urls[site]}#lessons`, { viewport, colorScheme });

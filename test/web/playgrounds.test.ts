@@ -11,7 +11,6 @@ import type { Goal } from "../../src/tools/lesson-engine/playground/playground.t
 import { sessionText } from "../../src/tools/lesson-engine/playground/session-link.ts";
 import { seriousFindings } from "./accessibility.ts";
 import { newPage, open, serve } from "./browser.ts";
-import { lessonSample } from "./lesson-sample.ts";
 import {
   buttonOf,
   choose,
@@ -102,9 +101,9 @@ const solve = async (page: Page, venue: Venue, goal: Goal): Promise<void> => {
 };
 
 describe.each([
-  { name: "desktop", options: desktop, first: 1 },
-  { name: "phone", options: phone, first: 7 },
-])("on a $name", ({ options, first }) => {
+  { name: "desktop", options: desktop },
+  { name: "phone", options: phone },
+])("on a $name", ({ options }) => {
   let shared: Awaited<ReturnType<typeof newPage>>;
   beforeAll(async () => {
     shared = await newPage(options);
@@ -113,7 +112,7 @@ describe.each([
   });
   afterAll(() => shared.page.close());
 
-  it.each(lessonSample(first))("every goal of $id that has a solution is won", async (lesson) => {
+  it.each(lessons)("every goal of $id that has a solution is won", async (lesson) => {
     const [{ page, errors }, venue] = [shared, playgroundOf(lesson)!];
     const goals = venue.playground.goals.filter(({ solution }) => solution !== undefined);
     if (goals.length === 0) await follow(page, `${url}#lesson/${lesson.id}/play`);

@@ -8,17 +8,15 @@ import { markupOf } from "../../tools/trace/svg/markup.ts";
 import { Engine } from "./engine.ts";
 import { plainRequest, type RunRequest } from "./run-request.ts";
 
-const isCampaign = process.env["QUORATE_CAMPAIGN"] === "1";
 const { answers } = new Engine("test", () => 0);
 
 /**
  * The settings to test: the defaults, and then one changed parameter at a time. A choice takes each of its options, and
- * a number its minimum and a value above its default. Only `npm run campaign` varies parameters other than `n`.
+ * a number its minimum and a value above its default.
  */
 const settingsOf = ({ parameters }: Scenario): RunRequest["set"][] => [
   {},
   ...Object.entries(parameters).flatMap(([name, definition]): RunRequest["set"][] => {
-    if (!isCampaign && name !== "n") return [];
     if (definition.type === "boolean") return [{ [name]: !definition.default }];
     const values =
       "options" in definition ? definition.options : [definition.min, Math.min(definition.max, definition.default + 1)];

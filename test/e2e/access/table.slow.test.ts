@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { isHealthMethod, methodNames } from "../../../src/service/server/frontends/etcd/schema/methods.ts";
 import { guardedKinds } from "../../../src/service/store/auth/permits.ts";
+import { firstSeed } from "../../support/scale.ts";
 import { rows } from "./rows.ts";
 import { runTable } from "./table.ts";
 
@@ -14,7 +15,13 @@ it("has a row for each method of etcd, and for each kind of request to the store
 });
 
 it("permits and refuses a sample of the table of operations, protocols and users", async () => {
-  const { faults, permitted, refused } = await runTable((cell) => cell % 17 === 0);
+  const { faults, permitted, refused } = await runTable((cell) => (cell + firstSeed) % 17 === 1);
   expect(faults).toEqual([]);
   expect(Math.min(permitted, refused)).toBeGreaterThan(40);
+});
+
+it("permits and refuses every operation, over every protocol, for every user, at leader and follower", async () => {
+  const { faults, permitted, refused } = await runTable(() => true);
+  expect(faults).toEqual([]);
+  expect(Math.min(permitted, refused)).toBeGreaterThan(1_000);
 });

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { describe, expect, it } from "vitest";
 import type { MemberList } from "../../../src/cli/commands/learn/swim/belief-table.ts";
-import { readDatagram } from "../../../src/cli/commands/learn/swim-socket.ts";
+import { readDatagram } from "../../../src/cli/commands/learn/swim/swim-socket.ts";
 import { quorateHere, startQuorate } from "./command.ts";
 
 describe("quorate swim", () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { KeyValueClient } from "../../../src/service/client/index.ts";
+import { runsOf } from "../../support/scale.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 import { callWrongly } from "./wrong-arguments.ts";
 
@@ -43,7 +44,7 @@ describe("a wrong argument", () => {
   it("a wrong argument never closes the client or misreports the call's outcome", async () => {
     await using replicas = await LocalReplicas.start({ replicas: 1 });
     await using client = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile });
-    expect(await callWrongly(client, 1_000)).toEqual([]);
+    expect(await callWrongly(client, runsOf(1_000, 10_000))).toEqual([]);
     expect(replicas.failures).toEqual([]);
   });
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { runsOf } from "../../../../test/support/scale.ts";
 import { replicate } from "../../../course/service-scenarios/replication/replicate.ts";
 import type { CallMaker } from "../../../course/service-scenarios/replication/service-workload.ts";
 import { fileName } from "../../../model/files/checked-file.ts";
@@ -63,7 +64,7 @@ const leftoversOf = (machine: NodeMachine): readonly string[] | undefined => {
     .filter((name) => !needed.includes(name));
 };
 
-const runs = process.env["QUORATE_CAMPAIGN"] === undefined ? 25 : 1_000;
+const runs = runsOf(25, 1_000);
 
 describe.each([
   ["with checkpoints", scenarioWith({})],

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { runsOf } from "../../../../test/support/scale.ts";
 import { isQuery } from "../formats/function-names.ts";
 import { type RecordedHistory, readHistory, readHistoryFiles } from "../formats/recorded-history.ts";
 import { guessModel } from "../models/guess-model.ts";
@@ -9,7 +10,7 @@ import type { ObjectConsistency } from "./object-checkers.ts";
 
 type Line = Omit<Partial<EventLine>, "process"> & { readonly process: unknown };
 
-const seeds = process.env["QUORATE_CAMPAIGN"] === "1" ? 2_000 : 12;
+const seeds = runsOf(12, 2_000);
 
 const jsonLines = (lines: readonly Line[]): string => lines.map((line) => `${JSON.stringify(line)}\n`).join("");
 

@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url";
 import { assertHolds } from "quorate/testing";
 import { expect, it } from "vitest";
 import { quorate } from "../../e2e/cli/command.ts";
+import { firstSeed, freshSeeds, runsOf } from "../../support/scale.ts";
 
 /** Each example exports the system `broken`, and all but liferaft also export `repaired`. */
 const urlOf = (example: string, name: string): URL =>
@@ -21,12 +22,14 @@ it("finds the double charge, and shows the lost reply in at most ten rows", () =
   expect(report.match(/^[ !] +\d* +\d+\.\d {2}/gm)!.length).toBeLessThanOrEqual(10);
 });
 
-it("the repaired shop holds for 1,000 seeds", () => assertHolds(urlOf("shop", "repaired"), { runs: 1_000 }));
+it("the repaired shop holds", () =>
+  assertHolds(urlOf("shop", "repaired"), { seed: firstSeed, runs: runsOf(100, 1_000) }));
 
 it("finds the increment that an unfenced lock loses within 100 seeds", () =>
   expect(failureOf("counter")).toMatch(/two increments return \d.*pauses/s));
 
-it("the fenced counter holds for 200 seeds", () => assertHolds(urlOf("counter", "repaired"), { runs: 200 }));
+it("the fenced counter holds", () =>
+  assertHolds(urlOf("counter", "repaired"), { seed: firstSeed, runs: runsOf(50, 200) }));
 
 it("finds within 100 seeds that liferaft commits two commands at one index", () =>
   expect(failureOf("liferaft")).toMatch(/index \d is committed as \w+ and as \w+/));
@@ -38,8 +41,8 @@ const hashesOf = (example: string, seeds: readonly string[]): object => {
   return JSON.parse(execFileSync(process.execPath, args, { encoding: "utf8" })).hashes;
 };
 
-it.each(["shop", "counter", "liferaft"])("%s: 200 seeds give equal hashes in another process and order", (example) => {
-  const seeds = Array.from({ length: 200 }, (_, at) => `${at + 1}`);
+it.each(["shop", "counter", "liferaft"])("%s: seeds give equal hashes in another process and order", (example) => {
+  const seeds = freshSeeds(runsOf(30, 200)).map(String);
   const forwards = hashesOf(example, seeds);
   expect(new Set(Object.values(forwards)).size).toBe(seeds.length);
   expect(hashesOf(example, seeds.toReversed())).toEqual(forwards);

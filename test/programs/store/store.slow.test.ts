@@ -4,17 +4,19 @@ import { assertHolds } from "quorate/testing";
 import { expect, it } from "vitest";
 import { quorate } from "../../e2e/cli/command.ts";
 import { unpack } from "../../released/release.ts";
+import { firstSeed, runsOf } from "../../support/scale.ts";
 import { releasedFolder } from "./builds.ts";
 
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 
-const seedsPerTest = 200;
-const firstSeeds = Array.from({ length: 10 }, (_, at) => 1 + at * seedsPerTest);
+const seedsPerTest = runsOf(30, 200);
+const batches = Array.from({ length: runsOf(1, 10) }, (_, at) => at);
 
 it("a replica catches up although it has missed the entry that added the leader", () =>
   assertHolds(new URL("absent-member.system.ts", import.meta.url), { runs: 5 }));
 
-it.each(firstSeeds)("the store keeps its promises under all faults, from seed %i on", (seed) => {
+it.each(batches)("the store keeps its promises under all faults, in batch %i of seeds", (batch) => {
+  const seed = firstSeed + batch * seedsPerTest;
   const seeds = ["--seed", `${seed}`, "--runs", `${seedsPerTest}`, "--shrink-steps", "1"];
   const { status, stdout, stderr } = quorate(["run", `${pathOf("store.system.ts")}#current`, ...seeds]);
   expect(status, stdout + stderr).toBe(0);

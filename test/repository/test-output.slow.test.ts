@@ -12,6 +12,16 @@ for (const folder of ["src", "test"].map((name) => join(clone.folder, name)))
   for (const file of readdirSync(folder, { recursive: true, encoding: "utf8" }))
     if (file.endsWith(".test.ts")) rmSync(join(folder, file));
 writeFiles(clone.folder, {
+  "test/features.mjs": `export const features = {
+    sums: { works: "src/model/passing.test.ts: pass", refuses: "src/model/passing.test.ts: is renamed" },
+    seeds: { works: "src/model/seeds.slow.test.ts: in the core", refuses: "src/model/removed.slow.test.ts" },
+  };`,
+  "test/costs.json": "{}",
+  ".ci/rotation": "7\n",
+  "src/model/seeds.slow.test.ts": testFile(`
+    import { firstSeed } from "../../test/support/scale.ts";
+    it("is in the core", () => expect(firstSeed).toBe(14_001));
+    it("only rotates", () => expect("the slice").toBe("not run"));`),
   "src/model/passing.test.ts": testFile('it("passes", () => console.log("from a passing test"));'),
   "src/model/failing.test.ts": testFile(`
     describe("a sum", () => it("is wrong", () => {
@@ -35,7 +45,7 @@ const summary = stdout.slice(stdout.indexOf("── summary"));
 
 describe("npm test", () => {
   it("prints nothing about a file that passes", () => {
-    expect(output).not.toMatch(/passing|costly/);
+    expect(output).not.toMatch(/passing test|costly/);
   });
 
   it("prints the name, diff and console output of a failed test, and unhandled errors", () => {
@@ -52,8 +62,12 @@ describe("npm test", () => {
     expect(summary).toContain("failed: src/model/failing.test.ts\n    a sum > is wrong\n");
     expect(summary).toContain("failed: src/model/unloadable.test.ts\n    thrown while loading\n");
     expect(summary).toContain("failed: test/stray.test.ts\n    unhandled error: never caught\n");
-    expect(summary).toContain("5 files, 3 passed, 3 failed");
+    expect(summary).toContain("5 files, 3 passed, 4 failed");
     expect(status).toBe(1);
+  });
+
+  it("fails if a test of a feature has another name", () => {
+    expect(summary.replace(/\s+/g, " ")).toContain('names a test that does not exist, for "sums": is renamed');
   });
 
   it("charges a file for the time of the processes that it starts", () => {
@@ -61,5 +75,20 @@ describe("npm test", () => {
     const costs = clone.run("scripts/test-costs.mjs").stdout;
     expect(costs).toMatch(new RegExp(`^ +${cpuSeconds} +\\S+ +test/costly.test.ts$`, "m"));
     expect(/✘ tests .* s CPU/.test(summary)).toBe(process.platform === "linux");
+  });
+});
+
+describe("the stages of .ci/run", () => {
+  it("the core runs only the features' tests, from the number's seed, and notices a file that is gone", () => {
+    const core = clone.run("scripts/test.mjs", "core");
+    expect(core.stdout).toMatch(/failed: src\/model\/removed.slow.test.ts\n.*1 file, 1 passed, 1 failed/s);
+    expect(core.status).toBe(1);
+  });
+
+  it("a slice runs the other tests, and says how to repeat a failure", () => {
+    const slice = clone.run("scripts/test.mjs", "slice");
+    expect(slice.stdout).toContain("failed: src/model/seeds.slow.test.ts\n    only rotates\n");
+    expect(slice.stdout).toContain("QUORATE_FIRST_SEED=14001 npx vitest run FILE");
+    expect(slice.status).toBe(1);
   });
 });

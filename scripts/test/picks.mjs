@@ -1,0 +1,13 @@
+// A *pick* selects tests: `{ file, pattern }`. The pattern is the source of a regular expression for the full names of
+// tests, in which a space joins a test to its `describe`. A pick without a pattern selects the whole file.
+
+export const wholeFiles = (files) => files.map((file) => ({ file }));
+
+export const escaped = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+
+/** One pick for each file, in the order of the first ones. */
+export function merged(picks) {
+  const patterns = new Map();
+  for (const { file, pattern } of picks) patterns.set(file, [...(patterns.get(file) ?? []), pattern]);
+  return [...patterns].map(([file, all]) => (all.includes(undefined) ? { file } : { file, pattern: all.join("|") }));
+}

@@ -1,0 +1,62 @@
+// Divides the tests into slices of equal cost. One number chooses the slice that `.ci/run` adds to the core, and the
+// first seed of the searches that must hold.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { refuse, root } from "../build/setup.mjs";
+import { escaped } from "./picks.mjs";
+
+const numberMax = 1_000_000;
+/** With this distance between the first seeds of two numbers, every seed fits into 31 bits. */
+const seedsPerNumber = 2_000;
+export const sliceSeconds = 600;
+/** A single test that takes longer runs only in the campaign. */
+export const testSecondsMax = 300;
+/** A file that takes longer rotates in pieces of about this cost. */
+export const pieceSecondsMax = 120;
+/** The cost of a file that has none stored. */
+const unmeasuredSeconds = 10;
+
+export function rotationNumber() {
+  const variable = process.env.QUORATE_ROTATION;
+  const text = variable ?? readFileSync(join(root, ".ci", "rotation"), "utf8").trim();
+  if (/^[1-9]\d*$/.test(text) && Number(text) <= numberMax) return Number(text);
+  const place = variable === undefined ? ".ci/rotation" : "QUORATE_ROTATION";
+  return refuse(64, `${place} must be a whole number from 1 to ${numberMax}, but it is "${text}".`);
+}
+
+export const firstSeedOf = (number) => number * seedsPerNumber + 1;
+
+const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);
+const anyOf = (tests) => `(?:${tests.map(([name]) => escaped(name)).join("|")})$`;
+
+/**
+ * The picks of a file, each with its cost. The last one selects all tests that have no stored cost of their own, so
+ * new and renamed tests rotate too.
+ */
+function piecesOf(file, { seconds = unmeasuredSeconds, setupSeconds = 0, tests: costs = {} } = {}) {
+  const tests = Object.entries(costs);
+  if (tests.length === 0) return [{ file, seconds }];
+  const costOf = (group) => sum(group.map(([, cost]) => cost));
+  const groups = [];
+  for (const test of tests.filter(([, cost]) => cost <= testSecondsMax)) {
+    if (groups.length === 0 || costOf([...groups.at(-1), test]) > pieceSecondsMax) groups.push([]);
+    groups.at(-1).push(test);
+  }
+  return [
+    ...groups.map((group) => ({ file, pattern: `^${anyOf(group)}`, seconds: setupSeconds + costOf(group) })),
+    { file, pattern: `^(?!${anyOf(tests)})`, seconds: Math.max(0, seconds - costOf(tests)) },
+  ];
+}
+
+/** Each piece goes to the slice that is cheapest so far, the costliest piece first. That mixes the kinds of tests. */
+export function slicesOf(files, costs) {
+  const pieces = files.flatMap((file) => piecesOf(file, costs[file]));
+  const count = Math.max(1, Math.ceil(sum(pieces.map(({ seconds }) => seconds)) / sliceSeconds));
+  const slices = Array.from({ length: count }, () => ({ seconds: 0, picks: [] }));
+  for (const { seconds, ...pick } of pieces.toSorted((one, other) => other.seconds - one.seconds)) {
+    const slice = slices.reduce((cheapest, next) => (next.seconds < cheapest.seconds ? next : cheapest));
+    slice.seconds += seconds;
+    slice.picks.push(pick);
+  }
+  return slices;
+}

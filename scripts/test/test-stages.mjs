@@ -1,0 +1,47 @@
+// The stages that run tests.
+import { corePicks } from "./core.mjs";
+import { saveCosts, storedCosts } from "./costs.mjs";
+import { firstSeedOf, rotationNumber, slicesOf } from "./rotation.mjs";
+import { runTests } from "./run-tests.mjs";
+import { isFast, needsLargeTools, testFiles } from "./test-files.mjs";
+
+async function runMeasured(name, selection) {
+  const result = await runTests(selection);
+  saveCosts(name, result.ended);
+  return result;
+}
+
+/** A stage whose searches begin at the seed of the rotation number. `picksOf` receives that number. */
+export const seededStage = (name, picksOf) => ({
+  name,
+  run: async () => {
+    const number = rotationNumber();
+    const seed = firstSeedOf(number);
+    console.log(`rotation number ${number}: first seed ${seed}`);
+    const result = await runMeasured(name, { picks: picksOf(number), variables: { QUORATE_FIRST_SEED: `${seed}` } });
+    const variables = `${process.env.QUORATE_CAMPAIGN === "1" ? "QUORATE_CAMPAIGN=1 " : ""}QUORATE_FIRST_SEED=${seed}`;
+    const repeat = result.ok ? [] : [`To repeat a file: ${variables} npx vitest run FILE`];
+    return { ...result, summary: [...result.summary, ...repeat] };
+  },
+});
+
+export const fastStage = {
+  name: "tests",
+  run: () => runMeasured("tests", { picks: corePicks().filter(({ file }) => isFast(file)) }),
+};
+
+/** The rest of the core. */
+export const coreStage = seededStage("core", () => corePicks().filter(({ file }) => !isFast(file)));
+
+/** Fast files rotate too, because `npm test` always gives them the same seeds. */
+export function rotatingFiles() {
+  const whole = corePicks().filter(({ file, pattern }) => pattern === undefined && !isFast(file));
+  return testFiles().filter((test) => !needsLargeTools(test) && !whole.some(({ file }) => file === test));
+}
+
+export const sliceStage = seededStage("slice", (number) => {
+  const slices = slicesOf(rotatingFiles(), storedCosts());
+  const at = (number - 1) % slices.length;
+  console.log(`slice ${at + 1} of ${slices.length}: ${Math.round(slices[at].seconds)} s of stored costs`);
+  return slices[at].picks;
+});

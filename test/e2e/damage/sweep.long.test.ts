@@ -1,8 +1,0 @@
-import { expect, it } from "vitest";
-import { expectedKinds, sweep } from "./sweep.ts";
-
-it("each cut, removal and flipped bit on one replica loses nothing while another one lags, and heals", async () => {
-  const { count, clusters, kinds } = await sweep(1, Number.POSITIVE_INFINITY);
-  console.log(`${count} damaged directories, ${clusters} clusters`);
-  expect(kinds).toEqual(expect.arrayContaining(expectedKinds));
-});

@@ -1,0 +1,53 @@
+import { spawnSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
+import { describe, expect, it } from "vitest";
+import { storedCosts } from "../../scripts/test/costs.mjs";
+import { firstSeedOf, sliceSeconds, slicesOf } from "../../scripts/test/rotation.mjs";
+import { rotatingFiles } from "../../scripts/test/test-stages.mjs";
+
+type Slice = { seconds: number; picks: { file: string; pattern?: string }[] };
+
+const timesSelected = (slices: Slice[], file: string, name: string): number =>
+  slices.flatMap(({ picks }) => picks).filter((pick) => pick.file === file && new RegExp(pick.pattern ?? "").test(name))
+    .length;
+
+describe("the slices", () => {
+  const names = ["a (b)", "a (b) c", "a", "$1 * [2]", "five minutes"];
+  const tests = { ...Object.fromEntries(names.map((name, at) => [name, at < 4 ? 50 : 300])), longer: 301 };
+  const slices: Slice[] = slicesOf(["large", "small", "new"], {
+    large: { seconds: 900, setupSeconds: 5, tests },
+    small: { seconds: 100 },
+  });
+
+  it("select each test once, also a new one", () => {
+    for (const name of [...names, "a new test", "longer than before"])
+      expect(timesSelected(slices, "large", name), name).toBe(1);
+    expect([timesSelected(slices, "small", "any"), timesSelected(slices, "new", "any")]).toEqual([1, 1]);
+  });
+
+  it("leave out a test of more than five minutes", () => {
+    expect(timesSelected(slices, "large", "longer")).toBe(0);
+  });
+
+  it("of this repository take about ten minutes each", () => {
+    for (const { seconds } of slicesOf(rotatingFiles(), storedCosts())) {
+      expect(seconds).toBeGreaterThan(0.8 * sliceSeconds);
+      expect(seconds).toBeLessThan(1.05 * sliceSeconds);
+    }
+  });
+});
+
+describe("the rotation number", () => {
+  it("gives other seeds than those of npm test, and none beyond 31 bits", () => {
+    expect([1, 2, 1_000_000].map(firstSeedOf)).toEqual([2_001, 4_001, 2_000_000_001]);
+  });
+
+  it("is refused if it is not a whole number", () => {
+    const env = { ...process.env, QUORATE_ROTATION: "1e3" };
+    const cwd = fileURLToPath(new URL("../..", import.meta.url));
+    expect(spawnSync(process.execPath, ["scripts/test.mjs", "slice"], { cwd, env, encoding: "utf8" })).toMatchObject({
+      status: 64,
+      stderr: 'quorate: QUORATE_ROTATION must be a whole number from 1 to 1000000, but it is "1e3".\n',
+    });
+  });
+});
