@@ -8,8 +8,6 @@ import { isCampaign } from "./test/support/scale.ts";
 const allFiles = testFiles();
 const filesOf = (project: string): string[] => allFiles.filter((file) => projectOf(file) === project);
 
-const measureFile = "scripts/test/measure-file.mjs";
-
 /**
  * The files of a worker share their modules, since loading them for each file would take minutes. Node itself loads them:
  * see native-typescript.mjs.
@@ -17,6 +15,7 @@ const measureFile = "scripts/test/measure-file.mjs";
 const workers = {
   pool: "forks" as const,
   isolate: false,
+  setupFiles: ["scripts/test/measure-file.mjs", "test/support/fast-check-seed.ts"],
   experimental: { viteModuleRunner: false, nodeLoader: false },
   execArgv: [
     "--no-warnings",
@@ -35,7 +34,6 @@ const workers = {
 
 const withProcesses = {
   ...workers,
-  setupFiles: [measureFile],
   hookTimeout: 600_000,
   expect: { poll: { timeout: 60_000 } },
 } satisfies TestProjectInlineConfiguration["test"];
@@ -57,7 +55,6 @@ export default defineConfig({
           ...workers,
           name: "pure",
           include: filesOf("pure"),
-          setupFiles: [measureFile, "test/support/fast-check-seed.ts"],
           // Both cores of a small machine; by itself vitest would leave one of two to others.
           maxWorkers: Math.max(2, availableParallelism() - 1),
           sequence: { groupOrder: 0 },

@@ -1,8 +1,9 @@
 import { expect, it } from "vitest";
+import { firstSeed } from "../support/scale.ts";
 import { chaos, resultOf } from "./run-chaos.ts";
 
 it("the chaos run injects every fault and finds the history linearizable", () => {
-  const { status, stdout, stderr } = chaos("--seconds", "3", "--seed", "1", "--json");
+  const { status, stdout, stderr } = chaos("--seconds", "3", "--seed", `${firstSeed}`, "--json");
   const result = resultOf(stdout === "" ? `{"violations": [${JSON.stringify(stderr)}]}` : stdout);
   expect(result.violations).toEqual([]);
   expect(result.neverHappened).toEqual([]);

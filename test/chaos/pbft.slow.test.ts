@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from "vitest";
+import { firstSeed } from "../support/scale.ts";
 import { chaos, resultOf, run, script } from "./run-chaos.ts";
 
 describe("the chaos run with PBFT", () => {
@@ -8,7 +9,15 @@ describe("the chaos run with PBFT", () => {
   });
 
   it("finds no violation with one Byzantine replica", () => {
-    const { status, stdout, stderr } = chaos("--consensus", "pbft", "--seconds", "60", "--seed", "1", "--json");
+    const { status, stdout, stderr } = chaos(
+      "--consensus",
+      "pbft",
+      "--seconds",
+      "60",
+      "--seed",
+      `${firstSeed}`,
+      "--json",
+    );
     const result = resultOf(stdout === "" ? `{"violations": [${JSON.stringify(stderr)}]}` : stdout);
     expect(result.violations).toEqual([]);
     expect(result.neverHappened).toEqual([]);

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { drawing } from "../support/drawing.ts";
+import { firstSeed } from "../support/scale.ts";
 import { Load } from "./load.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 import { releases } from "./release.ts";
@@ -12,7 +13,7 @@ it.each(releases)(
     await using cluster = await MixedCluster.of(release, "key-value");
     await cluster.startAll("released");
     await using load = await Load.start(cluster);
-    const draw = drawing(20);
+    const draw = drawing(firstSeed + 19);
     for (let round = 0; round < rounds; round++) {
       const id = draw(3);
       await cluster.stop(id, draw(2) === 0 ? "SIGTERM" : "SIGKILL");

@@ -2,6 +2,7 @@ import { findScenario } from "../../src/course/lab/index.ts";
 import type { SystemModel } from "../../src/model/index.ts";
 import { type Counterexample, prepare, runCampaign } from "../../src/tools/simulator/index.ts";
 import { untilFound } from "../conformance/until-found.ts";
+import { searchThatMustHold } from "./must-hold.ts";
 
 /** Overrides for a scenario. */
 export interface Change {
@@ -36,7 +37,7 @@ export const runsOf = (
   runs: number,
   change: Change = {},
 ): { readonly violated: readonly string[]; readonly unexercised: readonly string[] } => {
-  const { verdicts } = runCampaign(prepared(id, change), { runs, cover: "outside" });
+  const { verdicts } = searchThatMustHold(prepared(id, change), { runs, cover: "outside" });
   return {
     violated: verdicts.filter(({ verdict }) => verdict === "violated").map(({ property }) => property),
     unexercised: verdicts.filter(({ exercised }) => exercised === 0).map(({ property }) => property),

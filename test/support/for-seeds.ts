@@ -3,11 +3,11 @@ import { assert } from "vitest";
 import { describe, seeded } from "../../src/model/index.ts";
 import type { Draw } from "../../src/tools/simulator/index.ts";
 import { drawFrom } from "../../src/tools/simulator/scenario/workload.ts";
-import { freshSeeds, runsOf } from "./scale.ts";
+import { fixedAndFreshSeeds, runsOf } from "./scale.ts";
 
-/** Runs a random test with the seeds from `firstSeed` on, and with 20 times as many in the campaign. A failure names its seed. */
+/** Runs a random test with `count` seeds, and with 20 times as many in the campaign. A failure names its seed. */
 export const forSeeds = (count: number, run: (draw: Draw) => void): void => {
-  for (const seed of freshSeeds(runsOf(count, 20 * count))) {
+  for (const seed of fixedAndFreshSeeds(runsOf(count, 20 * count))) {
     try {
       run(drawFrom(seeded(seed)));
     } catch (error) {

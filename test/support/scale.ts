@@ -12,3 +12,12 @@ export const firstSeed: number = Number(process.env["QUORATE_FIRST_SEED"] ?? 1);
 
 /** Consecutive seeds from `firstSeed` on. */
 export const freshSeeds = (count: number): number[] => Array.from({ length: count }, (_, at) => firstSeed + at);
+
+/**
+ * For a search that must hold, and must also meet rare cases. New seeds may miss those by chance, so the seeds of
+ * `npm test`, which begin at `from`, come first.
+ */
+export const fixedAndFreshSeeds = (count: number, from = 1): number[] => [
+  ...Array.from({ length: count }, (_, at) => from + at),
+  ...(firstSeed === 1 ? [] : freshSeeds(count)),
+];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { drawing } from "../../../test/support/drawing.ts";
-import { runsOf } from "../../../test/support/scale.ts";
+import { firstSeed, runsOf } from "../../../test/support/scale.ts";
 import { decode, decodeWithin, encode, encodeCompact, PlainDataError } from "./plain.ts";
 
 const samples: readonly unknown[] = [
@@ -110,7 +110,7 @@ describe("decode", () => {
   });
 
   it("either rejects a mutated encoding or decodes it to a value that re-encodes to the same bytes", () => {
-    const draw = drawing(20_240_601);
+    const draw = drawing(firstSeed + 20_240_600);
     const encodings = samples.flatMap((value) => [encode(value), encodeCompact(value)]);
     const count = { taken: 0, refused: 0 };
     for (let round = 0; round < mutations; round++) {
@@ -124,7 +124,7 @@ describe("decode", () => {
   });
 
   it("either rejects random bytes or decodes them to a value that re-encodes to the same bytes", () => {
-    const draw = drawing(7);
+    const draw = drawing(firstSeed + 6);
     for (let round = 0; round < mutations / 5; round++) {
       isTaken(Uint8Array.from({ length: 1 + draw(40) }, (_, at) => (at === 0 ? 1 + (round & 1) : draw(256))));
     }

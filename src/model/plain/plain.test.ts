@@ -92,7 +92,7 @@ describe("plain data", () => {
         expect(diffPlain(a, b).length === 0).toBe(same);
         expect(equal(b, a)).toBe(same);
       }),
-      { numRuns: runsOf(1_000, 4_000), seed: 1 },
+      { numRuns: runsOf(1_000, 4_000) },
     );
     expect(seen.equal).toBeGreaterThan(30);
     expect(seen.different).toBeGreaterThan(30);

@@ -19,7 +19,7 @@ it("objects with repeated field names decode the same from the compact and the p
       const objects = many(keys);
       expect(JSON.stringify(decode(encodeCompact(objects)))).toBe(JSON.stringify(decode(encode(objects))));
     }),
-    { numRuns: 60, seed: 1 },
+    { numRuns: 60 },
   );
 });
 

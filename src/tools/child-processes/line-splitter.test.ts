@@ -17,7 +17,6 @@ it("gives the same lines however the stream is divided, even inside a character"
       const bytes = Buffer.from(lines.map((one) => `${one}\n`).join(""));
       expect(split(bytes, chunkBytes, 1_000)).toEqual(lines.map((one) => [one, true]));
     }),
-    { seed: 1 },
   );
 });
 

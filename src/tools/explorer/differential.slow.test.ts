@@ -1,10 +1,11 @@
 import { describe, expect, it } from "vitest";
+import { fixedAndFreshSeeds } from "../../../test/support/scale.ts";
 import { prepare, runCampaign } from "../simulator/index.ts";
 import { explore } from "./explore.ts";
 import type { ExploreOptions } from "./explore-options.ts";
 import { smallProtocol } from "./test-support/small-protocols.ts";
 
-const seeds = Array.from({ length: 60 }, (_, seed) => seed);
+const seeds = fixedAndFreshSeeds(60, 0);
 
 const verdictOf = (seed: number, options: ExploreOptions = {}): string => {
   const { verdicts, complete } = explore(prepare(smallProtocol, { seed }), { ...options, statesMax: 30_000 });

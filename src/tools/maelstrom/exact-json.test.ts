@@ -12,7 +12,7 @@ it("writes numbers as they were read, and leaves digits in strings alone", () =>
 it("keeps every 64-bit integer", () => {
   const keeps = (value: bigint): boolean =>
     isInteger(parseExact(`${value}`)) && toBigInt(parseExact(`${value}`)) === value;
-  fc.assert(fc.property(fc.bigInt(-(2n ** 63n), 2n ** 64n), keeps), { seed: 1 });
+  fc.assert(fc.property(fc.bigInt(-(2n ** 63n), 2n ** 64n), keeps));
   expect(isInteger(parseExact("1.0"))).toBe(false);
 });
 

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { EtcdClient } from "../../support/etcd-client.ts";
+import { freshSeeds } from "../../support/scale.ts";
 import { LocalReplicas } from "../service/local-replicas.ts";
 import { compareManagement, comparePasswords, enableAccess } from "./compared-access.ts";
 import { compareCalls, compareCompaction } from "./compared-calls.ts";
@@ -49,28 +50,39 @@ const compareRound = async (pair: ServerPair, requests: RandomRequests, calls: n
   await compareWatches(pair, requests, () => compareCalls(pair, requests, calls));
 };
 
-it.each([1, 2, 3, 4, 5, 6])("seed %i: 10,000 random requests get etcd's responses", (seed) =>
+it.each(freshSeeds(6))("seed %i: 10,000 random requests get etcd's responses", (seed) =>
   withServers(outcomes, async (pair) => {
     const requests = new RandomRequests(seed);
     while (pair.requests < requestsPerRun) await compareRound(pair, requests, 40);
   }),
 );
 
-it.each([7, 8, 9, 10])("seed %i: 10,000 random requests of users with changing roles get etcd's responses", (seed) =>
-  withServers(outcomesWithAccess, async (pair) => {
-    const requests = new RandomRequests(seed);
-    const sendAs = await enableAccess(pair);
-    sendAs("root");
-    await comparePasswords(pair);
-    while (pair.requests < requestsPerRun) {
+it.each(freshSeeds(10).slice(6))(
+  "seed %i: 10,000 random requests of users with changing roles get etcd's responses",
+  (seed) =>
+    withServers(outcomesWithAccess, async (pair) => {
+      const requests = new RandomRequests(seed);
+      const sendAs = await enableAccess(pair);
       sendAs("root");
-      requests.isRestricted = false;
-      for (let made = 0; made < 8; made++) await compareManagement(pair, requests);
-      const sender = requests.random.pick(["root", "ann", "ann", "ann", "bob", "bob", "anonymous", "forger"] as const);
-      sendAs(sender);
-      requests.isRestricted = sender !== "root";
-      for (let made = 0; made < 3; made++) await compareManagement(pair, requests);
-      await compareRound(pair, requests, 20);
-    }
-  }),
+      await comparePasswords(pair);
+      while (pair.requests < requestsPerRun) {
+        sendAs("root");
+        requests.isRestricted = false;
+        for (let made = 0; made < 8; made++) await compareManagement(pair, requests);
+        const sender = requests.random.pick([
+          "root",
+          "ann",
+          "ann",
+          "ann",
+          "bob",
+          "bob",
+          "anonymous",
+          "forger",
+        ] as const);
+        sendAs(sender);
+        requests.isRestricted = sender !== "root";
+        for (let made = 0; made < 3; made++) await compareManagement(pair, requests);
+        await compareRound(pair, requests, 20);
+      }
+    }),
 );

@@ -15,6 +15,7 @@ import { type Files, holdingFiles, nodeFiles } from "../../../src/service/host/i
 import { WriteAheadLog } from "../../../src/service/host/wal/write-ahead-log.ts";
 import { SimulatedDisk } from "../../../src/tools/simulator/engine/simulated-disk.ts";
 import { drawing } from "../../support/drawing.ts";
+import { firstSeed } from "../../support/scale.ts";
 
 /** A storage instance from its start until its crash. */
 interface Life {
@@ -59,7 +60,7 @@ const logOn = (name: string, files: Files): Disk => ({
 
 const simulated = (): Disk => {
   const disk = new SimulatedDisk();
-  const draw = drawing(9);
+  const draw = drawing(firstSeed + 8);
   let now = 0;
   return {
     name: "the disk of a simulated node",
@@ -110,7 +111,7 @@ describe.each([
   afterEach(() => rmSync(directory, { recursive: true }));
 
   it("recovers a prefix of whole frames that includes every durable one", async () => {
-    const draw = drawing(5);
+    const draw = drawing(firstSeed + 4);
     let value = 0;
     let lostSteps = 0;
     for (let crash = 0; crash < 12; crash++) {

@@ -6,7 +6,7 @@ import { digestOf } from "../../../src/service/wire/pbft/request-proof.ts";
 import { malformed } from "../../conformance/malformed.ts";
 import { type Below, drawing } from "../../support/drawing.ts";
 import { PbftGroup } from "../../support/pbft-group.ts";
-import { runsOf } from "../../support/scale.ts";
+import { firstSeed, runsOf } from "../../support/scale.ts";
 
 const traitor = 3;
 const correct = [0, 1, 2];
@@ -75,7 +75,7 @@ const liesOf = (group: PbftGroup, below: Below): readonly unknown[] => {
 describe("messages from a Byzantine replica", () => {
   it("a Byzantine replica's messages make no replica throw, and change no answer", async () => {
     const group = await PbftGroup.make();
-    const below = drawing(1);
+    const below = drawing(firstSeed);
     const first = group.put("key", "first");
     let puts = 0;
     const count = runsOf(2_000, 100_000);

@@ -1,15 +1,16 @@
 import { describe, expect, it } from "vitest";
 import { conformance } from "../../../../test/conformance/suite.ts";
+import { searchThatMustHold } from "../../../../test/support/must-hold.ts";
 import { failuresIn } from "../../../../test/support/outcomes.ts";
 import { runsOf } from "../../../../test/support/scale.ts";
-import { prepare, runCampaign } from "../../../tools/simulator/index.ts";
+import { prepare } from "../../../tools/simulator/index.ts";
 import { commandLogs, replicatedLogScenario } from "./replicated-log.scenario.ts";
 
 conformance([replicatedLogScenario], { seeds: runsOf(20, 1_000), elsewhere: ["Multi-Paxos"] });
 
 describe.each(Object.keys(commandLogs))("the log %s", (protocol) => {
   it("passes the common suite", () => {
-    const { verdicts } = runCampaign(prepare(replicatedLogScenario, { protocol }), {
+    const { verdicts } = searchThatMustHold(prepare(replicatedLogScenario, { protocol }), {
       runs: runsOf(15, 1_000),
       cover: "outside",
     });

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { ensureEqual, forSeeds } from "../../../../test/support/for-seeds.ts";
-import { runsOf } from "../../../../test/support/scale.ts";
+import { fixedAndFreshSeeds, runsOf } from "../../../../test/support/scale.ts";
 import { seeded } from "../../../model/index.ts";
 import { commandWorkMax, newMeter } from "../../../service/replication/apply/work.ts";
 import { coordinationFeature } from "../../../service/replication/entry.ts";
@@ -43,7 +43,7 @@ const expectSameChanges = (state: KeyValueState, model: ModelStore, request: Cha
 
 it("the store answers all commands and queries like its reference model, also after snapshots", () => {
   const exercised = new Set<string>();
-  for (let seed = 1; seed <= runsOf(100, 5_000); seed++) {
+  for (const seed of fixedAndFreshSeeds(runsOf(100, 5_000))) {
     const draw = drawFrom(seeded(seed));
     const seen: Seen = { revision: 1, leases: [] };
     let [state, model, timeMs] = [machine.init(), emptyModel, 0];

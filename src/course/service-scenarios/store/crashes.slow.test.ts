@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { runsOf } from "../../../../test/support/scale.ts";
+import { fixedAndFreshSeeds, runsOf } from "../../../../test/support/scale.ts";
 import type { NodeMachine } from "../../../model/index.ts";
 import { type Fault, type Prepared, prepare, runOnce } from "../../../tools/simulator/index.ts";
 import { storeScenario } from "./all-commands/store.scenario.ts";
@@ -26,7 +26,7 @@ const timesOfWrites = (seed: number): readonly number[] => {
 
 it("a single replica follows the model after a crash at each of its writes and syncs", () => {
   const seen = new Set<string>();
-  for (let seed = 1; seed <= runsOf(1, 40); seed++)
+  for (const seed of fixedAndFreshSeeds(runsOf(1, 40)))
     for (const writtenAt of timesOfWrites(seed)) {
       const at = writtenAt + 0.001;
       const crash: Fault = { kind: "crash", node: 0, at, recoverAt: at + 5 };

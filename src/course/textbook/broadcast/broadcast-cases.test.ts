@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { firstViolated } from "../../../../test/conformance/first-violated.ts";
-import { runsOf } from "../../../../test/support/scale.ts";
+import { fixedAndFreshSeeds, freshSeeds, runsOf } from "../../../../test/support/scale.ts";
 import { withProperties } from "../../../../test/support/with-properties.ts";
 import { encode } from "../../../model/index.ts";
 import { type AnyScenario, prepare, type RunResult, runOnce, type Scenario } from "../../../tools/simulator/index.ts";
@@ -17,7 +17,7 @@ describe("total order by Lamport clocks", () => {
   it("Lamport total order stays safe but blocks if a process crashes", () => {
     const prepared = prepare(lamportTotalOrderScenario, { f: 1 });
     const broken = new Set<string>();
-    for (let seed = 1; seed <= runsOf(100, 500); seed++) {
+    for (const seed of fixedAndFreshSeeds(runsOf(100, 500))) {
       const options = { cover: "outside", stopAtViolation: false } as const;
       for (const { property } of runOnce(prepared, { kind: "seed", seed, edits: [] }, options).violations)
         broken.add(property);
@@ -37,7 +37,7 @@ describe("total order by Lamport clocks", () => {
         plan: [{ kind: "crash", at: 0, node: 2 }] as const,
       }),
     } as unknown as AnyScenario;
-    for (let seed = 1; seed <= 100; seed++) {
+    for (const seed of freshSeeds(100)) {
       const { trace } = runOnce(prepare(silent), { kind: "seed", seed, edits: [] }, { trace: true, cover: "outside" });
       expect(trace?.events.filter(({ kind }) => kind === "answer")).toEqual([]);
     }

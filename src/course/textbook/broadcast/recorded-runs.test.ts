@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { freshSeeds } from "../../../../test/support/scale.ts";
 import { type AnyScenario, prepare, runOnce } from "../../../tools/simulator/index.ts";
 import { readTrace, writeTrace } from "../../../tools/trace/index.ts";
 import { detectorsScenarios } from "../detectors/scenarios.ts";
@@ -39,7 +40,7 @@ describe("checking a saved trace gives the same safety verdicts as the live run"
     (_, scenario) => {
       let broken = 0;
       for (let which = -1; which < (scenario.counterexamples?.length ?? 0); which++) {
-        for (let seed = 1; seed <= 4; seed++) {
+        for (const seed of freshSeeds(4)) {
           const { live, recorded, broken: violations } = verdicts(scenario, seed, which);
           expect(recorded, `seed ${seed}`).toEqual(live);
           broken += violations;

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { fixedAndFreshSeeds } from "../../../../test/support/scale.ts";
 import { seeded } from "../../../model/index.ts";
 import { prepare, runCampaign, runOnce } from "../../../tools/simulator/index.ts";
 import type { AnyFiniteProtocol, FiniteProtocol } from "./finite-protocol.ts";
@@ -137,7 +138,7 @@ describe("the scenario generals/two agrees with the analysis", () => {
     const protocol = alternatingMessengers(4);
     const prepared = prepare(twoGeneralsOf("two-generals/own", protocol), { loss: 0.3 }, { network: "fair-loss" });
     const results = new Set<string>();
-    for (let seed = 1; seed <= 200; seed++) {
+    for (const seed of fixedAndFreshSeeds(200)) {
       const { trace } = runOnce(prepared, { kind: "seed", seed, edits: [] }, { trace: true, stopAtViolation: false });
       const decisions = trace!.events.filter(({ kind }) => kind === "answer");
       const caught = trace!.events

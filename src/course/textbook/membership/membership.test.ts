@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { searchThatMustHold } from "../../../../test/support/must-hold.ts";
 import { runsOf } from "../../../../test/support/scale.ts";
 import { storyIndications } from "../../../../test/support/story-indications.ts";
-import { prepare, runCampaign, runOnce } from "../../../tools/simulator/index.ts";
+import { prepare, runOnce } from "../../../tools/simulator/index.ts";
 import { detectionPeriods, expectedDetectionPeriods } from "./detection-time.ts";
 import { swimScenario } from "./swim.scenario.ts";
 import { viewSynchronyScenario } from "./views.scenario.ts";
@@ -46,7 +47,7 @@ describe("view synchrony", () => {
   });
 
   it("view synchrony holds if a second process crashes during the view change", () => {
-    const { verdicts } = runCampaign(prepare(viewSynchronyScenario, { n: 5, f: 2 }), {
+    const { verdicts } = searchThatMustHold(prepare(viewSynchronyScenario, { n: 5, f: 2 }), {
       runs: runsOf(20, 1_000),
       cover: "outside",
     });

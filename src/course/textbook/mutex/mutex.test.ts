@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { searchThatMustHold } from "../../../../test/support/must-hold.ts";
 import { runsOf } from "../../../../test/support/scale.ts";
 import { storyIndications } from "../../../../test/support/story-indications.ts";
-import { prepare, runCampaign } from "../../../tools/simulator/index.ts";
+import { prepare } from "../../../tools/simulator/index.ts";
 import { fencingScenario } from "./fencing.scenario.ts";
 import { lateWriteAccepted } from "./late-write.story.ts";
 import { maekawaScenario } from "./permission.scenario.ts";
@@ -19,7 +20,10 @@ describe("Maekawa", () => {
   it.each([5, 7])(
     "Maekawa does not deadlock with %i processes, even if requests overtake each other in a queue",
     (n) => {
-      const { verdicts } = runCampaign(prepare(maekawaScenario, { n }), { runs: runsOf(20, 1_000), cover: "outside" });
+      const { verdicts } = searchThatMustHold(prepare(maekawaScenario, { n }), {
+        runs: runsOf(20, 1_000),
+        cover: "outside",
+      });
       expect(verdicts.map(({ verdict }) => verdict)).toEqual(["holds", "holds"]);
     },
   );

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { answersIn, answersOfStory } from "../../../../test/support/answers.ts";
-import { runsOf } from "../../../../test/support/scale.ts";
+import { freshSeeds, runsOf } from "../../../../test/support/scale.ts";
 import { prepare, type RunResult, runOnce, type Setup } from "../../../tools/simulator/index.ts";
 import { idsFrom } from "../roles.setup.ts";
 import { transact } from "../transactions/transaction-workload.setup.ts";
@@ -54,7 +54,7 @@ describe("B36, DSLabs lab 4", () => {
 });
 
 it("transactions and moves complete although every group loses a replica", () => {
-  for (const seed of idsFrom(1, runsOf(3, 100))) {
+  for (const seed of freshSeeds(runsOf(3, 100))) {
     const result = run(
       { f: 3, plan: [0, 3, 6].map((first) => ({ kind: "crash", at: 230, node: first + (seed % 3) })) },
       seed,

@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
 import { drawing } from "../../../../test/support/drawing.ts";
+import { firstSeed } from "../../../../test/support/scale.ts";
 import { CallTable } from "./call-table.ts";
 
 it("each call can be taken exactly once by its number, with thousands pending and in any order", () => {
-  const draw = drawing(11);
+  const draw = drawing(firstSeed + 10);
   const table = new CallTable<string>();
   const open = new Map<number, string>();
   let last = 0;

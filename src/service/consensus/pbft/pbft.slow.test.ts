@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { mutantsAreFound } from "../../../../test/conformance/mutants.ts";
 import { conformance } from "../../../../test/conformance/suite.ts";
-import { runsOf } from "../../../../test/support/scale.ts";
+import { fixedAndFreshSeeds, runsOf } from "../../../../test/support/scale.ts";
 import { pbftMutants } from "../../../course/service-scenarios/pbft/known-bugs.ts";
 import { pbftScenario } from "../../../course/service-scenarios/pbft/register.scenario.ts";
 import { prepare, runOnce } from "../../../tools/simulator/index.ts";
@@ -33,7 +33,7 @@ describe("a replica that lies as long as it runs", () => {
     (lies) => {
       const prepared = prepare(pbftScenario, { lies, clients: 1 });
       let viewChanges = 0;
-      for (let seed = 1; seed <= 8; seed++) {
+      for (const seed of fixedAndFreshSeeds(8)) {
         const run = runOnce(prepared, { kind: "seed", seed, edits: [] }, { trace: true, eventsMax: 50_000 });
         expect(run.violations).toEqual([]);
         viewChanges += run.trace!.events.filter(({ kind, name }) => kind === "note" && name === "enters view").length;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { runsOf } from "../../../../test/support/scale.ts";
+import { fixedAndFreshSeeds, runsOf } from "../../../../test/support/scale.ts";
 import type { NodeId } from "../../../model/index.ts";
 import {
   admitsLateVoter,
@@ -226,7 +226,7 @@ describe("the founding of a cluster", () => {
   it("founding never creates an empty cluster over a surviving voter's data, under random disk losses and crashes", () => {
     let served = 0;
     let stopped = 0;
-    for (let seed = 0; seed < runs; seed++) {
+    for (const seed of fixedAndFreshSeeds(runs, 0)) {
       const cluster = runFaults(seed, true);
       expect(cluster.violation, `seed ${seed}`).toBeNull();
       if (cluster.voters.some(({ disk }) => disk.commands.size > 0)) served++;
@@ -236,7 +236,7 @@ describe("the founding of a cluster", () => {
   });
 
   it("founding completes once all voters are up, after any crashes", () => {
-    for (let seed = 0; seed < runs; seed++) {
+    for (const seed of fixedAndFreshSeeds(runs, 0)) {
       const cluster = runFaults(seed, false);
       calmDown(cluster);
       expect(cluster.isFounded, `seed ${seed}`).toBe(true);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { damaged, drawing } from "../../../../test/support/drawing.ts";
+import { firstSeed } from "../../../../test/support/scale.ts";
 import { withoutStackTraces } from "../../../../test/support/without-stack-traces.ts";
 import { type EncodeTarget, encode } from "../../../model/index.ts";
 import { FrameError } from "../errors.ts";
@@ -55,7 +56,7 @@ const framesOf = (): Uint8Array => {
 describe("frames on the wire", () => {
   it("frames decode the same however the stream is split into chunks", () => {
     const stream = new Uint8Array([...framesOf(), ...heartbeatFrame, ...framesOf()]);
-    const draw = drawing(3);
+    const draw = drawing(firstSeed + 2);
     for (let round = 0; round < 2_000; round++) {
       const cutter = new FrameSplitter(1_000);
       const heard: unknown[] = [];
@@ -111,7 +112,7 @@ describe("frames on the wire", () => {
 
   it(`each of ${mutations} damaged streams gives messages or a FrameError, never another error`, () => {
     const stream = framesOf();
-    const draw = drawing(4);
+    const draw = drawing(firstSeed + 3);
     let refused = 0;
     let read = 0;
     for (let round = 0; round < mutations; round++) {
@@ -136,7 +137,7 @@ describe("frames on the wire", () => {
 
   it(`each of ${mutations} damaged greetings gives a hello, a refusal or a FrameError`, () => {
     const frames = [greetingOf(hello), greetingOf({ kind: "refused", reason: "cluster", message: "no" })];
-    const draw = drawing(5);
+    const draw = drawing(firstSeed + 4);
     const seen = { hello: 0, refused: 0, error: 0 };
     for (let round = 0; round < mutations; round++) {
       const cutter = new FrameSplitter(helloBytesMax);

@@ -1,6 +1,7 @@
 import { crc32 } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { drawing } from "../../../../test/support/drawing.ts";
+import { firstSeed } from "../../../../test/support/scale.ts";
 import { withoutStackTraces } from "../../../../test/support/without-stack-traces.ts";
 import { applyFrame, encode } from "../../../model/index.ts";
 import { LogCorruptError } from "../errors.ts";
@@ -63,7 +64,7 @@ const fateOf = (bytes: Uint8Array, images: readonly string[]): number | "refused
 describe("the reader of segments", () => {
   it(`each of ${mutations} damaged logs is either refused or recovered as a prefix`, async () => {
     const { bytes, end, images } = await threeBatches();
-    const draw = drawing(1);
+    const draw = drawing(firstSeed);
     const fates = new Map<number | "refused", number>();
     for (let round = 0; round < mutations; round++) {
       const damaged = bytes.slice(0, draw(8) === 0 ? draw(bytes.length) : bytes.length);
@@ -81,7 +82,7 @@ describe("the reader of segments", () => {
     const { bytes, end } = await threeBatches();
     const header = readSegmentHeader(bytes) as SegmentHeader;
     const start = 64;
-    const draw = drawing(2);
+    const draw = drawing(firstSeed + 1);
     let refused = 0;
     const body = bytes.slice(start + batchHeaderBytes, end);
     for (let round = 0; round < mutations; round++) {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { firstSeed } from "../../../../test/support/scale.ts";
 import { applyFrame, copyImage, type DiskImage, type Frame, type Write } from "../../../model/index.ts";
 import { DiskFullError, LogCorruptError, StorageFailedError } from "../errors.ts";
 import { MemoryFiles } from "../files/memory-files.ts";
@@ -150,7 +151,7 @@ describe("the write-ahead log", () => {
   it("compacts old segments, and recovers the same image from the remaining ones", async () => {
     const files = new MemoryFiles();
     let { log } = await openOn(files);
-    const draw = drawing(7);
+    const draw = drawing(firstSeed + 6);
     write(log, [set("identity", "kept for ever"), { kind: "cut-before", path: "empty", name: "log", index: 9 }], 1);
     for (let position = 2; position < 3_000; position++) {
       const frame: Write[] = [append({ position, body: "y".repeat(draw(60)) }), set(`r${draw(20)}`, position)];

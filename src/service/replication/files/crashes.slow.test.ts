@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { runsOf } from "../../../../test/support/scale.ts";
+import { fixedAndFreshSeeds, runsOf } from "../../../../test/support/scale.ts";
 import { replicate } from "../../../course/service-scenarios/replication/replicate.ts";
 import type { CallMaker } from "../../../course/service-scenarios/replication/service-workload.ts";
 import { fileName } from "../../../model/files/checked-file.ts";
@@ -72,7 +72,7 @@ describe.each([
 ])("a service with files %s", (_name, prepared) => {
   it("keeps its promises under torn files, bad reads, full disks and crashes", () => {
     const seen = new Set<string>();
-    for (let seed = 1; seed <= runs; seed++) {
+    for (const seed of fixedAndFreshSeeds(runs)) {
       const { violations, overdue, struck, marks } = runOnce(prepared, searchedSource(seed));
       expect({ seed, violations, overdue }).toEqual({ seed, violations: [], overdue: [] });
       for (const name of [...struck.keys(), ...marks.keys()]) seen.add(name);
@@ -89,7 +89,7 @@ describe.each([
 
   it("removes the files that neither its state nor its snapshot needs", () => {
     let [longest, inspected] = [0, 0];
-    for (let seed = 1; seed <= runs / 4; seed++) {
+    for (const seed of fixedAndFreshSeeds(runs / 4)) {
       // For each leftover, the steps that its replica has taken since.
       const ages = new Map<string, number>();
       const afterStep = (_event: number, node: number, machine: unknown): void => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { runsOf } from "../../../../test/support/scale.ts";
+import { fixedAndFreshSeeds, runsOf } from "../../../../test/support/scale.ts";
 import type { Operation } from "../history.ts";
 import { checkLinearizability } from "../linearizability/linearizability.ts";
 import { type KeyValueInput, keyValue } from "../specifications/key-value.ts";
@@ -184,7 +184,7 @@ describe("random histories with unique values", () => {
   it("verdicts, views and culprits agree with brute force", () => {
     const seen = { holds: 0, violated: 0, unknown: 0 };
     const runs = runsOf(400, 2_000);
-    for (let seed = 1; seed <= runs; seed++) {
+    for (const seed of fixedAndFreshSeeds(runs)) {
       const one = random(seed);
       const result = checkCausalConsistency(one, initial);
       const context = (): string => `seed ${seed}`;
@@ -213,7 +213,7 @@ describe("random histories with unique values", () => {
     const seen = { linearizable: 0, sequential: 0, causal: 0, neither: 0 };
     const oneReplica = { initial: 0, replicaOf: () => "A" };
     const runs = runsOf(300, 1_500);
-    for (let seed = 1; seed <= runs; seed++) {
+    for (const seed of fixedAndFreshSeeds(runs)) {
       const one = random(seed, { operations: 10, processes: 4 });
       const isCausal = checkCausalConsistency(one, initial).verdict === "holds";
       const isSequential = checkSequentialConsistency(one, store).verdict === "holds";
@@ -238,7 +238,7 @@ describe("random histories with unique values", () => {
   it("a store with causal broadcast is always causal, but not always sequentially consistent", () => {
     const seen = { sequential: 0, notSequential: 0, monotonicWrites: 0, writesFollowReads: 0 };
     const runs = runsOf(200, 1_000);
-    for (let seed = 1; seed <= runs; seed++) {
+    for (const seed of fixedAndFreshSeeds(runs)) {
       const one = causalStore(seededRandom(seed));
       const atOwn = { initial: 0, replicaOf: ({ process }: Op) => process };
       expect(checkCausalConsistency(one, initial).verdict, `seed ${seed}`).toBe("holds");

@@ -4,7 +4,7 @@
 
 import { expect, it } from "vitest";
 import { type Below, drawing } from "../../../../test/support/drawing.ts";
-import { runsOf } from "../../../../test/support/scale.ts";
+import { firstSeed, runsOf } from "../../../../test/support/scale.ts";
 import { isBefore, linesOf, randomSpans, type Span, type SpannedCall } from "../test-support/random-calls.ts";
 import { checked, textOf } from "../test-support/recorded-lines.ts";
 
@@ -107,7 +107,7 @@ it.each<[string, string, Kind<unknown>]>([
   ["interval", "set", set],
   ["final-interval", "set", set],
 ])("%s of a %s agrees with a search of all views", (consistency, model, kind) => {
-  const draw = drawing(1);
+  const draw = drawing(firstSeed);
   const isFinalOnly = consistency === "final-interval";
   const seen = { holds: 0, violated: 0, unknown: 0 };
   for (let run = 0; run < runsOf(700, 50_000); run++) {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { fixedAndFreshSeeds } from "../../../../test/support/scale.ts";
 import type { Operation } from "../history.ts";
 import { checkLinearizability } from "../linearizability/linearizability.ts";
 import type { CounterInput, SetInput, SetOutput } from "../specifications/collection-operations.ts";
@@ -57,7 +58,7 @@ describe("checkCounterInterval", () => {
       output: (draw: (bound: number) => number, { kind }: CounterInput) => (kind === "read" ? draw(9) - 2 : undefined),
     };
     const seen = { holds: 0, violated: 0, unknown: 0 };
-    for (let seed = 1; seed <= 250; seed++) {
+    for (const seed of fixedAndFreshSeeds(250)) {
       const history = randomHistory(seed, counter(), shape);
       const { verdict } = checkCounterInterval(history);
       seen[verdict]++;
@@ -138,7 +139,7 @@ describe("checkSetInterval", () => {
       },
     };
     const seen = { holds: 0, violated: 0, unknown: 0 };
-    for (let seed = 1; seed <= 250; seed++) {
+    for (const seed of fixedAndFreshSeeds(250)) {
       const history = randomHistory(seed, set<number>(), shape);
       const { verdict } = checkSetInterval(history);
       seen[verdict]++;

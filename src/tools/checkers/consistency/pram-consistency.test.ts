@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { fixedAndFreshSeeds } from "../../../../test/support/scale.ts";
 import { HistoryError, type Operation } from "../history.ts";
 import { keyValue } from "../specifications/key-value.ts";
 import { hasLegalOrder, inProgramOrder, isLegalOrder } from "../test-support/brute-force.ts";
@@ -52,7 +53,7 @@ describe("random histories with unique values", () => {
       output: (draw, { kind }) => (kind === "get" ? Math.min(draw(4), value) : undefined),
     };
     const seen = { holds: 0, violated: 0, unknown: 0 };
-    for (let seed = 1; seed <= 400; seed++) {
+    for (const seed of fixedAndFreshSeeds(400)) {
       value = 0;
       const history = randomHistory(seed, store, shape) as Operation<ReadWriteInput, number>[];
       const result = checkPramConsistency(history, initial);
@@ -85,7 +86,7 @@ describe("random histories with unique values", () => {
 
   it("a store with FIFO replication is always PRAM, but not always causal", () => {
     let notCausal = 0;
-    for (let seed = 1; seed <= 300; seed++) {
+    for (const seed of fixedAndFreshSeeds(300)) {
       const history = fifoStore(seededRandom(seed));
       expect(checkPramConsistency(history, initial).verdict, `seed ${seed}`).toBe("holds");
       if (checkCausalConsistency(history, initial).verdict === "violated") notCausal++;

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { drawing } from "../../../../test/support/drawing.ts";
-import { runsOf } from "../../../../test/support/scale.ts";
+import { fixedAndFreshSeeds, runsOf } from "../../../../test/support/scale.ts";
 import type { Operation } from "../history.ts";
 import type { DeliveryInput } from "../specifications/collection-operations.ts";
 import { call, timedOut, verdictOf } from "../test-support/recorded-lines.ts";
@@ -69,7 +69,7 @@ const randomHistory = (seed: number): readonly Call[] => {
 it("an unordered queue with repeated elements, timeouts and drains gets the verdict of a brute-force search", () => {
   const counts = { holds: 0, violated: 0 };
   const seeds = runsOf(3_000, 100_000);
-  for (let seed = 1; seed <= seeds; seed++) {
+  for (const seed of fixedAndFreshSeeds(seeds)) {
     const history = randomHistory(seed);
     const { culprit, reason } = checkDelivery(history, [], false);
     const verdict = hasOrder([], history) ? "holds" : "violated";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { runsOf } from "../../../../test/support/scale.ts";
+import { fixedAndFreshSeeds, freshSeeds, runsOf } from "../../../../test/support/scale.ts";
 import { HistoryError, type Operation } from "../history.ts";
 import { checkLinearizability } from "../linearizability/linearizability.ts";
 import { keyValue } from "../specifications/key-value.ts";
@@ -121,7 +121,7 @@ describe("checkSequentialConsistency agrees with brute force", () => {
     };
     const seen = { holds: 0, violated: 0, unknown: 0, onlySequential: 0 };
     const runs = runsOf(600, 3_000);
-    for (let seed = 1; seed <= runs; seed++) {
+    for (const seed of fixedAndFreshSeeds(runs)) {
       const history = randomHistory(seed, store, { ...shape, ...shapes[seed % shapes.length]! });
       const result = checkSequentialConsistency(history, store);
       const context = (): string => `seed ${seed}`;
@@ -162,7 +162,7 @@ describe("checkSequentialConsistency agrees with brute force", () => {
       const expected = hasLegalOrder(history, specification, inProgramOrder) ? "holds" : "violated";
       assertSame(checkSequentialConsistency(history, specification).verdict, expected, () => `seed ${seed}`);
     };
-    for (let seed = 1; seed <= runsOf(200, 1_000); seed++) {
+    for (const seed of freshSeeds(runsOf(200, 1_000))) {
       compare(seed, fifo, ofQueue);
       compare(seed, register(0), ofRegister);
     }

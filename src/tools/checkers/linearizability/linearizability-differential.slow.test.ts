@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { runsOf } from "../../../../test/support/scale.ts";
+import { fixedAndFreshSeeds, runsOf } from "../../../../test/support/scale.ts";
 import { Deadline } from "../deadline.ts";
 import { endpointOrder } from "../endpoint-order.ts";
 import type { History, Operation } from "../history.ts";
@@ -68,7 +68,7 @@ const isCulprit = <S, I, O>(
 /** Verifies every verdict, witness and culprit by brute force. */
 const compare = <S, I, O>(specification: Specification<S, I, O>, shape: Shape<I, O>, histories: number) => {
   const seen = { holds: 0, violated: 0, unknown: 0, shrunk: 0 };
-  for (let seed = 1; seed <= histories; seed++) {
+  for (const seed of fixedAndFreshSeeds(histories)) {
     const history = randomHistory(seed, specification, { ...shape, ...smallSizes[seed % smallSizes.length]! });
     const context = (): string => `seed ${seed}: ${JSON.stringify(history)}`;
     const result = verdictByPermutations(history, specification, context);
@@ -154,7 +154,7 @@ describe("checkLinearizability agrees with brute force", () => {
     };
     const seen = { holds: 0, violated: 0, unknown: 0 };
     const runs = runsOf(400, 2_000);
-    for (let seed = 1; seed <= runs; seed++) {
+    for (const seed of fixedAndFreshSeeds(runs)) {
       // Make all additions indeterminate.
       const history = randomHistory(seed, counter(), shape).map(({ process, input, invokedAt, returnedAt, output }) =>
         input.kind === "add" || returnedAt === undefined
@@ -172,7 +172,7 @@ describe("checkLinearizability agrees with brute force", () => {
   it("if a counterexample starts mid-history, it lists every possible start state and fails from each", () => {
     const seen = { late: 0, small: 0, several: 0, excluded: 0 };
     const runs = runsOf(200, 1_000);
-    for (let seed = 1; seed <= runs; seed++) {
+    for (const seed of fixedAndFreshSeeds(runs)) {
       const shape: HistoryShape<RegisterInput<number>, number> = {
         operations: 60,
         processes: 4,
@@ -245,7 +245,7 @@ describe("checkLinearizability agrees with brute force", () => {
     };
     const seen = { holds: 0, violated: 0, unknown: 0 };
     const runs = runsOf(300, 1_500);
-    for (let seed = 1; seed <= runs; seed++) {
+    for (const seed of fixedAndFreshSeeds(runs)) {
       const history = randomHistory(seed, whole, shape);
       const split = checkLinearizability(history, whole);
       expect(split.verdict, `seed ${seed}`).toBe(checkLinearizability(history, unsplit).verdict);
@@ -283,7 +283,7 @@ describe.each(["", null])("AppendSearch with the initial value %j", (initial) =>
     const { register: _, ...general } = store;
     const seen = { holds: 0, violated: 0, unknown: 0 };
     const runs = runsOf(300, 5_000);
-    for (let seed = 1; seed <= runs; seed++) {
+    for (const seed of fixedAndFreshSeeds(runs)) {
       const history = randomHistory(seed, store, {
         ...shape,
         operations: 20,

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { fixedAndFreshSeeds } from "../../../../test/support/scale.ts";
 import type { History } from "../history.ts";
 import { type CasRegisterInput, casRegister } from "../specifications/cas-register.ts";
 import { type KeyValueInput, keyValue } from "../specifications/key-value.ts";
@@ -22,7 +23,7 @@ const compare = <S, I, O>(
   const { register: view, ...searched } = specification;
   expect(view).toBeDefined();
   const seen = { holds: 0, violated: 0, unknown: 0, withoutSearch: 0 };
-  for (let seed = 1; seed <= histories; seed++) {
+  for (const seed of fixedAndFreshSeeds(histories)) {
     let numbers = 0;
     const history = randomHistory(seed, specification, {
       ...shape(() => ++numbers),

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { drawing } from "../../../../test/support/drawing.ts";
-import { runsOf } from "../../../../test/support/scale.ts";
+import { fixedAndFreshSeeds, runsOf } from "../../../../test/support/scale.ts";
 import { Deadline } from "../deadline.ts";
 import { endpointOrder } from "../endpoint-order.ts";
 import type { History } from "../history.ts";
@@ -48,7 +48,7 @@ it.each([[undefined], [[0, 0, 0]]])(
   (initial) => {
     const { monitor, ...plain } = bankModel.specification(initial);
     const seen = new Set<string>();
-    for (let seed = 1; seed <= runsOf(100, 1_000); seed++) {
+    for (const seed of fixedAndFreshSeeds(runsOf(100, 1_000))) {
       const history = historyOf(seed, 14, 3, seed % 14);
       const observed = observedOf(history);
       const found = monitor!.decide(observed, new Deadline());

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { runsOf } from "../../../../test/support/scale.ts";
+import { fixedAndFreshSeeds, runsOf } from "../../../../test/support/scale.ts";
 import { isQuery } from "../formats/function-names.ts";
 import { type RecordedHistory, readHistory, readHistoryFiles } from "../formats/recorded-history.ts";
 import { guessModel } from "../models/guess-model.ts";
@@ -36,7 +36,7 @@ const splitByKey = (lines: readonly EventLine[]): readonly (readonly Line[])[] =
 describe("generated histories of several objects", () => {
   it.each(simulatedObjects)("$model: a keyed history has the combined verdict of its keys", (object) => {
     const counts = { holds: 0, violated: 0 };
-    for (let seed = 0; seed < seeds; seed++) {
+    for (const seed of fixedAndFreshSeeds(seeds, 0)) {
       const lines = recordedEvents(object, seed);
       const { model } = object;
       const expected = combined(splitByKey(lines), model);
@@ -50,7 +50,7 @@ describe("generated histories of several objects", () => {
   });
 
   it.each(simulatedObjects)("$model: a single key does not change the sequential consistency verdict", (object) => {
-    for (let seed = 0; seed < seeds; seed++) {
+    for (const seed of fixedAndFreshSeeds(seeds, 0)) {
       const lines = recordedEvents(object, seed).filter(({ key }) => key === "a");
       const [alone] = splitByKey(lines);
       if (alone === undefined) continue;
@@ -61,7 +61,7 @@ describe("generated histories of several objects", () => {
 
   it.each(["set", "counter"])("%s: intervals are checked per key", (model) => {
     const object = simulatedObjects.find((one) => one.model === model)!;
-    for (let seed = 0; seed < seeds; seed++) {
+    for (const seed of fixedAndFreshSeeds(seeds, 0)) {
       const lines = recordedEvents(object, seed);
       const parts = splitByKey(lines).map((part) => verdictOf(readHistory(jsonLines(part)), model, "interval"));
       const isViolated = verdictOf(readHistory(jsonLines(lines)), model, "interval") === "violated";
@@ -101,7 +101,7 @@ const renumbered = (lines: readonly EventLine[]): readonly EventLine[] => {
 
 describe("generated histories in other formats", () => {
   it.each(simulatedObjects)("$model: every format gives the same verdict as JSON Lines", (object) => {
-    for (let seed = 0; seed < seeds; seed++) {
+    for (const seed of fixedAndFreshSeeds(seeds, 0)) {
       const lines = recordedEvents(object, seed);
       const crashing = renumbered(lines);
       const named = lines.map((line) => ({ ...line, process: `web-${line.process}` }));

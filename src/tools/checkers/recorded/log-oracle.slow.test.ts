@@ -4,7 +4,7 @@
 
 import { expect, it } from "vitest";
 import { type Below, drawing } from "../../../../test/support/drawing.ts";
-import { runsOf } from "../../../../test/support/scale.ts";
+import { firstSeed, runsOf } from "../../../../test/support/scale.ts";
 import { isBefore, linesOf, randomSpans, type Span, type SpannedCall } from "../test-support/random-calls.ts";
 import { call, checked, textOf } from "../test-support/recorded-lines.ts";
 
@@ -158,7 +158,7 @@ const mayBeTaken = (parts: Parts, { offset, span: sent }: Send, isGroup: boolean
   });
 
 it("the log check agrees with a search of all logs", () => {
-  const draw = drawing(1);
+  const draw = drawing(firstSeed);
   const seen = { holds: 0, violated: 0, unknown: 0, lost: 0, taken: 0 };
   for (let run = 0; run < runsOf(3_000, 100_000); run++) {
     const isGroup = run % 2 === 1;

@@ -1,3 +1,4 @@
+import { fixedAndFreshSeeds } from "../../../../test/support/scale.ts";
 import type { ConsistencyModel } from "../transactions/consistency-models.ts";
 import type { ListAppendTransaction, RegisterTransaction } from "../transactions/transaction.ts";
 import type { TransactionsVerdict } from "../transactions/transactions-verdict.ts";
@@ -56,7 +57,7 @@ export const compareWithSerialOrders = <T extends ListAppendTransaction | Regist
   decidesAll,
 }: TransactionComparison<T>): VerdictCounts => {
   const seen: VerdictCounts = { holds: 0, violated: 0, unknown: 0 };
-  for (let seed = 1; seed <= histories; seed++) {
+  for (const seed of fixedAndFreshSeeds(histories)) {
     const history = historyOf(seed);
     for (const [consistency, before] of serialModels) {
       const context = (): string => `${consistency}, seed ${seed}: ${JSON.stringify(history)}`;
@@ -80,7 +81,7 @@ export const compareWithSnapshots = <T extends ListAppendTransaction | RegisterT
   check,
 }: Omit<TransactionComparison<T>, "decidesAll">): VerdictCounts & { onlySnapshots: number } => {
   const seen = { holds: 0, violated: 0, unknown: 0, onlySnapshots: 0 };
-  for (let seed = 1; seed <= histories; seed++) {
+  for (const seed of fixedAndFreshSeeds(histories)) {
     const history = historyOf(seed);
     const context = (): string => `seed ${seed}: ${JSON.stringify(history)}`;
     const result = check(history, { consistency: "snapshot-isolation" });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { freshSeeds } from "../../../../test/support/scale.ts";
 import { seededRandom } from "../test-support/random-histories.ts";
 import { Arena } from "./arena.ts";
 import { DependencyEdges, type DependencyGraph, dependency } from "./dependency-graph.ts";
@@ -64,7 +65,7 @@ describe("random graphs", () => {
   };
 
   it("strong components match mutual reachability and are in reverse topological order", () => {
-    for (let seed = 1; seed <= 150; seed++) {
+    for (const seed of freshSeeds(150)) {
       const graph = random(seed);
       const labels = [ww, ww | rw, ww | rw | onward][seed % 3]!;
       const { component, size } = strongComponents(graph, labels);
@@ -83,7 +84,7 @@ describe("random graphs", () => {
   });
 
   it("ShortestPaths finds a shortest path, unless it exceeds the limit", () => {
-    for (let seed = 1; seed <= 150; seed++) {
+    for (const seed of freshSeeds(150)) {
       const graph = random(seed);
       const paths = new ShortestPaths(graph);
       const labels = ww | rw | onward;

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { freshSeeds } from "../../../../test/support/scale.ts";
 import { assertSame } from "../test-support/assert-same.ts";
 import { explainsInOrder, inAnyOrder } from "../test-support/brute-force-transactions.ts";
 import { seededRandom } from "../test-support/random-histories.ts";
@@ -40,7 +41,7 @@ describe("checkListAppend agrees with brute force", () => {
 
 describe("anomalies", () => {
   it("contain no cycle that repeats a transaction, and rule out exactly the violated models", () => {
-    for (let seed = 1; seed <= 150; seed++) {
+    for (const seed of freshSeeds(150)) {
       const history = historyOf(seed, 5);
       const { anomalies, ruledOut } = checkListAppend(history);
       for (const { steps, transactions } of anomalies) {

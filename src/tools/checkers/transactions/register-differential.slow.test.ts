@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { freshSeeds } from "../../../../test/support/scale.ts";
 import { explainsInOrder } from "../test-support/brute-force-transactions.ts";
 import { seededRandom } from "../test-support/random-histories.ts";
 import { randomRegisterTransactions } from "../test-support/random-transactions.ts";
@@ -60,7 +61,7 @@ describe("long histories", () => {
   };
 
   it.each([3, 10, 20])("of an atomic store hold, with %i clients", (clients) => {
-    for (let seed = 1; seed <= 8; seed++) {
+    for (const seed of freshSeeds(8)) {
       const history = atomicStore(seed, 250, clients);
       for (const [consistency, before] of serialModels) {
         const result = checkRegisters(history, { consistency });

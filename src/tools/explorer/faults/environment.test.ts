@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { fixedAndFreshSeeds } from "../../../../test/support/scale.ts";
 import {
   type Links,
   type Log,
@@ -156,7 +157,7 @@ describe("partitions", () => {
   });
 
   it("partitions add no violations on an unordered network", () => {
-    for (let seed = 0; seed < 12; seed++) {
+    for (const seed of fixedAndFreshSeeds(12, 0)) {
       const small = prepare(smallProtocol, { seed });
       const bounded = { statesMax: 20_000 } as const;
       const [without, within] = [explore(small, bounded), explore(small, { ...bounded, partitionsMax: 1 })];

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { fixedAndFreshSeeds } from "../../../../test/support/scale.ts";
 import { type Prepared, prepare } from "../../simulator/index.ts";
 import { createExploration } from "../exploration.ts";
 import { explore } from "../explore.ts";
@@ -179,7 +180,7 @@ const counted = (): { violated: number; others: number } => ({ violated: 0, othe
 describe("liveness of generated protocols", () => {
   it("liveness verdicts on generated protocols match an independent reference model", () => {
     const seen = counted();
-    for (let seed = 0; seed < 120; seed++) {
+    for (const seed of fixedAndFreshSeeds(120, 0)) {
       const expected = hasFairLasso(graphOf(courierTable(seed), noTraitor)) ? "violated" : "holds";
       seen[expected === "violated" ? "violated" : "others"]++;
       const { verdicts, complete } = explore(prepare(courierProtocol, { seed }), { liveness: true, crashesMax: 0 });
@@ -190,7 +191,7 @@ describe("liveness of generated protocols", () => {
 
   it("liveness verdicts match the reference model with any one process as a traitor", () => {
     const seen = counted();
-    for (let seed = 0; seed < 30; seed++) {
+    for (const seed of fixedAndFreshSeeds(30, 0)) {
       const table = courierTable(seed);
       const graphs = Array.from({ length: table.processes }, (_, node) => graphOf(table, { node, lies: 2 }));
       const expected = graphs.some(hasFairLasso) ? "violated" : "holds";
@@ -223,7 +224,7 @@ describe("the lasso search on generated protocols", () => {
 describe("quiescent counterexamples in generated protocols", () => {
   it("all search orders agree with the reference model on whether a quiescent counterexample exists, also with traitors", () => {
     const seen = counted();
-    for (let seed = 200; seed < 225; seed++) {
+    for (const seed of fixedAndFreshSeeds(25, 200)) {
       const table = courierTable(seed);
       const choices = table.ticks.map((_, node): Traitor => ({ node, lies: 2 }));
       for (const traitors of [0, 1]) {
@@ -250,7 +251,7 @@ describe("quiescent counterexamples in generated protocols", () => {
       { network: "multiset", traitors: 1, liesMax: 1 },
       { network: "set", traitors: 1, liesMax: 1 },
     ] as const satisfies readonly ExploreOptions[];
-    for (let seed = 300; seed < 312; seed++)
+    for (const seed of fixedAndFreshSeeds(12, 300))
       for (const each of given) {
         const options = { crashesMax: 0, statesMax: 3_000, ...each };
         const prepared = prepare(courierProtocol, { seed });

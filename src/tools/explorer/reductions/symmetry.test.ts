@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { fixedAndFreshSeeds } from "../../../../test/support/scale.ts";
 import { findScenario } from "../../../course/lab/index.ts";
 import { prepare } from "../../simulator/index.ts";
 import { explore } from "../explore.ts";
@@ -11,7 +12,7 @@ const groups = [[1, 2, 3]];
 const search = (seed: number, biased: boolean, options: ExploreOptions): ExploreResult =>
   explore(prepare(equalProtocol, { seed, biased }), { statesMax: 8_000, ...options });
 const verdictOf = ({ verdicts, complete }: ExploreResult): string => `${verdicts[0]!.verdict}, ${complete}`;
-const seeds = Array.from({ length: 30 }, (_, seed) => seed);
+const seeds = fixedAndFreshSeeds(30, 0);
 
 describe("symmetry reduction", () => {
   it.each(["multiset", "set"] as const)(

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { freshSeeds } from "../../../../test/support/scale.ts";
 import { calls, talking } from "../../../../test/support/talk.ts";
 import type { Edit, SystemModel, Trace } from "../../../model/index.ts";
 import { property } from "../../checkers/index.ts";
@@ -100,7 +101,7 @@ it("pinning a harsh run writes down each of its deliveries, timeouts and calls",
   const inputsOf = ({ events }: Trace) =>
     events.filter(({ kind }) => ["deliver", "timer", "call"].includes(kind)).map(({ kind, node }) => [kind, node]);
   const safe = prepare(talking(model, scripts, { f: 1 }));
-  for (let seed = 1; seed <= 40; seed++) {
+  for (const seed of freshSeeds(40)) {
     const trace = runOnce(safe, searchedSource(seed), { trace: true }).trace!;
     const { steps } = pinRun(safe, searchedSource(seed), trace, {});
     expect(steps.filter(({ like }) => like !== undefined).map(({ kind, node }) => [kind, node])).toEqual(

@@ -147,7 +147,7 @@ describe("a sequence diagram for Mermaid", () => {
           expect(seen(messages[2 * node + 1]!)).toBe(seen(`p${node} p0 (${node + 1}) ${JSON.stringify(text)}`));
         }
       }),
-      { seed: 4, numRuns: 4 },
+      { numRuns: 4 },
     );
   });
 

@@ -104,7 +104,7 @@ describe("a trace for Perfetto", () => {
         }
         check(recordsOf(build.trace()));
       }),
-      { seed: 6, numRuns: 50 },
+      { numRuns: 50 },
     );
   });
 });

@@ -130,7 +130,7 @@ describe("a log for ShiViz", () => {
         expect(new Set(events.map(({ host }) => host)).size).toBe(names.length + 1);
         for (const { host } of events) expect(host in {}).toBe(false);
       }),
-      { seed: 5, numRuns: 300 },
+      { numRuns: 300 },
     );
   });
 });

@@ -115,7 +115,7 @@ describe("a space-time diagram as SVG", () => {
         // XML 1.0 forbids all other characters, even as references.
         expect(picture).not.toMatch(/[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u);
       }),
-      { seed: 7, numRuns: 60 },
+      { numRuns: 60 },
     );
   });
 

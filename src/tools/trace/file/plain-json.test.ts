@@ -33,7 +33,7 @@ describe("plain data as JSON", () => {
         // Deep equality ignores the order of entries, so compare the JSON text too.
         expect(JSON.stringify(toJson(read, "data"))).toBe(JSON.stringify(toJson(value, "data")));
       }),
-      { seed: 1, numRuns: 500 },
+      { numRuns: 500 },
     );
   });
 

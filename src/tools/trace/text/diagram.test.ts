@@ -372,7 +372,7 @@ describe("diagrams of random runs", () => {
         expect(numbers.filter((text) => text.length === 3)).toHaveLength(countedEvents(trace.events));
         for (const line of drawDiagram(trace).split("\n")) expect(displayWidth(line)).toBeLessThanOrEqual(80);
       }),
-      { seed: 3, numRuns: 100 },
+      { numRuns: 100 },
     );
     expect(folded).toBeGreaterThan(100);
   });

@@ -158,7 +158,7 @@ describe("logical clocks of random runs", () => {
           }
         }
       }),
-      { seed: 2, numRuns: runsOf(15, 60) },
+      { numRuns: runsOf(15, 60) },
     );
   });
 });

@@ -8,6 +8,7 @@ import { prefixOf } from "../../../../src/service/server/frontends/etcd/grpc/fra
 import { codecOf } from "../../../../src/service/server/frontends/etcd/schema/codec.ts";
 import { type MethodName, methodNames, methods } from "../../../../src/service/server/frontends/etcd/schema/methods.ts";
 import { EtcdClient, etcdMetricsAt, etcdUrlIn, type GrpcError } from "../../../support/etcd-client.ts";
+import { firstSeed } from "../../../support/scale.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 
 let local: LocalReplicas;
@@ -17,7 +18,7 @@ let bystander: EtcdClient;
 
 const key = Buffer.from("a");
 const MiB = 1024 * 1024;
-const seed = 1;
+const seed = firstSeed;
 
 beforeAll(async () => {
   local = await LocalReplicas.start({ replicas: 1, etcd: "plain", clientLimits: { helloMsMax: 1_000 } });

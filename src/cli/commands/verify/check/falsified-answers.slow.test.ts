@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { drawing } from "../../../../../test/support/drawing.ts";
-import { isCampaign, runsOf } from "../../../../../test/support/scale.ts";
+import { fixedAndFreshSeeds, isCampaign, runsOf } from "../../../../../test/support/scale.ts";
 import { consistencyModels } from "../../../../tools/checkers/index.ts";
 import { claimOf, holdHistory } from "./hold-history.ts";
 import { parseHistory } from "./parse-history.ts";
@@ -325,7 +325,7 @@ interface Trial {
 /** Fails on a wrong verdict. Returns the smaller share of decided histories, among correct and falsified ones. */
 const decidedShare = async (workload: Workload, { seeds, conditionsOf, isHard }: Trial): Promise<number> => {
   const decided = { correct: [] as boolean[], falsified: [] as boolean[] };
-  for (let seed = 1; seed <= seeds; seed++) {
+  for (const seed of fixedAndFreshSeeds(seeds)) {
     const draw = drawing(seed);
     const correct = workload.generate(draw, conditionsOf(seed));
     expect(workload.accepts(correct), `seed ${seed}: the oracle rejects ${json(correct)}`).toBe(true);
@@ -340,7 +340,8 @@ const decidedShare = async (workload: Workload, { seeds, conditionsOf, isHard }:
         const spelled = history && spell(history, draw, !hasSessions(workload));
         if (spelled === undefined) continue;
         const verdict = await verdictOf(workload, spelled).catch((thrown: Error) => thrown.message);
-        decided[kind].push(verdict !== "unknown");
+        // A share of few histories varies too much for new seeds.
+        if (seed <= seeds) decided[kind].push(verdict !== "unknown");
         if (verdict === wrong || !["holds", "violated", "unknown"].includes(verdict))
           expect.fail(
             `seed ${seed}, ${kind}, ${name}: ${verdict}\n${spelled.files.map(({ text }) => text).join("\n")}`,

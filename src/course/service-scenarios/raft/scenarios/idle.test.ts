@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { fixedAndFreshSeeds } from "../../../../../test/support/scale.ts";
 import { hashPlain53, network, stack } from "../../../../model/index.ts";
 import { type Raft, raft } from "../../../../service/consensus/raft/raft.ts";
 import { prepare, runOnce } from "../../../../tools/simulator/index.ts";
@@ -42,7 +43,7 @@ it.each([0, 5, null])(
       peers: network("register"),
     });
     const setup = { ...prepared.setup, processes: processesOf(3, one) };
-    for (let seed = 1; seed <= 3; seed++) {
+    for (const seed of fixedAndFreshSeeds(3)) {
       const { violations } = runOnce({ ...prepared, setup }, { kind: "seed", seed, edits: [] }, { cover: "outside" });
       expect(violations).toEqual([]);
     }

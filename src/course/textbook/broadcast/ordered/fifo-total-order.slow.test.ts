@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
+import { searchThatMustHold } from "../../../../../test/support/must-hold.ts";
 import { runsOf } from "../../../../../test/support/scale.ts";
 import { withProperties } from "../../../../../test/support/with-properties.ts";
 import type { SystemModel } from "../../../../model/index.ts";
 import type { AnyProperty, Property, PropertyEvent } from "../../../../tools/checkers/index.ts";
-import { prepare, runCampaign } from "../../../../tools/simulator/index.ts";
+import { prepare } from "../../../../tools/simulator/index.ts";
 import {
   broadcastAgreement,
   broadcastValidity,
@@ -134,7 +135,7 @@ describe("the relation between FIFO, total and causal order", () => {
     ["Lamport clocks", lamportTotalOrderScenario],
   ] as const) {
     it(`the lab's FIFO total order is gap-free and causal: ${name}`, () => {
-      const { verdicts } = runCampaign(prepare(withProperties(of, causal, gapFreeTotalOrder("no gap"))), {
+      const { verdicts } = searchThatMustHold(prepare(withProperties(of, causal, gapFreeTotalOrder("no gap"))), {
         runs: runsOf(300, 1_000),
         cover: "outside",
       });

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { manualHost } from "../../../../../test/support/manual-host.ts";
-import { runsOf } from "../../../../../test/support/scale.ts";
+import { freshSeeds, runsOf } from "../../../../../test/support/scale.ts";
 import { network, stack } from "../../../../model/index.ts";
 import { Dice } from "../../../../tools/simulator/faults/traitors/dice.ts";
 import { pacemaker, type ViewWish } from "./pacemaker.ts";
@@ -55,5 +55,5 @@ it.each([
   [5, 1],
   [7, 2],
 ])("a pacemaker among %i replicas, of which %i may lie, enters ascending views as its model does", (n, f) => {
-  for (let seed = 1; seed <= runsOf(8, 300); seed++) check(n, f, new Dice(seed));
+  for (const seed of freshSeeds(runsOf(8, 300))) check(n, f, new Dice(seed));
 });

@@ -23,7 +23,11 @@ const chanceToWin = (q: number, confirmations: number, heightMax: number): numbe
 
 it.each([1, 1_000])("an attacker with %i identities wins as often as its share of the work predicts", (sybils) => {
   const runs = runsOf(100, 3_000);
-  const wins = failuresIn(prepare(proofOfWorkScenario, { sybils, attackerPercent: 35, confirmations: 3 }), runs).length;
+  const wins = failuresIn(
+    prepare(proofOfWorkScenario, { sybils, attackerPercent: 35, confirmations: 3 }),
+    runs,
+    1,
+  ).length;
   const chance = chanceToWin(0.35, 3, 6);
   expect(Math.abs(wins - runs * chance)).toBeLessThan(4 * Math.sqrt(runs * chance * (1 - chance)));
 });

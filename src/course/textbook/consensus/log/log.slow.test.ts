@@ -51,7 +51,7 @@ describe("Multi-Paxos", () => {
       { nodes: "crash-stop" },
       { rules: { bug: "id-before-round" } },
     );
-    expect(new Set(failuresIn(prepared, runsOf(12, 300)))).toEqual(new Set(["LOG4", "LOG5"]));
+    expect(new Set(failuresIn(prepared, runsOf(12, 300), 1))).toEqual(new Set(["LOG4", "LOG5"]));
   });
 });
 

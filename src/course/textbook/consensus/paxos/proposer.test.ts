@@ -1,7 +1,7 @@
 // Random timeouts let a run decide even if a proposer breaks these rules, so no scenario shows that.
 import { expect, it } from "vitest";
 import { type ManualHost, manualHost } from "../../../../../test/support/manual-host.ts";
-import { runsOf } from "../../../../../test/support/scale.ts";
+import { fixedAndFreshSeeds, runsOf } from "../../../../../test/support/scale.ts";
 import {
   type Bound,
   type Channel,
@@ -85,7 +85,7 @@ it("a proposer tries its first value while it leads, until it is stopped or out 
     leader: stack(oracle, { links: network("oracle") }),
   });
   let exercised = 0;
-  for (let seed = 1; seed <= runsOf(40, 1_000); seed++) {
+  for (const seed of fixedAndFreshSeeds(runsOf(40, 1_000))) {
     const [dice, host] = [new Dice(seed), manualHost(module)];
     const told: Told = { value: null, isLeader: false, isDone: false, attempts: 0, ballot: -1, refusedFor: -1 };
     host.machine.boot();

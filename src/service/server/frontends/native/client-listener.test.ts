@@ -2,6 +2,7 @@ import { EventEmitter } from "node:events";
 import { createServer, type Socket } from "node:net";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { damaged, drawing } from "../../../../../test/support/drawing.ts";
+import { firstSeed } from "../../../../../test/support/scale.ts";
 import { withoutStackTraces } from "../../../../../test/support/without-stack-traces.ts";
 import { decode, encode, PlainDataError } from "../../../../model/index.ts";
 import type { ToReplica } from "../../../replication/index.ts";
@@ -182,7 +183,7 @@ describe("ClientListener", () => {
 
   it(`decodes each of ${mutations} damaged requests to a valid request, or refuses it`, () => {
     const bodies = requests.map((request) => encode(request));
-    const draw = drawing(6);
+    const draw = drawing(firstSeed + 5);
     const seen = { taken: 0, malformed: 0, undecodable: 0 };
     for (let round = 0; round < mutations; round++) {
       const bytes = damaged(bodies[round % bodies.length]!, draw);
@@ -206,7 +207,7 @@ describe("ClientListener", () => {
   it(`passes on only valid requests from ${connections} damaged streams`, async () => {
     const { responders, seen, say } = await listening();
     const frames = requests.map(framed);
-    const draw = drawing(7);
+    const draw = drawing(firstSeed + 6);
     for (let round = 0; round < connections; round++) {
       const isHello = round % 4 === 0;
       const socket = isHello ? say(damaged(hello, draw)) : say(hello, damaged(joined(frames), draw));

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { fixedAndFreshSeeds } from "../../../../../test/support/scale.ts";
 import { Deadline } from "../../deadline.ts";
 import { endpointOrder } from "../../endpoint-order.ts";
 import type { History } from "../../history.ts";
@@ -46,7 +47,7 @@ const compare = <State, Input extends { readonly kind: string }, Output>(
   histories: number,
 ): { readonly [verdict in "holds" | "violated" | "undecided"]: number } => {
   const seen = { holds: 0, violated: 0, undecided: 0 };
-  for (let seed = 1; seed <= histories; seed++) {
+  for (const seed of fixedAndFreshSeeds(histories)) {
     const random = randomHistory(seed, specification, { ...shapeOf(), ...sizes[seed % sizes.length]! });
     const history = random.map(({ output, ...rest }) =>
       output === undefined || rest.input.kind === "add" ? rest : { ...rest, output },
@@ -80,7 +81,7 @@ describe("monitors agree with brute force", () => {
   it("on a queue with drains", () => {
     const specification = queueModel.specification(undefined);
     const seen = { holds: 0, violated: 0, undecided: 0 };
-    for (let seed = 1; seed <= 1_500; seed++) {
+    for (const seed of fixedAndFreshSeeds(1_500)) {
       let values = 0;
       const plain = randomHistory<readonly number[], QueueInput<number>, number | null>(seed, queue<number>(), {
         ...sizes[1 + (seed % 2)]!,

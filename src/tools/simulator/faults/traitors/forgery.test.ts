@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { fixedAndFreshSeeds } from "../../../../../test/support/scale.ts";
 import { equal, type Signed } from "../../../../model/index.ts";
 import { signSymbolically, verifySymbolically } from "../adversary.ts";
 import { Dice } from "./dice.ts";
@@ -48,7 +49,7 @@ describe("a forgery", () => {
     const genuine = seen.flatMap(signaturesIn);
     const bodies = [...seen];
     let invalid = 0;
-    for (let seed = 0; seed < 2_000; seed++) {
+    for (const seed of fixedAndFreshSeeds(2_000, 0)) {
       const lie = lieOf(bodies[seed % 2 === 0 ? seed % seen.length : bodies.length - 1], knowledge, seed);
       bodies.push(lie);
       knowledge.learn({ channel: 0, keys: null, body: lie });
