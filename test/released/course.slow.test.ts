@@ -1,39 +1,19 @@
-import { readFileSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
-import { placeOf } from "../../src/lab/course/lesson-links.ts";
-import { lessons } from "../../src/lab/course/lessons.ts";
-import { stepIdsOf } from "../../src/lesson/step-ids.ts";
-import { type LessonAddress, parseAddress } from "../../src/studio/page/address.ts";
 import { quorate, scratchFolder } from "../e2e/cli/command.ts";
 import { gradesOf } from "../exercises/grading.ts";
 import { releasedFile } from "./release.ts";
 
-const steps = readFileSync(releasedFile("0.3.0", "lesson-steps.txt"), "utf8").trim().split("\n");
-
-/** A link with the part, scenario and bug of the step that it opens today. */
-const stepAt = (link: string): string => {
-  const address = parseAddress(link) as LessonAddress;
-  const { id, step } = placeOf(address.id, address.step);
-  const lesson = lessons.find((one) => one.id === id)!;
-  const facts = lesson.runs.flatMap(({ scenario = lesson.scenario, bug = "-", ...run }) =>
-    run.steps.map(({ part }) => `${part} ${scenario.id} ${bug}`),
-  );
-  return `${link} ${facts[stepIdsOf(lesson).indexOf(step!)]}`;
-};
-
-/** The game of placing linearization points includes a run that is not linearizable, which ABD can't produce. */
-const withTodaysScenario = (line: string): string =>
-  line.startsWith("#lesson/linearizability/9 ") ? line.replace("abd-one-writer", "majority-voting") : line;
-
-it("the link to each step of 0.3.0 opens a step with the same part, scenario and bug", () => {
-  expect(steps.map((line) => stepAt(line.split(" ")[0]!))).toEqual(steps.map(withTodaysScenario));
-});
-
-it("a lecturer's lesson for 0.3.0 still runs, with its game", () => {
+it.each([
+  ["0.3.0", "its game", "crash.lesson.ts", ["sender-crashes"]],
+  ["0.4.0", "its playgrounds", "payments.lesson.ts", ["payments", "plain-payments", "traitors", "promises"]],
+] as const)("a lecturer's file of lessons for %s still runs, with %s", (release, _name, file, ids) => {
   const folder = scratchFolder();
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const written = quorate(["studio", "--out", folder, "--lessons", releasedFile("0.3.0", "crash.lesson.ts")]);
-  expect(written).toMatchObject({ status: 0, stdout: expect.stringContaining("#lesson/sender-crashes") });
+  const written = quorate(["studio", "--out", folder, "--lessons", releasedFile(release, file)]);
+  // A playground that can't run may cause only a warning.
+  expect(written).toMatchObject({ status: 0, stderr: "" });
+  expect(written.stdout.match(/(?<=#lesson\/)\S+/g)?.sort()).toEqual(ids.toSorted());
 });
 
 it("a hand-in that passed in 0.3.0 still passes", () => {

@@ -11,11 +11,14 @@ const cutLog = (directory: string): void => {
   truncateSync(path, readFileSync(path).lastIndexOf("load/current/000005"));
 };
 
+const flipBit = (directory: string): void => void flipAt(join(directory, "log"), "load/current/000005");
+
 it.each([
-  ["a cut log", cutLog],
-  ["a flipped bit in its log", (directory: string) => flipAt(join(directory, "log"), "load/current/000005")],
-])("an upgraded replica with %s is repaired by replicas of 0.3.0", async (_name, damage) => {
-  await using cluster = await MixedCluster.of("0.3.0", "key-value");
+  ["a cut log", "0.3.0", cutLog],
+  ["a flipped bit in its log", "0.3.0", flipBit],
+  ["a cut log", "0.4.0", cutLog],
+] as const)("an upgraded replica with %s is repaired by replicas of %s", async (_name, release, damage) => {
+  await using cluster = await MixedCluster.of(release, "key-value");
   await Promise.all([cluster.start(0, "current"), cluster.start(1, "released"), cluster.start(2, "released")]);
   await using load = await Load.start(cluster);
   await load.makeLeader(1);

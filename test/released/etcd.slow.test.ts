@@ -9,7 +9,11 @@ import { contentOf, expectMoved, fill } from "../e2e/etcd/moving-in.ts";
 import { compactorWrite, fillQuota } from "../e2e/service/etcd/full-store.ts";
 import { LocalReplicas } from "../e2e/service/local-replicas.ts";
 import { EtcdClient, etcdUrlIn } from "../support/etcd-client.ts";
+import { fieldsIn, missingFields } from "./json-fields.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
+
+const urlsAt = async (client: EtcdClient): Promise<readonly string[]> =>
+  (await client.call("MemberList", {})).members.flatMap(({ clientURLs }) => clientURLs);
 
 it("URLs are logged, and the compactor passes a full quota, only once no member runs 0.3.0", async () => {
   await using mixed = await MixedCluster.of("0.3.0", "key-value");
@@ -18,8 +22,7 @@ it("URLs are logged, and the compactor passes a full quota, only once no member 
   await configureReplicas(cluster, { retention: "off", quotaBytes: 1_048_576 });
   await Promise.all([mixed.start(0, "current"), mixed.start(1, "current"), mixed.start(2, "released")]);
   using client = new EtcdClient(etcdUrlIn(cluster));
-  const urls = async () => (await client.call("MemberList", {})).members.flatMap(({ clientURLs }) => clientURLs);
-  await expect.poll(urls).toEqual([0, 1, 2].map((id) => etcdUrlIn(cluster, id)));
+  await expect.poll(() => urlsAt(client)).toEqual([0, 1, 2].map((id) => etcdUrlIn(cluster, id)));
   await mixed.json("current", "member", "lead", "0");
   await fillQuota(client);
   await expect(client.call("Txn", compactorWrite(0, 1))).rejects.toThrow("database space exceeded");
@@ -32,17 +35,31 @@ it("URLs are logged, and the compactor passes a full quota, only once no member 
   mixed.assertRunning();
 });
 
-it("a copy of etcd that 0.3.0 has made continues just above its revision, with a warning that it has no users", async () => {
-  await using released = await MixedCluster.of("0.3.0", "key-value");
+it("a replica lists the URL that 0.4.0 has logged for a member that is down", async () => {
+  await using mixed = await MixedCluster.of("0.4.0", "key-value");
+  await configureEtcd(mixed.cluster, "plain");
+  await Promise.all([mixed.start(0, "current"), mixed.start(1, "released")]);
+  using client = new EtcdClient(etcdUrlIn(mixed.cluster));
+  const expected = [etcdUrlIn(mixed.cluster, 0), etcdUrlIn(mixed.cluster, 1), "http://replica-2.example:2379"];
+  await expect.poll(() => urlsAt(client)).toEqual(expected);
+});
+
+it.each([
+  ["0.3.0", "with a warning that it has no users", true],
+  ["0.4.0", "without that warning", false],
+] as const)("a copy of etcd that %s has made continues just above its revision, %s", async (release, _name, warns) => {
+  await using released = await MixedCluster.of(release, "key-value");
   await using source = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
   await using target = await LocalReplicas.start({ replicas: 1, etcd: "plain", only: [] });
   using client = EtcdClient.of(source.cluster);
   await fill(client, 100);
   const file = join(target.cluster.directory, "copy");
-  const copy = ["snapshot", "from-etcd", file, "--endpoints", etcdUrlIn(source.cluster)];
-  await promisify(execFile)(process.execPath, [released.commandOf("released"), ...copy]);
+  const copyTo = (path: string) => ["snapshot", "from-etcd", path, "--endpoints", etcdUrlIn(source.cluster), "--json"];
+  const copied = await promisify(execFile)(process.execPath, [released.commandOf("released"), ...copyTo(file)]);
+  const copiedToday = await quorateHere(copyTo(`${file}.current`));
+  expect(missingFields(fieldsIn(JSON.parse(copied.stdout)), JSON.parse(copiedToday.stdout))).toEqual([]);
   const restored = await quorateHere(["snapshot", "restore", file, "--data", target.cluster.directory]);
-  expect(restored).toMatchObject({ status: 0, stderr: expect.stringContaining("without users and roles") });
+  expect([restored.status, restored.stderr.includes("without users and roles")]).toEqual([0, warns]);
   await target.startOne(0);
   await expectMoved(target, await contentOf(client));
 });

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { leaderIn } from "../../src/client/index.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
-import { releases } from "./release.ts";
+import { releases, releasesFrom } from "./release.ts";
 
 it.each(releases)(
   "a current follower serves HTTP under a leader of %s, with page cursors that the leader reads",
@@ -17,7 +17,7 @@ it.each(releases)(
     const ask = (method: string, path: string) => fetch(`http://${host}:${port}/kv/http/${path}`, { method });
     for (const key of ["a%20", "b"]) expect((await ask("PUT", key)).status).toBe(200);
     const page = await (await ask("GET", "?prefix&limit=1")).json();
-    const next = release === "0.3.0" ? expect.not.stringContaining("%") : "http/a%20";
+    const next = releasesFrom("0.3.0").includes(release) ? expect.not.stringContaining("%") : "http/a%20";
     expect(page).toMatchObject({ entries: [{ key: "http/a " }], next });
     expect(await client.list("http/")).toMatchObject([{ version: 1 }, { version: 1 }]);
   },

@@ -4,3 +4,9 @@ export const fieldsIn = (value: unknown, at = ""): readonly string[] => {
   if (typeof value !== "object" || value === null) return [];
   return Object.entries(value).flatMap(([name, field]) => [`${at}.${name}`, ...fieldsIn(field, `${at}.${name}`)]);
 };
+
+/** The released paths that an output lacks. */
+export const missingFields = (released: readonly string[], output: unknown): readonly string[] => {
+  const printed = fieldsIn(output);
+  return released.filter((path) => !printed.includes(path));
+};

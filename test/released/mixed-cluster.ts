@@ -17,6 +17,7 @@ const storedFeatures: Readonly<Record<Release, readonly string[]>> = {
   "0.1.0": [],
   "0.2.0": ["coordination"],
   "0.3.0": ["coordination", "epochs", "checkpoints"],
+  "0.4.0": ["coordination", "epochs", "checkpoints", "client urls", "hash costs", "space reports"],
 };
 
 /** Which code a replica runs. */

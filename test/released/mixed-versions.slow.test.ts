@@ -2,13 +2,14 @@ import { expect, it } from "vitest";
 import { isCampaign } from "../support/scale.ts";
 import { Load } from "./load.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
-import { releases } from "./release.ts";
+import { releases, releasesFrom } from "./release.ts";
 
-const firstAndLast = [releases[0], releases.at(-1)!];
-const withPbft = releases.slice(releases.indexOf("0.2.0"));
+/** The releases to which a replica of a cluster without an etcd listener can return after the upgrade. */
+const withRollback = releasesFrom("0.3.0");
+const withPbft = releasesFrom("0.2.0");
 
 // Each upgrade takes a quarter of a minute, so only the campaign tries every release.
-it.each(isCampaign ? releases : firstAndLast)(
+it.each(isCampaign ? releases : [releases[0], ...withRollback])(
   "a rolling upgrade from %s, with a rollback midway, loses no write of either build's client",
   async (release) => {
     await using cluster = await MixedCluster.of(release, "key-value");
@@ -29,9 +30,9 @@ it.each(isCampaign ? releases : firstAndLast)(
       await load.awaitProgress();
     }
     await cluster.stop(0);
+    expect(cluster.needsNewerRelease(0)).toBe(!withRollback.includes(release));
     if (cluster.needsNewerRelease(0)) await expect(cluster.start(0, "released")).rejects.toThrow(/newer/);
     else {
-      expect(release).toBe(releases.at(-1));
       await cluster.start(0, "released");
       await load.makeLeader(0);
       await load.awaitProgress();

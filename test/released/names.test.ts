@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import type { Command } from "commander";
 import { afterAll, describe, expect, it } from "vitest";
 import { programFor } from "../../dist/cli/command-line.js";
-import { releasedFile, releases } from "./release.ts";
+import { releasedFile, releasedLines, releases } from "./release.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), "quorate-names-"));
@@ -78,7 +78,7 @@ describe("the replacement that a deprecation notice names exists", () => {
 });
 
 it.each(releases)("every command of %s has every option that it had", (release) => {
-  const options = readFileSync(releasedFile(release, "options.txt"), "utf8").trim().split("\n");
+  const options = releasedLines(release, "options.txt");
   expect(options.length).toBeGreaterThan(100);
   const missing = options.filter((line) => {
     const words = line.split(" ");

@@ -6,13 +6,20 @@ import { freePorts } from "../../src/server/local-cluster/free-ports.ts";
 import { readLocalCluster } from "../../src/server/local-cluster/local-cluster.ts";
 
 /** The releases that this build must stay compatible with. */
-export const releases = ["0.1.0", "0.2.0", "0.3.0"] as const;
+export const releases = ["0.1.0", "0.2.0", "0.3.0", "0.4.0"] as const;
 
 export type Release = (typeof releases)[number];
+
+/** A release and all later ones. */
+export const releasesFrom = (first: Release): readonly Release[] => releases.slice(releases.indexOf(first));
 
 /** The path of a file that was archived from a release. */
 export const releasedFile = (release: Release, name: string): string =>
   fileURLToPath(new URL(`${release}/${name}`, import.meta.url));
+
+/** The lines of a text file of a release. */
+export const releasedLines = (release: Release, name: string): readonly string[] =>
+  readFileSync(releasedFile(release, name), "utf8").trim().split("\n");
 
 /** Unpacks an archive of a release into a new folder. */
 export const unpack = (release: Release, archive: string, folder: string): string => {

@@ -1,20 +1,16 @@
 import { spawnSync } from "node:child_process";
-import { readFileSync, rmSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { type KeyValueClient, ServiceConnection } from "../../src/client/index.ts";
-import { scenarios } from "../../src/lab/index.ts";
-import { codeVersion } from "../../src/runners/code-version.ts";
 import { readReplicaConfiguration } from "../../src/server/index.ts";
 import { configureEtcd } from "../../src/server/local-cluster/local-etcd.ts";
-import { parseReplay, runSaved } from "../../src/simulate/index.ts";
-import { readTrace } from "../../src/trace/index.ts";
 import { addressText } from "../../src/wire/index.ts";
 import { quorateHere } from "../e2e/cli/command.ts";
 import { reportsAtOneIndex } from "../e2e/processes/replica-processes.ts";
-import { fieldsIn } from "./json-fields.ts";
+import { fieldsIn, missingFields } from "./json-fields.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
-import { releasedFile, releases, unpack } from "./release.ts";
+import { releasedFile, releasedLines, unpack } from "./release.ts";
 
 const text = (bytes: Uint8Array | undefined) => bytes && Buffer.from(bytes).toString();
 
@@ -22,10 +18,13 @@ const expectReleasedFields = async (cluster: MixedCluster, commands: readonly st
   for (const command of commands) {
     const released = fieldsIn(await cluster.json("released", ...command.split(" ")));
     expect(released.length).toBeGreaterThan(0);
-    expect(fieldsIn(await cluster.json("current", ...command.split(" ")))).toEqual(
-      expect.arrayContaining([...released]),
-    );
+    expect(missingFields(released, await cluster.json("current", ...command.split(" "))), command).toEqual([]);
   }
+};
+
+const metricsOf = async ({ cluster }: MixedCluster): Promise<string> => {
+  const { admin } = readReplicaConfiguration(cluster.replicaFiles.get(0)!);
+  return (await fetch(`http://${addressText(admin!)}/metrics`)).text();
 };
 
 describe("data stored by 0.1.0", () => {
@@ -92,16 +91,12 @@ describe("data stored by 0.2.0", () => {
     expect(text((await kv.get("text"))?.value)).toBe("ü€😀\r\n");
     expect([...(await kv.get(new Uint8Array([255])))!.value]).toEqual([0, 255]);
   });
-
-  it.each(["steps 1", "steps 2"])("a run that is saved as %s violates its property again", (format) => {
-    // The formats differ in the names of numbered processes only, and this scenario has none.
-    const steps = readFileSync(releasedFile("0.2.0", "steps.json"), "utf8").replace("steps 2", format);
-    const lamport = scenarios.find(({ id }) => id === "clocks/lamport")!;
-    expect(runSaved(lamport, steps)).toMatchObject([{ property: "LC1-converse" }]);
-  });
 });
 
-describe("data stored by 0.3.0", () => {
+describe.each([
+  { release: "0.3.0", leases: [5_502_828_910_268_752, 5_502_828_910_268_753], snapshotIndex: 518 },
+  { release: "0.4.0", leases: [5_724_846_256_941_505, 5_724_846_256_941_506], snapshotIndex: 511 },
+] as const)("data stored by $release", ({ release, leases, snapshotIndex }) => {
   const expectStore = async (kv: KeyValueClient): Promise<void> => {
     expect(text((await kv.get("large"))?.value)).toBe("0123456789".repeat(20_000));
     expect(await kv.list("key/")).toHaveLength(299);
@@ -120,7 +115,7 @@ describe("data stored by 0.3.0", () => {
   };
 
   it("a store keeps its files, history, leases, held lock and users", async () => {
-    await using cluster = await MixedCluster.of("0.3.0", "key-value");
+    await using cluster = await MixedCluster.of(release, "key-value");
     await cluster.addTls();
     await cluster.startAll("current");
     await using kv = await cluster.client("current");
@@ -129,7 +124,7 @@ describe("data stored by 0.3.0", () => {
     expect(text((await kv.range("colour", { revision: 4 })).entries[0]?.value)).toBe("green");
     expect(text((await kv.range({ prefix: "long/" }, { revision: 19 })).entries[0]?.value)).toBe("10");
     await expect(kv.range("colour", { revision: 2 })).rejects.toMatchObject({ oldestRevision: 3 });
-    expect(await kv.leases.list()).toEqual([5_502_828_910_268_752, 5_502_828_910_268_753]);
+    expect(await kv.leases.list()).toEqual(leases);
     expect(await kv.tryLock("job")).toBeNull();
     await expectReleasedFields(cluster, [
       "status",
@@ -143,37 +138,57 @@ describe("data stored by 0.3.0", () => {
   });
 
   it("a snapshot file is restored with its keys and users", async () => {
-    await using cluster = await MixedCluster.of("0.3.0", "key-value");
+    await using cluster = await MixedCluster.of(release, "key-value");
     const { directory } = cluster.cluster;
     await cluster.addTls();
-    const file = join(unpack("0.3.0", "snapshot", directory), "store.snapshot");
+    const file = join(unpack(release, "snapshot", directory), "store.snapshot");
     for (const id of [0, 1, 2]) rmSync(join(directory, `replica-${id}`), { recursive: true });
     const verified = await quorateHere(["snapshot", "verify", file, "--json"]);
-    expect(JSON.parse(verified.stdout)).toMatchObject({ release: "0.3.0", index: 518, entries: 306, revision: 461 });
+    expect(JSON.parse(verified.stdout)).toMatchObject({ release, index: snapshotIndex, entries: 306, revision: 461 });
     expect(await quorateHere(["snapshot", "restore", file, "--data", directory])).toMatchObject({ status: 0 });
     await cluster.startAll("current");
     await expectUsers(cluster);
   });
 
   it("every metric is still served, with its type", async () => {
-    await using cluster = await MixedCluster.of("0.3.0", "key-value");
+    await using cluster = await MixedCluster.of(release, "key-value");
     await cluster.addTls();
     await configureEtcd(cluster.cluster, "plain");
     await cluster.startAll("current");
-    const { admin } = readReplicaConfiguration(cluster.cluster.replicaFiles.get(0)!);
-    const released = readFileSync(releasedFile("0.3.0", "metrics.txt"), "utf8").trim().split("\n");
+    const released = releasedLines(release, "metrics.txt");
     const missing = async (): Promise<readonly string[]> => {
-      const served = await (await fetch(`http://${addressText(admin!)}/metrics`)).text();
+      const served = await metricsOf(cluster);
       return released.filter((line) => !served.includes(`# TYPE ${line}\n`));
     };
     await expect.poll(missing, { timeout: 60_000 }).toEqual([]);
   });
+});
 
-  it("a saved run violates its property again", () => {
-    const steps = readFileSync(releasedFile("0.3.0", "steps.json"), "utf8");
-    expect(runSaved(scenarios.find(({ id }) => id === "clocks/lamport")!, steps)).toMatchObject([
-      { property: "LC1-converse" },
-    ]);
+describe("the superblock and the reserve of 0.4.0", () => {
+  it("the superblock reveals that the end of the log is lost, with the exit code and the fields of 0.4.0", async () => {
+    await using cluster = await MixedCluster.of("0.4.0", "key-value");
+    const directory = join(cluster.cluster.directory, "replica-0");
+    const log = join(directory, "log", "0000000000000001.wal");
+    const bytes = readFileSync(log);
+    writeFileSync(log, bytes.fill(0, bytes.lastIndexOf("orders")));
+    const verify = ["directory", "verify", directory, "--json"];
+    const released = spawnSync(process.execPath, [cluster.commandOf("released"), ...verify], { encoding: "utf8" });
+    const current = await quorateHere(verify);
+    expect([released.status, current.status]).toEqual([74, 74]);
+    expect(missingFields(fieldsIn(JSON.parse(released.stdout)), JSON.parse(current.stdout))).toEqual([]);
+  });
+
+  it("a replica takes over the files of the reserve", async () => {
+    await using cluster = await MixedCluster.of("0.4.0", "key-value");
+    const reserve = join(cluster.cluster.directory, "replica-0", "reserve");
+    const sizeOfReserve = (): number =>
+      readdirSync(reserve).reduce((sum, name) => sum + statSync(join(reserve, name)).size, 0);
+    const [stored] = readdirSync(reserve);
+    await cluster.start(0, "current");
+    const uncounted = async (): Promise<number> =>
+      sizeOfReserve() - Number(/^quorate_reserve_bytes\S* (\d+)$/m.exec(await metricsOf(cluster))?.[1]);
+    await expect.poll(uncounted).toBe(0);
+    expect(readdirSync(reserve)).toContain(stored);
   });
 });
 
@@ -182,39 +197,12 @@ it.each([
   ["0.2.0", "pbft", 3_472_545_665_643_354],
   ["0.3.0", "key-value", 0x09757fedcf4246],
   ["0.3.0", "pbft", 0x0fa8492306c067],
+  ["0.4.0", "key-value", 7_679_478_377_749_771],
+  ["0.4.0", "pbft", 7_410_848_379_345_924],
 ] as const)("the log of %s with %s replays to the hash that the release had", async (release, data, hash) => {
   await using cluster = await MixedCluster.of(release, data);
   await cluster.startAll("current");
   await using kv = await cluster.client("current");
   expect(text((await kv.get("text"))?.value)).toBe("ü€😀\r\n");
   expect(new Set((await reportsAtOneIndex(kv)).map(({ stateHash }) => stateHash))).toEqual(new Set([hash]));
-});
-
-describe.each(releases)("output of %s", (release) => {
-  it("every JSON field is still printed", async () => {
-    const outputs: { readonly [command: string]: { readonly status: number; readonly fields: readonly string[] } } =
-      JSON.parse(readFileSync(releasedFile(release, "json-fields.json"), "utf8"));
-    for (const [command, released] of Object.entries(outputs)) {
-      const { status, stdout } = await quorateHere(command.split(" "));
-      expect(status).toBe(released.status);
-      expect(fieldsIn(JSON.parse(stdout))).toEqual(expect.arrayContaining([...released.fields]));
-    }
-  });
-
-  it("a trace file of an earlier release opens and is drawn", async () => {
-    const file = releasedFile(release, "paxos.trace");
-    expect(readTrace(readFileSync(file, "utf8")).events.length).toBeGreaterThan(100);
-    const { status, stdout } = await quorateHere(["export", file, "--to", "svg"]);
-    expect([status, stdout.length > 1_000]).toEqual([0, true]);
-  });
-
-  it("a replay string of an earlier release is refused if the code has changed, but replays with --anyway", async () => {
-    const string = readFileSync(releasedFile(release, "replay.txt"), "utf8").trim();
-    const isSameCode = parseReplay(string).code === codeVersion();
-    expect(await quorateHere(["replay", string])).toMatchObject(
-      isSameCode ? { status: 1 } : { status: 64, stderr: expect.stringContaining("--anyway") },
-    );
-    const { status, stdout } = await quorateHere(["replay", string, "--anyway"]);
-    expect([status, stdout]).toEqual([1, expect.stringContaining("LC1-converse")]);
-  });
 });

@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import { MixedCluster } from "./mixed-cluster.ts";
+import { releasesFrom } from "./release.ts";
 
-it.each(["0.2.0", "0.3.0"] as const)(
+it.each(releasesFrom("0.2.0"))(
   "watches and lock waiters of both releases continue through an upgrade from %s",
   async (release) => {
     await using mixed = await MixedCluster.of(release, "key-value");

@@ -1,0 +1,59 @@
+import { describe, expect, it } from "vitest";
+import { placeOf } from "../../src/lab/course/lesson-links.ts";
+import { lessons } from "../../src/lab/course/lessons.ts";
+import type { Lesson } from "../../src/lesson/index.ts";
+import { stepIdsOf } from "../../src/lesson/step-ids.ts";
+import { type LessonAddress, parseAddress } from "../../src/studio/page/address.ts";
+import * as lectures from "./0.4.0/payments.lesson.ts";
+import { outcomeOf, solutionOf } from "./playground-outcome.ts";
+import { releasedLines, releasesFrom } from "./release.ts";
+
+const linkIn = (line: string): string => line.split(" ")[0]!;
+const addressIn = (line: string): LessonAddress => parseAddress(linkIn(line)) as LessonAddress;
+
+/** A link with the part, scenario and bug of the step that it opens today. */
+const stepAt = (link: string): string => {
+  const address = addressIn(link);
+  const { id, step } = placeOf(address.id, address.step);
+  const lesson = lessons.find((one) => one.id === id)!;
+  const facts = lesson.runs.flatMap(({ scenario = lesson.scenario, bug = "-", ...run }) =>
+    run.steps.map(({ part }) => `${part} ${scenario.id} ${bug}`),
+  );
+  return `${link} ${facts[stepIdsOf(lesson).indexOf(step!)]}`;
+};
+
+/** The game of placing linearization points includes a run that is not linearizable, which ABD can't produce. */
+const withTodaysScenario = (line: string): string =>
+  line.startsWith("#lesson/linearizability/9 ") ? line.replace("abd-one-writer", "majority-voting") : line;
+
+it.each(releasesFrom("0.3.0"))(
+  "the link to each step of %s opens a step with the same part, scenario and bug",
+  (release) => {
+    const steps = releasedLines(release, "lesson-steps.txt");
+    expect(steps.map(linkIn).map(stepAt)).toEqual(steps.map(withTodaysScenario));
+  },
+);
+
+const ownLessons = Object.values(lectures) as readonly Lesson[];
+const ownLinks = releasedLines("0.4.0", "payments-links.txt");
+
+describe.each([
+  ["the course", lessons, releasedLines("0.4.0", "playground-links.txt")],
+  ["a lecturer", ownLessons, ownLinks],
+] as const)("playground links of 0.4.0 to the lessons of %s", (_name, known, lines) => {
+  it.each([...new Set(lines.map((line) => addressIn(line).id))])("the links to %s lead to the same runs", (id) => {
+    const lesson = known.find((one) => one.id === id)!;
+    const released = lines.filter((line) => addressIn(line).id === id);
+    expect(released.map((line) => `${linkIn(line)} ${outcomeOf(lesson, addressIn(line).moves!)}`)).toEqual(released);
+  });
+});
+
+it("the deeds of a lecturer's solutions make the moves that they made in 0.4.0", () => {
+  const solutions = ownLessons.flatMap((lesson) =>
+    (lesson.playground ? lesson.playground.goals : []).map(
+      ({ id }) => `#lesson/${lesson.id}/play?${solutionOf(lesson, id)}`,
+    ),
+  );
+  // A link to free play names no goal.
+  expect(solutions).toEqual(ownLinks.map(linkIn).filter((link) => !link.includes("?~")));
+});
