@@ -169,6 +169,7 @@ const paymentsPlayground: Playground = {
       solution: {
         deeds: [
           { kind: "request", text: "Both pay" },
+          { kind: "duplicate", message: "pay(order 1, amount 8)" },
           { kind: "drop", message: "pay", isForAll: true },
           { kind: "crash", at: "Bank" },
         ],
