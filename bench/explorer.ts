@@ -4,7 +4,7 @@
 // machine, trust the CPU-time rates rather than the wall-clock rates.
 
 import { cpus, loadavg } from "node:os";
-import { type ExploreOptions, explore, explorePacked, paxosReference, twoPhaseCommit } from "quorate/explore";
+import { type ExploreOptions, explore, paxosReference } from "quorate/explore";
 import type { SystemModel } from "quorate/model";
 import { findScenario } from "quorate/scenarios";
 import { type AnyScenario, prepare } from "quorate/simulate";
@@ -104,9 +104,6 @@ const paxos = findScenario("consensus/paxos-safety")!;
 
 // An unreported search warms up the JIT compiler.
 onModules({ scenario: paxosReference, parameters: { clients: 2, servers: 3 } })(() => false);
-measure("two-phase commit, packed, 9 managers", (expired) =>
-  explorePacked(twoPhaseCommit(9), { bytesMax: 2 ** 31, expired }),
-);
 measure(
   "Stateright's Paxos, 3 clients, 3 servers",
   onModules({ scenario: paxosReference, parameters: { clients: 3, servers: 3 } }),

@@ -1,9 +1,9 @@
 // The baselines are Stateright's own examples, found on PATH or with `--stateright DIR`:
-//   cargo install stateright --example 2pc --example paxos --example single-copy-register [--root DIR]
+//   cargo install stateright --example paxos --example single-copy-register [--root DIR]
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { explore, explorePacked, paxosReference, singleCopyReference, twoPhaseCommit } from "quorate/explore";
+import { explore, paxosReference, singleCopyReference } from "quorate/explore";
 import { prepare } from "quorate/simulate";
 import { figure, type Measurement } from "./measurement.ts";
 import { option, peerProgram } from "./options.ts";
@@ -28,13 +28,6 @@ const models: readonly SharedModel[] = [
     example: "single-copy-register",
     size: 4,
     search: (clients) => explore(prepare(singleCopyReference, { clients, servers: 1 })),
-  },
-  // No scenario uses the packed engine, so this row doesn't predict the speed for user protocols.
-  {
-    name: "two-phase commit packed into 64 bits, 8 managers",
-    example: "2pc",
-    size: 8,
-    search: (n) => explorePacked(twoPhaseCommit(n)),
   },
 ];
 

@@ -62,16 +62,15 @@ export interface PackedResult {
 
 const bytesMaxDefault = 1 << 30;
 const expansionsPerCheck = 4_096;
-/**
- * Successors are looked up in batches of this size, so that their cache misses overlap. The "two-phase commit" row of
- * `npm run bench -- explorer` measures the gain.
- */
+/** Successors are looked up in batches of this size, so that their cache misses overlap. */
 const batchSize = 128;
 /** Most steps lead to a recently generated state. A filter of 2^16 recent states fits into the CPU cache. */
 const recentBits = 16;
 
 /**
  * Searches a packed system breadth-first. Each state is its own 64-bit fingerprint, so there is no hashing of states.
+ *
+ * @deprecated Write the model as modules, and use `explore`.
  */
 export const explorePacked = (system: PackedSystem, options: PackedOptions = {}): PackedResult => {
   if (options.symmetry === true && (system.representatives === undefined || system.orbitOf === undefined))

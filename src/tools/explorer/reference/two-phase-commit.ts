@@ -47,6 +47,7 @@ const orbitOf = (low: number, high: number, managers: number): number => {
  * Source: Gray, Lamport 2006, Consensus on Transaction Commit, 3; TwoPhase.tla.
  *
  * @throws UsageError unless `managers` is an integer from 1 to `managersMax`.
+ * @deprecated Only `explorePacked` can search it. Write the model as modules, and use `explore`.
  */
 export const twoPhaseCommit = (managers: number): PackedSystem => {
   if (!(Number.isSafeInteger(managers) && managers >= 1 && managers <= managersMax))
