@@ -1,10 +1,11 @@
 /*
- * Translates the inputs of a move into steps of the simulator.
+ * Translates the inputs of a move into steps of the simulator, for lessons and playgrounds alike.
  */
 import { describe, equal, type Message, type NodeId } from "../../model/index.ts";
 import { type Fault, microseconds, type SavedStep, UsageError } from "../simulator/index.ts";
-import { fits, type Input, type Messages } from "./moves.ts";
+import type { Input, Messages } from "./moves.ts";
 import type { ScriptedRun } from "./run-script.ts";
+import { idOf, selectorOf } from "./select-messages.ts";
 
 /** The end of a fault that lasts until a move ends it. No run gets there. */
 export const neverMs: number = 1e9;
@@ -20,18 +21,11 @@ export const impossibleMove = (message: string): UsageError => {
 
 export const isImpossibleMove = (error: UsageError): boolean => impossibleMoves.has(error);
 
-export const idOf = (process: string, names: readonly string[]): NodeId => {
-  if (!names.includes(process)) throw new UsageError(`there is no process "${process}", only ${names.join(", ")}`);
-  return names.indexOf(process);
-};
-
-const matcherOf = ({ from, to, message, ...rest }: Messages, run: ScriptedRun): ((step: SavedStep) => boolean) => {
-  const [unknown] = Object.keys(rest);
+const matcherOf = (messages: Messages, run: ScriptedRun): ((step: SavedStep) => boolean) => {
+  const unknown = Object.keys(messages).find((field) => !["from", "to", "message"].includes(field));
   if (unknown !== undefined) throw new UsageError(`messages have no field "${unknown}": use from, to or message`);
-  for (const process of [from ?? [], to ?? []].flat()) idOf(process, run.snapshot.names);
-  const isAmong = (name: string, names: Messages["to"] = name): boolean => [names].flat().includes(name);
-  return (step) =>
-    step.step === "receive" && isAmong(step.from, from) && isAmong(step.process, to) && fits(message, step.message);
+  const selects = selectorOf(messages, run.snapshot.names);
+  return (step) => step.step === "receive" && selects({ from: step.from, to: step.process, message: step.message });
 };
 
 /** The messages in transit that match, oldest first. */
@@ -85,46 +79,45 @@ const timerOf = (
 export const dueMsOf = (inputs: readonly Input[], run: ScriptedRun): number =>
   Math.max(0, ...inputs.map((one) => (one.kind === "timer" ? timerOf(one, run).timeUs / microseconds : 0)));
 
-const refuseUnknownIds = (fault: object, { snapshot: { names } }: ScriptedRun): void => {
+const refuseUnknownIds = (fault: object, names: readonly string[]): void => {
   const { node = [], nodes = [], left = [], right = [] } = fault as Record<string, NodeId | readonly NodeId[]>;
   const unknown = [node, nodes, left, right].flat().find((id) => names[id] === undefined);
   if (unknown !== undefined) throw new UsageError(`there is no process with the id ${unknown}: ids count from 0`);
 };
 
-const stepsOf = (input: Input, ms: number, run: ScriptedRun, earlier: readonly SavedStep[]): readonly SavedStep[] => {
-  const fault = (one: object): readonly SavedStep[] => [{ ms, step: "fault", fault: { ...one, at: ms } as Fault }];
+/** An input that brings something new into a run. The others choose among what is already pending. */
+type OutsideInput = Exclude<Input, { readonly kind: "timer" | "arrival" | "heal" }>;
+
+/** Throws `UsageError` if the input names a process that does not exist. */
+export const outsideStep = (input: OutsideInput, ms: number, names: readonly string[]): SavedStep => {
+  const fault = (one: object): SavedStep => ({ ms, step: "fault", fault: { ...one, at: ms } as Fault });
   switch (input.kind) {
     case "call":
-      idOf(input.process, run.snapshot.names);
-      return [{ ms, step: "call", process: input.process, request: input.request, args: input.args }];
-    case "timer":
-      return [timerOf(input, run).step];
-    case "arrival":
-      return arrivalSteps(input, run, earlier);
+      idOf(input.process, names);
+      return { ms, step: "call", process: input.process, request: input.request, args: input.args };
     case "crash":
-      return fault({
-        kind: "crash",
-        node: idOf(input.process, run.snapshot.names),
-        outputs: input.outputs,
-        recoverAt: neverMs,
-      });
+      return fault({ kind: "crash", node: idOf(input.process, names), outputs: input.outputs, recoverAt: neverMs });
     case "recover":
     case "leave":
-      return [{ ms, step: input.kind, process: input.process }];
+      return { ms, step: input.kind, process: input.process };
     case "partition": {
-      const left = input.group.map((process) => idOf(process, run.snapshot.names));
-      const right = [...run.snapshot.names.keys()].filter((node) => !left.includes(node));
+      const left = input.group.map((process) => idOf(process, names));
+      const right = [...names.keys()].filter((node) => !left.includes(node));
       return fault({ kind: "partition", form: "full", left, right, until: neverMs });
     }
-    case "heal": {
-      const end = run.pending.find(({ item }) => item.kind === "end" && item.fault.kind === "partition");
-      if (end === undefined) throw new UsageError("there is no partition to heal");
-      return [end.step];
-    }
     case "fault":
-      refuseUnknownIds(input.fault, run);
+      refuseUnknownIds(input.fault, names);
       return fault({ ...input.fault, until: input.lastsMs === undefined ? neverMs : ms + input.lastsMs });
   }
+};
+
+const stepsOf = (input: Input, ms: number, run: ScriptedRun, earlier: readonly SavedStep[]): readonly SavedStep[] => {
+  if (input.kind === "timer") return [timerOf(input, run).step];
+  if (input.kind === "arrival") return arrivalSteps(input, run, earlier);
+  if (input.kind !== "heal") return [outsideStep(input, ms, run.snapshot.names)];
+  const end = run.pending.find(({ item }) => item.kind === "end" && item.fault.kind === "partition");
+  if (end === undefined) throw new UsageError("there is no partition to heal");
+  return [end.step];
 };
 
 /** The steps for inputs at one time. Throws `UsageError` if a process, message or timer does not exist. */

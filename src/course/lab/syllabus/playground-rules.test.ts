@@ -2,7 +2,10 @@ import { describe, expect, it } from "vitest";
 import { type Links, type Module, network, type Port, stack } from "../../../model/index.ts";
 import {
   calls,
+  crashes,
+  cutsOff,
   type Deed,
+  fires,
   type Goal,
   heals,
   injects,
@@ -54,6 +57,25 @@ it("a button can end a partition, and is refused while there is none", () => {
   expect(refusals(opened([cut], run).beats[0]!.lanes[1]!)).toEqual([]);
   const { lanes } = opened([cut, { kind: "request" }], run).beats[0]!;
   expect([lanes[0]!.isCutOff, refusals(lanes[1]!)]).toEqual([false, ["request"]]);
+});
+
+it("a lesson's move has the effect of the student's deed, unless it fires a timer", () => {
+  const stateAfter = (...deeds: readonly Deed[]) => opened([broadcast, ...deeds, waits(9)]).beats[0];
+  expect(stateAfter({ kind: "move", move: cutsOff("p1") }, { kind: "move", move: crashes("p2") })).toEqual(
+    stateAfter({ kind: "cut off", at: "p1" }, { kind: "crash", at: "p2" }),
+  );
+  expect(() => stateAfter({ kind: "move", move: fires("p0", "retransmit") })).toThrow("by deeds");
+});
+
+it.each<[string, unknown, number]>([
+  ["the start of its label", '"h', 2],
+  ["no other part of its label", "hi", 0],
+  ["a test of its data", (message: unknown) => JSON.stringify(message).includes("hi"), 2],
+  ["its fields", { kind: "no such kind" }, 0],
+])("a deed selects a message by %s", (_what, message, count) => {
+  const held = () => opened([broadcast, { kind: "hold", message, isForAll: true }], { model: reliable });
+  if (count === 0) expect(held).toThrow("never becomes possible");
+  else expect(held().beats[0]!.messages.filter(({ isWaiting }) => isWaiting)).toHaveLength(count);
 });
 
 describe("the system model decides what a student may do", () => {

@@ -1,17 +1,18 @@
 /*
- * A run of the simulator that can be changed on the way. It offers the faults and the inputs. Whether the student may
- * use one is decided in offers.ts.
+ * A run of the simulator that can be changed on the way. It puts the steps of moves on its agenda. Whether the
+ * student may make a move is decided in offers.ts.
  */
-import type { NodeId, TraceEvent } from "../../../model/index.ts";
+import { assert, type NodeId, type TraceEvent } from "../../../model/index.ts";
 import { timerNameOf } from "../../simulator/engine/agenda.ts";
 import { runInputOf } from "../../simulator/engine/run.ts";
 import { type Controls, controlsOf, Simulation } from "../../simulator/engine/simulation.ts";
-import { type Fault, microseconds, type Snapshot, UsageError } from "../../simulator/index.ts";
+import { type Fault, microseconds, type SavedStep, type Snapshot, UsageError } from "../../simulator/index.ts";
 import { SnapshotTaker } from "../../simulator/replay/snapshot-taker.ts";
 import { viewOf } from "../../trace/index.ts";
-import { idOf, neverMs } from "../input-steps.ts";
+import { neverMs, outsideStep } from "../input-steps.ts";
 import { type Labeller, labellerOf } from "../label-events.ts";
-import type { Input, Move } from "../moves.ts";
+import type { Move } from "../moves.ts";
+import { idOf } from "../select-messages.ts";
 import { type Arena, isBetrayal } from "./arena.ts";
 import { type Director, FlowAgenda, type Pending } from "./flow-agenda.ts";
 import { type LiveFlight, messageOf, Traffic } from "./traffic.ts";
@@ -74,66 +75,59 @@ export class LiveRun {
       .toSorted((one, other) => one.dueUs - other.dueUs)[0];
   }
 
-  crash(node: NodeId): void {
-    this.#begin({ kind: "crash", node });
-    this.agenda.remove(({ item }) => item.kind === "timer" && item.node === node);
-  }
-
-  start(node: NodeId): void {
-    this.agenda.remove(({ item }) => item.kind === "recover" && item.node === node);
-    this.agenda.add(this.agenda.now, { kind: "recover", node });
-  }
-
   lose(flight: LiveFlight): void {
     this.agenda.remove((pending) => pending === flight.pending);
     this.#controls.lose(messageOf(flight));
   }
 
-  /** Separates these processes from the others. A network that may lose messages loses those that are crossing. */
-  partition(left: readonly NodeId[]): void {
+  /** Makes a move of the student, a request or an opening. */
+  make(move: Move): void {
+    if (move.kind !== "inputs") throw new UsageError(`a playground has no move of the kind "${move.kind}"`);
+    for (const input of move.inputs.filter((one) => !isBetrayal(one))) {
+      if (input.kind === "timer" || input.kind === "arrival")
+        throw new UsageError(
+          'a playground decides about timers and messages by deeds, such as "time out" or "deliver"',
+        );
+      if (input.kind === "fault" && input.fault.kind === "partition")
+        throw new UsageError("a playground has one partition, which the student can end: make it with `cutsOff`");
+      if (input.kind === "heal") this.#repartition(undefined);
+      else this.#take(outsideStep(input, this.agenda.now / microseconds, this.#names));
+    }
+  }
+
+  #take(step: SavedStep): void {
+    const { agenda } = this;
+    if (step.step === "fault") return this.#begin(step.fault);
+    assert("process" in step, "a step from outside is a fault, or happens at a process");
+    const node = idOf(step.process, this.#names);
+    if (step.step === "call") {
+      const script = { node, calls: [{ request: step.request, args: step.args }] };
+      const running = { number: 0, node, script, origins: [0], next: 0, waits: null, over: false };
+      return void agenda.add(agenda.now, { kind: "call", running, next: 0 });
+    }
+    if (step.step === "recover") agenda.remove(({ item }) => item.kind === "recover" && item.node === node);
+    agenda.add(agenda.now, { kind: step.step === "recover" ? "recover" : "leave", node });
+  }
+
+  #begin(fault: Fault): void {
+    this.agenda.add(this.agenda.now, { kind: "begin", fault });
+    if (fault.kind === "partition") this.#repartition(fault);
+    if (fault.kind === "crash" && fault.outputs === 0)
+      this.agenda.remove(({ item }) => item.kind === "timer" && item.node === fault.node);
+  }
+
+  /**
+   * Ends the old partition. The next one has begun already, or a reliable network would deliver the messages that both
+   * hold back. A network that may lose messages loses those that are crossing.
+   */
+  #repartition(next: Partition | undefined): void {
     const old = this.#partition;
-    const right = [...this.#names.keys()].filter((node) => !left.includes(node));
-    const fault = { kind: "partition", form: "full", left, right } as const;
-    // The new one begins first. Otherwise a reliable network would deliver the messages that both hold back.
-    this.#partition = left.length === 0 ? undefined : (this.#begin(fault) as Partition);
+    this.#partition = next;
     this.agenda.remove(({ item }) => item.kind === "end" && item.fault === old);
     if (old !== undefined) this.agenda.add(this.agenda.now, { kind: "end", fault: old });
     if (this.arena.prepared.model.network === "reliable") return;
     for (const flight of this.traffic.open)
-      if (left.includes(flight.send.node!) !== left.includes(flight.send.peer!)) this.lose(flight);
-  }
-
-  /** Makes a move of a request or an opening. */
-  make(move: Move): void {
-    if (move.kind !== "inputs") throw new UsageError(`a playground has no move of the kind "${move.kind}"`);
-    for (const input of move.inputs.filter((one) => !isBetrayal(one))) this.#input(input);
-  }
-
-  #input(input: Input): void {
-    const { agenda } = this;
-    if (input.kind === "fault" && input.fault.kind === "partition")
-      throw new UsageError(
-        'a playground has one partition, which the student can end: make it with the deed "cut off"',
-      );
-    if (input.kind === "fault") return void this.#begin(input.fault, input.lastsMs);
-    if (input.kind === "heal") return this.partition([]);
-    if (input.kind !== "call" && input.kind !== "recover" && input.kind !== "leave")
-      throw new UsageError("a playground's move must be made with `calls`, `injects`, `heals`, `starts` or `leaves`");
-    const node = idOf(input.process, this.#names);
-    if (input.kind !== "call") {
-      if (input.kind === "recover") return this.start(node);
-      return void agenda.add(agenda.now, { kind: "leave", node });
-    }
-    const script = { node, calls: [{ request: input.request, args: input.args }] };
-    const running = { number: 0, node, script, origins: [0], next: 0, waits: null, over: false };
-    agenda.add(agenda.now, { kind: "call", running, next: 0 });
-  }
-
-  #begin(timeless: object, lastsMs = neverMs): Fault {
-    const at = this.agenda.now / microseconds;
-    const fault = { ...timeless, at, until: at + lastsMs } as Fault;
-    this.agenda.add(this.agenda.now, { kind: "begin", fault });
-    return fault;
+      if (this.cutOff.includes(flight.send.node!) !== this.cutOff.includes(flight.send.peer!)) this.lose(flight);
   }
 
   #scheduled(pending: Pending): void {

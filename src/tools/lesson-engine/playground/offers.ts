@@ -3,7 +3,7 @@ import type { TraceEvent } from "../../../model/index.ts";
 import { crashesRecover } from "../../simulator/faults/fault-plan.ts";
 import { microseconds, type Snapshot } from "../../simulator/index.ts";
 import { laneOf, processOf } from "../label-events.ts";
-import type { Move } from "../moves.ts";
+import { crashes, cutsOff, heals, type Move, starts } from "../moves.ts";
 import type { Offer } from "./clip.ts";
 import type { LiveRun } from "./live-run.ts";
 import type { Lie, ShownTimer, Verb } from "./playground.ts";
@@ -189,7 +189,8 @@ const requestDrafts = (run: LiveRun, name: string, whyDown: string, snapshot: Sn
   });
 
 const lifeDraft = (run: LiveRun, node: number, name: string, snapshot: Snapshot): Draft => {
-  if (snapshot.isUp(node)) return { verb: "crash", text: "Crash", told: "", take: () => run.crash(node) };
+  const process = snapshot.names[node]!;
+  if (snapshot.isUp(node)) return { verb: "crash", text: "Crash", told: "", take: () => run.make(crashes(process)) };
   const { model, setup } = run.arena.prepared;
   const crash = snapshot.events.findLast((event) => event.kind === "crash" && event.node === node);
   const whyNot =
@@ -199,20 +200,21 @@ const lifeDraft = (run: LiveRun, node: number, name: string, snapshot: Snapshot)
       "In this system model, a crashed process stays down.",
     );
   const text = crash === undefined ? "Start" : "Restart";
-  return { verb: "restart", text, told: "", whyNot, take: () => run.start(node) };
+  return { verb: "restart", text, told: "", whyNot, take: () => run.make(starts(process)) };
 };
 
 const partitionDraft = (run: LiveRun, node: number, name: string, { names }: Snapshot): Draft => {
   const { cutOff, arena } = run;
-  const others = cutOff.filter((one) => one !== node);
+  const others = cutOff.flatMap((one) => (one === node ? [] : names[one]!));
+  const separate = (group: readonly string[]) => (): void => run.make(group.length === 0 ? heals() : cutsOff(...group));
   if (cutOff.includes(node))
-    return { verb: "reconnect", text: "Reconnect", told: `You reconnect ${name}.`, take: () => run.partition(others) };
+    return { verb: "reconnect", text: "Reconnect", told: `You reconnect ${name}.`, take: separate(others) };
   const delaysForever = arena.prepared.model.network === "reliable" && Number.isFinite(arena.boundUs);
   const whyNot =
     unless(!delaysForever, boundText(run)) ||
     unless(others.length + 1 < names.length, "A partition needs a process on each side.");
   const text = others.length === 0 ? "Cut off" : "Move behind the partition";
-  return { verb: "cut off", text, told: `You cut off ${name}.`, whyNot, take: () => run.partition([...others, node]) };
+  return { verb: "cut off", text, told: `You cut off ${name}.`, whyNot, take: separate([...others, names[node]!]) };
 };
 
 export const laneChoices = (run: LiveRun, lane: number, snapshot: Snapshot): readonly Choice[] => {

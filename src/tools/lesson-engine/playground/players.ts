@@ -1,6 +1,8 @@
 /* Who acts in a live run: the recorded actions of a student, or the deeds of an opening or a solution. */
 import { describe } from "../../../model/index.ts";
 import { microseconds, UsageError } from "../../simulator/index.ts";
+import type { Messages } from "../moves.ts";
+import { idOf, selectorOf } from "../select-messages.ts";
 import type { Chronicle } from "./chronicle.ts";
 import type { Action, Demonstration } from "./clip.ts";
 import type { LiveRun } from "./live-run.ts";
@@ -56,27 +58,21 @@ export class Replayer implements Player {
   }
 }
 
-const matchingChoices = (run: LiveRun, deed: Deed & { readonly kind: Verb }): readonly Choice[] => {
-  const { lanes } = run.arena.board;
-  const {
-    at,
-    from,
-    to,
-    message = "",
-    text,
-  } = deed as Partial<Record<"at" | "from" | "to" | "message" | "text", string>>;
-  const unknown = [at, from, to].find((name) => name !== undefined && !lanes.includes(name));
-  if (unknown !== undefined) throw new UsageError(`there is no lane "${unknown}", only ${lanes.join(", ")}`);
-  const isLane = (lane: number, name: string | undefined): boolean => name === undefined || lanes[lane] === name;
-  const targets = isMessageVerb(deed.kind)
-    ? run.traffic.open.flatMap((one) =>
-        one.text.startsWith(message) && isLane(one.from, from) && isLane(one.to, to) ? one.id : [],
-      )
-    : [...lanes.keys()].filter((lane) => isLane(lane, at));
-  return targets
-    .flatMap((target) => choicesFor(run, deed.kind, target))
-    .filter((choice) => choice.verb === deed.kind && (text ?? choice.text) === choice.text);
+/** The ids of the messages, or the lanes, that a deed selects. */
+const targetsOf = ({ arena, traffic }: LiveRun, deed: Deed & { readonly kind: Verb }): readonly number[] => {
+  const { lanes } = arena.board;
+  const { at, ...messages }: Messages & { readonly at?: string } = deed;
+  if (!isMessageVerb(deed.kind)) return at === undefined ? [...lanes.keys()] : [idOf(at, lanes, "lane")];
+  const selects = selectorOf(messages, lanes, "lane");
+  return traffic.open.flatMap(({ id, from, to, send, text }) =>
+    selects({ from: lanes[from]!, to: lanes[to]!, message: send.data, label: text }) ? id : [],
+  );
 };
+
+const matchingChoices = (run: LiveRun, deed: Deed & { readonly kind: Verb }): readonly Choice[] =>
+  targetsOf(run, deed)
+    .flatMap((target) => choicesFor(run, deed.kind, target))
+    .filter((choice) => choice.verb === deed.kind && (deed.text ?? choice.text) === choice.text);
 
 /** Does deeds one after the other, each as soon as it is possible. */
 export class DeedPlayer implements Player {

@@ -6,7 +6,7 @@
 import type { Edit, SystemModel, TraceEvent } from "../../../model/index.ts";
 import type { Parameters } from "../../checkers/index.ts";
 import type { AnyScenario, Cell, Snapshot } from "../../simulator/index.ts";
-import type { Move } from "../moves.ts";
+import type { MessagePattern, Move } from "../moves.ts";
 import type { Picture } from "../picture.ts";
 import type { LessonProperty } from "../verdict.ts";
 
@@ -42,7 +42,7 @@ export interface Request {
   readonly text: string;
   /** The name of its lane. */
   readonly at: string;
-  /** Made with `calls`, `injects`, `heals`, `starts` or `leaves`, or with several of them `together`. */
+  /** One input, such as `calls` or `injects`, or several `together`. It can't fire a timer or deliver a message. */
   readonly move: Move | ((snapshot: Snapshot) => Move);
   /** Why it can't be made now; empty if it can. */
   whyNot?(snapshot: Snapshot): string;
@@ -72,8 +72,8 @@ export interface Ban {
 export type Deed = (
   | {
       readonly kind: (typeof messageVerbs)[number];
-      /** The start of the message's label. If several messages match, the oldest is taken. */
-      readonly message?: string;
+      /** The start of the message's label, or a pattern as in `arrives`. If several match, the oldest is taken. */
+      readonly message?: MessagePattern;
       readonly from?: string;
       readonly to?: string;
       /** Takes all messages that match at that moment. */
