@@ -176,7 +176,8 @@ export class Machine implements MachineSite {
     this.process = null;
     this.exit = exit;
     this.tcp.closeAll(true);
-    this.#engine.record("crash", this.node, this.#faultText ?? exitText(exit));
+    const facts = exit.code === null ? undefined : { exitCode: exit.code };
+    this.#engine.record("crash", this.node, this.#faultText ?? exitText(exit), facts);
     const restarts = restart === "always" || (restart === "on-failure" && exit.code !== 0);
     if (restarts && this.#faultText === null && !this.isHeldDown) this.startAfter(restartUs);
     this.#run.exited(this.node, exit, lifeUs);

@@ -1,6 +1,7 @@
 import type { NodeId, TraceEvent } from "../../model/index.ts";
 import { type Cell, hueOf, type Snapshot } from "../simulator/index.ts";
-import { eventText, LABEL_WIDTH, messageText, type TraceView } from "../trace/index.ts";
+import { LABEL_WIDTH, messageText, type TraceView } from "../trace/index.ts";
+import { textWithoutRole } from "../trace/view/event-text.ts";
 import { isTraitor } from "./event-tests.ts";
 import type { EventLabel, MessageLabel, Picture } from "./picture.ts";
 
@@ -27,11 +28,9 @@ export const laneOf = ({ processes }: Picture, node: NodeId): number => processe
 export const processOf = ({ processes }: Picture, lane: number): NodeId => processes?.[lane] ?? lane;
 
 /** `request acquire()` is `acquire()` in a lesson, whose students don't know the kinds of events. */
-const withoutKind = (text: string): string => text.replace(/^(?:request|indication) /, "");
-
 const usualLabel = (event: TraceEvent, view: TraceView): EventLabel | null =>
   ["call", "answer", "timer", "note"].includes(event.kind)
-    ? { text: withoutKind(eventText(event, view, LABEL_WIDTH)), tone: hueOf(event.node! + 1) }
+    ? { text: textWithoutRole(event, view), tone: hueOf(event.node! + 1) }
     : null;
 
 /**

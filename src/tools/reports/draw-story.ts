@@ -1,10 +1,11 @@
 // Draws the story of ordinary programs: calls, requests, faults and restarts, with the programs' output beside them.
 import { type EventId, promptReplyPath, type Trace, type TraceEvent } from "../../model/index.ts";
 import { counted } from "../../model/text/numbers.ts";
+import { storyFactsOf } from "../simulator/engine/black-box.ts";
 import { traceKinds } from "../trace/index.ts";
 import { type DiagramOptions, drawAnnotated } from "../trace/text/diagram.ts";
 import { oneLine } from "../trace/view/event-text.ts";
-import { isOpaque } from "./examples/transmissions.ts";
+import { repetitionsIn, rowsThatFit, tallyOf } from "../trace/view/fold-rows.ts";
 
 /** An event with a row, and what its host says before the next row of the story. */
 interface Row {
@@ -37,40 +38,30 @@ const rowsOf = (events: readonly TraceEvent[], marked: ReadonlySet<EventId>): re
   return rows;
 };
 
-const isFault = ({ kind, name = "" }: TraceEvent): boolean =>
-  ["crash", "recover", "fault", "pause"].includes(kind) || (kind === "drop" && name.includes("reset"));
+const isFault = (event: TraceEvent): boolean =>
+  ["crash", "recover", "fault", "pause"].includes(event.kind) || storyFactsOf(event).isReset === true;
 
-/** A message is routine if one host sends its text to another more often than this. */
-const repeatsMax = 5;
-
-const requestOf = ({ name = "" }: TraceEvent): string => name.split(" → ")[0]!;
-
-/** The rows of messages between programs that are repeated and have no remark. */
+/** The rows of messages between programs that are repetitions and have no remark. */
 const routineOf = (rows: readonly Row[], test: number | undefined): readonly Row[] => {
   const messages = rows.filter(
     ({ event: { kind, node, peer } }) => kind === "deliver" && node !== test && peer !== test,
   );
-  const keyOf = ({ event }: Row): string => `${event.peer} ${event.node} ${requestOf(event)}`;
-  const counts = new Map<string, number>();
-  for (const row of messages) counts.set(keyOf(row), (counts.get(keyOf(row)) ?? 0) + 1);
-  return messages.filter((row) => row.remarks.length === 0 && counts.get(keyOf(row))! > repeatsMax);
+  const repeated = repetitionsIn(messages, ({ event }) => `${event.peer} ${event.node} ${event.name}`);
+  return [...repeated.keys()].filter(({ remarks }) => remarks.length === 0);
 };
 
-/** The rows of a crash loop after its second round: a program starts again, and exits as it did before. */
+/** The repetitions in crash loops: a program starts again, and fails as it did before. Any other end breaks the loop. */
 const crashLoopsOf = (rows: readonly Row[]): readonly Row[] => {
-  const latest = new Map<
-    number | undefined,
-    { readonly start?: Row; readonly exit?: string; readonly rounds: number }
-  >();
-  return rows.flatMap((row) => {
-    const { kind, node, name = "" } = row.event;
-    const { start, exit, rounds } = latest.get(node) ?? { rounds: 0 };
-    if (kind === "recover") latest.set(node, { ...latest.get(node), start: row, rounds });
-    if (kind !== "crash") return [];
-    const isRepeat = name === exit && /^exits with [1-9]/.test(name);
-    latest.set(node, { exit: name, rounds: isRepeat ? rounds + 1 : 1 });
-    return isRepeat && rounds >= 2 && start !== undefined ? [start, row] : [];
+  const [starts, breaks] = [new Map<number | undefined, Row>(), new Map<number | undefined, EventId>()];
+  const rounds = rows.flatMap((row) => {
+    const { id, kind, node } = row.event;
+    const { exitCode = 0 } = storyFactsOf(row.event);
+    if (kind === "recover") starts.set(node, row);
+    if (kind === "crash" && exitCode === 0) breaks.set(node, id);
+    if (exitCode === 0) return [];
+    return { sort: `${node} ${breaks.get(node)} ${exitCode}`, rows: [starts.get(node) ?? row, row] };
   });
+  return [...repetitionsIn(rounds, ({ sort }) => sort).keys()].flatMap((round) => round.rows);
 };
 
 /** By row: why it is left out of a story that is too long. Marked rows always stay. */
@@ -80,16 +71,17 @@ const foldsOf = (rows: readonly Row[], marked: ReadonlySet<EventId>, rowsMax: nu
   const fold = (row: Row, why: string): unknown => folds.has(row) || marked.has(row.event.id) || folds.set(row, why);
   const firstCall = rows.findIndex(({ event }) => event.kind === "call");
   for (const row of rows.slice(0, Math.max(0, firstCall))) fold(row, "before the first call");
-  for (const row of rows) if (isOpaque(row.event) && row.remarks.length === 0) fold(row, "of binary data");
-  for (const row of routineOf(rows, rows[firstCall]?.event.node)) fold(row, `of ${oneLine(requestOf(row.event))}`);
+  for (const row of rows) if (storyFactsOf(row.event).isBinary && row.remarks.length === 0) fold(row, "of binary data");
+  for (const row of routineOf(rows, rows[firstCall]?.event.node))
+    fold(row, `of ${oneLine(storyFactsOf(row.event).request ?? row.event.name!)}`);
   for (const row of crashLoopsOf(rows)) fold(row, "of further failed starts");
   // Up to half of the room is for the latest faults, and the rest for the latest of the other rows.
   const left = rows.filter((row) => !folds.has(row));
-  const chosen = new Set([
+  const kept = new Set([
     ...left.filter(({ event }) => marked.has(event.id)),
     ...left.filter(({ event }) => isFault(event)).slice(-rowsMax / 2),
   ]);
-  for (const row of left.toReversed()) if (chosen.size < rowsMax) chosen.add(row);
+  const chosen = rowsThatFit(left, kept, rowsMax);
   for (const row of left) if (!chosen.has(row)) fold(row, "from earlier");
   return folds;
 };
@@ -97,11 +89,8 @@ const foldsOf = (rows: readonly Row[], marked: ReadonlySet<EventId>, rowsMax: nu
 const reasonsMax = 6;
 
 const foldsText = (folds: ReadonlyMap<Row, string>): string => {
-  const counts = new Map<string, number>();
-  for (const why of folds.values()) counts.set(why, (counts.get(why) ?? 0) + 1);
-  const sorted = [...counts].sort(([, one], [, other]) => other - one);
-  const others = sorted.splice(reasonsMax).reduce((sum, [, count]) => sum + count, 0);
-  const lines = [...sorted, ...(others > 0 ? [["of other kinds", others] as const] : [])];
+  const { named, others } = tallyOf(folds.values(), reasonsMax);
+  const lines = [...named, ...(others > 0 ? [["of other kinds", others] as const] : [])];
   const list = lines.map(([why, count]) => `  ${counted(count, "row")} ${why}\n`).join("");
   return `\nNot shown: ${counted(folds.size, "row")}. --trace FILE saves them all.\n${list}`;
 };

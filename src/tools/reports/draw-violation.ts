@@ -5,6 +5,7 @@ import type { Scenario } from "../simulator/index.ts";
 import { focusOn, LABEL_WIDTH, type TraceView, traceKinds, viewOf } from "../trace/index.ts";
 import { drawAnnotated } from "../trace/text/diagram.ts";
 import { asciiGlyphs, unicodeGlyphs } from "../trace/text/diagram-glyphs.ts";
+import { longStretchesIn } from "../trace/view/fold-rows.ts";
 import { messageText } from "../trace/view/message-text.ts";
 import { numberText } from "../trace/view/scalar-text.ts";
 import { drawStory } from "./draw-story.ts";
@@ -58,25 +59,17 @@ export interface RunToDraw {
   readonly isStory?: boolean;
 }
 
-/** Fewer steps in a row are left out without a note in their place. */
-const gapMin = 6;
-
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colour codes begin with ESC.
 const stripColours = (text: string): string => text.replace(/\u001b\[[\d;]*m/g, "");
 
 /** A note in place of each long stretch of steps that are left out. */
 const gapNotes = (steps: readonly Step[], { shown, crowdedOut }: Choice): readonly TraceEvent[] => {
-  const gaps: Step[][] = [[]];
   const hadEffect = new Set(crowdedOut);
-  for (const step of steps)
-    if (shown.has(step)) gaps.push([]);
-    else if (hadEffect.has(step)) gaps.at(-1)!.push(step);
-  return gaps
-    .filter(({ length }) => length >= gapMin)
-    .map((gap) => {
-      const { id, at } = gap[0]!.event;
-      return { id: id - 0.25, kind: "note", at, name: `${gap.length} steps not shown` };
-    });
+  const active = steps.filter((step) => shown.has(step) || hadEffect.has(step));
+  return longStretchesIn(active, (step) => hadEffect.has(step)).map((gap) => {
+    const { id, at } = gap[0]!.event;
+    return { id: id - 0.25, kind: "note", at, name: `${gap.length} steps not shown` };
+  });
 };
 
 /** Says that a step has also handled messages that arrived too early, since its changes may come from them. */
@@ -146,9 +139,9 @@ const rowsOf = (
   // A reader must be able to tell that a step wrote nothing to disk, so no write hides behind a count. Nor is a
   // certificate cut short.
   const itemsOf = (step: Step) =>
-    ranked(step.changes).map(({ text, source }) => ({
+    ranked(step.changes).map(({ text, source, hasCertificate = false }) => ({
       text,
-      isKept: drawing.showsAllChanges === true || source === "disk" || /\[.* signed by /.test(text),
+      isKept: drawing.showsAllChanges === true || source === "disk" || hasCertificate,
     }));
   const changes = new Map(shown.map((step) => [step.event.id, itemsOf(step)]));
   return drawAnnotated(

@@ -20,8 +20,8 @@ const routineNames = /^(?:heartbeat|keep-?alive|acknowledge\b)/i;
 const isUpkeep = ({ data }: TraceEvent): boolean =>
   typeof data === "object" && data !== null && "session" in data && "life" in data && !("message" in data);
 
-/** The binary data of ordinary programs tells a reader nothing. */
-export const isOpaque = ({ path, name = "" }: TraceEvent): boolean => path === storyPath && /\d bytes$/.test(name);
+/** The binary data of programs tells a reader nothing. Trace files of 0.4.0 have no `isBinary`, so this reads the text. */
+const isOpaque = ({ path, name = "" }: TraceEvent): boolean => path === storyPath && /\d bytes$/.test(name);
 
 const endsBySend = ({ events }: TraceView): ReadonlyMap<EventId, readonly TraceEvent[]> => {
   const ends = new Map<EventId, TraceEvent[]>();

@@ -3,7 +3,7 @@
 import { diffPlain, equal, type LogImage, type PlainDifference } from "../../../model/index.ts";
 import { isCertificate, signerOf } from "../../trace/view/envelopes.ts";
 import { oneLine } from "../../trace/view/event-text.ts";
-import { formatOf, type LabelContext, writeLabel } from "../../trace/view/message-text.ts";
+import { formatOf, type Label, type LabelContext, labelOf } from "../../trace/view/message-text.ts";
 import type { Variable } from "./process-image.ts";
 
 /** One change of a process's state. */
@@ -18,6 +18,7 @@ export interface Change {
   /** The text of the new value. */
   readonly value: string;
   readonly text: string;
+  readonly hasCertificate?: boolean;
 }
 
 const valueWidth = 72;
@@ -29,15 +30,15 @@ const oldWidthMax = 20;
 const partsMax = 12;
 
 /** A value as diagrams show it. Its `name` tells whether numbers in it are processes. */
-export const valueText = (
+export const valueLabel = (
   value: unknown,
   name: string,
   context: LabelContext,
   width: number = valueWidth,
   declaredWidth?: number,
-): string => {
-  const textIn = (room: number): string =>
-    writeLabel(
+): Label => {
+  const labelIn = (room: number): Label =>
+    labelOf(
       context,
       room,
       (writer) => {
@@ -46,9 +47,10 @@ export const valueText = (
       },
       declaredWidth,
     );
-  const text = textIn(width);
+  const narrow = labelIn(width);
   // What a certificate's signers have signed is worth more room.
-  return oneLine(/\[\d+ signed/.test(text) ? textIn(Math.max(width, certificateWidth)) : text);
+  const label = narrow.certificates === "signers only" ? labelIn(Math.max(width, certificateWidth)) : narrow;
+  return { ...label, text: oneLine(label.text) };
 };
 
 const patternOf = (path: string): string => path.replace(/\[[^\]]*\]|\.has\(.*/g, "");
@@ -75,15 +77,14 @@ const partOf = (label: string, part: PlainDifference, source: Change["source"], 
   const path = pathText(label, part.path);
   const pattern = patternOf(path);
   const name = pattern.split(".").at(-1)!;
-  const textOf = (value: unknown): string => valueText(value, name, context);
-  const value = textOf(after);
-  const change = { pattern, name, source, value };
+  const [old, { text: value, certificates }] = [valueLabel(before, name, context), valueLabel(after, name, context)];
+  const change = { pattern, name, source, value, hasCertificate: certificates !== "none" };
   if (itemSuffix.test(part.path) && (before === undefined || after === undefined)) {
     const list = path.replace(itemSuffix, "");
-    return { ...change, text: after === undefined ? `${list} -= ${textOf(before)}` : `${list} += ${value}` };
+    return { ...change, text: after === undefined ? `${list} -= ${old.text}` : `${list} += ${value}` };
   }
   if (after === undefined) return { ...change, text: `${path} is gone` };
-  return { ...change, text: assignment(path, before === undefined ? undefined : textOf(before), value) };
+  return { ...change, text: assignment(path, before === undefined ? undefined : old.text, value) };
 };
 
 const emptyLog: LogImage = { first: 0, entries: [] };
@@ -101,7 +102,7 @@ const logChanges = (label: string, name: string, old: LogImage, log: LogImage, c
     text: `${label} ${sign} ${value}`,
   });
   const listed = (sign: string, entries: readonly unknown[]): Change[] =>
-    entries.slice(0, partsMax).map((entry) => change(sign, valueText(entry, name, context)));
+    entries.slice(0, partsMax).map((entry) => change(sign, valueLabel(entry, name, context).text));
   return [
     ...(log.first > old.first ? [change("drops", `its first ${log.first - old.first}`)] : []),
     ...listed("-=", stayed.slice(common)),
@@ -127,14 +128,14 @@ export const changesOf = (variable: Variable, before: unknown, label: string, co
   if (kind === "log") return logChanges(label, name, (before ?? emptyLog) as LogImage, after as LogImage, context);
   const parts = diffPlain(before, after).filter(({ path }) => !path.endsWith("(order)"));
   if (parts.length === 0) return [];
-  const [old, value] = [valueText(before, name, context), valueText(after, name, context)];
+  const [{ text: old }, { text: value, isAbridged }] = [
+    valueLabel(before, name, context),
+    valueLabel(after, name, context),
+  ];
   const isShort =
     old.length + value.length <= wholeWidthMax ||
     (parts.length > 1 && (value.length <= wholeWidthMax || isCertificate(after)));
   // A label may leave out the very part that changed.
-  const shown =
-    isShort && old !== value && !/…|\d (?:items?|more)\]|\[\d+ signed/.test(value)
-      ? [{ path: "", before, after }]
-      : parts.slice(0, partsMax);
+  const shown = isShort && old !== value && !isAbridged ? [{ path: "", before, after }] : parts.slice(0, partsMax);
   return shown.map((part) => partOf(label, part, kind === "record" ? "disk" : "memory", context));
 };

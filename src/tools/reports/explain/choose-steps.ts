@@ -6,6 +6,7 @@
 import type { EventId } from "../../../model/index.ts";
 import type { TraceView } from "../../trace/index.ts";
 import { shortName } from "../../trace/view/condense.ts";
+import { countsOf, type Repetition, repetitionsIn, rowsThatFit } from "../../trace/view/fold-rows.ts";
 import type { Named } from "./named.ts";
 import { shortMax } from "./run-inputs.ts";
 import { dataOf, type Step, textsOf } from "./run-steps.ts";
@@ -37,16 +38,7 @@ export interface Choice {
   readonly crowdedOut: readonly Step[];
 }
 
-/** From this many steps of one sort on, those in the middle are repetitions. */
-const repetitionsMin = 4;
-
-type Repetitions = ReadonlyMap<Step, number>;
-
-const countsOf = (keys: readonly string[]): ReadonlyMap<string, number> => {
-  const counts = new Map<string, number>();
-  for (const key of keys) counts.set(key, (counts.get(key) ?? 0) + 1);
-  return counts;
-};
+type Repetitions = ReadonlyMap<Step, Repetition>;
 
 /** Steps are of one sort if the same process handles the same kind of input, with the same kinds of effect. */
 export const sortOf = ({ event, outputs, changes }: Step, { view, beat }: Focus): string => {
@@ -89,20 +81,6 @@ const isFault = ({ event: { kind } }: Step): boolean => ["crash", "recover", "fa
 export const hasEffect = (step: Step): boolean =>
   step.changes.length > 0 || step.outputs.length > 0 || step.event.kind === "call" || isFault(step);
 
-/** The steps that are neither among the first two of their sort nor the last, each with 1 / the size of its sort. */
-const repetitionsIn = (steps: readonly Step[], sorts: ReadonlyMap<Step, string>): Repetitions => {
-  const counts = countsOf(steps.map((step) => sorts.get(step)!));
-  const seen = new Map<string, number>();
-  return new Map(
-    steps.flatMap((step) => {
-      const sort = sorts.get(step)!;
-      const [at, count] = [(seen.get(sort) ?? 0) + 1, counts.get(sort)!];
-      seen.set(sort, at);
-      return count >= repetitionsMin && at > 2 && at < count ? [[step, 1 / count] as const] : [];
-    }),
-  );
-};
-
 /** Leaves out the steps without an effect. An ignored message stays unless it is routine: ignoring it may be the bug. */
 const withoutIdle = (steps: readonly Step[], kept: ReadonlySet<Step>, repeated: Repetitions, focus: Focus) => {
   const { slice, knowsChanges } = focus;
@@ -140,7 +118,7 @@ const weightsOf = (steps: readonly Step[], essential: ReadonlySet<Step>, repeate
       base *
       (slice.has(event.id) ? 1 : 0.5) *
       (named.processes.includes(event.node ?? -1) ? 1.5 : 1) *
-      (isFault(step) ? 1 : (repeated.get(step) ?? 1)) *
+      (isFault(step) ? 1 : 1 / (repeated.get(step)?.count ?? 1)) *
       (pending !== undefined && at < centre && !isFault(step) ? 0.3 : 1);
     const near = slice.has(event.id) && hasEffect(step) ? nearWeight / (1 + Math.abs(centre - at) / nearSteps) : 0;
     const weight = Math.max(essential.has(step) ? 10 : own, near, weights.get(step) ?? 0);
@@ -156,15 +134,18 @@ const weightMin = 0.3;
 
 export const chooseSteps = (steps: readonly Step[], focus: Focus): Choice => {
   const essential = essentialSteps(steps, focus);
-  const repeated = repetitionsIn(steps, new Map(steps.map((step) => [step, sortOf(step, focus)])));
+  // The second step of a sort is often the conflicting one, and the last one leads to the final state.
+  const repeated = new Map(
+    [...repetitionsIn(steps, (step) => sortOf(step, focus))].filter(
+      ([, { ordinal, count }]) => ordinal > 2 && ordinal < count,
+    ),
+  );
   const active = withoutIdle(steps, essential, repeated, focus);
   const isActive = new Set(active);
   const idle = steps.filter((step) => !isActive.has(step));
   if (active.length <= focus.rowsMax) return { shown: isActive, idle, crowdedOut: [] };
   const weights = weightsOf(active, essential, repeated, focus);
-  const others = active
-    .filter((step) => !essential.has(step) && (!repeated.has(step) || weights.get(step)! >= weightMin))
-    .sort((one, other) => weights.get(other)! - weights.get(one)! || other.event.id - one.event.id);
-  const shown = new Set([...essential, ...others.slice(0, Math.max(0, focus.rowsMax - essential.size))]);
+  const worthwhile = active.filter((step) => !repeated.has(step) || weights.get(step)! >= weightMin);
+  const shown = rowsThatFit(worthwhile, essential, focus.rowsMax, (step) => weights.get(step)!);
   return { shown, idle, crowdedOut: active.filter((step) => !shown.has(step)) };
 };

@@ -3,7 +3,7 @@
 import { diffPlain, type NodeId } from "../../../model/index.ts";
 import type { TraceView } from "../../trace/index.ts";
 import { numberText } from "../../trace/view/scalar-text.ts";
-import { pathText, valueText } from "./change-text.ts";
+import { pathText, valueLabel } from "./change-text.ts";
 import { isContent, mentions, type Named } from "./named.ts";
 import { keyOf, labelOf, type Variable } from "./process-image.ts";
 import { isTime } from "./rank-changes.ts";
@@ -41,7 +41,9 @@ export const comparisonOf = (clause: string, log: StateLog, named: Named, view: 
   );
   if (differences.length === 0) return [];
   const lines = differences.slice(0, differencesMax).map(({ variable, path, before, after }) => {
-    const [first, second] = [before, after].map((value) => valueText(value, variable.name, view.header, valueWidth));
+    const [first, second] = [before, after].map(
+      (value) => valueLabel(value, variable.name, view.header, valueWidth).text,
+    );
     return `${pathText(labelOf(variable, one.variables), path)}: ${first} against ${second}`;
   });
   const more = differences.length > differencesMax ? ["and more"] : [];

@@ -3,7 +3,7 @@
 import type { Frame, LogImage, TraceEvent } from "../../../model/index.ts";
 import { oneLine } from "../../trace/view/event-text.ts";
 import type { LabelContext } from "../../trace/view/message-text.ts";
-import { type Change, valueText } from "./change-text.ts";
+import { type Change, valueLabel } from "./change-text.ts";
 import { labelOf, type Variable } from "./process-image.ts";
 
 const entriesMax = 8;
@@ -16,14 +16,14 @@ const emptyDiskText = "no records on disk";
 const logText = ({ first, entries }: LogImage, name: string, context: LabelContext): string => {
   const last = entries.slice(-entriesMax);
   const earlier = first + entries.length - last.length;
-  const texts = last.map((entry) => valueText(entry, name, context, Math.ceil(variableWidth / last.length) + 12));
+  const texts = last.map((entry) => valueLabel(entry, name, context, Math.ceil(variableWidth / last.length) + 12).text);
   return `[${texts.join(", ")}]${earlier > 0 && texts.length > 0 ? ` from index ${earlier}` : ""}`;
 };
 
 export const variableText = ({ kind, name, value }: Variable, context: LabelContext): string =>
   kind === "log"
     ? logText(value as LogImage, name, context)
-    : valueText(value, name, context, variableWidth, variableWidth);
+    : valueLabel(value, name, context, variableWidth, variableWidth).text;
 
 /** The records and logs among the variables of a process, each with `verb` between its name and its value. */
 export const diskTexts = (variables: readonly Variable[], verb: string, context: LabelContext): readonly string[] => {
@@ -53,7 +53,7 @@ export const writeText = ({ data }: TraceEvent, context: LabelContext): string =
   const texts = frame.slice(0, writesMax).map((write) => {
     if (write.kind === "forget") return `the records of ${write.path} are deleted`;
     if (write.kind !== "set" && write.kind !== "append") return `disk.${write.name} is truncated`;
-    return `disk.${write.name} ${write.kind === "set" ? "=" : "+="} ${valueText(write.value, write.name, context)}`;
+    return `disk.${write.name} ${write.kind === "set" ? "=" : "+="} ${valueLabel(write.value, write.name, context).text}`;
   });
   return oneLine([...texts, ...(frame.length > writesMax ? [`${frame.length - writesMax} more`] : [])].join("; "));
 };

@@ -7,6 +7,7 @@ import { truncate } from "../../trace/text/text-line.ts";
 import { shortName, tallyText } from "../../trace/view/condense.ts";
 import { comparedText, oneLine, unabridgedText } from "../../trace/view/event-text.ts";
 import { isLie } from "../../trace/view/lies.ts";
+import { labelOf } from "../../trace/view/message-text.ts";
 import { numberText } from "../../trace/view/scalar-text.ts";
 import type { Choice, Focus } from "./choose-steps.ts";
 import { writeText } from "./disk-text.ts";
@@ -83,6 +84,9 @@ const unsyncedText = (shown: ReadonlySet<Step>, { events, header }: TraceView): 
 const inFullMax = 3;
 const inFullWidth = 400;
 
+const hasCertificate = (event: TraceEvent, view: TraceView): boolean =>
+  labelOf({}, inFullWidth, (writer) => writer.message(event.data ?? view.sendOf(event)?.data)).certificates !== "none";
+
 /** The marked events, lies and messages with certificates whose rows lack the room for their data. */
 const inFullText = (shown: ReadonlySet<Step>, { view, marked }: Focus): readonly string[] => {
   const abridged = [...shown]
@@ -101,7 +105,7 @@ const inFullText = (shown: ReadonlySet<Step>, { view, marked }: Focus): readonly
   const chosen = new Set([
     ...lastOf(({ event }) => marked.has(event.id)),
     ...lastOf(({ event }) => isLie(event, view)),
-    ...lastOf(({ whole }) => whole.includes(" signed by ")),
+    ...lastOf(({ event }) => hasCertificate(event, view)),
   ]);
   return abridged
     .filter((one) => chosen.has(one))

@@ -1,10 +1,9 @@
 // A run that violates a liveness property ends with steps that repeat until the liveness timeout.
 
+import { repetitionsIn } from "../../trace/view/fold-rows.ts";
 import { type Focus, hasEffect, isPointedAt, sortOf } from "./choose-steps.ts";
 import type { Step } from "./run-steps.ts";
 
-/** A sort of step recurs if the second half of the wait has at least this many of it. */
-const recurrencesMin = 3;
 /** A shorter end of a run is drawn whole. */
 const tailMin = 40;
 const turnMax = 12;
@@ -13,7 +12,7 @@ const turnMax = 12;
 export interface SteadyState {
   /** The steps up to the last one that did something new. */
   readonly head: readonly Step[];
-  /** The first later step of each sort that recurs. */
+  /** The first later step of each sort that recurs in the last two thirds of the wait. */
   readonly turn: readonly Step[];
 }
 
@@ -21,11 +20,11 @@ export interface SteadyState {
 export const steadyStateOf = (steps: readonly Step[], focus: Focus): SteadyState | undefined => {
   const { view } = focus;
   const marks = steps.findLastIndex((step) => isPointedAt(step, focus));
-  const halfMs = ((steps[marks]?.event.at ?? 0) + (view.events.at(-1)?.at ?? 0)) / 2;
+  const [fromMs, untilMs] = [steps[marks]?.event.at ?? 0, view.events.at(-1)?.at ?? 0];
   const sorts = new Map(steps.slice(marks + 1).map((step) => [step, sortOf(step, focus)]));
-  const counts = new Map<string, number>();
-  for (const [{ event }, sort] of sorts) if (event.at >= halfMs) counts.set(sort, (counts.get(sort) ?? 0) + 1);
-  const recurs = (step: Step): boolean => (counts.get(sorts.get(step)!) ?? 0) >= recurrencesMin;
+  const late = [...sorts.keys()].filter(({ event }) => event.at >= fromMs + (untilMs - fromMs) / 3);
+  const recurring = new Set([...repetitionsIn(late, (step) => sorts.get(step)!).keys()].map((step) => sorts.get(step)));
+  const recurs = (step: Step): boolean => recurring.has(sorts.get(step));
   const isNews = (step: Step, at: number): boolean =>
     at <= marks || (!step.isOfLinks && hasEffect(step) && !recurs(step));
   const from = steps.findLastIndex(isNews) + 1;

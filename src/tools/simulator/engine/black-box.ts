@@ -3,15 +3,16 @@
  * gives it time, a network and choices, and records what it does. It can't rebuild, inspect or explore it.
  */
 
-import type {
-  Choices,
-  ClockKind,
-  Decision,
-  EventId,
-  NodeId,
-  Trace,
-  TraceEvent,
-  TraceKind,
+import {
+  type Choices,
+  type ClockKind,
+  type Decision,
+  type EventId,
+  type NodeId,
+  storyPath,
+  type Trace,
+  type TraceEvent,
+  type TraceKind,
 } from "../../../model/index.ts";
 import type { Verdict } from "../../checkers/index.ts";
 import type { Fault } from "../faults/fault.ts";
@@ -19,6 +20,22 @@ import type { Setup } from "../scenario/scenario.ts";
 import type { OutputRouter } from "./output-router.ts";
 import type { BoxCaveats, InternalRunResult, RunResult } from "./run-input.ts";
 import type { World } from "./world.ts";
+
+/** The `data` of an event of a story: what its text says, for the code that chooses the rows. */
+export interface StoryFacts {
+  /** For an HTTP message: the method and path of the request. */
+  readonly request?: string;
+  readonly isResponse?: boolean;
+  /** Whether a message is binary data, which tells a reader nothing. */
+  readonly isBinary?: boolean;
+  /** Whether a message was lost because its connection was reset. */
+  readonly isReset?: boolean;
+  /** For a process that has ended by itself. */
+  readonly exitCode?: number;
+}
+
+export const storyFactsOf = ({ path, data }: TraceEvent): StoryFacts =>
+  (path === storyPath && (data as StoryFacts | undefined)) || {};
 
 /** What the simulator offers to the black boxes of one run. */
 export interface BoxEngine {
@@ -33,9 +50,14 @@ export interface BoxEngine {
   /** Holds back all inputs of a node. Unlike a pause, it leaves no event. */
   suspend(node: NodeId, untilUs: number): void;
   /** Adds an event to the hash and to the story. */
-  record(kind: TraceKind, node: NodeId, text: string): EventId;
+  record(kind: TraceKind, node: NodeId, text: string, facts?: StoryFacts): EventId;
   /** Adds an event to the story alone. Call it only if `isTracing`. */
-  tell(kind: TraceKind, node: NodeId, text: string, more?: Pick<TraceEvent, "peer" | "cause">): EventId;
+  tell(
+    kind: TraceKind,
+    node: NodeId,
+    text: string,
+    more?: { readonly peer?: NodeId; readonly cause?: EventId; readonly data?: StoryFacts },
+  ): EventId;
   /** Passes an event to the properties. */
   observe(event: EventId, node: NodeId, name: string, args: readonly unknown[]): void;
   inject(fault: Fault): void;

@@ -39,18 +39,15 @@ const engineOf = (world: World, outputs: OutputRouter, inject: (fault: Fault) =>
     suspend(node, untilUs) {
       nodes[node]!.pausedUntil = Math.max(nodes[node]!.pausedUntil, untilUs);
     },
-    record(kind, node, text) {
+    record(kind, node, text, data) {
       const id = recorder.event(kind, node, agenda.now, 0, "", text);
-      if (reporter.isTracing) reporter.trace(kind, id, nodes[node]!, undefined, { path: storyPath, name: text });
+      if (reporter.isTracing)
+        reporter.trace(kind, id, nodes[node]!, undefined, { path: storyPath, name: text, ...(data && { data }) });
       return id;
     },
-    tell(kind, node, text, { peer, cause } = {}) {
+    tell(kind, node, text, { cause, ...more } = {}) {
       const id = recorder.number();
-      reporter.trace(kind, id, nodes[node]!, cause, {
-        path: storyPath,
-        name: text,
-        ...(peer !== undefined && { peer }),
-      });
+      reporter.trace(kind, id, nodes[node]!, cause, { path: storyPath, name: text, ...more });
       return id;
     },
     observe: (event, node, name, args) => reporter.observe("indication", event, nodes[node]!, "", name, args),

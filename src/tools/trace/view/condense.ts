@@ -10,6 +10,7 @@ import { kindsDrawn } from "./diagram-kinds.ts";
 import { selectedEvents } from "./diagram-rows.ts";
 import { fieldsOf, unwrapped } from "./envelopes.ts";
 import { comparedText, eventText } from "./event-text.ts";
+import { longStretchesIn, repetitionsIn, tallyOf } from "./fold-rows.ts";
 import { LABEL_WIDTH } from "./message-text.ts";
 import { type TraceView, viewOf } from "./trace-view.ts";
 
@@ -29,10 +30,6 @@ export interface Condensed {
 
 /** A trace with at most this many counted events is not shortened. */
 const SHORT_MAX = 12;
-/** If an event occurs at least this often, every occurrence after the first is a repetition. */
-const OCCURRENCES_MIN = 4;
-/** Minimum number of consecutive repetitions that are collapsed into a note. */
-const STRETCH_MIN = 6;
 /** Number of events before a marked one that are never collapsed. */
 const CONTEXT_EVENTS = 6;
 /** Maximum number of event names in a note. */
@@ -66,13 +63,8 @@ export const shortName = (event: TraceEvent, view: TraceView): string => {
 
 /** Counts events by name: `6 × heartbeat, 3 × timeout tick, 2 others`. */
 export const tallyText = (stretch: readonly TraceEvent[], view: TraceView): string => {
-  const counts = new Map<string, number>();
-  for (const event of stretch) {
-    const name = shortName(event, view);
-    counts.set(name, (counts.get(name) ?? 0) + 1);
-  }
-  const named = [...counts].sort(([, a], [, b]) => b - a).slice(0, NAMED_MAX);
-  const others = stretch.length - named.reduce((sum, [, count]) => sum + count, 0);
+  const names = stretch.map((event) => shortName(event, view));
+  const { named, others } = tallyOf(names, NAMED_MAX);
   const parts = named.map(([name, count]) => `${count} × ${name}`);
   return [...parts, ...(others > 0 ? [`${others} ${others === 1 ? "other" : "others"}`] : [])].join(", ");
 };
@@ -95,42 +87,20 @@ const lateIn = (steps: readonly TraceEvent[], view: TraceView): ReadonlySet<Trac
   return late;
 };
 
-/** For each event, whether it is a repetition that may be collapsed. */
-const repetitionsIn = (
-  steps: readonly TraceEvent[],
-  marked: ReadonlySet<EventId>,
-  view: TraceView,
-): readonly boolean[] => {
-  const late = lateIn(steps, view);
-  const patterns = steps.map((event) => `${late.has(event) ? "late " : ""}${patternOf(event, view)}`);
-  const times = new Map<string, number>();
-  for (const pattern of patterns) times.set(pattern, (times.get(pattern) ?? 0) + 1);
-  const seen = new Set<string>();
-  const repeats = patterns.map((pattern) => {
-    const isRepeated = seen.has(pattern) && times.get(pattern)! >= OCCURRENCES_MIN;
-    seen.add(pattern);
-    return isRepeated;
-  });
-  for (const [at, { id }] of steps.entries())
-    if (marked.has(id)) repeats.fill(false, Math.max(0, at - CONTEXT_EVENTS), at + 1);
-  return repeats;
-};
-
 /** Replaces each long stretch of repetitions with one note. */
 const folded = (steps: readonly TraceEvent[], marked: ReadonlySet<EventId>, view: TraceView): readonly TraceEvent[] => {
-  const repeats = repetitionsIn(steps, marked, view);
-  const kept: TraceEvent[] = [];
-  for (let from = 0; from < steps.length; ) {
-    let to = from;
-    while (repeats[to] === true) to++;
-    const stretch = steps.slice(from, to);
-    const [first] = stretch;
-    if (first !== undefined && stretch.length >= STRETCH_MIN)
-      kept.push({ id: first.id, kind: "note", at: first.at, name: `repeated: ${tallyText(stretch, view)}` });
-    else kept.push(...steps.slice(from, Math.max(to, from + 1)));
-    from = Math.max(to, from + 1);
-  }
-  return kept;
+  const late = lateIn(steps, view);
+  const repeated = repetitionsIn(steps, (event) => `${late.has(event) ? "late " : ""}${patternOf(event, view)}`);
+  const context = new Set(
+    steps.flatMap(({ id }, at) => (marked.has(id) ? steps.slice(Math.max(0, at - CONTEXT_EVENTS), at + 1) : [])),
+  );
+  const stretches = longStretchesIn(steps, (event) => repeated.has(event) && !context.has(event));
+  const notes = stretches.map((stretch): TraceEvent => {
+    const { id, at } = stretch[0]!;
+    return { id, kind: "note", at, name: `repeated: ${tallyText(stretch, view)}` };
+  });
+  const gone = new Set(stretches.flat());
+  return [...steps.filter((event) => !gone.has(event)), ...notes];
 };
 
 const counted = (events: readonly TraceEvent[]): number =>

@@ -2,7 +2,7 @@ import { isObject } from "../../../model/arguments/check-argument.ts";
 import type { TraceEvent } from "../../../model/index.ts";
 import { equal, storyPath } from "../../../model/index.ts";
 import { unwrapped } from "./envelopes.ts";
-import { inParentheses, LABEL_WIDTH, type LabelContext, messageText, writeLabel } from "./message-text.ts";
+import { inParentheses, LABEL_WIDTH, type LabelContext, labelOf, messageText } from "./message-text.ts";
 import { isRestored } from "./restored.ts";
 import { isForgery, type TraceView } from "./trace-view.ts";
 
@@ -40,14 +40,14 @@ const callText = (role: string, event: TraceEvent, view: TraceView, limit: numbe
   const key = `${role} ${name}`;
   const hasProcess = Array.isArray(data) && startsWithProcess(key, data.length);
   const values: readonly unknown[] = hasProcess ? data : argumentsOf(data);
-  return writeLabel(
+  return labelOf(
     contextOf(event, view),
     limit,
     (writer) =>
       writer.declared(key, values) ??
       name +
         inParentheses(values.map((value, at) => writer.value(value, hasProcess && at === 0 ? "process" : undefined))),
-  );
+  ).text;
 };
 
 /** `timeout retry(3)`. The prefix is omitted if the timer itself is named "timeout". */
@@ -58,11 +58,11 @@ const timeoutText = (event: TraceEvent, view: TraceView, limit: number): string 
 
 /** A name, followed by its data if there is any. */
 const nameWithData = (name: string, data: unknown, limit: number, context: LabelContext = {}): string =>
-  writeLabel(context, limit, (writer) => {
+  labelOf(context, limit, (writer) => {
     const values = argumentsOf(data);
     const listed = (): string => values.map((value) => writer.value(value)).join(", ");
     return writer.declared(`note ${name}`, values) ?? `${name} ${listed()}`.trim();
-  });
+  }).text;
 
 /**
  * The notes whose first detail is a process. The library's links and Raft write them, so they also appear in users'
@@ -87,7 +87,7 @@ const noteText = (event: TraceEvent, view: TraceView, limit: number): string => 
   if (!isAboutProcess || typeof first !== "number" || view.header.labels?.[`note ${name}`] !== undefined)
     return nameWithData(name, data, limit, context);
   const link = / (?:with|from|of|to|for)$/.test(name) ? "" : "; sent by";
-  const process = writeLabel(context, limit, (writer) => writer.value(first, "process"));
+  const process = labelOf(context, limit, (writer) => writer.value(first, "process")).text;
   return nameWithData(`${name}${link} ${process}${rest.length > 0 ? "," : ""}`, rest, limit, context);
 };
 
@@ -155,9 +155,11 @@ const messageOf = (event: TraceEvent, view: TraceView, limit: number): string =>
   return messageText(isUnnamed ? { kind, ...data } : data, limit, contextOf(source, view));
 };
 
+const isOfStory = ({ path }: TraceEvent): boolean => path?.startsWith(storyPath) === true;
+
 const textOf = (event: TraceEvent, view: TraceView, limit: number): string => {
   const { kind, name, data, path } = event;
-  if (path?.startsWith(storyPath) === true) return name ?? "";
+  if (isOfStory(event)) return name ?? "";
   switch (kind) {
     case "send":
     case "deliver":
@@ -165,9 +167,9 @@ const textOf = (event: TraceEvent, view: TraceView, limit: number): string => {
     case "drop":
       return `${name ?? "lost"}: ${messageOf(event, view, limit)}`;
     case "call":
-      return `request ${callText("request", event, view, limit)}`;
+      return callText("request", event, view, limit);
     case "answer":
-      return `indication ${callText("indication", event, view, limit)}${isRestored(event, view) ? " from the log" : ""}`;
+      return `${callText("indication", event, view, limit)}${isRestored(event, view) ? " from the log" : ""}`;
     case "timer":
       return timeoutText(event, view, limit);
     case "request":
@@ -194,12 +196,18 @@ const textOf = (event: TraceEvent, view: TraceView, limit: number): string => {
   }
 };
 
+const roles: { readonly [Kind in TraceEvent["kind"]]?: string } = { call: "request ", answer: "indication " };
+
 /**
  * Describes an event in one printable line, without the name of its node. Each value is truncated to `limit`
  * characters.
  */
 export const eventText = (event: TraceEvent, view: TraceView, limit: number): string =>
-  oneLine(textOf(event, view, limit));
+  oneLine((isOfStory(event) ? "" : (roles[event.kind] ?? "")) + textOf(event, view, limit));
+
+/** Like `eventText`, but without the word "request" or "indication". */
+export const textWithoutRole = (event: TraceEvent, view: TraceView): string =>
+  oneLine(textOf(event, view, LABEL_WIDTH));
 
 /** Like `eventText`, but without declared labels, which may omit fields. */
 export const unabridgedText = (event: TraceEvent, view: TraceView, limit: number): string =>
@@ -216,9 +224,7 @@ export const isSameMessage = (one: TraceEvent, other: TraceEvent): boolean =>
 
 /** A local event in few words: `write("4")`. */
 export const localText = (event: TraceEvent, view: TraceView): string =>
-  eventText(event, view, LABEL_WIDTH)
-    .replace(/^(?:request|indication) /, "")
-    .replace(/\(\)$/, "");
+  textWithoutRole(event, view).replace(/\(\)$/, "");
 
 /** The name of a message without its content. */
 export const nameIn = (label: string): string => /^[\w-]+(?=\()/.exec(label)?.[0] ?? label;

@@ -68,12 +68,23 @@ const wordFor = (value: unknown, format: string): string => {
   return count === undefined ? (value ? one : other) : `${count} ${count === 1 ? one : other}`;
 };
 
+/** A label, and what it shows. */
+export interface Label {
+  readonly text: string;
+  /** The certificates in it: none, all with what was signed, or some with only their signers. */
+  readonly certificates: "none" | "whole" | "signers only";
+  /** Whether a list or a value is shortened. */
+  readonly isAbridged: boolean;
+}
+
 /** Writes one attempt at a label. */
 class LabelWriter {
   /** Whether any of the text is from a scenario's label. */
   isDeclared = false;
   /** Whether the text contains a list that a further attempt could shorten. */
   hasList = false;
+  hasShortenedList = false;
+  certificates: Label["certificates"] = "none";
   readonly #context: LabelContext;
   readonly #limit: number;
   readonly #itemsMax: number;
@@ -149,7 +160,11 @@ class LabelWriter {
       `signed by ${some.map((part) => this.value(signerOf(part), "process")).join(", ")}`;
     const alike = (part: unknown) => parts.filter((other) => equal(unwrapped(other), unwrapped(part)));
     const groups = parts.map(alike).filter(([first], at) => parts.indexOf(first) === at);
-    if (groups.length > this.#itemsMax) return `[${parts.length} ${signedBy(parts)}]`;
+    if (groups.length > this.#itemsMax) {
+      [this.certificates, this.hasShortenedList] = ["signers only", true];
+      return `[${parts.length} ${signedBy(parts)}]`;
+    }
+    if (this.certificates === "none") this.certificates = "whole";
     return `[${groups.map((group) => `${this.#item(group[0], format)} ${signedBy(group)}`).join("; ")}]`;
   }
 
@@ -163,6 +178,7 @@ class LabelWriter {
     const shown = (isVector ? items : items.slice(0, this.#itemsMax)).map(textOf);
     const rest = items.length - shown.length;
     if (rest === 0) return `[${shown.join(", ")}]`;
+    this.hasShortenedList = true;
     return shown.length === 0 ? `[${wordFor(items, "item/items")}]` : `[${shown.join(", ")}, ${rest} more]`;
   }
 
@@ -208,23 +224,25 @@ export const inParentheses = (texts: readonly string[]): string => {
  * label that the scenario declares should also fit into `declaredWidth`. If it is too long, it is written again with
  * fewer items in its lists.
  */
-export const writeLabel = (
+export const labelOf = (
   context: LabelContext,
   limit: number,
   write: (writer: LabelWriter) => string,
   declaredWidth: number = LABEL_WIDTH,
-): string => {
-  let shortest: string | undefined;
+): Label => {
+  let shortest: Label | undefined;
   for (const itemsMax of ITEMS_SHOWN) {
     const writer = new LabelWriter(context, Math.max(1, limit), itemsMax);
     const text = write(writer);
     const width = writer.isDeclared ? Math.min(limit, declaredWidth) : limit;
-    if (!writer.hasList || (text.length <= width && !text.includes("…"))) return text;
-    if (shortest === undefined || text.length < shortest.length) shortest = text;
+    const isCut = text.includes("…");
+    const label = { text, certificates: writer.certificates, isAbridged: isCut || writer.hasShortenedList };
+    if (!writer.hasList || (text.length <= width && !isCut)) return label;
+    if (shortest === undefined || text.length < shortest.text.length) shortest = label;
   }
   return shortest!;
 };
 
 /** Formats a message, truncating each value to `limit` characters. */
 export const messageText = (body: unknown, limit: number, context: LabelContext = {}): string =>
-  writeLabel(context, limit, (writer) => writer.message(body));
+  labelOf(context, limit, (writer) => writer.message(body)).text;

@@ -1,0 +1,34 @@
+import { expect, it } from "vitest";
+import { TraceBuilder } from "../../../test/support/trace-builder.ts";
+import { storyPath } from "../../model/index.ts";
+import type { StoryFacts } from "../simulator/engine/black-box.ts";
+import { drawStory } from "./draw-story.ts";
+
+/** Draws a call and twelve rounds in ten rows. */
+const storyOf = (round: (build: TraceBuilder, at: number) => void): string => {
+  const build = new TraceBuilder(["test", "api", "poller"]);
+  build.add("call", 0, { path: storyPath, name: "get()" });
+  for (let at = 0; at < 12; at++) round(build, at);
+  return drawStory(build.trace(), [], { width: 80 }, 10);
+};
+
+const restarts = (name: string, data: StoryFacts) => (build: TraceBuilder) => {
+  build.add("recover", 1, { path: storyPath, name: "starts" });
+  build.add("crash", 1, { path: storyPath, name, data });
+};
+
+it("folds a crash loop after its first round, by the exit code and not by the text", () => {
+  const story = storyOf(restarts("gives up", { exitCode: 1 }));
+  expect(story.match(/gives up/g)).toHaveLength(1);
+  expect(story).toContain("22 rows of further failed starts");
+  expect(storyOf(restarts("exits with 1", {}))).not.toContain("failed starts");
+});
+
+it("keeps the first of a repeated message, and a response that differs", () => {
+  const story = storyOf((build, at) => {
+    const told = { path: storyPath, name: `GET /health → ${at === 5 ? 500 : 200}`, data: { request: "GET /health" } };
+    build.add("deliver", 2, { ...told, peer: 1, cause: build.add("send", 1, { ...told, peer: 2 }) });
+  });
+  expect(story.match(/→ \d+/g)).toEqual(["→ 200", "→ 500"]);
+  expect(story).toContain("10 rows of GET /health");
+});
