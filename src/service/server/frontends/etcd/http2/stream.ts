@@ -191,7 +191,7 @@ export class Http2Stream implements Sender {
     if (this.#trailers) outbox.addFields(this.id, this.#trailers, true);
     else outbox.add(frameTypes.data, flags.endStream, this.id, noBytes);
     this.#closeIfSilent();
-    this.#beOver();
+    if (!this.isOver) this.#beOver();
   }
 
   /** After the response, the stream stays only while the client can still end its request. */
