@@ -6,3 +6,7 @@ import { readFileSync } from "node:fs";
  */
 export const isSystemFile = (path: string): boolean =>
   /(?:\bfrom|\bimport|\brequire)\s*\(?\s*["']quorate\/programs["']/.test(readFileSync(path, "utf8"));
+
+/** Whether a file may be an ordinary program: it imports no part of quorate with which protocols are written. */
+export const mayBeProgram = (path: string): boolean =>
+  !/["']quorate(?:\/(?!client|node)[\w-]+)?["']/.test(readFileSync(path, "utf8"));

@@ -48,6 +48,8 @@ type StandIn = (...args: never[]) => unknown;
  */
 const standIns: { readonly [name: string]: StandIn } = { "Math.random": () => 0.5, "performance.now": () => 0 };
 let isLoading = false;
+/** What a refusal adds while a file loads. */
+let hint = "";
 
 const callingPackage = (callee: StandIn): string | undefined => {
   const trace = new Error();
@@ -60,13 +62,11 @@ const warnOfConstant = (caller: string, name: string): void => {
   process.emitWarning(text, { code: "QUORATE_LOAD_CONSTANT" });
 };
 
-const programHint = ". To test a Node program, see docs/verify/programs.md";
-
 const refusal = (name: string, remedy: string, standIn: StandIn | undefined = standIns[name]): StandIn => {
   const refuse: StandIn = (...args) => {
     const caller = isLoading ? callingPackage(refuse) : undefined;
     if (caller === undefined || standIn === undefined)
-      throw new ForbiddenGlobalError(`${name} is not available in protocols: ${remedy}${isLoading ? programHint : ""}`);
+      throw new ForbiddenGlobalError(`${name} is not available in protocols: ${remedy}${hint}`);
     warnOfConstant(caller, name);
     return standIn(...args);
   };
@@ -133,12 +133,16 @@ const forbidGlobals = (): void => {
 };
 
 /** Forbids the globals in this thread, permanently, and loads a protocol. */
-export const loadWithoutGlobals = async <Loaded>(load: () => Promise<Loaded>): Promise<Loaded> => {
+export const loadWithoutGlobals = async <Loaded>(
+  load: () => Promise<Loaded>,
+  mayBeProgram = false,
+): Promise<Loaded> => {
   forbidGlobals();
   isLoading = true;
+  if (mayBeProgram) hint = ". To test a Node program, see docs/verify/programs.md";
   try {
     return await load();
   } finally {
-    isLoading = false;
+    [isLoading, hint] = [false, ""];
   }
 };

@@ -5,7 +5,7 @@ import { upgradeScenario } from "../../../course/service-scenarios/replication/u
 import type { Exercise } from "../../../course/textbook/exercise.setup.ts";
 import { isObject } from "../../../model/arguments/check-argument.ts";
 import { nearest, quoteBack } from "../../../model/text/nearest.ts";
-import { isSystemFile } from "../../../programs/is-system-file.ts";
+import { isSystemFile, mayBeProgram } from "../../../programs/is-system-file.ts";
 import { isSystem } from "../../../programs/system.ts";
 import { usage } from "../../errors/cli-error.ts";
 import type { AnyScenario, RunOptions, Scenario, Setup } from "../../simulator/index.ts";
@@ -98,7 +98,7 @@ const loadFile = async (path: string, name: string | undefined, given?: string):
   if (!isModulePath(full) && extname(full) !== "")
     throw usage(`${path} is not a module: give the path of a .ts, .mts, .js or .mjs file that exports a scenario.`);
   registerLoader();
-  const { exports, hash } = await loadWithoutGlobals(() => importUserFile(full, basename(path)));
+  const { exports, hash } = await loadWithoutGlobals(() => importUserFile(full, basename(path)), mayBeProgram(full));
   const exported = chooseExport(exports, name, path);
   const wrong = complaint(exported);
   if (wrong !== undefined) throw usage(`the scenario in ${path} is incomplete: ${wrong}.`);
