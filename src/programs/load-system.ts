@@ -33,8 +33,8 @@ const readSystems = (file: string): ReadonlyMap<string, System> => {
   const testOf = (exports: Namespace) => () => {
     systems = systemsIn(exports);
   };
-  const { clause } = runCalmly({ hosts: hostsOf(file, { hosts: {} }), testOf, notTried: [] }, 1);
-  if (systems === undefined || clause !== undefined) throw new UsageError(clause!.replace(/^the test fails: /, ""));
+  const { run, clause } = runCalmly({ hosts: hostsOf(file, { hosts: {} }), testOf, notTried: [] }, 1);
+  if (systems === undefined || clause !== undefined) throw new UsageError(run.testError ?? clause!);
   return systems;
 };
 

@@ -47,6 +47,8 @@ const timeoutMsDefault = 120_000;
 /** One run of a system: its machines, its faults and its test. */
 export class SystemRun implements BoxRun {
   isOver = false;
+  /** What the test threw first, with its place. */
+  testError: string | undefined;
   readonly faults: Faults;
   readonly #plan: SystemPlan;
   readonly #timeoutMs: number;
@@ -221,6 +223,7 @@ export class SystemRun implements BoxRun {
   #threw(node: NodeId, error: unknown): void {
     const { name, host } = this.#machines[node]!;
     const text = withPlace(errorText(error), error);
+    if (node === testNode && !this.isOver) this.testError = text;
     if (node === testNode) this.#violate("test", node, `the test fails: ${text}`);
     else if (host.mayThrow !== true)
       this.#violate("exceptions", node, `the host ${name} has an uncaught exception: ${text}`);

@@ -12,6 +12,8 @@ export interface Entry {
   readonly text: string;
   /** The row of its message, if it has one. */
   readonly message: number | null;
+  /** Whether it is a message that has neither arrived nor been lost. */
+  readonly isPending: boolean;
 }
 
 const traitTexts = [
@@ -37,7 +39,15 @@ export const pointEntry = ({ points, processes, labels, isOfPrograms }: Scene, r
   const verb = (isOfPrograms ? programVerbs : verbs)[symbol!] ?? ":";
   const label = labels[points.label[row]!];
   const text = `${processes[node]}${symbol === "send" ? ` sends ${label} to itself: ${pending}` : `${verb} ${label}`}`;
-  return { event: points.event[row]!, node, at: points.at[row]!, timeMs: points.timeMs[row]!, text, message: null };
+  return {
+    event: points.event[row]!,
+    node,
+    at: points.at[row]!,
+    timeMs: points.timeMs[row]!,
+    text,
+    message: null,
+    isPending: symbol === "send",
+  };
 };
 
 /** A message at its receiver, or at its sender if it does not arrive. */
@@ -50,10 +60,11 @@ export const messageEntry = ({ messages, processes, labels }: Scene, row: number
     at: messages.endsAt[row]!,
     timeMs: messages.timeMs[row]!,
     message: row,
+    isPending: outcome !== outcomes.delivered && outcome !== outcomes.dropped,
   };
   if (outcome === outcomes.delivered)
     return { ...entry, node: to, text: `${processes[to]} receives ${what} from ${processes[from]}` };
-  const fate = outcome === outcomes.dropped ? "dropped" : pending;
+  const fate = entry.isPending ? pending : "dropped";
   return { ...entry, node: from, text: `${processes[from]} sends ${what} to ${processes[to]}: ${fate}` };
 };
 
@@ -69,8 +80,7 @@ export const entriesOf = (scene: Scene): readonly Entry[] =>
  * a difference where it arrives, not where it is sent.
  */
 export const divergenceOf = (one: Scene, other: Scene): readonly [number, number] => {
-  const happened = (scene: Scene): readonly Entry[] =>
-    entriesOf(scene).filter(({ text }) => !text.endsWith(`: ${pending}`));
+  const happened = (scene: Scene): readonly Entry[] => entriesOf(scene).filter(({ isPending }) => !isPending);
   const [mine, theirs] = [happened(one), happened(other)];
   const found = mine.findIndex(({ text }, at) => text !== theirs[at]?.text);
   const first = found < 0 ? mine.length : found;

@@ -16,7 +16,7 @@ export const Requests = ({ store }: PlayProps): JSX.Element => {
     const alike = requests.filter((offer) => offer.text === text);
     const possible = alike.filter(({ whyNot }) => whyNot === "");
     if (alike.length === 1 || possible.length === 0)
-      return [[text, possible[0] ?? alike.find(({ whyNot }) => !whyNot.endsWith(" is down.")) ?? alike[0]!]];
+      return [[text, possible[0] ?? alike.find(({ target }) => !beat.value!.lanes[target]!.role?.isDown) ?? alike[0]!]];
     return possible.map((offer) => [`${text} (${clip.value!.board.lanes[offer.target]})`, offer]);
   };
   const press = (offer: Offer): unknown => {

@@ -35,11 +35,14 @@ export class NodeRequestError extends Error {
   /** The error in the history: `timeout`, `malformed reply`, or the name of a code. */
   readonly label: string;
   readonly isDefinite: boolean;
+  /** Whether the node sent nothing at all in time. */
+  readonly isSilent: boolean;
 
-  constructor(label: string, isDefinite: boolean, message: string) {
+  constructor(label: string, isDefinite: boolean, message: string, isSilent = false) {
     super(message);
     this.label = label;
     this.isDefinite = isDefinite;
+    this.isSilent = isSilent;
   }
 }
 
@@ -103,7 +106,12 @@ export class Client implements Endpoint {
     const reply = await replied;
     if (reply === undefined) {
       const hint = this.#stray === undefined ? "" : `. It sent ${this.#stray}, but "in_reply_to" must be ${id}`;
-      throw new NodeRequestError("timeout", false, `did not answer ${body.type} within ${timeoutMs / 1_000} s${hint}`);
+      throw new NodeRequestError(
+        "timeout",
+        false,
+        `did not answer ${body.type} within ${timeoutMs / 1_000} s${hint}`,
+        this.#stray === undefined,
+      );
     }
     const failure = failureOf(body.type, shape, reply);
     if (failure !== undefined) throw failure;

@@ -152,8 +152,9 @@ export class Cluster {
       return isCurrent();
     } catch (thrown) {
       if (!(thrown instanceof NodeRequestError)) throw thrown;
-      const isSilent = thrown.label === "timeout" && !thrown.message.includes("in_reply_to");
-      const remedy = isSilent ? " Read standard input line by line, end each reply with a newline, and flush it." : "";
+      const remedy = thrown.isSilent
+        ? " Read standard input line by line, end each reply with a newline, and flush it."
+        : "";
       if (isCurrent()) this.#fail(node, `${thrown.message}.${remedy}`);
       return false;
     }

@@ -1,5 +1,5 @@
 import type { Verdict } from "../checkers/index.ts";
-import { thrownId } from "../checkers/properties/thrown-id.ts";
+import { everyStepEnds, thrownId } from "../checkers/properties/thrown-id.ts";
 import type { ExploreReport } from "../reports/reports.ts";
 import { heapMegabytesMax, loopText, lossError, whyUndecided } from "./lost-report.ts";
 import { type ExploreTask, pulseGenerated, pulseRuns, type SearchNote } from "./search-task.ts";
@@ -34,7 +34,7 @@ export const lostExploration = (
   const thrown: Verdict = {
     property: thrownId,
     kind: "safety",
-    text: "Every step ends.",
+    text: everyStepEnds,
     verdict: "violated",
     strength: { by: "counterexample" },
     exercised: 1,

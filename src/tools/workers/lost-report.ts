@@ -1,6 +1,6 @@
 import { activities } from "../../model/index.ts";
 import type { Verdict } from "../checkers/index.ts";
-import { thrownId } from "../checkers/properties/thrown-id.ts";
+import { everyStepEnds, thrownId } from "../checkers/properties/thrown-id.ts";
 import { CliError } from "../errors/cli-error.ts";
 import { exitFault, exitUsage } from "../errors/exit-code.ts";
 import { type CellReport, hashUnknown, type RunReport } from "../reports/reports.ts";
@@ -140,7 +140,7 @@ const withLoop = (
   const loop: Verdict = {
     property: thrownId,
     kind: "safety",
-    text: "Every step ends.",
+    text: everyStepEnds,
     verdict: "violated",
     strength: { by: "counterexample" },
     exercised: runs + 1,

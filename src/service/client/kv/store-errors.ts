@@ -27,6 +27,8 @@ const refusalTexts: { readonly [K in KeyValueRefusal]: string } = {
     "the store is full: delete something, and compact the history if retention is off; or raise its quota (quotaBytes) or, if only new keys are refused, the memory of its replicas",
 };
 
+export const refusedText = (why: KeyValueRefusal): string => `refused: ${refusalTexts[why]}`;
+
 /** The store rejected a command or query. Nothing was changed. */
 export class KeyValueError extends Error {
   override readonly name: string = "KeyValueError";
@@ -35,7 +37,7 @@ export class KeyValueError extends Error {
   readonly why: KeyValueRefusal;
 
   constructor(why: KeyValueRefusal) {
-    super(`refused: ${refusalTexts[why]}. Nothing was changed.`);
+    super(`${refusedText(why)}. Nothing was changed.`);
     this.why = why;
   }
 }

@@ -4,8 +4,8 @@ import { isIncrement, standardName } from "../formats/function-names.ts";
 import { ignoreOption } from "../formats/ignored-fields.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
-import { counterMonitor } from "../linearizability/monitors/counter-monitor.ts";
-import { contradiction, type Monitor, undecided } from "../linearizability/monitors/monitor.ts";
+import { decideCounter } from "../linearizability/monitors/counter-monitor.ts";
+import { type Monitor, undecided } from "../linearizability/monitors/monitor.ts";
 import type { ExactCounterInput } from "../specifications/collection-operations.ts";
 import { illegal, type Specification } from "../specifications/specification.ts";
 import { type HistoryModel, InitialValueError, type Translate, update } from "./history-model.ts";
@@ -33,11 +33,7 @@ const exactMonitor = (initial: Decimal): Monitor<ExactCounterInput, Decimal> => 
     const isExact = Number.isSafeInteger(units.reduce((sum, delta) => sum + Math.abs(delta), 0));
     if (!isExact || !outputs.every((sum = 0) => Number.isSafeInteger(sum))) return undecided;
     const inputs = observed.inputs.map((input, at) => (input.kind === "add" ? { ...input, delta: units[at]! } : input));
-    const verdict = counterMonitor(0).decide({ ...observed, inputs, outputs }, deadline);
-    if (verdict.kind !== "violated") return verdict;
-    const { operations, sentence } = verdict.contradiction;
-    const unscaled = (_text: string, sum: string): string => `read → ${observed.outputs[outputs.indexOf(Number(sum))]}`;
-    return contradiction(operations, sentence.replace(/^read → (\S+)/, unscaled));
+    return decideCounter({ ...observed, inputs, outputs }, 0, deadline, observed.outputs);
   },
   replay: () => {
     let sum: Decimal | typeof illegal = initial;

@@ -16,7 +16,7 @@ import { recordOf, type SourcedOperation } from "./object-history.ts";
 import { isQueryCall } from "./observations.ts";
 import type { OperationReporter } from "./operation-reporter.ts";
 import { isAnswered } from "./other-readings.ts";
-import type { RecordedVerdict } from "./recorded-verdict.ts";
+import { type RecordedVerdict, undecided } from "./recorded-verdict.ts";
 
 type Element = string | number;
 type IsSettled = (read: Operation<unknown, unknown>) => boolean;
@@ -82,7 +82,6 @@ const whyNotConverged = (
   operations: readonly SourcedOperation[],
   history: RecordedHistory,
 ): string | undefined => {
-  if (last.length === 0) return "never exercised: no read was called after the last change";
   const placeOf = ({ process, invokeOffset }: RecordedOperation): string =>
     `process ${process} (${history.source.place(invokeOffset)})`;
   const missing = last.filter((read) => !isAnswered(read));
@@ -190,8 +189,10 @@ export const checkIntervals = (
   const isFinal: IsSettled | undefined = finals && ((read) => finals.all.has(recordOf(read)));
   const { culprit, reason } = outcomeOf(operations, initial, isFinal, new Deadline(expired));
   if (culprit !== undefined) return reporter.violated(culprit);
-  const why = reason ?? (finals && whyNotConverged(finals, operations, history));
-  if (why !== undefined) return { verdict: "unknown", reason: why };
+  if (reason !== undefined) return undecided(reason);
+  if (finals?.last.length === 0) return undecided("never exercised: no read was called after the last change");
+  const why = finals && whyNotConverged(finals, operations, history);
+  if (why !== undefined) return { ...undecided(why), finding: { kind: "not converged" } };
   const notes = finals === undefined ? [] : silentNote(history, finals);
   return notes.length === 0 ? { verdict: "holds" } : { verdict: "holds", notes };
 };

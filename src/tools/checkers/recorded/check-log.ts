@@ -7,12 +7,14 @@ import { cycleAmong } from "../transactions/cycle-among.ts";
 import { Consumer, UnansweredPolls } from "./log-consumers.ts";
 import { LogIndex, type LogViolation } from "./log-index.ts";
 import { matchingCountOf, matchingsOf, precedes, type Senders } from "./log-senders.ts";
+import type { RecordedVerdict } from "./recorded-verdict.ts";
 
 /** The result of checking logs. Without a violation or a reason, the history holds. */
 export interface LogResult {
   readonly violation?: LogViolation | undefined;
   /** Why the history is undecided. */
   readonly reason?: string;
+  readonly finding?: RecordedVerdict["finding"];
   readonly notes?: readonly string[];
 }
 
@@ -123,7 +125,8 @@ const resultWith = (accesses: readonly LogAccess[], logs: Logs, guesses: Guesses
     "committed record",
   );
   const where = `log ${unseen[0]!.key}${unseen.length > 1 ? ` and ${counted(unseen.length - 1, "other log")}` : ""}`;
-  return { reason: `no poll shows ${total} of ${where}, which may be lost: poll each log to its end` };
+  const sentence = `no poll shows ${total} of ${where}, which may be lost`;
+  return { reason: `${sentence}: poll each log to its end`, finding: { kind: "unseen records", sentence } };
 };
 
 /**
@@ -171,10 +174,13 @@ const checkAccesses = (history: RecordedHistory, deadline: Deadline): LogResult 
   for (const log of logs.values())
     violation ??= log.reordered() ?? log.lost((send) => unanswered.mayHaveTaken(send)) ?? log.skipped();
   violation ??= findCycle(flowsOf(accesses, logs), logs);
+  if (violation !== undefined) return { violation };
   // Jepsen lacks this check. It comes last, so that its violation implies that the others have passed.
   for (const log of logs.values()) violation ??= log.startedLate();
-  if (violation !== undefined) return { violation };
-  if (accesses.every(({ polled }) => polled.length === 0)) return { reason: "never exercised: no poll shows a record" };
+  if (violation !== undefined) return { violation, finding: { kind: "late start" } };
+  const sentence = "no poll shows a record";
+  if (accesses.every(({ polled }) => polled.length === 0))
+    return { reason: `never exercised: ${sentence}`, finding: { kind: "unseen records", sentence } };
   const notes = isShared ? ["after subscribe, a client may skip or repeat records between two polls"] : [];
   return { ...searchSenders(accesses, logs), notes };
 };

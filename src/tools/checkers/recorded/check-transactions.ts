@@ -78,6 +78,11 @@ export interface RecordedTransactionsCheck extends Omit<TransactionOptions, "con
   readonly initial?: unknown;
 }
 
+const reportTransaction = (history: RecordedHistory, at: number, what: string): ToldOperation => ({
+  ...reportOperation(history, history.operations[at]!, `T${at}: ${what}`),
+  name: `T${at}`,
+});
+
 const checkDatabase = (
   history: RecordedHistory,
   workload: TransactionWorkload,
@@ -85,8 +90,7 @@ const checkDatabase = (
   check: RecordedTransactionsCheck,
   transactions: ReturnType<typeof transactionHistory>,
 ): RecordedVerdict => {
-  const report = (at: number): ToldOperation =>
-    reportOperation(history, history.operations[at]!, `T${at}: ${describeTransaction(transactions[at]!)}`);
+  const report = (at: number): ToldOperation => reportTransaction(history, at, describeTransaction(transactions[at]!));
   const verdict = checkByDependencies(transactions, workload, consistency, check, report);
   if (verdict.verdict !== "unknown" || check.expired?.() === true) return verdict;
   if (workload === "list-append") {
@@ -94,7 +98,7 @@ const checkDatabase = (
     // The checker appends a final read that no client made. Label it so that the report does not attribute it to a
     // client.
     const reportAny = (at: number): ToldOperation =>
-      at < last ? report(at) : { ...report(last - 1), text: `T${at}: the final state of the lists` };
+      at < last ? report(at) : { ...report(last - 1), name: `T${at}`, text: `T${at}: the final state of the lists` };
     const checkWithFinalRead = (all: typeof transactions): RecordedVerdict =>
       checkByDependencies(all, workload, consistency, check, reportAny);
     return tryLastAppends(transactions, check.initial, checkWithFinalRead) ?? verdict;
@@ -117,7 +121,13 @@ const checkByDependencies = (
     const fromEmpty = withoutInitialValue(transactions, workload, initial);
     const result = withPlainCause(checkWorkload(fromEmpty, workload, { ...limits, consistency }), fromEmpty);
     const anomalies = result.anomalies.map(({ kind, sentence }) => ({ kind, sentence }));
-    if (result.verdict === "unknown") return { verdict: "unknown", reason: result.reason, anomalies };
+    if (result.verdict === "unknown")
+      return {
+        verdict: "unknown",
+        reason: result.reason,
+        ...(result.finding && { finding: result.finding }),
+        anomalies,
+      };
     if (result.verdict === "violated") {
       return { verdict: "violated", culprit: culpritOf(result.culprit, report), anomalies };
     }
@@ -196,5 +206,5 @@ export const tellRecordedTransactions = (
   workload: TransactionWorkload,
 ): readonly ToldOperation[] =>
   transactionHistory(history, workload).map((transaction, at) =>
-    reportOperation(history, history.operations[at]!, `T${at}: ${describeTransaction(transaction)}`),
+    reportTransaction(history, at, describeTransaction(transaction)),
   );

@@ -161,12 +161,18 @@ const interval =
     checkIntervals(history, operations, { initial: specification.init(), isFinalOnly, reporter, expired });
 
 const log: Checker = (all, _specification, reporter, { expired }, { history }) => {
-  const { violation, reason, notes = [] } = checkLog(history, expired);
+  const { violation, reason, finding, notes = [] } = checkLog(history, expired);
   if (violation === undefined)
-    return reason === undefined ? { verdict: "holds", notes } : { verdict: "unknown", reason, notes };
+    return reason === undefined
+      ? { verdict: "holds", notes }
+      : { verdict: "unknown", reason, notes, ...(finding && { finding }) };
   const { sentence, key, operations } = violation;
   const involved = all.filter(({ record }) => operations.includes(record));
-  return { verdict: "violated", culprit: { sentence, key, operations: reporter.all(involved) } };
+  return {
+    verdict: "violated",
+    culprit: { sentence, key, operations: reporter.all(involved) },
+    ...(finding && { finding }),
+  };
 };
 
 type Elements = readonly (string | number)[];

@@ -7,6 +7,8 @@ export interface ToldOperation {
   readonly process: number;
   /** The client's name, if the history gives one. `process` is then an assigned number. */
   readonly client?: string;
+  /** For a transaction: its name, such as `T3`. `text` begins with it. */
+  readonly name?: string;
   /** The operation and its result, formatted for display. */
   readonly text: string;
   readonly key?: string | number;
@@ -72,6 +74,11 @@ export interface RecordedVerdict {
   readonly verdict: Outcome;
   /** Why the verdict is unknown. */
   readonly reason?: string;
+  /** Identifies some of the findings that other checkers judge differently. `sentence` states one without advice. */
+  readonly finding?: {
+    readonly kind: "dirty write" | "unknown order" | "not converged" | "unseen records" | "late start";
+    readonly sentence?: string;
+  };
   /** What the check assumed or left out, one sentence each. */
   readonly notes?: readonly string[];
   /** A legal order of the operations. */

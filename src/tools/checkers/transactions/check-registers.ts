@@ -132,12 +132,13 @@ const check = (
   return checkDependencies(workload, consistency, ({ graph, components, allowsRwCycles, mayHaveMissedGSingle }) => {
     if (index.ambiguity !== undefined) return { reason: index.ambiguity };
     const overwrites = forbidsAbortedReads(consistency) ? undefined : mutualOverwrites(index);
-    if (overwrites !== undefined) return { reason: overwrites };
+    if (overwrites !== undefined) return { reason: overwrites, finding: { kind: "dirty write" } };
     const isAcyclic = components.size.every((count) => count === 1);
     const serial = isAcyclic ? orderBySearch(graph, index, consistency, deadline) : undefined;
     if (serial !== undefined) return { order: serial };
     if (allowsRwCycles && consistency !== "read-atomic") return { order: orderIgnoringRw(graph, committed) };
-    if (order.unknown !== undefined) return { reason: unknownOrder(index, order.unknown) };
+    if (order.unknown !== undefined)
+      return { reason: unknownOrder(index, order.unknown), finding: { kind: "unknown order" } };
     if (consistency === "read-atomic") return { order: orderIgnoringRw(graph, committed) };
     if (consistency !== "consistent-view") return { schedule: snapshotSchedule(graph, components, committed, []) };
     return mayHaveMissedGSingle ? { reason: "the search for a cycle with one rw dependency took too long" } : {};

@@ -49,7 +49,12 @@ export type TransactionsVerdict = TransactionsFound &
         /** The smallest anomaly that the model forbids. */
         readonly culprit: TransactionAnomaly;
       }
-    | { readonly verdict: "unknown"; readonly reason: string }
+    | {
+        readonly verdict: "unknown";
+        readonly reason: string;
+        /** Identifies two of the reasons, which Elle judges differently. */
+        readonly finding?: { readonly kind: "dirty write" | "unknown order" };
+      }
   );
 
 /** What a workload (list-append or register) derives from a history, as input for the common cycle check. */
@@ -83,6 +88,7 @@ export interface CycleCheckResult {
 
 /** The evidence for a verdict of `holds`. */
 type Witness = Pick<Extract<TransactionsVerdict, { readonly verdict: "holds" }>, "order" | "schedule">;
+type Doubt = Pick<Extract<TransactionsVerdict, { readonly verdict: "unknown" }>, "reason" | "finding">;
 
 const { ww, wr, rw, process, realtime, onward, wwBySession, rwBySession, wwByTime, rwByTime } = dependency;
 const nameOfLabel: { readonly [label: number]: DependencyStep["dependency"] } = {
@@ -173,7 +179,7 @@ export const withinLimits = (
 export const checkDependencies = (
   workload: Workload,
   model: ConsistencyModel,
-  conclude: (found: CycleCheckResult) => { readonly reason: string } | Witness,
+  conclude: (found: CycleCheckResult) => Doubt | Witness,
 ): TransactionsVerdict => {
   const { deadline, transactions } = workload;
   deadline.check();

@@ -27,6 +27,8 @@ export interface Result {
 /** What the grader's process reports about a test. */
 export interface TestResult extends Result {
   readonly test: string;
+  /** Whether a step of the hand-in does not end. */
+  readonly isEndless?: boolean;
   /** The random runs of a test that passed. */
   readonly runs?: number;
   /** How many cases of each property those runs have checked. */

@@ -20,8 +20,8 @@ const resultOfError = (thrown: unknown): Judged => {
 };
 
 /** Whether a hand-in does not load, or never ends a step or a run. Each further test would take long to say the same. */
-const isStuck = ({ outcome, property, summary }: Judged): boolean =>
-  outcome === "violated" && (property === undefined || summary.startsWith("a step does not end"));
+const isStuck = ({ outcome, property, isEndless = false }: Judged): boolean =>
+  outcome === "violated" && (property === undefined || isEndless);
 
 /** Runs the tests in their order, also after a failure. Real processes only demonstrate a hand-in that has not failed. */
 export async function* runTests(

@@ -2,7 +2,7 @@ import { exerciseErrorText, namesExercise } from "../../../../course/hand-ins/ex
 import { handInText } from "../../../../course/hand-ins/hand-in-text.ts";
 import type { ExerciseTest } from "../../../../course/textbook/exercise.setup.ts";
 import { shellWord } from "../../../../service/host/shell-word.ts";
-import { thrownId } from "../../../../tools/checkers/properties/thrown-id.ts";
+import { everyStepEnds, thrownId } from "../../../../tools/checkers/properties/thrown-id.ts";
 import type { DrawnViolation } from "../../../../tools/reports/draw-violation.ts";
 import type { RunReport } from "../../../../tools/reports/reports.ts";
 import { propertyTitle } from "../../../../tools/reports/text/property-title.ts";
@@ -66,6 +66,7 @@ export const failureIn = (
     outcome: "violated",
     summary: property === thrownId ? clause : `${propertyTitle(verdict)}: ${clause}`,
     property,
+    isEndless: verdict.text === everyStepEnds,
     replay,
     counterexample: paragraphs(drawn ?? "", advice),
     violation,

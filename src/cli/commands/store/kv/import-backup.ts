@@ -1,6 +1,7 @@
 import { Writer } from "../../../../service/client/backup/backup-writer.ts";
 import type { Backup } from "../../../../service/client/backup/open-backup.ts";
 import { type KeyValueClient, KeyValueError } from "../../../../service/client/index.ts";
+import { refusedText } from "../../../../service/client/kv/store-errors.ts";
 import { CliError, failureOf } from "../../../../tools/errors/cli-error.ts";
 import { asSentence } from "../../../terminal/say-failure.ts";
 
@@ -23,9 +24,9 @@ export const importBackup = async (
   } catch (error) {
     const { exitCode, message } = failureOf(error);
     const how = `stopped after the first ${writer.written} of ${count} keys; some later ones may have been written too`;
-    // Remove "Nothing was changed" from the message: it is true of the refused batch, but not of the whole import. If
-    // the store refused the batch, a retry would be refused too, so tell the user to correct the cause first.
-    const why = asSentence(message.replace(/ Nothing was changed\.?/i, ""));
+    // A refusal's own message says that nothing was changed, which is true of the batch, but not of the whole import.
+    // A retry would be refused too, so tell the user to correct the cause first.
+    const why = asSentence(error instanceof KeyValueError ? refusedText(error.why) : message);
     const next = error instanceof KeyValueError ? "correct that, then import again" : "import again";
     throw new CliError(exitCode, `${how}. ${why} To write all of them, ${next} with ${again}.`, { cause: error });
   }

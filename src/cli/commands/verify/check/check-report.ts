@@ -56,7 +56,7 @@ const transactionsText = ({ anomaly, operations }: ToldCulprit, width: number): 
 /** The steps of a cycle, each with its reason. */
 const stepsText = ({ steps = [], operations }: ToldCulprit, width: number): string | undefined => {
   if (steps.length === 0) return undefined;
-  const nameOf = (at: number): string => operations[at]!.text.split(":")[0]!;
+  const nameOf = (at: number): string => operations[at]!.name ?? operations[at]!.text;
   return steps
     .map(({ from, to, dependency, sentence }) =>
       wrapText(`${nameOf(from)} → ${nameOf(to)} (${dependency}): ${sentence}`, width, "    ").replace("    ", "  "),

@@ -115,9 +115,9 @@ const withoutStarts = (event: HistoryEvent): HistoryEvent => {
  * arriving.
  */
 const ofLogs: MaelstromVerdict = ({ strict, events, recheck }) => {
-  const verdict = strict.culprit?.sentence.includes("its first record") === true ? recheck(withoutStarts) : strict;
+  const verdict = strict.finding?.kind === "late start" ? recheck(withoutStarts) : strict;
   const hasSent = events.some(({ f, type }) => f === "send" && type === "ok");
-  const unseen = /no poll shows (?:a record|.*, which may be lost)/.exec(verdict.reason ?? "")?.[0];
+  const unseen = verdict.finding?.kind === "unseen records" ? verdict.finding.sentence : undefined;
   if (unseen === undefined || !hasSent) return verdict;
   if (!wasStillPolling(events)) return { verdict: "violated", reason: `${unseen}, ${afterFinalPolls}` };
   const remedy = "return more records for each poll, or lower --rate";
@@ -133,9 +133,9 @@ const stricterAnomalies = (consistency: string): readonly AnomalyKind[] =>
  * order of versions is unknown. It fails transactions that overwrite each other, as a cycle of versions.
  */
 const byElle = (checked: RecordedVerdict): RecordedVerdict => {
-  const { verdict, reason = "" } = checked;
-  if (reason.startsWith("a write was dirty")) return { verdict: "violated", reason };
-  return verdict === "unknown" && reason.endsWith("cannot be inferred") ? holds : checked;
+  const { finding, reason = "" } = checked;
+  if (finding?.kind === "dirty write") return { verdict: "violated", reason };
+  return finding?.kind === "unknown order" ? holds : checked;
 };
 
 const ofTransactions: MaelstromVerdict = ({ strict, consistency, events, recheck }) => {

@@ -77,8 +77,8 @@ const historyFinding = (
  * Whether the nodes are to blame for a verdict. They are not if a checker has run into a limit, or can't infer the order
  * of writes: that happens to correct nodes too.
  */
-export const blamesNodes = ({ verdict, reason = "" }: RecordedVerdict): boolean =>
-  verdict === "violated" || /^the final reads differ|so a replica may lack updates$/.test(reason);
+export const blamesNodes = ({ verdict, finding }: RecordedVerdict): boolean =>
+  verdict === "violated" || finding?.kind === "not converged";
 
 const stricterFinding = (
   judgements: readonly HistoryJudgement[],

@@ -19,21 +19,27 @@ const isSupported = ({ inputs, outputs }: ObservedCounter, initial: number): boo
   );
 
 /** Reports the operation that cannot be linearized, together with the completed operations that overlap it. */
-const misplaced = (at: number, { inputs, outputs, invoked, returned }: ObservedCounter): MonitorVerdict => {
+const misplaced = (at: number, { inputs, invoked, returned }: ObservedCounter, output: unknown): MonitorVerdict => {
   const concurrent = [...inputs.keys()].filter(
     (other) => invoked[other]! < returned[at]! && returned[other]! > invoked[at]! && returned[other] !== never,
   );
-  const subject = inputs[at]!.kind === "read" ? `read → ${outputs[at]}` : "an addition";
+  const subject = inputs[at]!.kind === "read" ? `read → ${output}` : "an addition";
   return contradiction(
     [at, ...concurrent],
     `${subject} cannot be linearized: no order of the additions produces all the sums read around it`,
   );
 };
 
-const decide = (observed: ObservedCounter, initial: number, deadline: Deadline): MonitorVerdict => {
+/** `shown` has the outputs as a sentence quotes them. */
+export const decideCounter = (
+  observed: ObservedCounter,
+  initial: number,
+  deadline: Deadline,
+  shown: readonly unknown[] = observed.outputs,
+): MonitorVerdict => {
   if (!isSupported(observed, initial)) return undecided;
   const walked = new CounterWalk(observed, deadline).run(initial);
-  if (walked.kind === "impossible") return misplaced(walked.operation, observed);
+  if (walked.kind === "impossible") return misplaced(walked.operation, observed, shown[walked.operation]);
   if (walked.kind !== "found") return undecided;
   const { inputs, outputs, returned } = observed;
   const isFree = (at: number): boolean =>
@@ -53,6 +59,6 @@ const replay = (initial: number): SequentialObject<CounterInput, number> => {
 
 /** A monitor for integer counters whose additions return nothing. */
 export const counterMonitor = (initial: number): Monitor<CounterInput, number> => ({
-  decide: (observed, deadline) => decide(observed, initial, deadline),
+  decide: (observed, deadline) => decideCounter(observed, initial, deadline),
   replay: () => replay(initial),
 });

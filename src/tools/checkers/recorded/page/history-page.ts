@@ -69,7 +69,7 @@ const startStates = ({ before = [] }: ToldCulprit): string =>
   before.length === 0 ? "" : paragraph(`State before these operations: ${before.join(", or ")}.`);
 
 const cycle = ({ steps = [], operations }: ToldCulprit): string => {
-  const nameOf = (at: number): string => operations[at]!.text.split(":")[0]!;
+  const nameOf = (at: number): string => operations[at]!.name ?? operations[at]!.text;
   const items = steps.map(
     ({ from, to, dependency, sentence }) =>
       `<li><b>${escaped(`${nameOf(from)} → ${nameOf(to)}`)}</b> (${dependency}): ${escaped(sentence)}</li>`,
@@ -157,9 +157,8 @@ const recorded = ({ operations }: HistoryPage): string => {
 const scheduled = (schedule: readonly ToldMoment[]): string => {
   const shown = schedule.slice(0, shownOfKeyMax);
   const items = shown.map(({ moment, operation }) => {
-    const { text } = operation;
-    const [name = text, what = ""] = text.split(/: (.*)/s);
-    const action = moment === "snapshot" ? `takes its snapshot: ${what}` : "commits";
+    const { text, name = text } = operation;
+    const action = moment === "snapshot" ? `takes its snapshot${text.slice(name.length)}` : "commits";
     return `<li><b>${escaped(name)}</b> (line ${escaped(placeOf(operation))}, process ${escaped(clientOf(operation))}) ${escaped(action)}</li>`;
   });
   const more =
