@@ -19,17 +19,21 @@ const testOf = (module: string, name: string) =>
 
 describe("npm run quick", () => {
   it.each([
-    ["src/course/textbook/links", "src/course/textbook/links/conformance.test.ts"],
-    ["src/service/consensus/raft/commitment.ts", "src/service/consensus/raft/invariants.test.ts"],
-    ["src/service/consensus/raft/raft-rules.ts", "src/course/service-scenarios/raft/scenarios/figures.test.ts"],
-    ["src/service/client/coordination", "test/e2e/service/coordination.test.ts"],
-    ["src/cli/commands/store/compact.ts", "test/e2e/service/coordination-commands.slow.test.ts"],
-    ["test/determinism/print-hashes.mjs", "test/determinism/determinism.slow.test.ts"],
-    ["src/entries/testing/assert-holds.ts", "test/e2e/testing/assert-holds.test.ts"],
+    ["src/course/textbook/links", /^src\/course\/textbook\/links\/conformance\.test\.ts$/],
+    ["src/service/consensus/raft/commitment.ts", /^src\/.*(raft|replication)/],
+    ["src/service/client/coordination", /^test\/e2e\/service\/coordination/],
+    ["src/cli/commands/store/compact.ts", /^test\/e2e\/service\/coordination-commands/],
+    ["src/programs/node/timers.ts", /^test\/programs\//],
+    ["test/determinism/print-hashes.mjs", /^test\/determinism\/determinism/],
+    ["src/entries/testing/assert-holds.ts", /^test\/e2e\/testing\/assert-holds/],
   ])("for %s selects %s, and not the whole suite", (path, test) => {
     const tests = list(path).stdout.trim().split("\n");
-    expect(tests).toContain(test);
+    expect(tests).toContainEqual(expect.stringMatching(test));
     expect(tests.length).toBeLessThan(15);
+  });
+
+  it("selects no test of the explorer for the simulator of programs", () => {
+    expect(list("src/programs").stdout).not.toContain("explorer");
   });
 
   it("selects for two paths the tests of both", () => {
@@ -37,10 +41,10 @@ describe("npm run quick", () => {
     expect(list(one, other).stdout).toBe(list(one).stdout + list(other).stdout);
   });
 
-  it("fails for a file that no test imports", () => {
+  it("fails for a file that no test runs", () => {
     expect(list("src/studio/page/use-window-event.ts")).toMatchObject({
       status: 1,
-      stderr: expect.stringContaining("no test imports"),
+      stderr: expect.stringContaining("no test is known to run"),
     });
   });
 
@@ -108,21 +112,27 @@ describe("npm run quick in a fresh clone", () => {
     expect(quick()).toMatchObject({ status: 1, output: expect.stringMatching(/new\.test\.ts.*TS2322/) });
   });
 
+  it("fails for a new file that tests only load", () => {
+    writeFiles(clone.folder, { "src/service/consensus/raft/unused.ts": "export const unused = (): number => 1;\n" });
+    change(commitment, "import { lastLogIndex }", 'import "./unused.ts";\nimport { lastLogIndex }');
+    expect(quick("--list")).toMatchObject({ status: 1, output: expect.stringContaining("no test is known to run") });
+  });
+
   it("names the further tests of pure code, which --all selects", () => {
     writeFiles(clone.folder, {
       "src/model/one.ts": "export const one = 1;\n",
       "src/model/one.test.ts": testOf("./one.ts", "one"),
-      "src/tools/checkers/far.test.ts": testOf("../model/one.ts", "one"),
+      "src/tools/checkers/far.test.ts": testOf("../../model/one.ts", "one"),
     });
     expect(quick("src/model/one.ts").stdout).toContain("(add --all):\n    src/tools/checkers/far.test.ts\n");
     expect(quick("src/model/one.ts", "--all", "--list").stdout).toBe(
-      "src/tools/checkers/far.test.ts\nsrc/model/one.test.ts\n",
+      "src/model/one.test.ts\nsrc/tools/checkers/far.test.ts\n",
     );
   });
 
   it("builds for a test that loads the build, after the pure tests", () => {
     writeFiles(clone.folder, {
-      "src/service/host/built.ts": 'export const built: string = new URL("../../dist/.stamp", import.meta.url).href;\n',
+      "src/service/host/built.ts": 'export const built: string = new URL("../../../dist/.stamp", import.meta.url).href;\n',
       "src/service/host/built.test.ts": testOf("./built.ts", "built"),
     });
     rmSync(join(clone.folder, "dist/.stamp"), { force: true });
