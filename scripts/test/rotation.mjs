@@ -10,7 +10,7 @@ const numberMax = 1_000_000;
 const seedsPerNumber = 2_000;
 export const sliceSeconds = 600;
 /** A single test that takes longer runs only in the campaign. */
-export const testSecondsMax = 300;
+const testSecondsMax = 300;
 /** A file that takes longer rotates in pieces of about this cost. */
 export const pieceSecondsMax = 120;
 /** The cost of a file that has none stored. */
