@@ -1,13 +1,12 @@
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { quorate } from "../e2e/cli/command.ts";
-import { testFolder } from "./like-node.ts";
+import { quorateHere } from "../e2e/cli/command.ts";
 
 const file = fileURLToPath(new URL("disk-faults/systems.mjs", import.meta.url));
 
-const run = (name: string) => {
+const run = async (name: string) => {
   const args = ["run", `${file}#${name}`, "--runs", "200", "--workers", "1", "--shrink-steps", "1"];
-  const { status, stdout, stderr } = quorate(args, { cwd: testFolder() });
+  const { status, stdout, stderr } = await quorateHere(args);
   return { status, text: (stdout + stderr).replace(/\s+/g, " ") };
 };
 
@@ -17,14 +16,14 @@ it.each([
   ["a full disk writes a part, and then gives ENOSPC", "fullDisks", "saving fails with ENOSPC after 4096 bytes"],
   ["a damaged disk changes a synced file", "damagedDisks", "the document is lost"],
   ["a descriptor limit gives EMFILE", "descriptorLimits", "saving fails with EMFILE"],
-])("%s", (_, name, finding) => {
-  expect(run(name)).toEqual({ status: 1, text: expect.stringContaining(finding) });
+])("%s", async (_, name, finding) => {
+  expect(await run(name)).toEqual({ status: 1, text: expect.stringContaining(finding) });
 });
 
 it.each([
   ["a crash doesn't lose a file that is renamed without a sync", "renamingCrashes"],
   ["a file that is synced, renamed and synced by name survives all but damage", "syncing"],
-])("%s", (_, name) => {
-  const { status, text } = run(name);
+])("%s", async (_, name) => {
+  const { status, text } = await run(name);
   expect(status, text).toBe(0);
 });

@@ -1,9 +1,11 @@
 import { once } from "node:events";
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { scratchFolder, startQuorate } from "../e2e/cli/command.ts";
+import { quorateHere } from "../e2e/cli/command.ts";
+import { testFolder } from "./like-node.ts";
+import { sharedWorker } from "./shared-worker.ts";
 
 const systemText = `import { system } from "quorate/programs";
 export default system({
@@ -15,18 +17,15 @@ export default system({
   },
 });`;
 
-const newFolder = (): string => {
-  const folder = scratchFolder();
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  return folder;
-};
+const searchFiles = sharedWorker();
+const runRefused = (text: string) => searchFiles({ "system.mjs": systemText, "app.cjs": text, "addon.node": "" }, 3);
 
-const runProgram = async (text: string, folder = newFolder(), system = systemText) => {
+/** Each call has a new worker, so a change that leaks out of a run can't affect another test. */
+const runProgram = async (text: string, folder = testFolder(), system = systemText) => {
   writeFileSync(join(folder, "system.mjs"), system);
   writeFileSync(join(folder, "app.cjs"), text);
-  writeFileSync(join(folder, "addon.node"), "");
   const args = ["run", join(folder, "system.mjs"), "--runs", "3", "--workers", "1", "--shrink-steps", "1"];
-  const { status, stdout, stderr } = await startQuorate(args).finished;
+  const { status, stdout, stderr } = await quorateHere(args);
   return { status, text: (stdout + stderr).replace(/\s+/g, " ") };
 };
 
@@ -87,13 +86,13 @@ it.each([
   ["vm.SourceTextModule", `new (require("vm").SourceTextModule)("")`],
   ["Object.freeze of a built-in object", "Object.freeze(Array.prototype)"],
 ])("refuses %s with the user's line, though the program catches the error", async (name, code) => {
-  const { status, text } = await runProgram(`try {\n  ${code};\n} catch {}`);
+  const { status, text } = await runRefused(`try {\n  ${code};\n} catch {}`);
   expect(text).toMatch(new RegExp(`app uses [^,]*${name}[\\w ]* at app\\.cjs:2, which is not simulated`));
   expect(status).toBe(2);
 });
 
 it("refuses decorators for which tsc would record types", async () => {
-  const folder = newFolder();
+  const folder = testFolder();
   writeFileSync(join(folder, "tsconfig.json"), `{ "extends": "./base.json" /* "emitDecoratorMetadata": false */ }`);
   const compilerOptions = { experimentalDecorators: true, emitDecoratorMetadata: true };
   writeFileSync(join(folder, "base.json"), JSON.stringify({ compilerOptions }));
@@ -104,7 +103,7 @@ it("refuses decorators for which tsc would record types", async () => {
 });
 
 it.each(["SIGSTOP", "SIGTSTP", "SIGTTIN", "SIGTTOU"])("refuses %s, which would stop a process", async (signal) => {
-  const { status, text } = await runProgram(`process.kill(process.pid, "${signal}");`);
+  const { status, text } = await runRefused(`process.kill(process.pid, "${signal}");`);
   expect(text).toContain(`app gets ${signal}, which is not simulated: use faults: { pauses: 1 }`);
   expect(status).toBe(2);
 });
@@ -138,12 +137,12 @@ it("keeps an implicit global from other hosts and from the next start", async ()
     globalThis.early++;
     setTimeout(() => { late = 2; }, 200);
     setTimeout(() => console.log(early, globalThis.late), 400);`;
-  const { status, text } = await runProgram(program, newFolder(), system);
+  const { status, text } = await runProgram(program, testFolder(), system);
   expect(status, text).toBe(0);
 });
 
 it("loads JSON from the host's disk", async () => {
-  const folder = newFolder();
+  const folder = testFolder();
   for (const name of ["changed", "removed", "read"]) writeFileSync(join(folder, `${name}.json`), "1");
   const program = `const [assert, fs] = [require("assert"), require("fs")];
     for (const path of ["changed.json", "new.json", "/tmp/imported.json"]) fs.writeFileSync(path, "2");
@@ -166,12 +165,12 @@ it("ends a loop that retries after its process has ended, and leaves the disk as
     fs.writeFileSync("count", "1");
     try { process.kill(process.pid, "SIGKILL"); } catch {}
     for (;;) try { fs.writeFileSync("count", String(JSON.parse(fs.readFileSync("count")) + 1)); break; } catch {}`;
-  const { status, text } = await runProgram(program, newFolder(), system);
+  const { status, text } = await runProgram(program, testFolder(), system);
   expect(status, text).toBe(0);
 });
 
 it("names the user's line of an endless loop", async () => {
-  const folder = newFolder();
+  const folder = testFolder();
   writeFileSync(join(folder, "loop.mjs"), "// The compiler drops\n// these lines.\n\nfor (;;);");
   const { text } = await runProgram(`import("./loop.mjs");`, folder);
   expect(text).toContain("loops forever at loop.mjs:4 ");
@@ -191,7 +190,7 @@ it("lets a program start as got, prom-client and mail packages do", async () => 
 
 it("never contacts a real server", async () => {
   let connections = 0;
-  const [folder, tcp, unix] = [newFolder(), createServer(), createServer()];
+  const [folder, tcp, unix] = [testFolder(), createServer(), createServer()];
   const path = join(folder, "real.sock");
   for (const server of [tcp, unix]) {
     server.on("connection", (socket) => {
@@ -218,7 +217,7 @@ it("never contacts a real server", async () => {
 });
 
 it("never changes a real file", async () => {
-  const folder = newFolder();
+  const folder = testFolder();
   writeFileSync(join(folder, "kept"), "real");
   const program = `const fs = require("fs");
     require("assert").equal(fs.readFileSync("kept", "utf8"), "real");

@@ -1,10 +1,7 @@
-import { rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { afterAll, expect, it } from "vitest";
-import { quorate, scratchFolder } from "../e2e/cli/command.ts";
+import { expect, it } from "vitest";
+import { sharedWorker } from "./shared-worker.ts";
 
-const cwd = scratchFolder();
-afterAll(() => rmSync(cwd, { recursive: true }));
+const searchFiles = sharedWorker();
 
 const server = (handler: string): string => `import { createServer } from "node:http";
 let value = null;
@@ -14,68 +11,70 @@ createServer((request, response) => {
 
 /** Searches a system whose test is on line 6. */
 const search = (program: string, test: string, fields = "faults: {}", host = "", runs = 12) => {
-  writeFileSync(join(cwd, "api.mjs"), program);
   const text = `import assert from "node:assert";
 import { specifications } from "quorate/check";
 import { system } from "quorate/programs";
 const get = async (path = "") => (await fetch("http://api/" + path)).text();
 export default system({ hosts: { api: { run: "./api.mjs", ${host} } }, ${fields},
   async test(sim) { ${test} } });`;
-  writeFileSync(join(cwd, "system.mjs"), text);
-  const { status, stdout, stderr } = quorate(["run", "system.mjs", "--runs", `${runs}`, "--workers", "1"], { cwd });
-  return { status, text: (stdout + stderr).replace(/\s+/g, " ") };
+  return searchFiles({ "api.mjs": program, "system.mjs": text }, runs);
 };
 
 const answers = server('response.end("yes");');
 const call = 'await sim.call("get", () => get());';
 const says = (status: number, text: string) => ({ status, text: expect.stringContaining(text) });
+const holds = says(0, "");
 
-it("holds for a correct program, and names the faults that it left out", () =>
-  expect(search(answers, call)).toEqual(says(0, "faults without a budget: crashes, powerLosses")));
+it("holds for a correct program, and names the faults that it left out", async () =>
+  expect(await search(answers, call)).toEqual(says(0, "faults without a budget: crashes, powerLosses")));
 
-it("is violated by a call that never ends, and names its line", () =>
-  expect(search(server(""), call)).toEqual(says(1, "get() does not end within 120 s (timeoutMs), at system.mjs:6")));
+it("is violated by a call that never ends, and names its line", async () =>
+  expect(await search(server(""), call)).toEqual(
+    says(1, "get() does not end within 120 s (timeoutMs), at system.mjs:6"),
+  ));
 
-it("waits for a call that the test has not awaited", () =>
-  expect(search(server(""), 'sim.call("get", () => get());')).toEqual(says(1, "get() does not end")));
+it("waits for a call that the test has not awaited", async () =>
+  expect(await search(server(""), 'sim.call("get", () => get());')).toEqual(says(1, "get() does not end")));
 
-it("is violated by a test that waits forever", () =>
-  expect(search(answers, `${call} await new Promise(() => {});`)).toEqual(says(1, "neither ends nor makes a call")));
+it("is violated by a test that waits forever", async () =>
+  expect(await search(answers, `${call} await new Promise(() => {});`)).toEqual(
+    says(1, "neither ends nor makes a call"),
+  ));
 
-it("is violated by an assertion that fails inside a call", () =>
-  expect(search(answers, 'await sim.call("get", async () => assert.equal(await get(), "no"));')).toEqual(
+it("is violated by an assertion that fails inside a call", async () =>
+  expect(await search(answers, 'await sim.call("get", async () => assert.equal(await get(), "no"));')).toEqual(
     says(1, "the test fails"),
   ));
 
 const throwsLater = server('response.end("yes"); setTimeout(() => { throw new Error("late"); }, 50);');
 const callAndWait = `${call} await new Promise((resolve) => setTimeout(resolve, 3_000)); await get();`;
 
-it("is violated by an uncaught exception, and names its line", () =>
-  expect(search(throwsLater, callAndWait)).toEqual(says(1, "uncaught exception: late, at api.mjs:4")));
+it("is violated by an uncaught exception, and names its line", async () =>
+  expect(await search(throwsLater, callAndWait)).toEqual(says(1, "uncaught exception: late, at api.mjs:4")));
 
-it("restarts a program that may throw", () =>
-  expect(search(throwsLater, callAndWait, "faults: {}", "mayThrow: true").status).toBe(0));
+it("restarts a program that may throw", async () =>
+  expect(await search(throwsLater, callAndWait, "faults: {}", "mayThrow: true")).toEqual(holds));
 
-it("is undecided if no call succeeds, and says why the first one failed", () =>
-  expect(search("", call)).toEqual(says(2, "get(), at system.mjs:6: fetch failed: connect ECONNREFUSED")));
+it("is undecided if no call succeeds, and says why the first one failed", async () =>
+  expect(await search("", call)).toEqual(says(2, "get(), at system.mjs:6: fetch failed: connect ECONNREFUSED")));
 
-it("is undecided if the test makes no call", () =>
-  expect(search(answers, "await get();")).toEqual(says(2, "wrap its requests in sim.call")));
+it("is undecided if the test makes no call", async () =>
+  expect(await search(answers, "await get();")).toEqual(says(2, "wrap its requests in sim.call")));
 
-it("is undecided if a fault of the budget never strikes", () =>
-  expect(search(answers, call, "faults: { damagedDisks: 1 }")).toEqual(says(2, "never injected: damaged disk")));
+it("is undecided if a fault of the budget never strikes", async () =>
+  expect(await search(answers, call, "faults: { damagedDisks: 1 }")).toEqual(says(2, "never injected: damaged disk")));
 
-it("is undecided if the test names an unknown host, even if it catches the error", () =>
-  expect(search(answers, `${call} try { sim.output("apy"); } catch {}`)).toEqual(says(2, 'Did you mean "api"?')));
+it("is undecided if the test names an unknown host, even if it catches the error", async () =>
+  expect(await search(answers, `${call} try { sim.output("apy"); } catch {}`)).toEqual(says(2, 'Did you mean "api"?')));
 
-it("draws no conclusion from a failure that does not repeat", () => {
+it("draws no conclusion from a failure that does not repeat", async () => {
   // Async ids go on counting from run to run.
   const leaks = `import { executionAsyncId } from "node:async_hooks";
     console.log(executionAsyncId()); throw new Error("odd");`;
-  expect(search(leaks, call)).toEqual(says(2, "gave two different runs"));
+  expect(await search(leaks, call)).toEqual(says(2, "gave two different runs"));
 });
 
-it("finds a register that forgets its value in a crash not linearizable", () => {
+it("finds a register that forgets its value in a crash not linearizable", async () => {
   const register = server(`if (request.url !== "/") value = request.url.slice(1);
   response.end(JSON.stringify(value));`);
   const test = `for (const value of ["a", "b", "c"]) {
@@ -83,24 +82,24 @@ it("finds a register that forgets its value in a crash not linearizable", () => 
     await new Promise((resolve) => setTimeout(resolve, 500));
     await sim.call("read", { kind: "read" }, async () => JSON.parse(await get())); }`;
   const checked = "linearizable: specifications.register(null), faults: { durationMsMax: 100,";
-  expect(search(register, test, `${checked} pauses: 1 }`).status).toBe(0);
-  expect(search(register, test, `${checked} crashes: 2 }`, "", 100)).toEqual(says(1, "is killed"));
+  expect(await search(register, test, `${checked} pauses: 1 }`)).toEqual(holds);
+  expect(await search(register, test, `${checked} crashes: 2 }`, "", 100)).toEqual(says(1, "is killed"));
 });
 
-it("is undecided if the test gives sim.onDisk an async function", () =>
-  expect(search(answers, `${call} await sim.onDisk("api", async () => {});`)).toEqual(
+it("is undecided if the test gives sim.onDisk an async function", async () =>
+  expect(await search(answers, `${call} await sim.onDisk("api", async () => {});`)).toEqual(
     says(2, "sim.onDisk takes a synchronous function"),
   ));
 
-it("names the backlog of listen as not tried", () =>
-  expect(search(answers.replace("listen(80)", "listen(80, 5)"), call)).toEqual(says(0, "the backlog of listen")));
+it("names the backlog of listen as not tried", async () =>
+  expect(await search(answers.replace("listen(80)", "listen(80, 5)"), call)).toEqual(says(0, "the backlog of listen")));
 
-it("says that there is more than it lists as not tried", () => {
+it("says that there is more than it lists as not tried", async () => {
   const test = `${call} for (let at = 0; at < 20; at++) await fetch("http://h" + at).catch(() => {});`;
-  expect(search(answers, test)).toEqual(says(0, "which is no host of the system; and more"));
+  expect(await search(answers, test)).toEqual(says(0, "which is no host of the system; and more"));
 });
 
-it("connects HTTPS only to HTTPS, even through a proxy", () => {
+it("connects HTTPS only to HTTPS, even through a proxy", async () => {
   const program = `${answers}
   import https from "node:https";
   import net from "node:net";
@@ -118,70 +117,70 @@ it("connects HTTPS only to HTTPS, even through a proxy", () => {
       assert.equal(await status("https://api:80"), "ERR_SSL_WRONG_VERSION_NUMBER");
       assert.match(await outcome("http://api:443"), /UND_ERR_SOCKET|ECONNRESET/);
     });`;
-  expect(search(program, test, "faults: {}", "", 30)).toEqual(says(0, "the encryption and the certificates"));
+  expect(await search(program, test, "faults: {}", "", 30)).toEqual(says(0, "the encryption and the certificates"));
 });
 
-it("ends a silent connection to an HTTPS server after handshakeTimeout", () => {
+it("ends a silent connection to an HTTPS server after handshakeTimeout", async () => {
   const program = `import https from "node:https"; https.createServer({ handshakeTimeout: 2_000 }).listen(443);`;
   const test = `const { connect } = await import("node:net");
     const startMs = performance.now();
     await sim.call("idle", () => new Promise((done) => connect(443, "api").resume().on("close", done)));
     assert.equal(Math.round((performance.now() - startMs) / 1_000), 2);`;
-  expect(search(program, test, "faults: {}", "", 1).status).toBe(0);
+  expect(await search(program, test, "faults: {}", "", 1)).toEqual(holds);
 });
 
-it("checks the options of dns.lookup", () => {
+it("checks the options of dns.lookup", async () => {
   const test = `const { lookup } = await import("node:dns"); ${call}
     assert.throws(() => lookup("api", { family: 5 }, () => {}), { code: "ERR_INVALID_ARG_VALUE" });`;
-  expect(search(answers, test).status).toBe(0);
+  expect(await search(answers, test)).toEqual(holds);
 });
 
-it("counts the start-up and the heartbeats of a long story instead of drawing them", () => {
+it("counts the start-up and the heartbeats of a long story instead of drawing them", async () => {
   const program = `${answers} console.log("starting"); setInterval(() => fetch("http://api/beat"), 10);`;
   const test = `${call} await new Promise((resolve) => setTimeout(resolve, 1_000)); assert.fail("no");`;
-  const { text } = search(program, test, "faults: {}", "", 1);
+  const { text } = await search(program, test, "faults: {}", "", 1);
   expect(text).toMatch(/\d+ rows before the first call/);
   expect(text).toMatch(/\d+ rows of GET \/beat/);
   expect(text).not.toMatch(/starting|GET \/beat → 200/);
 });
 
-it("is undecided if one call fails in every run without a fault", () =>
-  expect(search(answers, `${call} await sim.call("check", async () => assert.equals(1, 2));`)).toEqual(
+it("is undecided if one call fails in every run without a fault", async () =>
+  expect(await search(answers, `${call} await sim.call("check", async () => assert.equals(1, 2));`)).toEqual(
     says(2, "check(), at system.mjs:6, succeeded in no run"),
   ));
 
 it.each([
   ["in the test's last microtask", `${call} [1].forEach(async (one) => assert.equal(one, 2));`],
   ["in a call whose rejection is caught", `${call} await sim.call("get", () => assert.equal(1, 2)).catch(() => {});`],
-])("is violated by an assertion that fails %s", (_, test) =>
-  expect(search(answers, test)).toEqual(says(1, "the test fails")),
+])("is violated by an assertion that fails %s", async (_, test) =>
+  expect(await search(answers, test)).toEqual(says(1, "the test fails")),
 );
 
-it("is violated by an uncaught exception whose listener exits, but not by one whose listener goes on", () => {
+it("is violated by an uncaught exception whose listener exits, but not by one whose listener goes on", async () => {
   const listening = (listener: string): string => `${throwsLater} process.on("uncaughtException", ${listener});`;
-  expect(search(listening("() => process.exit(1)"), callAndWait)).toEqual(says(1, "uncaught exception: late"));
-  expect(search(listening("() => {}"), callAndWait).status).toBe(0);
+  expect(await search(listening("() => process.exit(1)"), callAndWait)).toEqual(says(1, "uncaught exception: late"));
+  expect(await search(listening("() => {}"), callAndWait)).toEqual(holds);
 });
 
-it("doesn't count the wait for the end of the faults against timeoutMs", () => {
+it("doesn't count the wait for the end of the faults against timeoutMs", async () => {
   const test = `${call} await sim.healed(); await sim.call("get", () => get());`;
-  expect(search(answers, test, "timeoutMs: 1_500, faults: { pauses: 1 }").status).toBe(0);
+  expect(await search(answers, test, "timeoutMs: 1_500, faults: { pauses: 1 }")).toEqual(holds);
 });
 
 const withSecondHost = (faults: string): string =>
   `hosts: { api: { run: "./api.mjs" }, other: { run: "./api.mjs" } }, faults: ${faults}`;
 
-it("crashes a host that is idle in a run without faults", () => {
+it("crashes a host that is idle in a run without faults", async () => {
   const test = `for (let left = 3; left > 0; left--) {
     const { status } = await sim.call("get", () => get().catch(() => fetch("http://other")));
     assert.equal(status, "fulfilled", "both are down"); }`;
-  expect(search(answers, test, withSecondHost("{ crashes: 5 }"), "", 100)).toEqual(says(1, "both are down"));
+  expect(await search(answers, test, withSecondHost("{ crashes: 5 }"), "", 100)).toEqual(says(1, "both are down"));
 });
 
-it("never separates two hosts that faults must not hit", () => {
+it("never separates two hosts that faults must not hit", async () => {
   const test = `for (let left = 3; left > 0; left--) { void sim.call("get", () => get());
     await fetch("http://other", { signal: AbortSignal.timeout(100) }); }`;
-  expect(search(answers, test, withSecondHost('{ partitions: 3, hosts: ["api"] }'), "", 40).status).toBe(0);
+  expect(await search(answers, test, withSecondHost('{ partitions: 3, hosts: ["api"] }'), "", 40)).toEqual(holds);
 });
 
 it.each([
@@ -189,155 +188,161 @@ it.each([
   ["register(null)", '{ type: "read" }', "1", 2, "this is no operation of the register"],
   ["keyValue()", '{ kind: "read", key: 1 }', "1", 2, "this is no operation of the key-value store"],
   ["queue([1])", '{ kind: "dequeue" }', "undefined", 2, "returns undefined"],
-])("doesn't call %s linearizable if the call %s returns %s", (specification, input, output, status, text) => {
+])("doesn't call %s linearizable if the call %s returns %s", async (specification, input, output, status, text) => {
   const test = `await sim.call("it", ${input}, () => ${output});`;
-  expect(search(answers, test, `faults: {}, linearizable: specifications.${specification}`)).toEqual(
+  expect(await search(answers, test, `faults: {}, linearizable: specifications.${specification}`)).toEqual(
     says(status, text),
   );
 });
 
-it("repeats the warning of quorate's client about an unknown option in every run", () => {
+it("repeats the warning of quorate's client about an unknown option in every run", async () => {
   const program = `${answers} const { connect } = await import("quorate/client");
     await connect({ cluster: "/none.json", timeout: 1 }).catch(() => {});`;
-  expect(search(program, `${call} assert.match(sim.output("api"), /unknown option/);`).status).toBe(0);
+  expect(await search(program, `${call} assert.match(sim.output("api"), /unknown option/);`)).toEqual(holds);
 });
 
-it("is violated by a misspelt name inside a call", () =>
-  expect(search(answers, `${call} await sim.call("get", () => asert(1));`)).toEqual(says(1, "asert is not defined")));
+it("is violated by a misspelt name inside a call", async () =>
+  expect(await search(answers, `${call} await sim.call("get", () => asert(1));`)).toEqual(
+    says(1, "asert is not defined"),
+  ));
 
-it("is undecided if a host fails at every start, but not if it fails once", () => {
+it("is undecided if a host fails at every start, but not if it fails once", async () => {
   const hosts = 'faults: {}, hosts: { api: { run: "./api.mjs" }, other: { run: "./api.mjs", args: ["fails"] } }';
   const failing = (condition: string): string => `${answers} import fs from "node:fs";
     if (process.argv[2] && ${condition}) { fs.writeFileSync("/tmp/seen", ""); console.log("no key"); process.exit(1); }`;
-  expect(search(failing("true"), call, hosts)).toEqual(
+  expect(await search(failing("true"), call, hosts)).toEqual(
     says(2, "other exits with an error at every start (its last line is: no key)"),
   );
-  expect(search(failing('!fs.existsSync("/tmp/seen")'), call, hosts).status).toBe(0);
+  expect(await search(failing('!fs.existsSync("/tmp/seen")'), call, hosts)).toEqual(holds);
 });
 
-it("names a read without an input, and decides nothing from the writes alone", () => {
+it("names a read without an input, and decides nothing from the writes alone", async () => {
   const test = 'await sim.call("write", { kind: "write", value: 1 }, () => {}); await sim.call("read", () => 999);';
-  const { status, text } = search(answers, test, "faults: {}, linearizable: specifications.register(null)");
+  const { status, text } = await search(answers, test, "faults: {}, linearizable: specifications.register(null)");
   expect([status, text]).toEqual([2, expect.stringContaining("the linearizability of read(), which has no input")]);
 });
 
-it("lets a program listen for the workers of a cluster that it never forks", () =>
-  expect(search(`${answers} import cluster from "node:cluster"; cluster.on("message", () => {});`, call).status).toBe(
-    0,
+it("lets a program listen for the workers of a cluster that it never forks", async () =>
+  expect(await search(`${answers} import cluster from "node:cluster"; cluster.on("message", () => {});`, call)).toEqual(
+    holds,
   ));
 
-it("crashes a host after its last reply", () => {
+it("crashes a host after its last reply", async () => {
   const program = server('if (request.url === "/put") value = "kept"; response.end(String(value));');
   const test = `const { status } = await sim.call("put", () => get("put"));
     await sim.healed();
     if (status === "fulfilled") assert.equal(await get(), "kept");`;
-  expect(search(program, test, "faults: { crashes: 1 }", "", 100)).toEqual(says(1, "is killed"));
+  expect(await search(program, test, "faults: { crashes: 1 }", "", 100)).toEqual(says(1, "is killed"));
 });
 
-it("crashes a host after the last of many calls", () => {
+it("crashes a host after the last of many calls", async () => {
   const program = server("value++; response.end(String(value));");
   const test = `for (let count = 0; count < 100; count++) if ((await sim.call("add", () => get())).reason) return;
     await sim.healed();
     assert.equal(await get(), "101");`;
-  expect(search(program, test, "faults: { crashes: 1 }", "", 60)).toEqual(says(1, "is killed"));
+  expect(await search(program, test, "faults: { crashes: 1 }", "", 60)).toEqual(says(1, "is killed"));
 });
 
-it("tells calls apart whose names have a digit", () => {
+it("tells calls apart whose names have a digit", async () => {
   const test = `await sim.call("GET /v1/items", () => get()); await sim.call("GET /v1/lost", () => fetch("http://api:81"));`;
-  expect(search(answers, test)).toEqual(says(2, "GET /v1/lost(), at system.mjs:6, succeeded in no run"));
+  expect(await search(answers, test)).toEqual(says(2, "GET /v1/lost(), at system.mjs:6, succeeded in no run"));
 });
 
-it("is violated by a call that fails after healed, unless a retry succeeds", () => {
+it("is violated by a call that fails after healed, unless a retry succeeds", async () => {
   const test = `${call} await sim.healed(); await sim.call("get", () => fetch("http://api:81"));`;
-  expect(search(answers, test)).toEqual(says(1, "get(), at system.mjs:6, fails although all faults are over"));
-  expect(search(answers, test + call).status).toBe(0);
+  expect(await search(answers, test)).toEqual(says(1, "get(), at system.mjs:6, fails although all faults are over"));
+  expect(await search(answers, test + call)).toEqual(holds);
 });
 
-it("holds for a program that exits several times until it can start", () => {
+it("holds for a program that exits several times until it can start", async () => {
   const program = `import { appendFileSync, statSync } from "node:fs";
     appendFileSync("/tmp/starts", "x"); if (statSync("/tmp/starts").size <= 3) process.exit(1); ${answers}`;
-  expect(search(program, `await new Promise((resolve) => setTimeout(resolve, 3_000)); ${call}`).status).toBe(0);
+  expect(await search(program, `await new Promise((resolve) => setTimeout(resolve, 3_000)); ${call}`)).toEqual(holds);
 });
 
-it("names a call that sometimes fails without a fault", () =>
-  expect(search(answers, `${call} await sim.call("get", () => { throw new Error("wrong value"); });`)).toEqual(
+it("names a call that sometimes fails without a fault", async () =>
+  expect(await search(answers, `${call} await sim.call("get", () => { throw new Error("wrong value"); });`)).toEqual(
     says(0, "whether get(), at system.mjs:6, is right to fail without any fault (wrong value)"),
   ));
 
-it("is undecided if a host fails at every start, but only after the first call", () => {
+it("is undecided if a host fails at every start, but only after the first call", async () => {
   const program = `${answers} setTimeout(() => process.exit(1), 3_000);`;
   const test = `${call} await new Promise((resolve) => setTimeout(resolve, 20_000));`;
-  expect(search(program, test, "faults: { crashes: 1 }")).toEqual(says(2, "exits with an error at every start"));
+  expect(await search(program, test, "faults: { crashes: 1 }")).toEqual(says(2, "exits with an error at every start"));
 });
 
-it("is violated by a program that never starts again after a crash", () => {
+/** Searches a program that runs `failure` if it finds the lock file of an earlier start. */
+const searchLocked = (failure: string) => {
   const program = `import { existsSync, writeFileSync } from "node:fs";
-    if (existsSync("/tmp/lock")) { console.log("locked"); process.exit(1); }
+    if (existsSync("/tmp/lock")) { ${failure} }
     writeFileSync("/tmp/lock", ""); ${answers}`;
-  const result = search(program, `${call} await sim.healed();`, "faults: { crashes: 1 }");
+  return search(program, `${call} await sim.healed();`, "faults: { crashes: 1 }");
+};
+
+it("is violated by a program that takes seconds to fail at every start after a crash", async () =>
+  expect(await searchLocked("setTimeout(() => process.exit(1), 5_000);")).toEqual(says(1, "at every start")));
+
+it("is violated by a program that never starts again after a crash", async () => {
+  const result = await searchLocked('console.log("locked"); process.exit(1);');
   expect(result).toEqual(
     says(1, "the host api exits with an error at every start (its last line is: locked), although all faults are over"),
   );
   expect(result.text).toMatch(/is killed.*\d+ rows of further failed starts/);
 });
 
-it("doesn't blame a handled rejection for an exit on a signal", () => {
+it("doesn't blame a handled rejection for an exit on a signal", async () => {
   const program = `${answers} process.on("unhandledRejection", () => {}).on("SIGTERM", () => process.exit(143));
     Promise.reject(new Error("harmless"));`;
-  expect(search(program, `${call} await sim.stop("api");`).status).toBe(0);
+  expect(await search(program, `${call} await sim.stop("api");`)).toEqual(holds);
 });
 
-const appends = `import { appendFileSync } from "node:fs";
+const aSecond = "await new Promise((resolve) => setTimeout(resolve, 1_000));";
+
+it.each([
+  [
+    "lets a call wait for a disk that stays full",
+    `await sim.call("save", async () => { while ((await get()) === "") ${aSecond} });`,
+  ],
+  [
+    "frees a full disk for a test that keeps making calls",
+    `while ((await sim.call("save", () => get())).value !== "yes") ${aSecond}`,
+  ],
+])("%s", async (_, test) => {
+  const program = `import { appendFileSync } from "node:fs";
   ${server('try { appendFileSync("/tmp/log", "x".repeat(99_999)); response.end("yes"); } catch { response.end(); }')}`;
-
-it("lets a call wait for a disk that stays full", () => {
-  const test = `await sim.call("save", async () => {
-    while ((await get()) === "") await new Promise((resolve) => setTimeout(resolve, 1_000));
-  });`;
-  expect(search(appends, test, "faults: { fullDisks: 1 }", "", 50).status).toBe(0);
+  expect(await search(program, test, "faults: { fullDisks: 1 }", "", 50)).toEqual(holds);
 });
 
-it("is violated by a test that sets process.exitCode", () =>
-  expect(search(answers, `${call} process.exitCode = 1;`)).toEqual(says(1, "process.exitCode is 1")));
+it("is violated by a test that sets process.exitCode", async () =>
+  expect(await search(answers, `${call} process.exitCode = 1;`)).toEqual(says(1, "process.exitCode is 1")));
 
-it("says that calls with operations were not checked without linearizable", () =>
-  expect(search(answers, 'await sim.call("read", { kind: "read" }, () => get());')).toEqual(
+it("says that calls with operations were not checked without linearizable", async () =>
+  expect(await search(answers, 'await sim.call("read", { kind: "read" }, () => get());')).toEqual(
     says(0, "the system has no field linearizable"),
   ));
 
-it("cuts the power of a host whose program has finished", () => {
+it("cuts the power of a host whose program has finished", async () => {
   const program = 'import { writeFileSync } from "node:fs"; writeFileSync("/tmp/out", "done");';
   const test = `const { existsSync } = await import("node:fs");
     const { value } = await sim.call("job", () => sim.start("api").then(() => sim.exited("api")));
     await sim.healed();
     if (value.code === 0 && sim.output("api") === "") assert(sim.onDisk("api", () => existsSync("/tmp/out")));`;
-  const { status, text } = search(program, test, "faults: { powerLosses: 1 }", "manual: true", 100);
+  const { status, text } = await search(program, test, "faults: { powerLosses: 1 }", "manual: true", 100);
   expect([status, text]).toEqual([1, expect.stringMatching(/exits with 0.*loses power/)]);
-});
-
-it("is violated by a program that takes seconds to fail at every start after a crash", () => {
-  const program = `import { existsSync, writeFileSync } from "node:fs";
-    if (existsSync("/tmp/lock")) setTimeout(() => process.exit(1), 5_000);
-    writeFileSync("/tmp/lock", ""); ${answers}`;
-  expect(search(program, `${call} await sim.healed();`, "faults: { crashes: 1 }")).toEqual(says(1, "at every start"));
 });
 
 it.each([
   'process.on("SIGTERM", () => process.exit(1)).kill(process.pid, "SIGTERM")',
   'process.kill(process.pid, "SIGTERM")',
   "setTimeout(() => process.exit(1), 5_000)",
-])("is violated by an uncaught exception whose listener runs %s", (shutdown) => {
+])("is violated by an uncaught exception whose listener runs %s", async (shutdown) => {
   const program = `process.on("uncaughtException", () => ${shutdown}); ${server('response.end(); throw new Error("oops");')}`;
-  expect(search(program, call)).toEqual(says(1, "uncaught exception: oops"));
+  expect(await search(program, call)).toEqual(says(1, "uncaught exception: oops"));
 });
 
-it("lets concurrent calls of healed wait alike, and says that a later one has no faults before it", () => {
+it("lets concurrent calls of healed wait alike, and says that a later one has no faults before it", async () => {
   const test = `${call} await Promise.all([1, 2].map(() => sim.healed().then(() => get()))); await sim.healed();`;
-  expect(search(answers, test, "faults: { crashes: 1 }", "", 60)).toEqual(says(0, "faults after the first sim.healed"));
-});
-
-it("frees a full disk for a test that keeps making calls", () => {
-  const test = `while ((await sim.call("save", () => get())).value !== "yes")
-    await new Promise((resolve) => setTimeout(resolve, 1_000));`;
-  expect(search(appends, test, "faults: { fullDisks: 1 }", "", 30).status).toBe(0);
+  expect(await search(answers, test, "faults: { crashes: 1 }", "", 60)).toEqual(
+    says(0, "faults after the first sim.healed"),
+  );
 });
