@@ -13,7 +13,7 @@ export interface Variation {
 }
 
 /** A typical mistake. */
-interface Mistake extends Variation {
+export interface Mistake extends Variation {
   /** A test that catches it, and the property that this test names. */
   readonly test: string;
   readonly property: string;

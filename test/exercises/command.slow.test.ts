@@ -8,17 +8,9 @@ import { vectorClocksExercise } from "../../src/course/textbook/clocks/logical/e
 import { parseReplay } from "../../src/tools/simulator/index.ts";
 import { isOneSentence, quorate, quorateHere, scratchFolder, startQuorate } from "../e2e/cli/command.ts";
 import { replaced, solutionText, writeHandIn } from "./cases.ts";
-import { testCases } from "./grading.ts";
-import { cases } from "./vector-clocks/cases.ts";
 
 const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true }));
-
-testCases(
-  vectorClocksExercise,
-  { solutions: cases.solutions.slice(0, 1), mistakes: cases.mistakes.slice(0, 1) },
-  false,
-);
 
 describe("exercise start", () => {
   it.each(exercises)("writes the starting file of $name, and a task within 80 columns", async (exercise) => {

@@ -3,7 +3,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { runScoredTests } from "../../src/cli/commands/learn/exercise/run-tests.ts";
 import { type Exercise, stages } from "../../src/course/textbook/exercise.setup.ts";
 import { quorate, scratchFolder } from "../e2e/cli/command.ts";
-import { type Cases, replaced, solutionText, writeHandIn } from "./cases.ts";
+import { type Cases, type Mistake, replaced, solutionText, writeHandIn } from "./cases.ts";
 
 /** A hand-in in the output of `check --json`. */
 export interface GradeJson {
@@ -27,20 +27,23 @@ export const gradesOf = (args: readonly string[]): readonly GradeJson[] =>
 export const firstNotPassed = ({ stages: all }: GradeJson): GradeJson["stages"][number] | undefined =>
   all.find(({ result }) => result !== "passed");
 
-/** Declares the tests of some solutions and mistakes of an exercise. */
-export const testCases = ({ name, starter }: Exercise, cases: Cases, withStarter: boolean): void =>
+/** Whether a mistake names a test or a property that no earlier mistake names. */
+const isFirstOfItsKind = (mistake: Mistake, at: number, all: readonly Mistake[]): boolean =>
+  (["test", "property"] as const).some((field) => all.findIndex((one) => one[field] === mistake[field]) === at);
+
+/** Declares the tests of the starting file, the solutions and the mistakes of an exercise. */
+export const testCases = ({ name, starter }: Exercise, cases: Cases): void =>
   void describe(name, () => {
     const { solutions, styles = [], mistakes } = cases;
     const folder = scratchFolder();
     afterAll(() => rmSync(folder, { recursive: true }));
     const write = (text: string): string => writeHandIn(folder, "hand-in.ts", text);
 
-    if (withStarter)
-      it("gives the starting file no points, and a counterexample", () => {
-        const graded = gradesOf([write(starter)])[0]!;
-        expect(graded.score).toBe(0);
-        expect(firstNotPassed(graded)).toMatchObject({ stage: "no-faults", replay: expect.any(String) });
-      });
+    it("gives the starting file no points, and a counterexample", () => {
+      const graded = gradesOf([write(starter)])[0]!;
+      expect(graded.score).toBe(0);
+      expect(firstNotPassed(graded)).toMatchObject({ stage: "no-faults", replay: expect.any(String) });
+    });
 
     for (const file of solutions)
       it(`passes ${file} in every stage`, () => {
@@ -57,9 +60,13 @@ export const testCases = ({ name, starter }: Exercise, cases: Cases, withStarter
         expect(results.at(-1)).toMatchObject({ test: "budget", outcome: "holds" });
       });
 
-    for (const { name: mistake, of, replaces, test, property } of mistakes)
+    const catches = ({ name: mistake, of, replaces, test, property }: Mistake): void =>
       it(`catches in the test ${test}, by ${property}: ${mistake}`, async () => {
         const results = await runScoredTests(write(replaced(solutionText(name, of), replaces)), { test });
         expect(results).toMatchObject([{ outcome: "violated", property }]);
       });
+
+    // test/features.mjs selects the first group by its name.
+    describe("for each test and property", () => mistakes.filter(isFirstOfItsKind).forEach(catches));
+    mistakes.filter((...args) => !isFirstOfItsKind(...args)).forEach(catches);
   });
