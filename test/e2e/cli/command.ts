@@ -42,7 +42,7 @@ export const quorateHere = async (args: readonly string[], { env = {} }: RunIn =
   const texts = { stdout: "", stderr: "" };
   const spies = (["stdout", "stderr"] as const).map((name) =>
     vi.spyOn(process[name], "write").mockImplementation((chunk) => {
-      texts[name] += String(chunk);
+      texts[name] += typeof chunk === "string" ? chunk : Buffer.from(chunk).toString();
       return true;
     }),
   );

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, it } from "vitest";
 import { EtcdClient } from "../../support/etcd-client.ts";
-import { scratchFolder } from "../cli/command.ts";
+import { quorateHere, scratchFolder } from "../cli/command.ts";
 
 const command = fileURLToPath(new URL("../../../dist/cli/main.js", import.meta.url));
 const folder = scratchFolder();
@@ -43,4 +43,15 @@ it("`quorate up --etcd` prints what a client needs, and can change the listener 
   await using running = await up("\n}", "--etcd", "off", "--json");
   expect(JSON.parse(running.output).etcdEndpoints).toEqual([]);
   expect(readFileSync(join(folder, "quorate-data", "replica-0.json"), "utf8")).not.toContain('"etcd"');
+});
+
+it("`quorate up` saves --retention, and with --restart it starts a killed replica again", async () => {
+  const data = join(folder, "restarting");
+  await using running = await up("\n}", "--data", data, "--retention", "2h", "--restart", "--json");
+  expect(JSON.parse(readFileSync(join(data, "replica-0.json"), "utf8")).retention).toBe("2h");
+  const { pid } = JSON.parse(running.output).replicas[0];
+  process.kill(pid, "SIGKILL");
+  const pidNow = async () =>
+    JSON.parse((await quorateHere(["status", "--data", data, "--json"])).stdout).replicas[0].pid;
+  await expect.poll(async () => ![pid, null].includes(await pidNow())).toBe(true);
 });

@@ -103,4 +103,16 @@ describe("the command line", () => {
     expect((await finished).status).toBe(130);
     expect(await run("elect boss --show")).toMatchObject({ status: 1, stdout: "no leader\n" });
   });
+
+  it("quorate elect --observe prints each new leader", async () => {
+    const { child, finished } = start("elect boss --observe");
+    let output = "";
+    child.stdout!.on("data", (chunk) => (output += chunk));
+    for (const value of ["a", "b"]) {
+      await using _leading = await cluster.client.elect("boss", value);
+      await expect.poll(() => output).toContain(`"${value}" leads`);
+    }
+    child.kill("SIGTERM");
+    expect((await finished).status).toBe(130);
+  });
 });

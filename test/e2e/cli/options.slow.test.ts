@@ -1,0 +1,97 @@
+// Options that no test of a command's main path uses.
+import { X509Certificate } from "node:crypto";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { quorateHere, scratchFolder } from "./command.ts";
+
+const folder = scratchFolder();
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const run = (line: string, ...more: readonly string[]) => quorateHere([...line.split(" "), ...more]);
+
+describe("quorate explore", () => {
+  const reportOf = async (line: string) => JSON.parse((await run(`explore ${line} --json`)).stdout);
+
+  it("searches the model and the bounds that its options name", async () => {
+    const model = "--network arbitrary --nodes byzantine --timing asynchronous";
+    const bounds = "--duplicates 3 --timeouts 4 --partitions 2 --traitors 1 --lies 5 --forgeries 6 --depth 1";
+    const report = await reportOf(`byzantine/consistent-broadcast ${model} ${bounds} --carries multiset`);
+    expect(report.model).toEqual({ network: "arbitrary", nodes: "byzantine", timing: "asynchronous" });
+    expect(report.bounds).toEqual(
+      expect.arrayContaining([
+        "network: multiset",
+        "duplicates: at most 3",
+        "timeouts: at most 4",
+        "partitions (full): at most 2, one at a time",
+        "depth: at most 1",
+        "traitors: 1, any of the processes",
+        "traitors send: at most 5 messages of the vocabulary",
+        "forged messages: at most 6",
+      ]),
+    );
+  });
+
+  it("limits crashes and losses", async () => {
+    const { bounds } = await reportOf(
+      "commit/two-phase --crashes 3 --losses 2 --carries ordered --depth 1 --no-reduction",
+    );
+    expect(bounds).toEqual(expect.arrayContaining(["crashes: at most 3", "losses: at most 2"]));
+  });
+});
+
+describe("quorate check", () => {
+  /** Writes a history in which each operation has a process of its own, and takes one millisecond. */
+  const historyOf = (...operations: readonly { readonly at: number; readonly [field: string]: unknown }[]): string => {
+    const events = operations.flatMap((operation, process) => [
+      { ...operation, process, type: "invoke" },
+      { ...operation, process, type: "ok", at: operation.at + 1 },
+    ]);
+    const file = join(folder, "history.jsonl");
+    writeFileSync(file, events.map((event) => JSON.stringify(event)).join("\n"));
+    return file;
+  };
+
+  it("orders events by their lines or by their times, as --order says", async () => {
+    const file = historyOf(
+      { f: "write", value: 1, at: 1 },
+      { f: "write", value: 2, at: 5 },
+      { f: "read", value: 1, at: 3 },
+    );
+    expect((await run("check --order lines", file)).status).toBe(1);
+    expect((await run("check --order time", file)).status).toBe(0);
+  });
+
+  it("is undecided about a field that it does not read, unless --ignore-fields names it", async () => {
+    const file = historyOf({ f: "write", value: 1, at: 1, shard: 1 }, { f: "read", value: null, at: 3, shard: 2 });
+    expect((await run("check", file)).status).toBe(2);
+    expect((await run("check --ignore-fields shard", file)).status).toBe(1);
+  });
+});
+
+it("export and happened-before leave events out, unless --all is given", async () => {
+  const trace = join(folder, "run.jsonl");
+  await run("run links/perfect --runs 1 --trace", trace);
+  const linesOf = async (line: string) => (await run(line, trace)).stdout.split("\n").length;
+  for (const line of ["export --to text", "happened-before"])
+    expect(await linesOf(`${line} --all`), line).toBeGreaterThan(await linesOf(line));
+});
+
+it("quorate bounds prints what each system needs, and exits with 2 if time runs out", async () => {
+  const { status, stdout } = await run("bounds --seconds 0.001 --markdown");
+  expect(stdout).toContain("| crashes, partially synchronous | 2f + 1 |");
+  expect(stdout).toContain("| lies, synchronous | 3f + 1 |");
+  expect(status).toBe(2);
+});
+
+it("quorate certs issues certificates for the given members, clients, hosts and days", async () => {
+  const out = join(folder, "certificates");
+  await run("certs --cluster shop --members 4 --clients ann --hosts db.example,10.0.0.7 --days 3", out);
+  const issued = readdirSync(out).filter((name) => name.endsWith(".crt"));
+  expect(issued.sort()).toEqual(["authority.crt", "client-ann.crt", "member-4.crt"]);
+  const [authority, , member] = issued.map((name) => new X509Certificate(readFileSync(join(out, name))));
+  expect(member!.verify(authority!.publicKey)).toBe(true);
+  expect([member!.checkHost("db.example"), member!.checkIP("10.0.0.7")]).toEqual(["db.example", "10.0.0.7"]);
+  const daysLeft = ({ validTo }: X509Certificate) => Math.round((Date.parse(validTo) - Date.now()) / 86_400_000);
+  expect([daysLeft(member!), daysLeft(authority!)]).toEqual([3, 30]);
+});
