@@ -1,0 +1,61 @@
+// `quorate/programs`: ordinary Node programs under the simulator.
+import { tests } from "./tests.mjs";
+
+export const programs = {
+  "programs: verdicts": {
+    works: "test/programs/verdicts.slow.test.ts",
+    refuses: tests("test/programs/verdicts.slow.test.ts", "is violated by", "is undecided if"),
+  },
+  "programs: systems": {
+    works: "src/programs/check-system.test.ts: accepts programs and clusters",
+    refuses: "src/programs/check-system.test.ts: refuses",
+  },
+  "programs: crashes, pauses and partitions": {
+    works: [
+      "test/programs/verdicts.slow.test.ts: never separates two hosts",
+      "test/programs/examples/examples.slow.test.ts: the repaired shop holds",
+    ],
+    refuses: [
+      "test/programs/verdicts.slow.test.ts: crashes a host",
+      "test/programs/examples/examples.slow.test.ts: an unfenced lock loses",
+    ],
+  },
+  "programs: lost replies, and stories": {
+    works: "test/programs/commands.slow.test.ts: --story draws a run that holds",
+    refuses: "test/programs/examples/examples.slow.test.ts: finds the double charge",
+  },
+  "programs: disk faults": {
+    works: [
+      "src/programs/disk/file-system.test.ts",
+      ...tests("test/programs/disk-faults.slow.test.ts", "doesn't lose a file", "survives all but damage"),
+    ],
+    refuses: "test/programs/disk-faults.slow.test.ts",
+  },
+  "programs: the same behaviour as on Node": {
+    works: "test/programs/like-node.slow.test.ts",
+    refuses: "test/programs/escapes.slow.test.ts: with the user's line",
+  },
+  "programs: escapes": {
+    works: tests(
+      "test/programs/escapes.slow.test.ts",
+      "never contacts a real server",
+      "never changes a real file",
+      "from the next run",
+      "keeps an implicit global",
+      "loads JSON from the host's disk",
+    ),
+    refuses: "test/programs/escapes.slow.test.ts: refuses",
+  },
+  "programs: assertHolds and replay": {
+    works: "test/programs/commands.slow.test.ts: assertHolds resolves",
+    refuses: "test/programs/commands.slow.test.ts: assertHolds rejects",
+  },
+  "programs: shards and reports": {
+    works: tests("test/programs/commands.slow.test.ts", "merges shards", "writes a JUnit report"),
+    refuses: 'test/programs/commands.slow.test.ts: declines ["explore"',
+  },
+  "programs: the studio": {
+    works: "test/programs/commands.slow.test.ts: gets the trace of a replay",
+    refuses: "test/programs/commands.slow.test.ts: gets the counterexample of a file",
+  },
+};

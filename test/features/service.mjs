@@ -1,0 +1,266 @@
+// The replicated service: its protocols under the simulator, and real replicas.
+import { tests } from "./tests.mjs";
+
+export const service = {
+  // Under the simulator
+  Raft: {
+    works: [
+      "src/service/consensus/raft/raft.test.ts",
+      ...tests(
+        "src/course/service-scenarios/raft/scenarios/conformance.slow.test.ts",
+        "consensus/raft holds in",
+        "consensus/raft-members holds in",
+        "consensus/raft-lease holds in",
+        "consensus/raft-damage holds in",
+      ),
+    ],
+    refuses: "src/course/service-scenarios/raft/known-bugs.slow.test.ts: mutants finds",
+  },
+  PBFT: {
+    works: [
+      "src/service/consensus/pbft/one-liar.test.ts",
+      ...tests("src/service/consensus/pbft/pbft.slow.test.ts", "holds in", "makes progress", "doubles its timeout"),
+    ],
+    refuses: "src/service/consensus/pbft/pbft.slow.test.ts: mutants finds",
+  },
+  "replication and sessions": {
+    works: [
+      "src/service/replication/sessions/client-sessions.test.ts",
+      "src/course/service-scenarios/replication/replicate.slow.test.ts: satisfies all service properties",
+    ],
+    refuses: [
+      "src/course/service-scenarios/replication/known-bugs.slow.test.ts: mutants finds",
+      "src/course/service-scenarios/replication/replicate.slow.test.ts: reports divergence",
+    ],
+  },
+  "the store's state machine": {
+    works: [
+      "src/service/store/kv/key-value-machine.test.ts",
+      "src/course/service-scenarios/store/coordination-model.slow.test.ts",
+      "src/course/service-scenarios/store/conformance.slow.test.ts: service/store holds in",
+    ],
+    refuses: "src/course/service-scenarios/store/known-bugs.slow.test.ts: mutants finds",
+  },
+  "the store's files": {
+    works: [
+      "src/course/service-scenarios/store/engine.slow.test.ts",
+      "test/e2e/service/store-files.slow.test.ts: a short absence is made up from the log",
+    ],
+    refuses: "test/e2e/service/store-files.slow.test.ts: a flipped bit in a file of the store",
+  },
+
+  // Using the store
+  "store: keys": {
+    works: [
+      "test/e2e/service/key-value.test.ts",
+      "test/e2e/service/range-stream.test.ts",
+      "test/e2e/service/key-commands.slow.test.ts",
+    ],
+    refuses: ["test/e2e/service/wrong-arguments.test.ts", "test/e2e/cli/cluster.test.ts"],
+  },
+  "store: transactions": {
+    works: [
+      "src/service/store/kv/transaction.test.ts",
+      "test/e2e/service/coordination-commands.slow.test.ts: a transaction read from a UTF-16 file",
+    ],
+    refuses: [
+      "test/e2e/service/coordination-commands.slow.test.ts: an invalid transaction changes nothing",
+      "test/e2e/service/store-work.slow.test.ts: a command that reads too many keys is refused",
+    ],
+  },
+  "store: history, watches and leases": {
+    works: [
+      "test/e2e/service/pushed-watches.test.ts",
+      ...tests("test/e2e/service/store-history.slow.test.ts", "reads at old revisions", "thousands of leases"),
+      "test/e2e/service/coordination-commands.slow.test.ts: the history of a leased key",
+    ],
+    refuses: [
+      "src/service/store/history/retention.test.ts: refuses new keys",
+      "test/e2e/service/coordination-commands.slow.test.ts: refuses the empty prefix",
+    ],
+  },
+  "store: locks and elections": {
+    works: [
+      "test/e2e/service/coordination.test.ts",
+      "test/e2e/service/lock-queue.test.ts",
+      ...tests("test/e2e/service/coordination-commands.slow.test.ts", "quorate lock runs a command", "quorate elect"),
+    ],
+    refuses: [
+      "test/e2e/service/coordination-commands.slow.test.ts: when the lock is lost",
+      "test/e2e/service/lock-command.slow.test.ts: a command without --",
+    ],
+  },
+  "store: HTTP": {
+    works: ["test/e2e/service/http.test.ts", "test/e2e/service/http-semantics.test.ts"],
+    refuses: "test/e2e/service/http.test.ts: is refused with 413",
+  },
+  "store: custom state machines": {
+    works: [
+      "test/e2e/service/readme.slow.test.ts",
+      "test/e2e/service/machine-files.slow.test.ts: a lagging replica receives the files",
+    ],
+    refuses: ["test/e2e/service/alarm.test.ts", "test/e2e/service/user-errors.test.ts"],
+  },
+  "store: a cluster in a test": {
+    works: "test/e2e/testing/test-cluster.test.ts",
+    refuses: "test/e2e/testing/test-cluster.test.ts: fails the test in which replicas diverged",
+  },
+
+  // etcd's API
+  "etcd: keys, leases and locks": {
+    works: [
+      "test/e2e/service/etcd/kv.test.ts",
+      "test/e2e/service/etcd/coordination.test.ts",
+      "test/e2e/service/etcd/operations.test.ts",
+    ],
+    refuses: "test/e2e/service/etcd/bad-input.slow.test.ts: bad input over gRPC refuses",
+  },
+  "etcd: watches": {
+    works: tests(
+      "test/e2e/service/etcd/watch.slow.test.ts",
+      "begins after every write",
+      "answers its requests in their order",
+      "waits for a future revision",
+      "keeps a large revision",
+    ),
+    refuses: "test/e2e/service/etcd/watch.slow.test.ts: if its start is compacted",
+  },
+  "etcd: the JSON gateway": {
+    works: tests(
+      "test/e2e/service/etcd/json-gateway.slow.test.ts",
+      "answers in etcd's JSON",
+      "streams a watch",
+      "serves the version",
+    ),
+    refuses: "test/e2e/service/etcd/json-gateway.slow.test.ts: refuses",
+  },
+  "etcd: HTTP/2 and admission": {
+    works: ["test/http2/node-client.test.ts", "src/service/server/frontends/admission/fair-queue.test.ts"],
+    refuses: [
+      "src/service/server/frontends/etcd/http2/limits.test.ts: ends a flood of",
+      "test/e2e/service/etcd/fairness.slow.test.ts: ends a call at its grpc-timeout",
+    ],
+  },
+  "etcd: moving in": {
+    works: [
+      "test/e2e/cli/etcd-flags.test.ts",
+      "test/e2e/etcd/from-etcd.test.ts",
+      "test/e2e/etcd/from-etcd-users.slow.test.ts: a copy keeps users",
+    ],
+    refuses: "test/e2e/etcd/from-etcd.test.ts: refuses a value that could not be written again",
+  },
+
+  // Access
+  "access control": {
+    works: [
+      "test/e2e/access/access.slow.test.ts: serves a client with a password",
+      ...tests("test/e2e/access/table.slow.test.ts", "has a row for each method", "a sample of the table"),
+    ],
+    refuses: tests(
+      "test/e2e/access/access.slow.test.ts",
+      "ends quiet watches",
+      "lets no client name its own principal",
+      "refuses forged tokens",
+      "lets no empty password",
+    ),
+  },
+  "quorate auth": {
+    works: "test/e2e/access/command.slow.test.ts",
+    refuses: "test/e2e/access/undoing-commands.slow.test.ts",
+  },
+  "TLS and quorate certs": {
+    works: ["test/e2e/cli/options.slow.test.ts: quorate certs", "test/e2e/service/renew-certificates.test.ts"],
+    refuses: [
+      "src/service/host/tls/security.test.ts: expired certificates are refused",
+      "test/e2e/service/client-certificates.test.ts: from another CA is refused",
+    ],
+  },
+
+  // Operating a cluster
+  "quorate up, serve and status": {
+    works: ["test/e2e/service/readme.slow.test.ts", "test/e2e/processes/up-etcd.slow.test.ts"],
+    refuses: "test/e2e/cli/start-refusals.test.ts",
+  },
+  "quorate member": {
+    works: [
+      "test/e2e/processes/members.slow.test.ts",
+      "test/e2e/service/moving-members.slow.test.ts: moved members are found",
+    ],
+    refuses: [
+      "test/e2e/service/moving-members.slow.test.ts: restarted from an older copy",
+      "test/e2e/service/leadership-transfer.test.ts: fails, and is not repeated",
+    ],
+  },
+  "founding and quorate recover": {
+    works: ["test/e2e/service/founding.test.ts", "test/e2e/service/restore.slow.test.ts: recover ends a lock"],
+    refuses: "test/e2e/service/founding.test.ts: replicas that lost their disks stop",
+  },
+  "PBFT clusters": {
+    works: ["test/e2e/service/pbft-adapter.test.ts", "test/e2e/processes/pbft.slow.test.ts"],
+    refuses: "test/e2e/processes/pbft.slow.test.ts: with a Byzantine primary",
+  },
+  "metrics and probes": {
+    works: [
+      "test/e2e/service/store-metrics.test.ts",
+      "test/e2e/service/etcd/probes.test.ts",
+      "test/e2e/service/etcd/metrics.slow.test.ts: a replica serves what etcd's alerts",
+    ],
+    refuses: "src/service/server/admin/admin-listener.test.ts: the admin pages refuse cross-site requests",
+  },
+
+  // Disks and backups
+  "the write-ahead log": {
+    works: [
+      "src/service/host/wal/write-ahead-log.test.ts",
+      "test/e2e/hosts/killed-host.slow.test.ts: recovers every acknowledged value",
+    ],
+    refuses: "src/service/host/wal/write-ahead-log.test.ts: refuses to start without a segment",
+  },
+  "full disks": {
+    works: [
+      "test/e2e/service/disk-space.test.ts",
+      "test/e2e/service/full-disks.slow.test.ts: a follower that is full alone",
+    ],
+    refuses: "test/e2e/service/full-disks.slow.test.ts: with both followers full",
+  },
+  "repair and quorate directory": {
+    works: [
+      "test/e2e/damage/operator.slow.test.ts: show damage, and then its repair",
+      "test/e2e/damage/repair.slow.test.ts: the scan finds a damaged value",
+    ],
+    refuses: tests(
+      "test/e2e/damage/repair.slow.test.ts",
+      "two damaged logs elect no leader",
+      "without one file of its superblock",
+    ),
+  },
+  "quorate snapshot": {
+    works: "test/e2e/service/snapshot.slow.test.ts: comes back after all disks are lost",
+    refuses: "test/e2e/service/snapshot.slow.test.ts: a damaged file leaves a directory that does not start",
+  },
+  "quorate kv export and import": {
+    works: [
+      "test/e2e/service/restore-revision.test.ts",
+      "test/e2e/service/restore.slow.test.ts: kv import ends locks and watches",
+    ],
+    refuses: "test/e2e/service/backup.test.ts: a backup is refused on opening",
+  },
+  "quorate mark-restored": {
+    works: "test/e2e/service/restore.slow.test.ts: each restore with mark-restored",
+    refuses: "test/e2e/service/restore.slow.test.ts: mark-restored refuses a directory",
+  },
+
+  // Earlier releases
+  "releases: stored data": {
+    works: "test/released/stored.slow.test.ts",
+    refuses: "test/released/stored.slow.test.ts: the superblock reveals",
+  },
+  "releases: rolling upgrades": {
+    works: "test/released/mixed-versions.slow.test.ts: a rolling upgrade from",
+    refuses: ["test/released/downgrade.slow.test.ts", "test/released/etcd.test.ts"],
+  },
+  "releases: names and JSON": {
+    works: ["test/released/names.test.ts", "test/released/json-output.slow.test.ts: results of 0.4.0 stay"],
+    refuses: "test/released/saved-runs.test.ts: is refused if the code has changed",
+  },
+};

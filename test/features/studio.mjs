@@ -1,0 +1,84 @@
+// The studio and the site.
+import { tests } from "./tests.mjs";
+
+export const studio = {
+  // The course in a browser
+  "studio: every lesson": {
+    works: "test/web/lessons.test.ts: shows each step of",
+    refuses: "test/web/lessons.test.ts: the wrong link",
+  },
+  "studio: questions and pictures": {
+    works: [
+      ...tests("test/web/lessons.test.ts", "a step is saved as an SVG", "a presentation has larger type"),
+      "test/web/step-motion.test.ts: a step plays to its still picture",
+    ],
+    refuses: "test/web/lessons.test.ts: a question stops the arrow key",
+  },
+  "studio: a lecturer's lesson": {
+    works: "test/web/lessons.test.ts: gives a lecturer's lesson a playground",
+    refuses: "test/e2e/cli/studio.slow.test.ts: quorate studio --lessons refuses",
+  },
+  "studio: playgrounds": {
+    works: tests(
+      "test/web/playgrounds.test.ts",
+      "the mouse alone wins a goal",
+      "a live slider changes",
+      "undo takes a move back",
+    ),
+    refuses: tests(
+      "test/web/playgrounds.test.ts",
+      "is not a win",
+      "truncated or impossible link",
+      "system model forbids",
+    ),
+  },
+  "studio: practice": {
+    works: "test/web/practice.test.ts: a linearization point is dragged",
+    refuses: "test/web/practice.test.ts: a wrong stamp gets its reason",
+  },
+  "studio: progress, search and glossary": {
+    works: tests(
+      "test/web/course.test.ts",
+      "the main button continues",
+      "the search answers with a definition",
+      "the page of rules",
+    ),
+    refuses: tests("test/web/course.test.ts", "damaged progress", "a link to the glossary"),
+  },
+
+  // The lab in a browser
+  "studio: the engine": {
+    works: ["src/studio/engine/engine.test.ts", "src/studio/engine/picture-of-run.slow.test.ts"],
+    refuses: "src/studio/engine/examples.slow.test.ts: a timed example",
+  },
+  "studio: the lab and its runs": {
+    works: [
+      "test/web/lab.test.ts: the lab finds what the command finds",
+      ...tests(
+        "test/web/studio.test.ts",
+        "dragging a message forks the run",
+        "a run can be stepped manually",
+        "each view control changes",
+      ),
+    ],
+    refuses: tests("test/web/studio.test.ts", "a known bug's run can be explained", "a cell in the table of models"),
+  },
+  "studio: the story and examples": {
+    works: "test/web/studio.test.ts: keys walk through it",
+    refuses: "test/web/studio.test.ts: the story shows a stale read and its fix (motion: reduce)",
+  },
+  "studio: users' files": {
+    works: "test/web/studio-files.test.ts: the printed studio command opens a violation",
+    refuses: tests("test/web/studio-files.test.ts", "cannot use the network", "damaged links and files"),
+  },
+  "quorate studio --out": {
+    works: "test/e2e/cli/studio.slow.test.ts: creates the directory",
+    refuses: "test/e2e/cli/studio.slow.test.ts: writes nothing if it would overwrite",
+  },
+
+  // The site
+  "the site": {
+    works: tests("test/web/site.test.ts", "the front page leads to the manual", "the course's page opens a lesson"),
+    refuses: "test/web/site.test.ts: broken links and anchors fail the build",
+  },
+};

@@ -1,0 +1,281 @@
+// The testing tools: simulator, explorer, checkers and traces.
+import { tests } from "./tests.mjs";
+
+export const tools = {
+  // Simulator
+  "simulator: searches and shrinking": {
+    works: ["src/tools/simulator/campaign/campaign.test.ts", "src/course/lab/catalog/bugs.slow.test.ts"],
+    refuses: [
+      "src/tools/simulator/campaign/campaign.test.ts: finds a reordering",
+      "src/course/lab/shrinking.slow.test.ts",
+      "src/tools/reports/explained-bugs.slow.test.ts",
+    ],
+  },
+  "simulator: faults and traitors": {
+    works: [
+      "src/tools/simulator/faults/fault-injector.test.ts",
+      "src/tools/simulator/faults/traitors/traitors.test.ts",
+    ],
+    refuses: "src/course/lab/lies-outside-claims.slow.test.ts",
+  },
+  "simulator: harsh runs": {
+    works: "src/tools/simulator/harsh/harsh-runs.slow.test.ts",
+    refuses: "src/tools/simulator/harsh/harsh-runs.slow.test.ts: which plain runs miss",
+  },
+  "simulator: faults per round": {
+    works: "src/tools/simulator/faults/rounds/rounds.slow.test.ts",
+    refuses: "test/attacks/attacks.slow.test.ts: breaks in its known run",
+  },
+  "simulator: saved steps": {
+    works: ["src/tools/simulator/replay/saved-run.test.ts", "test/e2e/cli/user-file.slow.test.ts: --save-test"],
+    refuses: "src/tools/simulator/pinned/pinned-run.test.ts: refuses a step of a process that does not exist",
+  },
+  "simulator: determinism": {
+    works: ["test/released/saved-runs.test.ts", "test/e2e/cli/run.slow.test.ts: gives the same hash for the same seed"],
+    refuses: "src/tools/simulator/replay/replay-string.test.ts: is rejected if any one character is wrong",
+  },
+  "quorate run": {
+    works: tests(
+      "test/e2e/cli/run.slow.test.ts",
+      "exits with 0 if all properties hold",
+      "prints the documented JSON fields",
+      "writes the shrunk violation",
+      "starts no further run",
+      "warns if --set",
+    ),
+    refuses: tests(
+      "test/e2e/cli/run.slow.test.ts",
+      "exits with 1 on a violation",
+      "reports an unfinished exhaustive search",
+      "exits with 130 on Ctrl-C",
+      "bad input",
+    ),
+  },
+  "quorate run --bug and --story": {
+    works: tests(
+      "test/e2e/cli/bugs.slow.test.ts",
+      "shows the changed line as a diff",
+      "lists the known bugs",
+      "prints the example run with --story",
+    ),
+    refuses: tests(
+      "test/e2e/cli/bugs.slow.test.ts",
+      "a bug that no run reproduces is undecided",
+      "and suggests an alternative",
+    ),
+  },
+  "quorate run FILE": {
+    works: [
+      ...tests(
+        "test/e2e/cli/user-file.slow.test.ts",
+        "can import from quorate",
+        "gets an exact verdict from --exhaustive",
+        "quorate lab describes a scenario file",
+      ),
+      "test/e2e/cli/user-project.slow.test.ts: a project loads as with tsx",
+    ],
+    refuses: tests(
+      "test/e2e/cli/user-file.slow.test.ts",
+      "if the property was never checked",
+      "if a declared fault was never injected",
+      "in a handler is reported as a protocol violation",
+      "reports a handler that loops forever as a violation",
+      "needs #NAME",
+    ),
+  },
+  "quorate run --processes": {
+    works: tests(
+      "test/e2e/cli/processes.slow.test.ts",
+      "a protocol for reliable links completes",
+      "a restart is a new process",
+    ),
+    refuses: "test/e2e/cli/processes.slow.test.ts: a known bug is caught",
+  },
+  "quorate run --upgrade-from": {
+    works: "src/course/service-scenarios/replication/upgrade/upgrade.slow.test.ts: the upgrade check passes",
+    refuses: tests(
+      "src/course/service-scenarios/replication/upgrade/upgrade.slow.test.ts",
+      "if the new version answers a command differently",
+      "if old snapshots are not converted",
+      "a lower version is refused",
+    ),
+  },
+  "quorate replay": {
+    works: "test/e2e/cli/run.slow.test.ts: quorate replay reproduces",
+    refuses: [
+      "test/e2e/cli/run.slow.test.ts: quorate replay refuses",
+      "test/e2e/cli/user-file.slow.test.ts: a run replays only while its file is unchanged",
+    ],
+  },
+  "quorate matrix": {
+    works: tests(
+      "test/e2e/cli/lab.slow.test.ts",
+      "quorate matrix passes the claimed model",
+      "quorate matrix prints a Markdown table",
+    ),
+    refuses: "test/e2e/cli/lab.slow.test.ts: quorate matrix reports cells that it had no time for",
+  },
+  "quorate mutants": {
+    works: "test/e2e/cli/lab.slow.test.ts: quorate mutants finds a known bug",
+    refuses: "test/e2e/cli/lab.slow.test.ts: quorate mutants exits with 2",
+  },
+  "quorate merge": {
+    works: tests(
+      "test/e2e/cli/shards.slow.test.ts",
+      "the shards together run each seed once",
+      "escapes markup from a history in JUnit",
+    ),
+    refuses: tests(
+      "test/e2e/cli/shards.slow.test.ts",
+      "reports a violation with a string",
+      "undecided while a shard is missing",
+      "merge refuses invalid input",
+    ),
+  },
+  assertHolds: {
+    works: "test/e2e/testing/assert-holds.test.ts",
+    refuses: "test/e2e/testing/assert-holds.test.ts: throws an error with the diagram",
+  },
+
+  // Explorer
+  "explorer: states": {
+    works: ["src/tools/explorer/explore.test.ts", "src/tools/explorer/reference/published-counts.test.ts"],
+    refuses: "src/tools/explorer/explore.test.ts: reports an exception in a handler",
+  },
+  "explorer: symmetry and reduction": {
+    works: [
+      "src/tools/explorer/reductions/symmetry.test.ts",
+      "src/tools/explorer/reductions/reduction.slow.test.ts: two-phase commit: leaves less than a quarter",
+    ],
+    refuses: "src/tools/explorer/reductions/reduction.slow.test.ts: finds a bug in two-phase commit",
+  },
+  "explorer: liveness": {
+    works: "src/tools/explorer/liveness/liveness.test.ts",
+    refuses: "src/tools/explorer/liveness/liveness.test.ts: can livelock in lockstep",
+  },
+  "explorer: goals": {
+    works: "src/tools/explorer/reach.slow.test.ts: finds a Paxos run",
+    refuses: tests(
+      "src/tools/explorer/reach.slow.test.ts",
+      "reports an unreachable goal",
+      "reports unknown if it hits a limit",
+    ),
+  },
+  "explorer: the FLP adversary": {
+    works: [
+      "src/tools/explorer/valency/valency.test.ts",
+      "test/e2e/cli/adversary.slow.test.ts: run against Paxos replays",
+    ],
+    refuses: "src/tools/explorer/valency/valency.test.ts: a schedule is rejected if a process decides",
+  },
+  "quorate explore": {
+    works: [
+      ...tests(
+        "test/e2e/cli/explore.slow.test.ts",
+        "prints the published state counts",
+        "shows the run that reaches a goal",
+      ),
+      "test/e2e/cli/options.slow.test.ts: quorate explore",
+    ],
+    refuses: [
+      ...tests(
+        "test/e2e/cli/explore.slow.test.ts",
+        "exits with 1 on a violation",
+        "refuses a scenario that relies on time bounds",
+      ),
+      "test/e2e/cli/bugs.slow.test.ts: finds the bug exhaustively",
+    ],
+  },
+
+  // Checkers
+  "checkers: properties of runs": {
+    works: ["src/tools/checkers/properties/verdict.test.ts", "src/tools/checkers/properties/availability.test.ts"],
+    refuses: [
+      "src/tools/checkers/properties/invariant.test.ts: a violated invariant quotes its text",
+      "src/tools/checkers/properties/convergence.test.ts: is violated if a replica changes state",
+    ],
+  },
+  "checkers: linearizability": {
+    works: [
+      "src/tools/checkers/linearizability/linearizability.test.ts",
+      ...tests(
+        "src/tools/checkers/linearizability/zones.slow.test.ts",
+        "the zone algorithm agrees",
+        "the checker falls back",
+      ),
+    ],
+    refuses: [
+      "src/tools/checkers/linearizability/linearizability.test.ts: a stale read violates",
+      "src/tools/checkers/linearizability/monitors/monitors.slow.test.ts: monitors agree with brute force",
+    ],
+  },
+  "checkers: weaker consistency": {
+    works: [
+      "src/tools/checkers/consistency/consistency-table.test.ts",
+      "src/tools/checkers/consistency/pram-consistency.test.ts",
+      "src/tools/checkers/consistency/session-guarantees.test.ts",
+    ],
+    refuses: [
+      "src/tools/checkers/consistency/causal-consistency.test.ts: are both violations",
+      "src/tools/checkers/consistency/sequential-consistency.test.ts: are a violation",
+    ],
+  },
+  "checkers: sets and counters": {
+    works: "src/tools/checkers/consistency/intervals.test.ts",
+    refuses: "src/tools/checkers/consistency/final-reads.slow.test.ts",
+  },
+  "checkers: logs and queues": {
+    works: [
+      "src/tools/checkers/recorded/log-consumers.test.ts",
+      "src/tools/checkers/consistency/queue-delivery.test.ts",
+    ],
+    refuses: "src/tools/checkers/recorded/log-oracle.slow.test.ts",
+  },
+  "checkers: transactions": {
+    works: [
+      "src/tools/checkers/transactions/consistency-models.test.ts",
+      "src/tools/checkers/transactions/register-differential.slow.test.ts: checkRegisters agrees with brute force",
+    ],
+    refuses: "src/tools/checkers/transactions/anomalies.test.ts",
+  },
+  "checkers: watches, leases and locks": {
+    works: "src/tools/checkers/coordination/check-coordination.test.ts",
+    refuses: "test/e2e/cli/check-coordination.test.ts: checking lock records in UTF-16",
+  },
+  "checkers: formats": {
+    works: [
+      "src/tools/checkers/formats/formats.test.ts",
+      "src/cli/commands/verify/check/read-table.test.ts",
+      "src/tools/checkers/recorded/differential.slow.test.ts: every format gives the same verdict",
+    ],
+    refuses: [
+      "src/tools/checkers/formats/answers.test.ts: two different answers are refused",
+      "src/tools/checkers/recorded/unread-fields.test.ts: refuses an unknown name",
+    ],
+  },
+  "quorate check": {
+    works: ["test/e2e/cli/check.test.ts", "test/e2e/cli/options.slow.test.ts: quorate check"],
+    refuses: "test/e2e/cli/check.test.ts: reports invalid input in one sentence",
+  },
+  "quorate maelstrom": {
+    works: tests("test/e2e/maelstrom/workloads.slow.test.ts", "a correct node passes", "a killed node starts again"),
+    refuses: [
+      "test/e2e/maelstrom/workloads.slow.test.ts: a broken node fails",
+      "test/e2e/maelstrom/bad-programs.slow.test.ts: refuses",
+    ],
+  },
+
+  // Traces
+  "traces: files and diagrams": {
+    works: ["src/tools/trace/file/trace-file.test.ts", "src/tools/trace/text/diagram.test.ts"],
+    refuses: "src/tools/trace/file/trace-file.test.ts: the error for malformed file",
+  },
+  "quorate export": {
+    works: [
+      "test/e2e/cli/lab.slow.test.ts: quorate export writes",
+      "src/tools/trace/export/export-mermaid.slow.test.ts",
+      "test/e2e/cli/options.slow.test.ts: unless --all is given",
+    ],
+    refuses: "test/e2e/cli/lab.slow.test.ts: quorate export refuses",
+  },
+};
