@@ -5,6 +5,7 @@ import { expect } from "vitest";
 import type { NodeId } from "../../../src/model/index.ts";
 import { type ConnectOptions, KeyValueClient } from "../../../src/service/client/index.ts";
 import { type CertificateFiles, issueCertificates, type Security } from "../../../src/service/host/index.ts";
+import type { ReplicaServerOptions } from "../../../src/service/server/index.ts";
 import { type AccessChange, operatorRole, type Permission } from "../../../src/service/store/auth/access-types.ts";
 import { serialOf } from "../../../src/service/store/auth/principal.ts";
 import { readClusterFile } from "../../../src/service/wire/index.ts";
@@ -43,8 +44,12 @@ export class SecuredCluster implements AsyncDisposable {
     this.#files = files;
   }
 
-  static async start(replicas = 3, etcd: "tls" | "plain" = "tls"): Promise<SecuredCluster> {
-    const local = await LocalReplicas.start({ replicas, open: false, etcd });
+  static async start(
+    replicas = 3,
+    etcd: "tls" | "plain" = "tls",
+    more: Partial<ReplicaServerOptions> = {},
+  ): Promise<SecuredCluster> {
+    const local = await LocalReplicas.start({ replicas, open: false, etcd, ...more });
     const { authorityFile } = readClusterFile(local.cluster.clusterFile).security as CertificateFiles;
     const plan = { cluster: "test", directory: dirname(authorityFile), members: [], clients: certified };
     const cluster = new SecuredCluster(local, (await issueCertificates(plan)).clients);

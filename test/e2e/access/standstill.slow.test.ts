@@ -30,6 +30,12 @@ const reads: readonly Request[] = [
 const forUsers: readonly Request[] = [{ etcd: ["Status", {}] }, { etcd: ["MemberList", {}] }, { etcd: ["Alarm", {}] }];
 const defragment: Request = { etcd: ["Defragment", {}] };
 
+/**
+ * The replicas share this process. If it stalls for an election timeout, the leader may step down, and requests then fail
+ * with "no leader": see src/service/consensus/raft/pauses.test.ts. So the timeout is longer than a request may wait.
+ */
+const startCluster = () => SecuredCluster.start(3, "tls", { raft: { electionTimeoutMs: 10_000 } });
+
 /** Returns a follower that has stopped after `app/key` was "old value". Now it is "new value". */
 const leaveBehind = async (cluster: SecuredCluster) => {
   const { local } = cluster;
@@ -38,15 +44,15 @@ const leaveBehind = async (cluster: SecuredCluster) => {
   const start = () => local.startOne(id, { storage: { files: disk.files, segmentBytes: 256 * 1024 } });
   await local.stopOne(id);
   await start();
+  await cluster.withRole("leader");
   await using client = await cluster.client("root", { timeoutMs: 60_000 });
   await client.put("app/key", "old value");
   using etcd = EtcdClient.of(local.cluster, id, cluster.filesOf("root"));
   await client.put("large", new Uint8Array(600_000));
-  await expect.poll(() => etcd.call("Range", { key }).then(Boolean, () => false)).toBe(true);
+  await etcd.call("Range", { key });
   // It takes a checkpoint, from which it could answer right after a restart.
-  await expect
-    .poll(() => etcd.call("Defragment", {}).then(() => local.servers.get(id)!.status().snapshot))
-    .toBeGreaterThan(0);
+  await etcd.call("Defragment", {});
+  await until(() => local.servers.get(id)!.status().snapshot > 0);
   disk.setSpace("full");
   // More than its reserve, so that no snapshot fits either.
   for (let count = 0; count < 120; count++) {
@@ -70,16 +76,10 @@ const outcomesAt = async (
   login?: Login,
 ) => {
   using connections = new Connections(cluster, id, name, login);
-  // On a busy machine the replica may briefly lose its leader. It then says so, and clients ask again.
-  const answerTo = (request: Request, protocol: (typeof protocols)[number]) =>
-    until(async () => {
-      const outcome = await connections.send(request, protocol);
-      return !outcome.content.includes("no leader") && outcome;
-    });
   const outcomes = [];
   for (const request of requests)
     for (const protocol of protocols)
-      if (isOffered(request as Row, protocol)) outcomes.push(await answerTo(request, protocol));
+      if (isOffered(request as Row, protocol)) outcomes.push(await connections.send(request, protocol));
   return outcomes;
 };
 
@@ -102,7 +102,7 @@ const expectNoOwnAnswer = async (cluster: SecuredCluster, id: NodeId): Promise<v
 };
 
 it("a follower that is behind for space serves the leader's data, under the leader's rights", async () => {
-  await using cluster = await SecuredCluster.start();
+  await using cluster = await startCluster();
   const { id } = await leaveBehind(cluster);
   using etcd = EtcdClient.of(cluster.local.cluster, id, cluster.filesOf("root"));
   const logIn = async (secret: string): Promise<Login> => {
@@ -130,7 +130,7 @@ it("a follower that is behind for space serves the leader's data, under the lead
 });
 
 it("it is closed once access control is enabled, also after a restart, until it has caught up", async () => {
-  await using cluster = await SecuredCluster.start();
+  await using cluster = await startCluster();
   const { local } = cluster;
   await cluster.change({ kind: "disable" });
   const { id, disk, start } = await leaveBehind(cluster);
@@ -157,7 +157,7 @@ it("it is closed once access control is enabled, also after a restart, until it 
 });
 
 it("a follower that waits for a repair, and has no room for it, relays in the same way", async () => {
-  await using cluster = await SecuredCluster.start();
+  await using cluster = await startCluster();
   const { local } = cluster;
   await cluster.change({ kind: "disable" });
   const { id, disk, start } = await leaveBehind(cluster);
@@ -174,7 +174,7 @@ it("a follower that waits for a repair, and has no room for it, relays in the sa
 });
 
 it("a follower that gets back less space than its backlog needs takes a part of it, and keeps answering", async () => {
-  await using cluster = await SecuredCluster.start();
+  await using cluster = await startCluster();
   const { id, disk } = await leaveBehind(cluster);
   await using client = await cluster.client("root", { timeoutMs: 60_000 });
   for (let count = 0; count < 12; count++) await client.put(`backlog/${count}`, new Uint8Array(900_000));
