@@ -1,13 +1,14 @@
 // A replica's backlog can exceed its reserve. If its disk fills just then, the replica is blocked until there is space:
 // see "What can still block a replica" in docs/store/disks.md.
 import type { Simulator } from "../../../src/entries/programs.ts";
+import type { Configuration } from "../../../src/service/consensus/raft/configuration.ts";
 import { hostOf, replicaIds, startedLine } from "./layout.ts";
 
 /** A replica receives its backlog within about this time of its start. */
 const catchUpMs = 500;
 
-/** Returns a function to call regularly, with the hosts whose disks are full. It counts the replicas so blocked. */
-export const watchForBlocked = (sim: Simulator): ((full: readonly string[]) => number) => {
+/** Returns a function to call regularly, with the hosts whose disks are full. It lists the replicas so blocked. */
+export const watchForBlocked = (sim: Simulator): ((full: readonly string[]) => readonly number[]) => {
   const watchers = replicaIds.map(hostOf).map((host) => {
     const startOffset = (): number => sim.output(host).lastIndexOf(startedLine);
     let [offset, startedAtMs, wasFull, isSurprised] = [startOffset(), Number.NEGATIVE_INFINITY, false, false];
@@ -19,5 +20,11 @@ export const watchForBlocked = (sim: Simulator): ((full: readonly string[]) => n
       return isSurprised && sim.output(host).includes("disk stalled", offset);
     };
   });
-  return (full) => watchers.filter((isBlocked) => isBlocked(full)).length;
+  return (full) => replicaIds.filter((_, at) => watchers[at]!(full));
 };
+
+/** Whether the voters that are not `stuck` can commit an entry. */
+export const canStore = ({ voters, votersOutgoing }: Configuration, stuck: readonly number[]): boolean =>
+  [voters, votersOutgoing].every(
+    (ids) => ids.length === 0 || 2 * ids.filter((id) => !stuck.includes(id)).length > ids.length,
+  );
