@@ -8,7 +8,11 @@ it("errorText gives a reason for each failed address of a host name, and falls b
   await once(server, "listening");
   const { port } = server.address() as { port: number };
   await once(server.close(), "close");
-  const addresses = ["127.0.0.1", "127.0.0.2"].map((address) => ({ address, family: 4 }));
+  // macOS has no second loopback address of IPv4. On a machine without IPv6, the second attempt fails with another code.
+  const addresses = [
+    { address: "127.0.0.1", family: 4 },
+    { address: "::1", family: 6 },
+  ];
   const socket = connect({
     port,
     host: "two.test",
@@ -17,7 +21,7 @@ it("errorText gives a reason for each failed address of a host name, and falls b
   });
   const [error] = (await once(socket, "error")) as [Error];
   expect(error.message).toBe("");
-  expect(errorText(error)).toBe(`connect ECONNREFUSED 127.0.0.1:${port}, connect ECONNREFUSED 127.0.0.2:${port}`);
+  expect(errorText(error)).toMatch(new RegExp(`^connect ECONNREFUSED 127.0.0.1:${port}, connect E[A-Z]+ ::1:${port}`));
   expect(errorText(new Error("why"))).toBe("why");
   expect(errorText(Object.assign(new Error(""), { code: "EIO" }))).toBe("EIO");
   expect(errorText("text")).toBe("text");

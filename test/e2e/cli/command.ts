@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
-import { mkdtempSync } from "node:fs";
+import { mkdtempSync, realpathSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -10,8 +10,8 @@ import { withoutProgress } from "../../support/without-progress.ts";
 /** The path of the built command. Unlike bin/quorate.mjs, it doesn't rebuild first. */
 export const command: string = fileURLToPath(new URL("../../../dist/cli/main.js", import.meta.url));
 
-/** Creates a temporary folder outside the repository. */
-export const scratchFolder = (): string => mkdtempSync(join(tmpdir(), "quorate-cli-"));
+/** Creates a temporary folder outside the repository. Commands print its real path, and on macOS /var is a link. */
+export const scratchFolder = (): string => realpathSync(mkdtempSync(join(tmpdir(), "quorate-cli-")));
 
 export interface Finished {
   readonly status: number | null;

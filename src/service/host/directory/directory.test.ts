@@ -139,8 +139,9 @@ describe("the lock on a data directory, as a file", () => {
     const [said] = (await once(holder.stdout!, "data")) as [Buffer];
     const { ino, dev } = statSync(directory);
     const abstract = `\0quorate-directory-${dev}-${ino}`;
-    if (isPermitted) expect(await holderAt(abstract)).toBeNull();
-    else expect(await holderAt(abstract)).toMatchObject({ processId: holder.pid });
+    // Only Linux has abstract sockets, and each network namespace has its own.
+    const isVisible = process.platform === "linux" && !isPermitted;
+    expect((await holderAt(abstract))?.processId ?? null).toBe(isVisible ? holder.pid : null);
     await expect(SocketFileLock.take(directory)).rejects.toMatchObject({ processId: Number(said) });
     await expect(DirectoryLock.take(directory)).rejects.toBeInstanceOf(DirectoryLockedError);
     expect(await holderOfDirectory(directory)).toBe(Number(said));
