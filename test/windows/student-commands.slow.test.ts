@@ -1,21 +1,23 @@
-// A student's commands, run by Windows' Node under Wine. docs/reference/platforms.md says what this leaves out.
+// A student's commands, on Windows or else under Wine. docs/reference/platforms.md says what this leaves out.
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { nodeFile } from "../e2e/maelstrom/run.ts";
 import { quotingScenario, writeFiles } from "../support/project.ts";
-import { Windows } from "./wine.ts";
+import { nativeWindows } from "./native.ts";
+import { Student } from "./student.ts";
+import { windowsUnderWine } from "./wine.ts";
 
-let windows: Windows;
-afterAll(() => windows?.[Symbol.asyncDispose]());
+let student: Student;
+afterAll(() => student?.[Symbol.asyncDispose]());
 
 const solution = readFileSync(new URL("../exercises/vector-clocks/counters.ts", import.meta.url), "utf8");
-const textOf = (path: string): string => readFileSync(join(windows.project, path), "utf8");
+const textOf = (path: string): string => readFileSync(join(student.project, path), "utf8");
 
 beforeAll(async () => {
-  windows = await Windows.create();
-  await windows.install();
-  writeFiles(windows.project, {
+  student = new Student(process.platform === "win32" ? nativeWindows() : await windowsUnderWine());
+  await student.install();
+  writeFiles(student.project, {
     "mine.ts": quotingScenario,
     "words.ts": 'export const words = "my own words";',
     "class/right.ts": solution.replaceAll("\n", "\r\n"),
@@ -31,11 +33,11 @@ beforeAll(async () => {
       console.error(JSON.stringify({ words, port: server.address().port }));
       await import("./node.mjs");`,
   });
-  cpSync(join(windows.project, "../../nodejs/node.exe"), join(windows.project, "my node/program.exe"));
+  cpSync(student.windows.nodeFile, join(student.project, "my node/program.exe"));
 });
 
 const ends = async (code: number, text: RegExp, ...args: readonly string[]): Promise<string> => {
-  const ended = await windows.quorate(...args);
+  const ended = await student.quorate(...args);
   expect(ended).toEqual({ code, text: expect.stringMatching(text) });
   return ended.text;
 };
@@ -107,7 +109,7 @@ it("maelstrom test refuses what Windows can't do, and names the remedy", async (
 });
 
 it("studio serves its page, and the script that the page loads", async () => {
-  const studio = windows.start("studio", "mine.ts", "--port", "0");
+  const studio = student.start("studio", "mine.ts", "--port", "0");
   const address = /http:\/\/localhost:\d+\//;
   await expect.poll(studio.output).toMatch(address);
   const url = address.exec(studio.output())![0];
