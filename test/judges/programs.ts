@@ -69,6 +69,10 @@ export const kubernetesProgram = async (name: "kube-apiserver" | "kubectl"): Pro
 export const postgresqlPrograms = (): Promise<string> =>
   condaPrograms("postgresql", [`postgresql=${postgresqlVersion}`]);
 
+/** The folder that has actionlint and shellcheck. */
+export const workflowLinters = (): Promise<string> =>
+  condaPrograms("workflow-linters", ["actionlint=1.7.12", "shellcheck=0.11.0"]);
+
 export const promtool = (): Promise<string> => debianProgram("prometheus", "promtool");
 
 export const debianEtcdctl = (): Promise<string> => debianProgram("etcd-client", "etcdctl");

@@ -1,0 +1,70 @@
+name: Nightly campaign
+
+on:
+  schedule:
+    - cron: "23 2 * * *"
+  workflow_dispatch:
+    inputs:
+      rotation:
+        description: The rotation number of a run to repeat, from 1 to 1000000. By default, one is drawn.
+        required: false
+        type: string
+
+permissions:
+  contents: read
+
+jobs:
+  plan:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    outputs:
+      parts: ${{ steps.list.outputs.parts }}
+      rotation: ${{ steps.draw.outputs.rotation }}
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 20.20.2
+          package-manager-cache: false
+      - name: List the parts
+        id: list
+        run: |
+          parts=$(npm run --silent campaign -- --list --json)
+          echo "parts=$parts" >>"$GITHUB_OUTPUT"
+      - name: Draw one rotation number for all parts
+        id: draw
+        env:
+          GIVEN: ${{ inputs.rotation }}
+        run: |
+          rotation=${GIVEN:-$(shuf --input-range=1-1000000 --head-count=1)}
+          echo "rotation=$rotation" >>"$GITHUB_OUTPUT"
+          echo "To repeat a part at $GITHUB_SHA: QUORATE_ROTATION=$rotation npm run campaign -- PART" |
+            tee --append "$GITHUB_STEP_SUMMARY"
+
+  campaign:
+    name: ${{ matrix.part }}
+    needs: plan
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    strategy:
+      # One night reports every failure.
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.plan.outputs.parts) }}
+    # ci.yml gives the reasons for this container.
+    container:
+      image: buildpack-deps:bookworm
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+          # Tests clone this clone, and install the package from its git URL.
+          fetch-depth: 0
+      - uses: ./.github/actions/debian-tools
+      - run: npm run campaign -- "$PART"
+        env:
+          PART: ${{ matrix.part }}
+          QUORATE_ROTATION: ${{ needs.plan.outputs.rotation }}

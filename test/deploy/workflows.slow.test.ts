@@ -1,0 +1,39 @@
+// Checks the files of .github without GitHub. That shows that they are well-formed, and not that their jobs pass.
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { expect, it } from "vitest";
+import { workflowLinters } from "../judges/programs.ts";
+import { type Ended, run } from "../judges/run.ts";
+
+const root = fileURLToPath(new URL("../..", import.meta.url));
+const files = readdirSync(join(root, ".github"), { recursive: true, encoding: "utf8" })
+  .filter((path) => path.endsWith(".yml"))
+  .map((path) => join(".github", path));
+const textOf = (path: string): string => readFileSync(join(root, path), "utf8");
+
+/** Checks the workflow `input`, or else all workflows of the repository. */
+const actionlint = async (input?: string): Promise<Ended> => {
+  const programs = await workflowLinters();
+  const args = ["-shellcheck", join(programs, "shellcheck"), ...(input === undefined ? [] : ["-"])];
+  return run(join(programs, "actionlint"), args, { cwd: root, input: input ?? "" });
+};
+
+it("actionlint and shellcheck accept the workflows", async () => {
+  expect(await actionlint()).toMatchObject({ code: 0, output: "" });
+});
+
+it.each([
+  ["a misspelt key", "timeout-minutes:", "timeout-minute:", 'unexpected key "timeout-minute"'],
+  ["an output that no job has", "needs.plan.outputs.rotation", "needs.plan.outputs.seed", '"seed" is not defined'],
+  ["an unquoted variable in a script", '"$PART"', "$PART", "SC2086"],
+])("actionlint refuses %s", async (_, right, wrong, finding) => {
+  const faulty = textOf(".github/workflows/nightly.yml").replace(right, wrong);
+  expect(await actionlint(faulty)).toMatchObject({ code: 1, output: expect.stringContaining(finding) });
+});
+
+it("each action of another repository is pinned to a commit", () => {
+  const used = files.flatMap((file) => textOf(file).match(/(?<=uses: )[^.\s]\S*/g) ?? []);
+  expect(used).not.toEqual([]);
+  expect(used.filter((action) => !/@[\da-f]{40}$/.test(action))).toEqual([]);
+});
