@@ -82,7 +82,7 @@ export class SimulatedProcess {
   readonly events: EventEmitter & { exitCode?: number | string | undefined } = new EventEmitter();
   readonly locals: Map<unknown, unknown> = new Map();
   readonly startedAtUs: number;
-  /** Differs from the machine's within `sim.onDisk`. */
+  /** The file system that `node:fs` uses: that of the process's own host, or of another host during `sim.onDisk`. */
   files: FileSystem;
   folder: string;
   descriptors = 0;

@@ -9,7 +9,7 @@ export type StreamHandler = (stream: Http2Stream, headers: RequestHeaders) => vo
 
 /** Shared by the connections of a server. */
 export interface Census {
-  /** Each counts by its weight. */
+  /** The open streams of all connections. A stream with large header fields counts as several: see `fieldBytesPerWeight`. */
   streams: number;
 }
 
