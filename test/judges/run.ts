@@ -47,7 +47,7 @@ export class Running implements AsyncDisposable {
     });
   }
 
-  /** Polls until the condition holds. Throws with the end of the output if the process ends first, or after two minutes. */
+  /** Polls until the condition holds. Throws with the end of the output if the process ends first, or time runs out. */
   async until(what: string, holds: () => Promise<boolean> | boolean): Promise<void> {
     try {
       await eventually(what, async () => {

@@ -70,17 +70,18 @@ describe("generated protocols", () => {
   );
 
   it("generated protocols keep their violations when the network may duplicate messages", () => {
-    for (const seed of seeds) {
-      if (verdictOf(seed) !== "violated") continue;
+    const violating = seeds.filter((seed) => verdictOf(seed) === "violated");
+    expect(violating).not.toEqual([]);
+    for (const seed of violating) {
       expect(verdictOf(seed, { network: "set" })).toBe("violated");
       expect(verdictOf(seed, { duplicatesMax: 1 })).toBe("violated");
     }
   });
 
   it("generated protocols have a violation on FIFO links only if they have one on unordered links", () => {
-    for (const seed of seeds) {
-      if (verdictOf(seed, { network: "ordered" }) === "violated") expect(verdictOf(seed)).toBe("violated");
-    }
+    const violating = seeds.filter((seed) => verdictOf(seed, { network: "ordered" }) === "violated");
+    expect(violating).not.toEqual([]);
+    expect(violating.filter((seed) => verdictOf(seed) !== "violated")).toEqual([]);
   });
 
   it("generated protocols have fewer states when no-ops are pruned", () => {

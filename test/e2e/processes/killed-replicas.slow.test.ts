@@ -111,6 +111,6 @@ describe("replicas as processes", () => {
     expect(empty).toMatchObject({ code: 64 });
     expect(empty.output).toMatch(/replica 2 has a new data directory, .* but replica [01] knows it with another one/);
     await using client = await processes.client();
-    expect((await client.get("before"))?.value).toBeDefined();
+    expect(Buffer.from((await client.get("before"))!.value).toString()).toBe("2");
   });
 });

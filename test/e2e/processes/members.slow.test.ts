@@ -5,10 +5,12 @@ import { eventually, quorate, ReplicaProcesses, reportsAtOneIndex } from "./repl
 const snapshotEvery = 50;
 const missed = 300;
 const together = 3;
+/** Only the test may change the leader, also if a replica gets no CPU time for a second. */
+const electionTimeoutMs = 10_000;
 
 describe("members of a cluster of processes", () => {
   it("members catch up by snapshot, join as learners, are promoted, and are removed", async () => {
-    await using processes = await ReplicaProcesses.start({ snapshotEvery });
+    await using processes = await ReplicaProcesses.start({ snapshotEvery, electionTimeoutMs });
     const member = (...args: readonly string[]) => quorate("member", ...args, "--data", processes.cluster.directory);
     await using client = await processes.client();
     await client.put("first", "1");
@@ -42,13 +44,12 @@ describe("members of a cluster of processes", () => {
 
     // A client that connected before the changes must learn the new member's address and follow it as leader.
     expect(member("lead", "3")).toMatchObject({ status: 0 });
-    // A follower may forward the put before the client has the address, and a busy machine may cause another election.
-    const endpoints = async () => {
-      member("lead", "3");
+    // A follower may forward the put before the client has the address.
+    await eventually("the client knows the new member", async () => {
       await client.put("led by the new one", "1");
-      return [...client.connection.endpoints.keys()];
-    };
-    await expect.poll(endpoints).toEqual([0, 1, 2, 3].filter((id) => id !== away));
+      return client.connection.endpoints.has(3);
+    });
+    expect([...client.connection.endpoints.keys()]).toEqual([0, 1, 2, 3].filter((id) => id !== away));
 
     // After one of the three voters is killed, a majority needs the new member.
     await processes.end([0, 1, 2].find((id) => id !== away && id !== leader)!);

@@ -1,6 +1,5 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { KeyValueClient } from "../../../src/service/client/index.ts";
 import { issueCertificates } from "../../../src/service/host/index.ts";
@@ -25,8 +24,7 @@ it("a half-written key during a reload leaves the previous certificate in use fo
   onReloaded = () => writeFileSync(keyFile, "half a key");
   const server = local.servers.get(0)!;
   await server.reloadCertificates().catch(() => undefined);
-  for (let tries = 0; tries < 6_000 && !events.includes("certificates refused"); tries++) await sleep(10);
-  expect(events).toContain("certificates refused");
+  await expect.poll(() => events).toContain("certificates refused");
   expect(local.failures).toEqual([]);
   await using client = await KeyValueClient.open({ cluster: local.cluster.clusterFile });
   expect(await client.put("still", "served")).toBe(2);

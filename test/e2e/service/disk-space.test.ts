@@ -1,9 +1,9 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { CommandError, KeyValueClient } from "../../../src/service/client/index.ts";
 import { DiskFullError, nodeFiles } from "../../../src/service/host/index.ts";
 import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
 import { filesWith, fileWith } from "../../support/files-with.ts";
+import { until } from "../../support/until.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
 const segmentBytes = 64 * 1024;
@@ -43,7 +43,7 @@ describe("a replica whose disk is nearly full", () => {
     expect((await client.list("key/")).length).toBe(written);
     expect(await write()).toMatchObject({ why: "disk full", happened: "no" });
     disk.isFull = false;
-    for (let tries = 0; tries < 6_000 && (await write()) !== null; tries++) await sleep(10);
+    await until(async () => (await write()) === null);
     expect((await client.list("key/")).length).toBe(written);
     expect(events.filter((kind) => kind.startsWith("space"))).toEqual(["space low", "space back"]);
     expect(replicas.failures).toEqual([]);

@@ -11,6 +11,7 @@ import { type AnyService, readReplicaConfiguration } from "../../../src/service/
 import { keyValueMachine } from "../../../src/service/store/index.ts";
 import { fillingFiles } from "../../chaos/harness/filling-files.ts";
 import { EtcdClient, etcdUrlIn } from "../../support/etcd-client.ts";
+import { until } from "../../support/until.ts";
 import { quorateHere } from "../cli/command.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
@@ -128,7 +129,7 @@ it("with both followers full, the leader refuses puts as not applied, and serves
   await cluster.restart();
   expect((await client.list("")).length).toBe(count);
   for (const disk of cluster.disks) disk.setSpace("enough");
-  await expect.poll(() => client.put("other", "1").catch(() => 0)).toBeGreaterThan(0);
+  await until(() => client.put("other", "1").catch((error) => expect(error).toMatchObject(refused)));
 });
 
 it("a full follower that was down during an election catches up by the log, since no snapshot fits", async () => {

@@ -27,7 +27,6 @@ const lead = async ({ connection }: KeyValueClient, id: NodeId): Promise<void> =
     await connection.transferLeadership(id).catch(({ code }) => expect(code).toBe("OPERATOR"));
     return false;
   };
-  // On a busy machine one request may take 15 s.
   await eventually(`replica ${id} leads`, isLeading);
 };
 

@@ -64,8 +64,11 @@ describe("restored data directories", () => {
       if (isLost) await cluster.setBack().then(() => cluster.restart([0, 1]));
     }
     expect(leases.size).toBe(12);
-    // On a slow machine, a put can be retried in its lost session and fail with an unknown outcome.
-    for (const [at, kv] of clients.entries()) await kv.put(`k/${at}`, "").catch(() => kv.put(`k/${at}`, ""));
+    // A client notices that the restore has lost its session when it reconnects. A put that it sent before then fails.
+    const isSessionLost = (error: unknown) =>
+      expect(error).toMatchObject({ why: "session expired", happened: "maybe" });
+    for (const kv of clients) await kv.put("first", "").catch(isSessionLost);
+    for (const [at, kv] of clients.entries()) await kv.put(`k/${at}`, "");
     expect(await first.list("k/")).toHaveLength(12);
   });
 

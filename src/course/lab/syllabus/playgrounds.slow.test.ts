@@ -23,12 +23,23 @@ describe.each(lessons)("the playground of $id", (lesson) => {
     for (const seed of seeds) expect(playAtRandom(venue, undefined, seed, 25).clip.limit).not.toMatch(/failed/);
   });
 
-  const goals = venue.playground.goals.filter(({ isImpossible }) => isCampaign || isImpossible);
-  it.each(goals)("lets random play reach $id only if that is possible", ({ id, isImpossible }) => {
-    // Further seeds are worth their time only where they could refute the goal.
-    for (const seed of isImpossible ? seeds : seeds.slice(0, 1)) {
-      const { wasReached, session } = playAtRandom(venue, id, seed, seed === 1 ? 12 : 40);
-      expect(wasReached && isImpossible === true, JSON.stringify(session)).toBe(false);
-    }
+  const { goals } = venue.playground;
+  it.each(goals.filter(({ isImpossible }) => isImpossible))(
+    "keeps random play from the impossible goal $id",
+    ({ id }) => {
+      for (const seed of seeds) {
+        const { wasReached, session } = playAtRandom(venue, id, seed, seed === 1 ? 12 : 40);
+        expect(wasReached, JSON.stringify(session)).toBe(false);
+      }
+    },
+  );
+
+  it.each(goals.filter(({ isImpossible }) => isCampaign && !isImpossible))("survives random play for $id", ({ id }) => {
+    expect(playAtRandom(venue, id, 1, 12).clip.limit).not.toMatch(/failed/);
   });
+});
+
+it("random play reaches a possible goal, so it could refute an impossible one", () => {
+  const venue = playgroundOf(lessons.find(({ id }) => id === "fallacies")!)!;
+  expect(playAtRandom(venue, "reliable", 1, 12).wasReached).toBe(true);
 });

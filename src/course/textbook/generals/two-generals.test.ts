@@ -78,8 +78,7 @@ describe("no finite protocol solves the problem", () => {
       const breaking = breakingPlays(protocol);
       expect(breaking.length).toBeGreaterThan(0);
       const failure = failureOf(protocol);
-      if (failure.kind !== "breaks") return;
-      expect(breaking).toContainEqual(failure.after);
+      expect(breaking).toContainEqual(failure.kind === "breaks" ? failure.after : failure);
     },
   );
 

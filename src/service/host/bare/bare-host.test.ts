@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { until } from "../../../../test/support/until.ts";
 import { encode, type Links, type Many, type Module, many, network, type Port, stack } from "../../../model/index.ts";
 import { BareHost } from "./bare-host.ts";
 
@@ -159,7 +159,7 @@ describe("the bare host", () => {
     socket.write(framed(1));
     socket.write(framed(["slot[]", keys, "malformed"]));
     socket.write(framed(["slot[]", [3], "fine"]));
-    for (let tries = 0; tries < 6_000 && heard.length === 0 && failures.length === 0; tries++) await sleep(10);
+    await until(() => heard.length + failures.length > 0);
     socket.destroy();
     await host.stop();
     expect(failures).toEqual([]);

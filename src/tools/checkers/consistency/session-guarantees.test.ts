@@ -163,7 +163,7 @@ describe("writes follow reads", () => {
     const same = history([1, "x=1"], [2, "x:1@A"], [2, "x=2"], [3, "x:2@B"], [3, "x:1@B"]);
     expect(checkWritesFollowReads(same, byReplica).verdict).toBe("violated");
     const right = history([1, "x=1"], [2, "x:1@A"], [2, "x=2"], [3, "x:1@B"], [3, "x:2@B"]);
-    expect(checkWritesFollowReads(right, byReplica).verdict).not.toBe("violated");
+    expect(checkWritesFollowReads(right, byReplica).verdict).toBe("holds");
   });
 
   it("is violated if the version order puts a write before the version that its writer had read", () => {

@@ -188,9 +188,8 @@ describe("snapshot isolation", () => {
     const moments = schedule.map(({ moment, operation }) => `${operation.text.split(":")[0]} ${moment}`);
     expect(moments).toHaveLength(6);
     // Both transactions take their snapshots before either commits.
-    for (const snapshot of ["T0 snapshot", "T1 snapshot"])
-      for (const commit of ["T0 commit", "T1 commit"])
-        expect(moments.indexOf(snapshot)).toBeLessThan(moments.indexOf(commit));
+    const ofBoth = moments.filter((moment) => /^T[01] /.test(moment)).map((moment) => moment.slice(3));
+    expect(ofBoth).toEqual(["snapshot", "snapshot", "commit", "commit"]);
   });
 });
 

@@ -157,15 +157,17 @@ describe("partitions", () => {
   });
 
   it("partitions add no violations on an unordered network", () => {
+    const compared = new Set<boolean>();
     for (const seed of fixedAndFreshSeeds(12, 0)) {
       const small = prepare(smallProtocol, { seed });
       const bounded = { statesMax: 20_000 } as const;
       const [without, within] = [explore(small, bounded), explore(small, { ...bounded, partitionsMax: 1 })];
-      if (without.complete || without.cut === "violation")
-        expect(`${seed} ${within.verdicts[0]!.verdict === "violated"}`).toBe(
-          `${seed} ${without.verdicts[0]!.verdict === "violated"}`,
-        );
+      if (!without.complete && without.cut !== "violation") continue;
+      const isViolated = without.verdicts[0]!.verdict === "violated";
+      expect(within.verdicts[0]!.verdict === "violated", `seed ${seed}`).toBe(isViolated);
+      compared.add(isViolated);
     }
+    expect(compared).toEqual(new Set([true, false]));
   });
 
   it("partitions are enumerated in every form: full, one-way and bridge", () => {

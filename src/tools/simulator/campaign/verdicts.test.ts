@@ -202,7 +202,7 @@ describe("an exhaustive verdict", () => {
   it("reports no liveness violation if messages are still in transit at the timeout", () => {
     const scenario = talking(reliable, [calls(0, ["tell", 1, "late"])], ticks, [heard]);
     const { verdicts } = runCampaign(prepare(scenario), { exhaustive: true, crashesMax: 0, runs: 2_000 });
-    expect(verdicts[0]?.verdict).not.toBe("violated");
+    expect(verdicts[0]?.verdict).toBe("unknown");
   });
 
   it.each(["eventually-synchronous", "unknown-bound"] as const)(

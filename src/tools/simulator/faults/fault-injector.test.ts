@@ -35,13 +35,10 @@ describe("the end of a fault", () => {
   it("every random fault ends within the fault window", () => {
     const budget: FaultBudget = { partitions: 3, pauses: 3, slowNodes: 3, slowDisks: 3, fullDisks: 3 };
     const prepared = prepare(talking({ ...asynchronous, network: "fair-loss" }, [], { faults: budget, windowMs: 200 }));
-    for (let number = 1; number <= 200; number++) {
-      for (const fault of runOnce(prepared, seed(number)).plan)
-        if ("until" in fault) {
-          expect(fault.until).toBeLessThanOrEqual(200);
-          expect(fault.until).toBeGreaterThan(fault.at);
-        }
-    }
+    const plans = Array.from({ length: 200 }, (_, at) => runOnce(prepared, seed(at + 1)).plan);
+    const lasting = plans.flat().flatMap((fault) => ("until" in fault ? [{ at: fault.at, until: fault.until }] : []));
+    expect(lasting.length).toBeGreaterThan(100);
+    expect(lasting.filter(({ at, until }) => !(at < until && until <= 200))).toEqual([]);
   });
 });
 
