@@ -17,8 +17,8 @@ const commandEntries = [
   "cli/main",
   "cli/commands/learn/exercise/grader",
   "tools/child-processes/watchdog",
-  "tools/real-processes/process-main",
-  "tools/workers/search-worker",
+  "cli/workers/process-main",
+  "cli/workers/search-worker",
   "tools/user-files/module-hooks",
 ];
 

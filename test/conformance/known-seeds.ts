@@ -1,6 +1,6 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { bugSeeds } from "../../src/tools/reports/bug-seeds.ts";
+import { bugSeeds } from "../../src/course/lab/catalog/bug-seeds.ts";
 import { type Prepared, type RunSource, runOnce, searchedSource } from "../../src/tools/simulator/index.ts";
 
 const file = fileURLToPath(new URL("known-seeds.json", import.meta.url));

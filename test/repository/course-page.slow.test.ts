@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { commandOf, coursePage } from "../../scripts/docs/course-page.ts";
+import { bugNamed } from "../../src/course/lab/catalog/find-bug.ts";
 import { findScenario } from "../../src/course/lab/index.ts";
 import { course } from "../../src/course/lab/syllabus/index.ts";
 import { lessons as allLessons } from "../../src/course/lab/syllabus/lessons.ts";
 import { searchAndReport } from "../../src/tools/reports/campaign-report.ts";
-import { bugNamed } from "../../src/tools/reports/find-bug.ts";
 import { outcomeOf } from "../../src/tools/reports/outcome.ts";
 import { prepare } from "../../src/tools/simulator/index.ts";
 import { quorateHere } from "../e2e/cli/command.ts";

@@ -3,10 +3,10 @@ import { lossError } from "../../tools/workers/lost-report.ts";
 import { reportOf } from "../../tools/workers/search-in-worker.ts";
 import { searchPool } from "../../tools/workers/search-pool.ts";
 import type { DescribeTask, ScenarioReference } from "../../tools/workers/search-task.ts";
-import { scenarioOf } from "../../tools/workers/tasks/load-scenario.ts";
 import { describeScenario, type ScenarioDescription } from "../../tools/workers/tasks/scenario-description.ts";
 import { WorkerLostError } from "../../tools/workers/worker-pool.ts";
 import { stepSecondsFor } from "../options/scenario-argument.ts";
+import { scenarioOf } from "../workers/load-scenario.ts";
 
 /**
  * Describes a scenario. A user's file is described by a worker, so that foreign code never runs in the command's

@@ -50,8 +50,8 @@ export const codeParts: readonly string[] = [
   "tools/user-files/require-hooks.ts",
   "tools/user-files/resolve-module.ts",
   "tools/workers/tasks/forbidden-globals.ts",
-  "tools/workers/tasks/load-scenario.ts",
-  "tools/workers/tasks/mutants.ts",
+  "cli/workers/load-scenario.ts",
+  "cli/options/mutant-argument.ts",
   "tools/workers/tasks/replay-search.ts",
 ];
 

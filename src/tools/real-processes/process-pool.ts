@@ -176,4 +176,4 @@ export class ProcessPool {
   }
 }
 
-const programPath = "tools/real-processes/process-main.js";
+const programPath = "cli/workers/process-main.js";

@@ -1,5 +1,6 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { type Loaded, statedProperties } from "../../cli/workers/load-scenario.ts";
 import type { KnownBug } from "../../course/lab/catalog/bugs.ts";
 import type { RunReport } from "../reports/reports.ts";
 import { CampaignTotals } from "../simulator/campaign/campaign-totals.ts";
@@ -8,7 +9,6 @@ import type { RunSource } from "../simulator/engine/run-input.ts";
 import { crashesRecover, faultPlanOf } from "../simulator/faults/fault-plan.ts";
 import { type Prepared, runOnce } from "../simulator/index.ts";
 import type { ProcessSite, RunTask } from "../workers/search-task.ts";
-import { type Loaded, statedProperties } from "../workers/tasks/load-scenario.ts";
 import { bugOfTask, prepareTask } from "../workers/tasks/prepare-task.ts";
 import { SearchClock } from "../workers/tasks/search-clock.ts";
 import { ProcessPool } from "./process-pool.ts";

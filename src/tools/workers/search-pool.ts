@@ -4,7 +4,7 @@ import { WorkerPool } from "./worker-pool.ts";
 
 /** A pool of search workers. */
 export const searchPool = (size: number): WorkerPool =>
-  new WorkerPool(builtFile("tools/workers/search-worker.js"), size, {
+  new WorkerPool(builtFile("cli/workers/search-worker.js"), size, {
     // Without the second flag, Node ignores the callback by which a simulated program's `eval("import(…)")` is refused.
     execArgv: ["--no-warnings", "--experimental-vm-modules"],
     resourceLimits: { maxOldGenerationSizeMb: heapMegabytesMax },

@@ -81,13 +81,13 @@ describe("an internal error", () => {
     ],
     [
       "a worker that throws when it starts",
-      { module: "tools/workers/search-worker.js", text: "throw new Error('no start');" },
+      { module: "cli/workers/search-worker.js", text: "throw new Error('no start');" },
       run,
       /no start/,
     ],
     [
       "a worker that ends",
-      { module: "tools/workers/search-worker.js", text: "process.exit(9);" },
+      { module: "cli/workers/search-worker.js", text: "process.exit(9);" },
       run,
       /exited with code 9/,
     ],

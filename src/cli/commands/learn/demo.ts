@@ -11,10 +11,10 @@ import { verdictLines } from "../../../tools/reports/text/verdict-text.ts";
 import type { Mutant } from "../../../tools/simulator/index.ts";
 import type { Searched } from "../../../tools/workers/search-in-worker.ts";
 import type { RunTask } from "../../../tools/workers/search-task.ts";
-import { scenarioOf } from "../../../tools/workers/tasks/load-scenario.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { search } from "../../search/search.ts";
 import { drawingOf, print, terminalOf } from "../../terminal/terminal.ts";
+import { scenarioOf } from "../../workers/load-scenario.ts";
 
 /** Known bugs with a short, clear counterexample, the best first. */
 const telling: readonly string[] = ["paxos/own-value", "register/A1"];

@@ -1,11 +1,11 @@
 import { bugsOf } from "../../../course/lab/catalog/bugs.ts";
+import { bugReportOf } from "../../../course/lab/catalog/find-bug.ts";
 import { exitHolds } from "../../../tools/errors/exit-code.ts";
-import { bugReportOf } from "../../../tools/reports/find-bug.ts";
 import { bugListText } from "../../../tools/reports/text/bug-text.ts";
 import type { AnyScenario } from "../../../tools/simulator/index.ts";
 import type { ScenarioReference } from "../../../tools/workers/search-task.ts";
-import { loadScenario } from "../../../tools/workers/tasks/load-scenario.ts";
 import { print, printJson, terminalOf } from "../../terminal/terminal.ts";
+import { loadScenario } from "../../workers/load-scenario.ts";
 
 /** Lists the known bugs of a scenario: `--bug` without a name. */
 export const listBugs = async (

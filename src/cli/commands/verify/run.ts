@@ -1,13 +1,13 @@
 import { randomUUID } from "node:crypto";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { firstSeedFor } from "../../../course/lab/catalog/bug-seeds.ts";
+import { bugNamed } from "../../../course/lab/catalog/find-bug.ts";
 import { findScenario } from "../../../course/lab/index.ts";
 import type { SystemModel } from "../../../model/index.ts";
 import { networkModels, nodeModels, timingModels } from "../../../model/index.ts";
 import { grouped } from "../../../model/text/numbers.ts";
 import { usage } from "../../../tools/errors/cli-error.ts";
 import { codeVersion } from "../../../tools/package/code-version.ts";
-import { firstSeedFor } from "../../../tools/reports/bug-seeds.ts";
-import { bugNamed } from "../../../tools/reports/find-bug.ts";
 import type { Settings } from "../../../tools/reports/reference-models.ts";
 import type { RunReport } from "../../../tools/reports/reports.ts";
 import { type Shard, seedsOf } from "../../../tools/reports/shards/shard.ts";
@@ -18,7 +18,6 @@ import { dialDefinitions, dialNames } from "../../../tools/simulator/scenario/se
 import { watchLoadedCode } from "../../../tools/user-files/late-code.ts";
 import { defaultWorkers } from "../../../tools/workers/default-workers.ts";
 import type { RunTask, ScenarioReference } from "../../../tools/workers/search-task.ts";
-import { scenarioOf } from "../../../tools/workers/tasks/load-scenario.ts";
 import { shrinkSecondsDefault, shrinkStepsDefault } from "../../../tools/workers/tasks/search-clock.ts";
 import {
   exerciseOption,
@@ -40,6 +39,7 @@ import { fileArguments } from "../../search/run-presentation.ts";
 import { search } from "../../search/search.ts";
 import { shardJson } from "../../search/shard-file.ts";
 import { complain, drawingOf } from "../../terminal/terminal.ts";
+import { scenarioOf } from "../../workers/load-scenario.ts";
 import { listBugs } from "./list-bugs.ts";
 
 /** Options of `quorate run`. */

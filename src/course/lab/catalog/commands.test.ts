@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { readCommand } from "../../../../test/support/read-command.ts";
+import { counterexampleCommand } from "../../../tools/reports/text/counterexample-command.ts";
 import { type ExpectedCounterexample, prepare, type Scenario } from "../../../tools/simulator/index.ts";
 import { scenarios } from "../index.ts";
 import { bugsOf } from "./bugs.ts";
-import { counterexampleCommand } from "./commands.ts";
 
 describe("the command of a counterexample", () => {
   it.each(scenarios.map((one) => [(one as unknown as Scenario).id, one] as const))(

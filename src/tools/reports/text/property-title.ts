@@ -1,6 +1,6 @@
-import { propertyNames } from "../../../course/lab/catalog/property-names.ts";
 import type { Verdict } from "../../checkers/index.ts";
 import { thrownId } from "../../checkers/properties/thrown-id.ts";
+import { propertyNames } from "./property-names.ts";
 import { escapeControls } from "./terminal-text.ts";
 
 /** An id that is made of words, such as `ElectionSafety` or `gap-free`, and not of a few letters and a number. */

@@ -1,9 +1,9 @@
+import { asReplayable, type Loaded, lawsFor } from "../../../cli/workers/load-scenario.ts";
 import { keepUndecided } from "../../explorer/index.ts";
 import { decideCell, decideLabCell } from "../../reports/cell.ts";
 import type { CellReport } from "../../reports/reports.ts";
 import { type CampaignOptions, type Prepared, prepare } from "../../simulator/index.ts";
 import type { CellTask, SearchNote } from "../search-task.ts";
-import { asReplayable, type Loaded, lawsFor } from "./load-scenario.ts";
 import { notingViolations } from "./note-violations.ts";
 import { noteOf } from "./run-search.ts";
 import { SearchClock } from "./search-clock.ts";

@@ -1,3 +1,5 @@
+import { mutantOf } from "../../../cli/options/mutant-argument.ts";
+import { asReplayable, loadScenario } from "../../../cli/workers/load-scenario.ts";
 import type { DrawnViolation } from "../../reports/draw-violation.ts";
 import { drawCounterexample } from "../../reports/explain/observe-run.ts";
 import type { MutantReport } from "../../reports/reports.ts";
@@ -13,9 +15,7 @@ import {
   shrink,
 } from "../../simulator/index.ts";
 import type { MutantTask } from "../search-task.ts";
-import { asReplayable, loadScenario } from "./load-scenario.ts";
 import { searchMutantStates } from "./mutant-states.ts";
-import { mutantOf } from "./mutants.ts";
 import { SearchClock } from "./search-clock.ts";
 
 const seedsMaxDefault = 2_000;

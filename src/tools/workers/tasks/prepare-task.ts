@@ -1,8 +1,8 @@
+import { asReplayable, type Loaded } from "../../../cli/workers/load-scenario.ts";
 import type { KnownBug } from "../../../course/lab/catalog/bugs.ts";
-import { bugNamed } from "../../reports/find-bug.ts";
+import { bugNamed } from "../../../course/lab/catalog/find-bug.ts";
 import { type Prepared, prepare } from "../../simulator/index.ts";
 import type { RunTask } from "../search-task.ts";
-import { asReplayable, type Loaded } from "./load-scenario.ts";
 
 /** The known bug that a task injects. */
 export const bugOfTask = ({ scenario }: Loaded, { mutant }: Pick<RunTask, "mutant">): KnownBug | undefined =>

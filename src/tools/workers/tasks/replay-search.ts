@@ -1,4 +1,6 @@
 import { basename } from "node:path";
+import { asReplayable, type Loaded } from "../../../cli/workers/load-scenario.ts";
+import { bugNamed, bugReportOf } from "../../../course/lab/catalog/find-bug.ts";
 import type { Trace } from "../../../model/index.ts";
 import type { Verdict } from "../../checkers/index.ts";
 import { usage } from "../../errors/cli-error.ts";
@@ -8,7 +10,6 @@ import type { DrawnViolation } from "../../reports/draw-violation.ts";
 import { drawViolation, rowsShownOfOne } from "../../reports/draw-violation.ts";
 import { drawnOptions } from "../../reports/drawn-options.ts";
 import { observeSimulated } from "../../reports/explain/observe-run.ts";
-import { bugNamed, bugReportOf } from "../../reports/find-bug.ts";
 import type { RunReport } from "../../reports/reports.ts";
 import { withBoxCaveats } from "../../simulator/campaign/box-verdict.ts";
 import { blackBoxesOf } from "../../simulator/engine/black-box.ts";
@@ -28,7 +29,6 @@ import { withoutUnfairVerdicts } from "../../simulator/scenario/fairness.ts";
 import { neverCheckedClause } from "../../simulator/scenario/never-checked.ts";
 import { withViolation, writeTrace } from "../../trace/index.ts";
 import type { ReplayTask, SearchNote } from "../search-task.ts";
-import { asReplayable, type Loaded } from "./load-scenario.ts";
 import { noteOf } from "./run-search.ts";
 import { SearchClock } from "./search-clock.ts";
 

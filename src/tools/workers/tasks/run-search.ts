@@ -1,9 +1,10 @@
+import { type Loaded, lawsFor, statedProperties } from "../../../cli/workers/load-scenario.ts";
 import type { KnownBug } from "../../../course/lab/catalog/bugs.ts";
+import { bugReportOf } from "../../../course/lab/catalog/find-bug.ts";
 import { interimReport, ordered, searchAndReport } from "../../reports/campaign-report.ts";
 import { drawStory } from "../../reports/draw-story.ts";
 import { rowsShownOfOne } from "../../reports/draw-violation.ts";
 import { exampleRun } from "../../reports/example-run.ts";
-import { bugReportOf } from "../../reports/find-bug.ts";
 import { type RandomSearchOptions, randomSearch } from "../../reports/random-search.ts";
 import type { RunReport } from "../../reports/reports.ts";
 import { tellExample, tellStory } from "../../reports/story.ts";
@@ -19,7 +20,6 @@ import {
 } from "../../simulator/index.ts";
 import { drawDiagram, withViolation, writeTrace } from "../../trace/index.ts";
 import type { AheadTask, RunTask, SearchNote } from "../search-task.ts";
-import { type Loaded, lawsFor, statedProperties } from "./load-scenario.ts";
 import { notingViolations } from "./note-violations.ts";
 import { bugOfTask, prepareTask } from "./prepare-task.ts";
 import { receiveRuns, sendRuns } from "./runs-ahead.ts";

@@ -1,10 +1,11 @@
-import { counterexampleCommand } from "../../../course/lab/catalog/commands.ts";
+import { type Loaded, statedProperties } from "../../../cli/workers/load-scenario.ts";
 import type { SystemModel } from "../../../model/index.ts";
 import { shellWord } from "../../../service/host/shell-word.ts";
 import type { AnyProperty } from "../../checkers/index.ts";
 import { usage } from "../../errors/cli-error.ts";
 import type { Settings } from "../../reports/reference-models.ts";
 import { storiesOf } from "../../reports/story.ts";
+import { counterexampleCommand } from "../../reports/text/counterexample-command.ts";
 import {
   dialDefinitions,
   dialNames,
@@ -13,7 +14,6 @@ import {
   type Prepared,
   prepare,
 } from "../../simulator/index.ts";
-import { type Loaded, statedProperties } from "./load-scenario.ts";
 
 /** Parameters by name, with their types, ranges and defaults. */
 export interface DescribedParameters {

@@ -1,5 +1,4 @@
 import { type Command, Option } from "commander";
-import { counterexampleCommand } from "../../../../course/lab/catalog/commands.ts";
 import {
   type ModelStep,
   nextStep,
@@ -13,6 +12,7 @@ import type { Outcome } from "../../../../tools/checkers/index.ts";
 import { exitCodeOfSearch } from "../../../../tools/errors/exit-code.ts";
 import { codeVersion } from "../../../../tools/package/code-version.ts";
 import type { CellReport } from "../../../../tools/reports/reports.ts";
+import { counterexampleCommand } from "../../../../tools/reports/text/counterexample-command.ts";
 import type { CellTask } from "../../../../tools/workers/search-task.ts";
 import type { Finish } from "../../../options/common-options.ts";
 import { secondsOption } from "../../../options/option-values.ts";

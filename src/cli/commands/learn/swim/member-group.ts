@@ -4,7 +4,6 @@ import type { Belief, MemberStatus } from "../../../../course/textbook/membershi
 import type { NodeId } from "../../../../model/index.ts";
 import { CliError } from "../../../../tools/errors/cli-error.ts";
 import { exitInterrupted, exitUnavailable } from "../../../../tools/errors/exit-code.ts";
-import { prepareJob } from "../../../../tools/real-processes/prepare-job.ts";
 import { ProcessPool } from "../../../../tools/real-processes/process-pool.ts";
 import { inputOf } from "../../../../tools/real-processes/real-setup.ts";
 import { Relay } from "../../../../tools/real-processes/relay.ts";
@@ -12,6 +11,7 @@ import { microseconds } from "../../../../tools/simulator/engine/virtual-time.ts
 import type { ProcessSite } from "../../../../tools/workers/search-task.ts";
 import { stopSignals } from "../../../process/signals.ts";
 import { StopRequest } from "../../../process/stop-request.ts";
+import { prepareJob } from "../../../workers/prepare-job.ts";
 import type { MemberList } from "./belief-table.ts";
 import type { ListChange, ProtocolFlags } from "./member.ts";
 

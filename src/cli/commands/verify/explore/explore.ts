@@ -1,4 +1,5 @@
 import { type Command, Option } from "commander";
+import { bugNamed } from "../../../../course/lab/catalog/find-bug.ts";
 import type { SystemModel } from "../../../../model/index.ts";
 import { networkModels, nodeModels, timingModels } from "../../../../model/index.ts";
 import { grouped } from "../../../../model/text/numbers.ts";
@@ -7,7 +8,6 @@ import { usage } from "../../../../tools/errors/cli-error.ts";
 import { exitCodeOfSearch } from "../../../../tools/errors/exit-code.ts";
 import { codeVersion } from "../../../../tools/package/code-version.ts";
 import type { DrawnViolation } from "../../../../tools/reports/draw-violation.ts";
-import { bugNamed } from "../../../../tools/reports/find-bug.ts";
 import type { Settings } from "../../../../tools/reports/reference-models.ts";
 import { isReferenceId, referenceOf } from "../../../../tools/reports/reference-models.ts";
 import type { ExploreReport } from "../../../../tools/reports/reports.ts";
@@ -22,8 +22,6 @@ import {
   pulseRuns,
   type ScenarioReference,
 } from "../../../../tools/workers/search-task.ts";
-import { scenarioOf } from "../../../../tools/workers/tasks/load-scenario.ts";
-import { mutantOf } from "../../../../tools/workers/tasks/mutants.ts";
 import {
   deprecatedAlias,
   exerciseOption,
@@ -34,12 +32,14 @@ import {
   stepOption,
   workersOption,
 } from "../../../options/common-options.ts";
+import { mutantOf } from "../../../options/mutant-argument.ts";
 import { secondsOption, wholeNumber } from "../../../options/option-values.ts";
 import { checkOutputFile, writeOutputFile } from "../../../options/output-file.ts";
 import { scenarioArgument, stepSecondsFor, withExercise } from "../../../options/scenario-argument.ts";
 import { expandWildcards } from "../../../options/wildcards.ts";
 import { searchAll } from "../../../search/search-all.ts";
 import { complain, drawingOf, print, printJson, terminalOf } from "../../../terminal/terminal.ts";
+import { scenarioOf } from "../../../workers/load-scenario.ts";
 import { listBugs } from "../list-bugs.ts";
 import { exploreJson, exploreText } from "./explore-report.ts";
 

@@ -1,18 +1,18 @@
 import { existsSync, statSync } from "node:fs";
 import { basename, extname, resolve } from "node:path";
-import { findScenario, scenarios } from "../../../course/lab/index.ts";
-import { upgradeScenario } from "../../../course/service-scenarios/replication/upgrade/upgrade.scenario.ts";
-import type { Exercise } from "../../../course/textbook/exercise.setup.ts";
-import { isObject } from "../../../model/arguments/check-argument.ts";
-import { nearest, quoteBack } from "../../../model/text/nearest.ts";
-import { isSystemFile, mayBeProgram } from "../../../programs/is-system-file.ts";
-import { isSystem } from "../../../programs/system.ts";
-import { usage } from "../../errors/cli-error.ts";
-import type { AnyScenario, RunOptions, Scenario, Setup } from "../../simulator/index.ts";
-import { importUserFile, registerLoader } from "../../user-files/import-user-file.ts";
-import { isModulePath } from "../../user-files/module-path.ts";
-import type { ScenarioReference } from "../search-task.ts";
-import { loadWithoutGlobals } from "./forbidden-globals.ts";
+import { findScenario, scenarios } from "../../course/lab/index.ts";
+import { upgradeScenario } from "../../course/service-scenarios/replication/upgrade/upgrade.scenario.ts";
+import type { Exercise } from "../../course/textbook/exercise.setup.ts";
+import { isObject } from "../../model/arguments/check-argument.ts";
+import { nearest, quoteBack } from "../../model/text/nearest.ts";
+import { isSystemFile, mayBeProgram } from "../../programs/is-system-file.ts";
+import { isSystem } from "../../programs/system.ts";
+import { usage } from "../../tools/errors/cli-error.ts";
+import type { AnyScenario, RunOptions, Scenario, Setup } from "../../tools/simulator/index.ts";
+import { importUserFile, registerLoader } from "../../tools/user-files/import-user-file.ts";
+import { isModulePath } from "../../tools/user-files/module-path.ts";
+import type { ScenarioReference } from "../../tools/workers/search-task.ts";
+import { loadWithoutGlobals } from "../../tools/workers/tasks/forbidden-globals.ts";
 
 /** A scenario and its name in replay strings. */
 export interface Loaded {
@@ -87,9 +87,9 @@ const loadFile = async (path: string, name: string | undefined, given?: string):
     throw usage(`there is no file ${path}: give the path of a file, or an id from \`quorate lab\`.`);
   if (!statSync(full).isFile())
     throw usage(`${path} is not a file: give the path of a .ts file that exports a scenario.`);
-  if (isSystemFile(full)) return (await import("../../../programs/load-system.ts")).loadSystem(path, name);
+  if (isSystemFile(full)) return (await import("../../programs/load-system.ts")).loadSystem(path, name);
   // Scenarios of the lab need neither the exercises nor the packages that compile a file.
-  const { exerciseOf, loadHandIn } = await import("../../../course/hand-ins/load-hand-in.ts");
+  const { exerciseOf, loadHandIn } = await import("../../course/hand-ins/load-hand-in.ts");
   const exercise = await exerciseOf(full, given);
   if (exercise !== undefined) {
     const { scenario, hash } = await loadHandIn(exercise, full, given);

@@ -1,4 +1,4 @@
-import type { ExpectedCounterexample } from "../../../tools/simulator/index.ts";
+import type { ExpectedCounterexample } from "../../simulator/index.ts";
 
 const quoted = (text: string): string => (/^[\w./=,:-]+$/.test(text) ? text : `"${text}"`);
 

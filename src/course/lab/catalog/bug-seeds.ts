@@ -1,4 +1,4 @@
-import { runsToCover } from "../simulator/campaign/fault-coverage.ts";
+import { runsToCover } from "../../../tools/simulator/campaign/fault-coverage.ts";
 
 /** Seeds that show the known bugs which a search from seed 1 may miss in its minute, because their runs are slow. */
 export const bugSeeds: { readonly [id: string]: number } = {

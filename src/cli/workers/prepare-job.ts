@@ -1,10 +1,10 @@
 import { swimGroup } from "../../course/textbook/membership/swim-group.setup.ts";
-import { usage } from "../errors/cli-error.ts";
-import { type Prepared, prepare } from "../simulator/index.ts";
-import { keepGlobals } from "../workers/tasks/forbidden-globals.ts";
-import { loadScenario } from "../workers/tasks/load-scenario.ts";
-import { prepareTask } from "../workers/tasks/prepare-task.ts";
-import type { Job } from "./relay-protocol.ts";
+import { usage } from "../../tools/errors/cli-error.ts";
+import type { Job } from "../../tools/real-processes/relay-protocol.ts";
+import { type Prepared, prepare } from "../../tools/simulator/index.ts";
+import { keepGlobals } from "../../tools/workers/tasks/forbidden-globals.ts";
+import { prepareTask } from "../../tools/workers/tasks/prepare-task.ts";
+import { loadScenario } from "./load-scenario.ts";
 
 /** Loads the scenario of a job. */
 export const prepareJob = async (job: Job): Promise<Prepared> => {

@@ -1,8 +1,8 @@
-import { mutants } from "../../../course/lab/index.ts";
-import { nearest, quoteBack } from "../../../model/text/nearest.ts";
-import { usage } from "../../errors/cli-error.ts";
-import type { Mutant } from "../../simulator/index.ts";
-import { isModulePath } from "../../user-files/module-path.ts";
+import { mutants } from "../../course/lab/index.ts";
+import { nearest, quoteBack } from "../../model/text/nearest.ts";
+import { usage } from "../../tools/errors/cli-error.ts";
+import type { Mutant } from "../../tools/simulator/index.ts";
+import { isModulePath } from "../../tools/user-files/module-path.ts";
 
 /** The known bug with this id. If there is none, throws a usage error that suggests the most similar id. */
 export const mutantOf = (id: string): Mutant => {

@@ -3,12 +3,12 @@
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { createInterface } from "node:readline";
-import { failureOf } from "../errors/cli-error.ts";
-import { FrameWriter, frameBytesMax, readFrames } from "./frame-socket.ts";
+import { failureOf } from "../../tools/errors/cli-error.ts";
+import { FrameWriter, frameBytesMax, readFrames } from "../../tools/real-processes/frame-socket.ts";
+import { ProcessHost } from "../../tools/real-processes/process-host.ts";
+import { inputOf } from "../../tools/real-processes/real-setup.ts";
+import type { Command, Greeting, Invitation, Report } from "../../tools/real-processes/relay-protocol.ts";
 import { prepareJob } from "./prepare-job.ts";
-import { ProcessHost } from "./process-host.ts";
-import { inputOf } from "./real-setup.ts";
-import type { Command, Greeting, Invitation, Report } from "./relay-protocol.ts";
 
 const open = async ({ port, token }: Invitation, carries: Greeting["carries"]): Promise<Socket> => {
   // Without the relay there is nothing left to do.

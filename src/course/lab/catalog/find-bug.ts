@@ -1,7 +1,7 @@
-import { bugsOf, type KnownBug, knownBugs } from "../../course/lab/catalog/bugs.ts";
-import { nearest, quoteBack } from "../../model/text/nearest.ts";
-import type { AnyScenario, Scenario } from "../simulator/index.ts";
-import { UsageError } from "../simulator/index.ts";
+import { nearest, quoteBack } from "../../../model/text/nearest.ts";
+import type { AnyScenario, Scenario } from "../../../tools/simulator/index.ts";
+import { UsageError } from "../../../tools/simulator/index.ts";
+import { bugsOf, type KnownBug, knownBugs } from "./bugs.ts";
 
 /** The parts of a known bug that a command reports. */
 export type BugReport = Pick<KnownBug, "id" | "name" | "change" | "changes" | "equivalent">;

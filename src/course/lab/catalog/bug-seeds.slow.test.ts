@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { knownBugs } from "../../course/lab/catalog/bugs.ts";
-import { findScenario } from "../../course/lab/index.ts";
-import { prepare, runOnce, searchedSource } from "../simulator/index.ts";
+import { prepare, runOnce, searchedSource } from "../../../tools/simulator/index.ts";
+import { findScenario } from "../index.ts";
 import { bugSeeds } from "./bug-seeds.ts";
+import { knownBugs } from "./bugs.ts";
 
 // If a scenario changes, run `npm run known-seeds`, and move the new seed from test/conformance/known-seeds.json.
 it.each(Object.entries(bugSeeds))("%s shows with seed %i", (id, seed) => {

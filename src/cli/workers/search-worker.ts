@@ -1,26 +1,26 @@
 import { exerciseError } from "../../course/hand-ins/exercise-error.ts";
 import { activity } from "../../model/index.ts";
 import { inNewTurn, refuseForSystems } from "../../programs/system-tasks.ts";
-import { CliError, failureOf } from "../errors/cli-error.ts";
-import { exitFault, exitUsage } from "../errors/exit-code.ts";
-import { isReferenceId, type ReferenceModel, referenceOf } from "../reports/reference-models.ts";
+import { CliError, failureOf } from "../../tools/errors/cli-error.ts";
+import { exitFault, exitUsage } from "../../tools/errors/exit-code.ts";
+import { isReferenceId, type ReferenceModel, referenceOf } from "../../tools/reports/reference-models.ts";
 import {
   type ExploreTask,
   pulseActivity,
   type ScenarioReference,
   type SearchAnswer,
   type SearchTask,
-} from "./search-task.ts";
-import { searchCell } from "./tasks/cell-search.ts";
-import { searchPacked, searchStates } from "./tasks/explore-search.ts";
-import { keepGlobals } from "./tasks/forbidden-globals.ts";
-import { type Loaded, loadScenario } from "./tasks/load-scenario.ts";
-import { searchMutant } from "./tasks/mutant-search.ts";
-import { searchReplay } from "./tasks/replay-search.ts";
-import { searchAhead, searchRuns } from "./tasks/run-search.ts";
-import { describeScenario } from "./tasks/scenario-description.ts";
-import { pulseBeat } from "./worker-pool.ts";
-import { serveTasks, type TaskSite } from "./worker-task.ts";
+} from "../../tools/workers/search-task.ts";
+import { searchCell } from "../../tools/workers/tasks/cell-search.ts";
+import { searchPacked, searchStates } from "../../tools/workers/tasks/explore-search.ts";
+import { keepGlobals } from "../../tools/workers/tasks/forbidden-globals.ts";
+import { searchMutant } from "../../tools/workers/tasks/mutant-search.ts";
+import { searchReplay } from "../../tools/workers/tasks/replay-search.ts";
+import { searchAhead, searchRuns } from "../../tools/workers/tasks/run-search.ts";
+import { describeScenario } from "../../tools/workers/tasks/scenario-description.ts";
+import { pulseBeat } from "../../tools/workers/worker-pool.ts";
+import { serveTasks, type TaskSite } from "../../tools/workers/worker-task.ts";
+import { type Loaded, loadScenario } from "./load-scenario.ts";
 
 /**
  * Attributes an error outside a handler (in the setup, the workload or a property) to the author, if the scenario is in
@@ -73,7 +73,12 @@ const search = async (task: SearchTask, { pulse, note }: TaskSite): Promise<unkn
     if (task.kind === "explore")
       return searchStates(loaded, reference === undefined ? task : { ...task, reduction: false }, pulse, note);
     if (task.kind === "run" && site !== undefined)
-      return await (await import("../real-processes/process-search.ts")).searchProcesses(loaded, task, site, pulse);
+      return await (await import("../../tools/real-processes/process-search.ts")).searchProcesses(
+        loaded,
+        task,
+        site,
+        pulse,
+      );
     return searchSimulated(loaded, task, { pulse, note });
   } catch (thrown) {
     throw inTheFile(loaded, task.scenario, thrown);
