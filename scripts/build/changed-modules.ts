@@ -1,6 +1,6 @@
 // Known bugs that wrap a module instead of changing one of its rules: the line of the correct protocol that the bug undoes,
 // and the line that would do the same.
-import type { ChangedRule } from "../../src/course/lab/catalog/bugs.ts";
+import type { ChangedRule } from "../../src/tools/reports/known-bug.ts";
 
 const changed = (file: string, text: string, wrong: string, about?: string): ChangedRule => ({
   ...(about === undefined ? {} : { about }),

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import ts from "typescript";
-import type { ChangedRule, KnownBug, SourceText } from "../../src/course/lab/catalog/bugs.ts";
+import type { ChangedRule, KnownBug, SourceText } from "../../src/tools/reports/known-bug.ts";
 import { changedModules } from "./changed-modules.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));

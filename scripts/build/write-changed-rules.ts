@@ -1,9 +1,10 @@
 // A step of the build: writes src/course/lab/catalog/changed-rules.json, with the line of each piece of source code. In
 // src/course/lab/syllabus it writes the index of the lessons and the glossary's definitions.
 import { readFileSync, writeFileSync } from "node:fs";
-import { type ChangedRule, type KnownBug, knownBugs, type SourceText } from "../../src/course/lab/catalog/bugs.ts";
+import { knownBugs } from "../../src/course/lab/catalog/bugs.ts";
 import { outlineOf } from "../../src/course/lab/syllabus/lesson-outline.ts";
 import { lessonChapters } from "../../src/course/lab/syllabus/lessons.ts";
+import type { ChangedRule, KnownBug, SourceText } from "../../src/tools/reports/known-bug.ts";
 import { changedRulesOf } from "./changed-rules.ts";
 import { parseGlossary } from "./parse-glossary.ts";
 

@@ -1,6 +1,7 @@
 // Generates docs/reference/known-bugs.md, and the site's page for each topic, from the lab's known bugs.
-import { type KnownBug, knownBugs } from "../../src/course/lab/catalog/bugs.ts";
+import { knownBugs } from "../../src/course/lab/catalog/bugs.ts";
 import { mutants } from "../../src/course/lab/index.ts";
+import type { KnownBug } from "../../src/tools/reports/known-bug.ts";
 import { byTopic, cell, type Page, type Place, topicCell, whereTopicsAre } from "./topics.ts";
 
 const row = ({ id, name, change, violates, equivalent }: KnownBug): string => {

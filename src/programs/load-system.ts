@@ -4,6 +4,7 @@ import { usage } from "../tools/errors/cli-error.ts";
 import { type Scenario, UsageError } from "../tools/simulator/index.ts";
 import { registerLoader } from "../tools/user-files/import-user-file.ts";
 import { callLoader } from "../tools/user-files/loader-calls.ts";
+import type { Loaded } from "../tools/workers/tasks/loaded.ts";
 import { checkSystem } from "./check-system.ts";
 import type { Namespace } from "./modules/namespaces.ts";
 import { loadSharedModules } from "./modules/shared-modules.ts";
@@ -11,7 +12,7 @@ import { installSimulation } from "./node/install.ts";
 import { hostsOf } from "./run/hosts.ts";
 import { isSystem, type System } from "./system.ts";
 import { runCalmly, systemScenario } from "./system-scenario.ts";
-import { inNewTurn } from "./system-tasks.ts";
+import { inNewTurn, searchSystem } from "./system-tasks.ts";
 
 /** The exports of a file. Those of CommonJS may be one level down. */
 const systemsIn = (exports: Namespace): ReadonlyMap<string, System> => {
@@ -51,15 +52,7 @@ const describeSystem = (file: string, wanted: string | undefined) => {
 };
 
 /** Loads a file that exports a system. From then on, this thread can simulate programs. */
-export const loadSystem = async (
-  path: string,
-  wanted: string | undefined,
-): Promise<{
-  readonly scenario: Scenario;
-  readonly replayId: string;
-  readonly file: string;
-  readonly isSystem: true;
-}> => {
+export const loadSystem = async (path: string, wanted: string | undefined): Promise<Loaded> => {
   const file = realpathSync(path);
   await loadSharedModules();
   registerLoader();
@@ -71,5 +64,5 @@ export const loadSystem = async (
   const id = name === "default" ? basename(path) : `${basename(path)}#${name}`;
   // Node's own HTTP code runs inside, so another version of Node may give another run.
   const replayId = `file:${hash}-node${Number.parseInt(process.versions.node, 10)}`;
-  return { scenario: systemScenario(id, plan) as unknown as Scenario, replayId, file: path, isSystem: true };
+  return { scenario: systemScenario(id, plan) as unknown as Scenario, replayId, file: path, enclose: searchSystem };
 };

@@ -29,10 +29,9 @@ const refusalOf = (task: SearchTask): string | undefined => {
     : "--processes is for protocols; your programs run on Node as they are";
 };
 
-/** Throws a usage error for a task that works only with protocols, and else narrows its type. */
-export function refuseForSystems(
-  task: SearchTask,
-): asserts task is Exclude<SearchTask, { readonly kind: "mutant" | "explore" }> {
+/** Runs the search of a system. Throws a usage error for a task that works only with protocols. */
+export const searchSystem = (task: SearchTask, search: () => unknown): Promise<unknown> => {
   const why = refusalOf(task);
   if (why !== undefined) throw usage(`${why}. Search a system with \`quorate run FILE\`.`);
-}
+  return inNewTurn(search);
+};

@@ -1,8 +1,9 @@
 import { expect, it } from "vitest";
-import { type KnownBug, knownBugs } from "../../src/course/lab/catalog/bugs.ts";
+import { knownBugs } from "../../src/course/lab/catalog/bugs.ts";
 import { raftExercises, scenarios } from "../../src/course/lab/index.ts";
 import { type TraceEvent, describe as textOf } from "../../src/model/index.ts";
 import { drawCounterexample } from "../../src/tools/reports/explain/observe-run.ts";
+import type { KnownBug } from "../../src/tools/reports/known-bug.ts";
 import { randomSearch } from "../../src/tools/reports/random-search.ts";
 import {
   type Counterexample,

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { commandOf, coursePage } from "../../scripts/docs/course-page.ts";
-import { bugNamed } from "../../src/course/lab/catalog/find-bug.ts";
+import { bugOf } from "../../src/course/lab/catalog/bugs.ts";
 import { findScenario } from "../../src/course/lab/index.ts";
 import { course } from "../../src/course/lab/syllabus/index.ts";
 import { lessons as allLessons } from "../../src/course/lab/syllabus/lessons.ts";
@@ -21,7 +21,7 @@ const verdictsOf = (command: string, runsMax: number, wanted: string | undefined
   const options = new Set(["--set", "--bug", "--network", "--nodes", "--timing", "--seed", "--runs"]);
   expect(words.filter((word) => word.startsWith("--") && !options.has(word))).toEqual([]);
   const scenario = findScenario(words[1]!)!;
-  const known = bug === undefined ? undefined : bugNamed(scenario as never, bug);
+  const known = bug === undefined ? undefined : bugOf(scenario, bug);
   const prepared = prepare(
     scenario,
     { ...known?.parameters, ...parameters },

@@ -1,9 +1,9 @@
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
-import { afterAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { importsOf } from "./import-graph.ts";
 
 // Runs each gate on an example that it must reject, which shows that the gate can fail.
@@ -76,15 +76,15 @@ describe("lint", () => {
 
   it("lint rejects a protocol that imports a checker, the simulator or a scenario, but allows this in a scenario", () => {
     const folder = project("model");
-    const topic = join(folder, "src", "textbook", "links");
+    const topic = join(folder, "src", "course", "textbook", "links");
     mkdirSync(topic, { recursive: true });
     const imports = [
-      "../../check/index.ts",
-      "../../simulate/index.ts",
+      "../../../tools/checkers/index.ts",
+      "../../../tools/simulator/index.ts",
       "./perfect-link.scenario.ts",
       "./properties.ts",
     ];
-    const text = [...imports, "../../model/index.ts"].map((path) => `import "${path}";\n`).join("");
+    const text = [...imports, "../../../model/index.ts"].map((path) => `import "${path}";\n`).join("");
     for (const name of ["perfect-link.ts", "perfect-link.scenario.ts"]) writeFileSync(join(topic, name), text);
     const found = findings(folder).filter((line) => line.startsWith("perfect-link"));
     expect(found.sort()).toEqual(imports.map((_, at) => `perfect-link.ts:${at + 1} lint/style/noRestrictedImports`));
@@ -92,23 +92,23 @@ describe("lint", () => {
 
   it("lint refuses a service that imports a checker, the simulator or the textbook", () => {
     const folder = project("model");
-    mkdirSync(join(folder, "src", "server"), { recursive: true });
+    mkdirSync(join(folder, "src", "service", "server"), { recursive: true });
     const imports = [
-      "../check/index.ts",
-      "../simulate/index.ts",
-      "../textbook/index.ts",
-      "../consensus/raft/verification/known-bugs.ts",
+      "../../tools/checkers/index.ts",
+      "../../tools/simulator/index.ts",
+      "../../course/textbook/index.ts",
+      "../../course/service-scenarios/raft/known-bugs.ts",
     ];
-    const text = [...imports, "../model/index.ts", "../consensus/raft/index.ts"]
+    const text = [...imports, "../../model/index.ts", "../consensus/raft/index.ts"]
       .map((path) => `import "${path}";\n`)
       .join("");
-    writeFileSync(join(folder, "src", "server", "server.ts"), text);
+    writeFileSync(join(folder, "src", "service", "server", "server.ts"), text);
     const found = findings(folder).filter((line) => line.startsWith("server.ts"));
     expect(found.sort()).toEqual(imports.map((_, at) => `server.ts:${at + 1} lint/style/noRestrictedImports`));
   });
 
   it("lint allows the clock and node: modules in src/service/host", () => {
-    const found = findings(project("host")).join("\n");
+    const found = findings(project("service/host")).join("\n");
     expect(found).not.toMatch(/plugin|noRestrictedGlobals/);
     expect(found).toMatch(/imports\.ts:4 lint\/style\/noRestrictedImports/);
   });
@@ -123,124 +123,94 @@ describe("lint", () => {
 });
 
 describe("folder dependencies", () => {
-  const tsc = join(root, "node_modules/@typescript/native/bin/tsc");
-  const pure = [
-    "model",
-    "textbook",
-    "consensus",
-    "check",
-    "simulate",
-    "lesson",
-    "explore",
-    "replication",
-    "store",
-    "verification",
-    "lab",
-    "search",
-    "trace",
-  ];
-  /** The folders that each folder may import. This deliberately duplicates the tsconfig references. */
+  const machines = ["service/consensus", "service/replication", "service/store"];
+  const service = [...machines, "service/host", "service/wire", "service/client", "service/server"];
+  const simulation = ["tools/trace", "tools/checkers", "tools/simulator"];
+  const pureTools = [...simulation, "tools/lesson-engine", "tools/explorer", "tools/reports"];
+  const protocols = ["course/textbook", "course/service-scenarios"];
+  const pure = ["model", ...machines, ...pureTools, ...protocols, "course/lab"];
+  const tools = [...pureTools, "service/host", "tools"];
+
+  /**
+   * What each project may import besides `model`, directly or through other projects. This deliberately duplicates the
+   * references in the tsconfig files. `tools` itself is the project of the tools that need Node.
+   */
   const allowed: Readonly<Record<string, readonly string[]>> = {
     model: [],
-    check: ["model", "trace"],
-    trace: ["model"],
-    simulate: ["model", "check", "trace"],
-    lesson: ["model", "check", "trace", "simulate"],
-    explore: ["model", "check", "simulate", "trace"],
-    consensus: ["model"],
-    replication: ["model", "consensus"],
-    store: ["model", "replication"],
-    textbook: ["model", "consensus", "check", "simulate", "lesson"],
-    verification: ["model", "consensus", "replication", "store", "check", "simulate", "textbook"],
-    lab: ["model", "check", "simulate", "lesson", "textbook", "consensus", "replication", "store", "verification"],
-    search: ["model", "check", "trace", "simulate", "explore", "lab"],
-    host: ["model"],
-    wire: ["model", "replication", "host"],
-    client: ["model", "consensus", "replication", "store", "host", "wire"],
-    server: ["model", "consensus", "replication", "store", "host", "wire", "client"],
-    runners: ["model", "check", "trace", "simulate", "explore", "textbook", "replication", "lab", "search", "host"],
-    studio: ["model", "check", "trace", "simulate", "lesson", "explore", "consensus", "lab", "search"],
-    cli: [
-      "model",
-      "check",
-      "trace",
-      "simulate",
-      "lesson",
-      "explore",
-      "textbook",
-      "consensus",
-      "replication",
-      "store",
-      "lab",
-      "search",
-      "host",
-      "wire",
-      "client",
-      "server",
-      "runners",
-    ],
-    testing: [
-      "model",
-      "check",
-      "simulate",
-      "search",
-      "replication",
-      "store",
-      "host",
-      "wire",
-      "client",
-      "server",
-      "runners",
-    ],
+    "service/consensus": [],
+    "service/replication": ["service/consensus"],
+    "service/store": machines,
+    "service/host": [],
+    "service/wire": ["service/consensus", "service/replication", "service/host"],
+    "service/client": [...machines, "service/host", "service/wire"],
+    "service/server": service,
+    "tools/trace": [],
+    "tools/checkers": ["tools/trace"],
+    "tools/simulator": simulation,
+    "tools/lesson-engine": simulation,
+    "tools/explorer": simulation,
+    "tools/reports": pureTools,
+    tools,
+    programs: tools,
+    "course/textbook": ["service/consensus", ...simulation, "tools/lesson-engine"],
+    "course/service-scenarios": [...machines, ...simulation, "tools/lesson-engine", "course/textbook"],
+    "course/lab": pure,
+    "course/hand-ins": [...pure, ...tools],
+    studio: pure,
+    cli: [...pure, ...service, "tools", "programs", "course/hand-ins"],
+    entries: [...pure, ...service, "tools", "programs"],
   };
-  const folderNames = Object.keys(allowed);
-  /** The compiler also allows transitive references. The linter forbids those where it matters. */
-  const reachable = (folderName: string): readonly string[] => [
-    ...new Set(allowed[folderName]!.flatMap((other) => [other, ...reachable(other)])),
-  ];
+  const projects = Object.keys(allowed);
+  const folderOf = (project: string): string => (project === "tools" ? "tools/workers" : project);
+  let output = "";
 
-  /** Creates a project in which each folder has its real tsconfig.json and one source file. */
-  function skeletonProject(): string {
+  // One build of a skeleton, in which each project has its real tsconfig.json and imports all projects.
+  beforeAll(() => {
     const folder = temporaryFolder();
     for (const file of ["tsconfig.base.json", "tsconfig.json", "package.json"])
       cpSync(join(root, file), join(folder, file));
     symlinkSync(join(root, "node_modules"), join(folder, "node_modules"), "junction");
-    for (const folderName of folderNames) {
-      mkdirSync(join(folder, "src", folderName), { recursive: true });
-      cpSync(join(root, "src", folderName, "tsconfig.json"), join(folder, "src", folderName, "tsconfig.json"));
-      writeFileSync(
-        join(folder, "src", folderName, "index.ts"),
-        `export const here: string = ${JSON.stringify(folderName)};\n`,
-      );
+    for (const project of projects) {
+      const sources = join(folder, "src", folderOf(project));
+      mkdirSync(sources, { recursive: true });
+      cpSync(join(root, "src", project, "tsconfig.json"), join(folder, "src", project, "tsconfig.json"));
+      writeFileSync(join(sources, "index.ts"), "export const here: number = 1;\n");
+      const paths = projects.map((other) => posix.relative(folderOf(project), `${folderOf(other)}/index.ts`));
+      const lines = paths.map((path, at) => `export { here as here${at} } from "./${path}";`);
+      writeFileSync(join(sources, "imports.ts"), lines.join("\n"));
+      if (pure.includes(project)) cpSync(join(gates, "rooms", "impure.ts"), join(sources, "impure.ts"));
     }
-    return folder;
-  }
-
-  it("every folder of src has a rule in this test", () => {
-    const found = readdirSync(join(root, "src"), { withFileTypes: true }).filter((entry) => entry.isDirectory());
-    expect(found.map(({ name }) => name).sort()).toEqual([...folderNames, "entries"].sort());
+    ({ output } = run(folder, join(root, "node_modules/@typescript/native/bin/tsc"), "-b"));
   });
 
-  it.each(folderNames)("%s can import only its allowed folders", (folderName) => {
-    const folder = skeletonProject();
-    const others = folderNames.filter((other) => other !== folderName);
-    const lines = others.map((other) => `import { here as ${other} } from "../${other}/index.ts";`);
-    const text = `${lines.join("\n")}\nexport const all: readonly string[] = [${others.join(", ")}];\n`;
-    writeFileSync(join(folder, "src", folderName, "imports.ts"), text);
-    const { output } = run(folder, tsc, "-b", `src/${folderName}`);
-    const refused = [...output.matchAll(/imports\.ts\((\d+),\d+\): error TS6307/g)].map(
-      ([, line]) => others[Number(line) - 1],
+  const linesWithErrors = (project: string, file: string): readonly number[] => {
+    const errors = output.matchAll(new RegExp(`^src/${folderOf(project)}/${file}\\((\\d+),\\d+\\): error`, "gm"));
+    return [...new Set([...errors].map(([, line]) => Number(line)))];
+  };
+
+  it("every project of src has a rule in this test", () => {
+    const found = readdirSync(join(root, "src"), { recursive: true, encoding: "utf8" }).flatMap(
+      (path) => /^(.*)\/tsconfig\.json$/.exec(path.replaceAll("\\", "/"))?.[1] ?? [],
     );
-    const forbidden = others.filter((other) => !reachable(folderName).includes(other));
-    expect(refused.sort(), output).toEqual([...forbidden].sort());
+    expect(found.sort()).toEqual(projects.toSorted());
   });
 
-  it.each(pure)("%s cannot use host APIs", (folderName) => {
-    const folder = skeletonProject();
-    cpSync(join(gates, "rooms", "impure.ts"), join(folder, "src", folderName, "impure.ts"));
-    const { output } = run(folder, tsc, "-b", `src/${folderName}`);
-    const refused = [...output.matchAll(/impure\.ts\((\d+),\d+\): error/g)].map(([, line]) => `impure.ts:${line}`);
-    expect([...new Set(refused)], output).toEqual(expectedFindings(join(gates, "rooms"), "impure.ts"));
+  it.each(projects)("%s can import only its allowed folders", (project) => {
+    const refused = linesWithErrors(project, "imports.ts").map((line) => projects[line - 1]);
+    expect(refused).toEqual(projects.filter((other) => ![project, "model", ...allowed[project]!].includes(other)));
+  });
+
+  it.each(pure)("%s cannot use host APIs", (project) => {
+    const refused = linesWithErrors(project, "impure.ts").map((line) => `impure.ts:${line}`);
+    expect(refused).toEqual(expectedFindings(join(gates, "rooms"), "impure.ts"));
+  });
+
+  it("the linter keeps clocks and randomness out of every pure project", () => {
+    const { overrides } = JSON.parse(readFileSync(join(root, "biome.json"), "utf8")) as {
+      readonly overrides: readonly { readonly includes: readonly string[]; readonly plugins?: readonly string[] }[];
+    };
+    const { includes } = overrides.find(({ plugins }) => plugins?.some((path) => path.includes("determinism")))!;
+    expect(pure.filter((project) => !includes.includes(`src/${project}/**`))).toEqual([]);
   });
 });
 

@@ -6,7 +6,7 @@ import type { DescribeTask, ScenarioReference } from "../../tools/workers/search
 import { describeScenario, type ScenarioDescription } from "../../tools/workers/tasks/scenario-description.ts";
 import { WorkerLostError } from "../../tools/workers/worker-pool.ts";
 import { stepSecondsFor } from "../options/scenario-argument.ts";
-import { scenarioOf } from "../workers/load-scenario.ts";
+import { loadScenario } from "../workers/load-scenario.ts";
 
 /**
  * Describes a scenario. A user's file is described by a worker, so that foreign code never runs in the command's
@@ -17,10 +17,7 @@ export const describeReference = async (
   set: Settings,
   stepSeconds?: number,
 ): Promise<ScenarioDescription> => {
-  if (reference.kind === "id") {
-    const scenario = scenarioOf(reference.id);
-    return describeScenario({ scenario, replayId: scenario.id }, set);
-  }
+  if (reference.kind === "id") return describeScenario(await loadScenario(reference), set);
   const seconds = stepSecondsFor(reference, stepSeconds);
   const pool = searchPool(1);
   const task: DescribeTask = { kind: "describe", scenario: reference, set };

@@ -1,40 +1,18 @@
+// Finds the scenario that a command names. Each kind of scenario loads only its own code: a topic of the lab, the
+// exercises, or the simulation of Node.
 import { existsSync, statSync } from "node:fs";
 import { basename, extname, resolve } from "node:path";
-import { findScenario, scenarios } from "../../course/lab/index.ts";
-import { upgradeScenario } from "../../course/service-scenarios/replication/upgrade/upgrade.scenario.ts";
-import type { Exercise } from "../../course/textbook/exercise.setup.ts";
+import { mayBeHandIn } from "../../course/hand-ins/hand-in-text.ts";
+import { loadLabScenario, loadTopic } from "../../course/lab/load-topic.ts";
 import { isObject } from "../../model/arguments/check-argument.ts";
-import { nearest, quoteBack } from "../../model/text/nearest.ts";
 import { isSystemFile, mayBeProgram } from "../../programs/is-system-file.ts";
 import { isSystem } from "../../programs/system.ts";
 import { usage } from "../../tools/errors/cli-error.ts";
-import type { AnyScenario, RunOptions, Scenario, Setup } from "../../tools/simulator/index.ts";
-import { importUserFile, registerLoader } from "../../tools/user-files/import-user-file.ts";
+import type { AnyScenario, Scenario } from "../../tools/simulator/index.ts";
 import { isModulePath } from "../../tools/user-files/module-path.ts";
 import type { ScenarioReference } from "../../tools/workers/search-task.ts";
 import { loadWithoutGlobals } from "../../tools/workers/tasks/forbidden-globals.ts";
-
-/** A scenario and its name in replay strings. */
-export interface Loaded {
-  readonly scenario: Scenario;
-  readonly replayId: string;
-  /** The path of a user's file; absent for a scenario of the lab. */
-  readonly file?: string | undefined;
-  /** Set if the file is a hand-in. */
-  readonly exercise?: Exercise;
-  /** Whether the file describes a system of ordinary programs. */
-  readonly isSystem?: true;
-}
-
-/** The scenario with this id. If there is none, throws a usage error that suggests the most similar id. */
-export const scenarioOf = (id: string): Scenario => {
-  const found = findScenario(id);
-  if (found !== undefined) return found as unknown as Scenario;
-  const ids = (scenarios as unknown as readonly Scenario[]).map((scenario) => scenario.id);
-  const near = nearest(id, ids);
-  const hint = near === undefined ? "" : ` Did you mean "${near}"?`;
-  throw usage(`there is no scenario ${quoteBack(id)}.${hint} \`quorate lab\` lists all ${ids.length}.`);
-};
+import type { Loaded } from "../../tools/workers/tasks/loaded.ts";
 
 const looksLikeScenario = (value: unknown): boolean =>
   isObject(value) && typeof value["setup"] === "function" && ("model" in value || "id" in value);
@@ -88,15 +66,13 @@ const loadFile = async (path: string, name: string | undefined, given?: string):
   if (!statSync(full).isFile())
     throw usage(`${path} is not a file: give the path of a .ts file that exports a scenario.`);
   if (isSystemFile(full)) return (await import("../../programs/load-system.ts")).loadSystem(path, name);
-  // Scenarios of the lab need neither the exercises nor the packages that compile a file.
-  const { exerciseOf, loadHandIn } = await import("../../course/hand-ins/load-hand-in.ts");
-  const exercise = await exerciseOf(full, given);
-  if (exercise !== undefined) {
-    const { scenario, hash } = await loadHandIn(exercise, full, given);
-    return { scenario: scenario as unknown as Scenario, replayId: `file:${hash}`, file: path, exercise };
+  if (given !== undefined || mayBeHandIn(full)) {
+    const handIn = await (await import("../../course/hand-ins/load-hand-in.ts")).loadIfHandIn(path, given);
+    if (handIn !== undefined) return handIn;
   }
   if (!isModulePath(full) && extname(full) !== "")
     throw usage(`${path} is not a module: give the path of a .ts, .mts, .js or .mjs file that exports a scenario.`);
+  const { importUserFile, registerLoader } = await import("../../tools/user-files/import-user-file.ts");
   registerLoader();
   const { exports, hash } = await loadWithoutGlobals(() => importUserFile(full, basename(path)), mayBeProgram(full));
   const exported = chooseExport(exports, name, path);
@@ -106,34 +82,23 @@ const loadFile = async (path: string, name: string | undefined, given?: string):
   return { scenario, replayId: `file:${hash}`, file: path };
 };
 
-/** Finds a scenario of the lab, or loads a user's file. Errors are written for the command line. */
-export const loadScenario = async (reference: ScenarioReference): Promise<Loaded> => {
-  if (reference.kind === "file") {
-    const loaded = await loadFile(reference.path, reference.name, reference.exercise);
-    if (reference.upgradeFrom === undefined) return loaded;
-    const old = loaded.isSystem ? loaded : await loadFile(reference.upgradeFrom.path, reference.upgradeFrom.name);
-    if (old.isSystem)
-      throw usage("--upgrade-from is for state machines: upgrade a program with sim.stop and sim.start.");
-    const scenario = upgradeScenario(old.scenario as unknown as AnyScenario, loaded.scenario as unknown as AnyScenario);
-    return { ...loaded, scenario: scenario as unknown as Scenario, replayId: `${loaded.replayId} ${old.replayId}` };
-  }
-  const scenario = scenarioOf(reference.id);
-  return { scenario, replayId: scenario.id };
+const loadUpgrade = async (next: Loaded, path: string, name: string | undefined): Promise<Loaded> => {
+  const old = isSystemFile(next.file!) ? next : await loadFile(path, name);
+  if (isSystemFile(old.file!))
+    throw usage("--upgrade-from is for state machines: upgrade a program with sim.stop and sim.start.");
+  const { upgradeScenario } = await import("../../course/service-scenarios/replication/upgrade/upgrade.scenario.ts");
+  const scenario = upgradeScenario(old.scenario as unknown as AnyScenario, next.scenario as unknown as AnyScenario);
+  return { ...next, scenario: scenario as unknown as Scenario, replayId: `${next.replayId} ${old.replayId}` };
 };
 
-/**
- * Freezing messages costs time, so it is done only for a user's file. The lab's scenarios don't need it, because the
- * conformance suite shows that they never change a sent message.
- */
-export const lawsFor = ({ file }: Loaded): Pick<RunOptions, "laws"> =>
-  file === undefined ? { laws: { rebuild: false, freeze: false } } : {};
-
-/** The scenario with the id that its replay strings need. */
-export const asReplayable = ({ scenario, replayId }: Loaded): AnyScenario =>
-  ({ ...scenario, id: replayId }) as unknown as AnyScenario;
-
-/** The properties of a scenario. Throws a usage error if there are none: nothing could be checked. */
-export const statedProperties = ({ id }: Scenario, { properties }: Setup): Setup["properties"] => {
-  if (Array.isArray(properties) && properties.length > 0) return properties;
-  throw usage(`the scenario ${id} states no property: add one to the \`properties\` of its setup.`);
+/** Finds a scenario of the lab, or loads a user's file. Errors are written for the command line. */
+export const loadScenario = async (reference: ScenarioReference): Promise<Loaded> => {
+  if (reference.kind === "id") {
+    const { id } = reference;
+    const scenario = (await loadLabScenario(id)) as unknown as Scenario;
+    return { scenario, replayId: id, example: (await loadTopic(id))?.examples?.[id] };
+  }
+  const { path, name, exercise, upgradeFrom } = reference;
+  const loaded = await loadFile(path, name, exercise);
+  return upgradeFrom === undefined ? loaded : loadUpgrade(loaded, upgradeFrom.path, upgradeFrom.name);
 };

@@ -1,48 +1,5 @@
-// The program of each real process. It loads a scenario, connects to the relay, and runs the node that the relay
-// assigns to it.
-import { once } from "node:events";
-import { connect, type Socket } from "node:net";
-import { createInterface } from "node:readline";
-import { failureOf } from "../../tools/errors/cli-error.ts";
-import { FrameWriter, frameBytesMax, readFrames } from "../../tools/real-processes/frame-socket.ts";
-import { ProcessHost } from "../../tools/real-processes/process-host.ts";
-import { inputOf } from "../../tools/real-processes/real-setup.ts";
-import type { Command, Greeting, Invitation, Report } from "../../tools/real-processes/relay-protocol.ts";
-import { prepareJob } from "./prepare-job.ts";
+// The program of each real process.
+import { serveRelay } from "../../tools/real-processes/serve-relay.ts";
+import { type ProcessJob, prepareJob } from "./prepare-job.ts";
 
-const open = async ({ port, token }: Invitation, carries: Greeting["carries"]): Promise<Socket> => {
-  // Without the relay there is nothing left to do.
-  const socket = connect(port, "127.0.0.1").on("close", () => process.exit());
-  await once(socket, "connect");
-  socket.on("error", () => undefined);
-  const writer = new FrameWriter<Greeting>(socket);
-  writer.add({ token, carries });
-  await writer.flush();
-  return socket;
-};
-
-const serve = async (invitation: Invitation): Promise<void> => {
-  const prepared = await prepareJob(invitation.job);
-  const reports = new FrameWriter<Report>(await open(invitation, "reports"));
-  let host: ProcessHost | undefined;
-  readFrames(await open(invitation, "commands"), frameBytesMax, (value) => {
-    const command = value as Command;
-    if (command.kind === "boot") host = new ProcessHost(inputOf(prepared, command.source), command, reports);
-    else if (command.kind !== "stop") host?.receive(command);
-    else {
-      host?.stop();
-      host = undefined;
-      reports.add({ kind: "stopped" });
-      void reports.flush();
-    }
-  });
-};
-
-// The relay shows the last lines of a process that ends unexpectedly.
-process.on("uncaughtException", (thrown) => {
-  const { message, exitCode } = failureOf(thrown);
-  process.stderr.write(`${message}\n`, () => process.exit(exitCode));
-});
-
-const [line] = await once(createInterface(process.stdin), "line");
-await serve(JSON.parse(line as string) as Invitation);
+await serveRelay((job) => prepareJob(job as ProcessJob));

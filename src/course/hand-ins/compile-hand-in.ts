@@ -4,9 +4,10 @@ import vm from "node:vm";
 import type { Plugin } from "esbuild";
 import { isError } from "../../model/plain/realm.ts";
 import { withEsbuild } from "../../tools/user-files/esbuild-service.ts";
+import { handInScript } from "../../tools/workers/hand-in-script.ts";
 import type { HandInExports } from "../lab/exercises/hand-in.ts";
 import { evaluateHandIn, importRule, type TopLevel } from "../lab/exercises/toolkit.ts";
-import { handInScript, handInText } from "./hand-in-text.ts";
+import { handInText } from "./hand-in-text.ts";
 
 /** A hand-in that is ready to run. */
 export interface CompiledHandIn {

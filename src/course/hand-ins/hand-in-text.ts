@@ -1,8 +1,5 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { shownEncoding } from "../../service/host/files/text-encoding.ts";
-
-/** The name of a compiled hand-in in stack traces. */
-export const handInScript = "compiled-hand-in";
 
 /** A larger file is not treated as a hand-in. */
 export const handInBytesMax = 1_000_000;
@@ -12,3 +9,7 @@ export const handInText = (path: string): string => {
   const bytes = readFileSync(path);
   return new TextDecoder(shownEncoding(bytes) ?? "utf-8").decode(bytes);
 };
+
+/** False only for a file that is not a hand-in. Unlike `exerciseOf`, this check needs none of the exercises. */
+export const mayBeHandIn = (path: string): boolean =>
+  statSync(path).size <= handInBytesMax && /const\s+exercise/.test(handInText(path));

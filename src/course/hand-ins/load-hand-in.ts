@@ -2,16 +2,18 @@ import { realpathSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { usage } from "../../tools/errors/cli-error.ts";
 import { sourceHash } from "../../tools/package/source-hash.ts";
-import type { AnyScenario } from "../../tools/simulator/index.ts";
+import type { AnyScenario, Scenario } from "../../tools/simulator/index.ts";
 import { hashOfProgram } from "../../tools/user-files/build-bundle.ts";
 import { loadError } from "../../tools/user-files/load-error.ts";
 import { isModulePath } from "../../tools/user-files/module-path.ts";
-import { handInScenario, stackOf } from "../lab/exercises/hand-in.ts";
+import type { Loaded } from "../../tools/workers/tasks/loaded.ts";
+import { handInScenario, selectedTest, stackOf } from "../lab/exercises/hand-in.ts";
 import { findExercise } from "../lab/exercises/index.ts";
 import { withoutVariables } from "../lab/exercises/without-variables.ts";
 import { declaredExercise, type Exercise } from "../textbook/exercise.setup.ts";
 import { closedRealm } from "./closed-realm.ts";
 import { compileHandIn } from "./compile-hand-in.ts";
+import { exerciseError } from "./exercise-error.ts";
 import { handInBytesMax, handInText } from "./hand-in-text.ts";
 import { loadExercise } from "./load-exercise.ts";
 
@@ -50,4 +52,18 @@ export const loadHandIn = async (
   } catch (thrown) {
     throw loadError(basename(path), thrown);
   }
+};
+
+/** A hand-in as searches need it; undefined for another file. `given` is the value of `--exercise`. */
+export const loadIfHandIn = async (path: string, given: string | undefined): Promise<Loaded | undefined> => {
+  const exercise = await exerciseOf(path, given);
+  if (exercise === undefined) return undefined;
+  const { scenario, hash } = await loadHandIn(exercise, path, given);
+  return {
+    scenario: scenario as unknown as Scenario,
+    replayId: `file:${hash}`,
+    file: path,
+    exploration: { set: { stage: "exhaustive" }, boundsOf: (parameters) => selectedTest(exercise, parameters).bounds },
+    errorOf: (thrown) => exerciseError(thrown, path, given),
+  };
 };

@@ -1,97 +1,64 @@
 import type { AnyScenario, Mutant } from "../../tools/simulator/index.ts";
-import { pbftMutants } from "../service-scenarios/pbft/known-bugs.ts";
-import { pbftScenario } from "../service-scenarios/pbft/register.scenario.ts";
-import { raftMutants } from "../service-scenarios/raft/known-bugs.ts";
-import { raftScenarios } from "../service-scenarios/raft/scenarios/index.ts";
-import { raftCourse } from "../service-scenarios/raft/scripted/course/index.ts";
-import { couldTheseLogsBe } from "../service-scenarios/raft/scripted/log-picture.ts";
-import { serviceMutants } from "../service-scenarios/replication/known-bugs.ts";
-import { storeMutants } from "../service-scenarios/store/known-bugs.ts";
-import { serviceScenarios } from "../service-scenarios/store/scenarios.ts";
-import { broadcastMutants, broadcastScenarios } from "../textbook/broadcast/scenarios.ts";
-import { byzantineMutants, byzantineScenarios } from "../textbook/byzantine/scenarios.ts";
-import { clocksMutants, clocksScenarios } from "../textbook/clocks/scenarios.ts";
-import { commitMutants, commitScenarios } from "../textbook/commit/scenarios.ts";
-import { figure2Mutants } from "../textbook/consensus/raft/known-bugs.ts";
-import { consensusMutants, consensusScenarios } from "../textbook/consensus/scenarios.ts";
-import { convergenceMutants, convergenceScenarios } from "../textbook/convergence/scenarios.ts";
-import { detectorsMutants, detectorsScenarios } from "../textbook/detectors/scenarios.ts";
-import { electionMutants, electionScenarios } from "../textbook/election/scenarios.ts";
-import { fallaciesScenarios } from "../textbook/fallacies/scenarios.ts";
-import { generalsMutants, generalsScenarios } from "../textbook/generals/scenarios.ts";
-import { linksMutants, linksScenarios } from "../textbook/links/scenarios.ts";
-import { membershipMutants, membershipScenarios } from "../textbook/membership/scenarios.ts";
-import { modelsScenarios } from "../textbook/models/scenarios.ts";
-import { mutexMutants, mutexScenarios } from "../textbook/mutex/scenarios.ts";
-import { registersMutants, registersScenarios } from "../textbook/registers/scenarios.ts";
-import { replicationMutants, replicationScenarios } from "../textbook/replication/scenarios.ts";
-import { rpcMutants } from "../textbook/rpc/known-bugs.ts";
-import { rpcScenarios } from "../textbook/rpc/scenarios.ts";
-import { shardingMutants, shardingScenarios } from "../textbook/sharding/scenarios.ts";
-import { snapshotsMutants, snapshotsScenarios } from "../textbook/snapshots/scenarios.ts";
-import { transactionsMutants, transactionsScenarios } from "../textbook/transactions/scenarios.ts";
-import { replicatedLogScenario } from "./catalog/replicated-log.scenario.ts";
+import type { Topic } from "./topic.ts";
+import { broadcastTopic } from "./topics/broadcast.ts";
+import { byzantineTopic } from "./topics/byzantine.ts";
+import { clocksTopic } from "./topics/clocks.ts";
+import { commitTopic } from "./topics/commit.ts";
+import { consensusTopic } from "./topics/consensus.ts";
+import { convergenceTopic } from "./topics/convergence.ts";
+import { detectorsTopic } from "./topics/detectors.ts";
+import { electionTopic } from "./topics/election.ts";
+import { fallaciesTopic } from "./topics/fallacies.ts";
+import { generalsTopic } from "./topics/generals.ts";
+import { linksTopic } from "./topics/links.ts";
+import { membershipTopic } from "./topics/membership.ts";
+import { modelsTopic } from "./topics/models.ts";
+import { mutexTopic } from "./topics/mutex.ts";
+import { raftTopic } from "./topics/raft.ts";
+import { registersTopic } from "./topics/registers.ts";
+import { replicationTopic } from "./topics/replication.ts";
+import { rpcTopic } from "./topics/rpc.ts";
+import { serviceTopic } from "./topics/service.ts";
+import { shardingTopic } from "./topics/sharding.ts";
+import { snapshotsTopic } from "./topics/snapshots.ts";
+import { transactionsTopic } from "./topics/transactions.ts";
+
+/** The topics of the lab, in the order of the textbook. */
+export const topics: readonly Topic[] = [
+  linksTopic,
+  fallaciesTopic,
+  modelsTopic,
+  rpcTopic,
+  generalsTopic,
+  clocksTopic,
+  snapshotsTopic,
+  detectorsTopic,
+  electionTopic,
+  mutexTopic,
+  membershipTopic,
+  broadcastTopic,
+  registersTopic,
+  replicationTopic,
+  consensusTopic,
+  serviceTopic,
+  byzantineTopic,
+  commitTopic,
+  transactionsTopic,
+  shardingTopic,
+  convergenceTopic,
+];
 
 /** The lab: every scenario, in the order of the textbook. */
-export const scenarios: readonly AnyScenario[] = [
-  ...linksScenarios,
-  ...fallaciesScenarios,
-  ...modelsScenarios,
-  ...rpcScenarios,
-  ...generalsScenarios,
-  ...clocksScenarios,
-  ...snapshotsScenarios,
-  ...detectorsScenarios,
-  ...electionScenarios,
-  ...mutexScenarios,
-  ...membershipScenarios,
-  ...broadcastScenarios,
-  ...registersScenarios,
-  ...replicationScenarios,
-  ...consensusScenarios,
-  ...raftScenarios,
-  replicatedLogScenario,
-  ...serviceScenarios,
-  ...byzantineScenarios,
-  pbftScenario,
-  ...commitScenarios,
-  ...transactionsScenarios,
-  ...shardingScenarios,
-  ...convergenceScenarios,
-];
+export const scenarios: readonly AnyScenario[] = topics.flatMap((topic) => topic.scenarios);
 
 /** The known bugs of all protocol families, and a few harmless changes. */
-export const mutants: readonly Mutant[] = [
-  ...linksMutants,
-  ...rpcMutants,
-  ...generalsMutants,
-  ...clocksMutants,
-  ...snapshotsMutants,
-  ...detectorsMutants,
-  ...electionMutants,
-  ...mutexMutants,
-  ...membershipMutants,
-  ...broadcastMutants,
-  ...registersMutants,
-  ...replicationMutants,
-  ...consensusMutants,
-  ...figure2Mutants,
-  ...raftMutants,
-  ...serviceMutants,
-  ...storeMutants,
-  ...byzantineMutants,
-  ...pbftMutants,
-  ...commitMutants,
-  ...transactionsMutants,
-  ...shardingMutants,
-  ...convergenceMutants,
-];
+export const mutants: readonly Mutant[] = topics.flatMap((topic) => topic.mutants ?? []);
 
 /**
  * Further Raft scenarios, each with a single purpose: the lessons of a course, and a search for a run that ends in
  * given logs.
  */
-export const raftExercises: readonly AnyScenario[] = [...raftCourse, couldTheseLogsBe];
+export const raftExercises: readonly AnyScenario[] = raftTopic.scenarios;
 
 /** Finds a scenario by its id, in the lab or among the Raft exercises. Returns undefined if there is none. */
 export const findScenario = (id: string): AnyScenario | undefined =>

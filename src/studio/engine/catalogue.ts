@@ -1,4 +1,4 @@
-import { bugsOf, type ChangedRule } from "../../course/lab/catalog/bugs.ts";
+import { bugsOf } from "../../course/lab/catalog/bugs.ts";
 import { describeStep, modelsAround } from "../../course/lab/catalog/claimed-models.ts";
 import { timedExamples } from "../../course/lab/examples/all-examples.ts";
 import { findScenario } from "../../course/lab/index.ts";
@@ -9,6 +9,7 @@ import type { LessonText } from "../../course/lab/syllabus/lesson-text.ts";
 import type { SystemModel } from "../../model/index.ts";
 import type { Lesson } from "../../tools/lesson-engine/index.ts";
 import { exampleTitle } from "../../tools/reports/examples/run-example.ts";
+import type { ChangedRule } from "../../tools/reports/known-bug.ts";
 import { storiesOf } from "../../tools/reports/story.ts";
 import {
   type AnyScenario,

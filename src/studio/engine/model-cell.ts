@@ -1,6 +1,7 @@
-import { expectationOf, theoryText } from "../../course/lab/catalog/theory.ts";
+import { storedRunOf } from "../../course/lab/catalog/refutations.ts";
+import { expectationOf, type Finding, findingOf, theoryText } from "../../course/lab/catalog/theory.ts";
 import type { SystemModel } from "../../model/index.ts";
-import { decideLabCell, type Finding, findingOf } from "../../tools/reports/cell.ts";
+import { decideCell } from "../../tools/reports/cell.ts";
 import type { AnyScenario, Prepared } from "../../tools/simulator/index.ts";
 import { titleOf } from "./property-title.ts";
 
@@ -27,11 +28,17 @@ const shrinkRunsMax = 100;
 
 /** Searches a few random runs for a violation. If they find none, tries the stored counterexample. */
 export const cellFor = (prepared: Prepared, code: string, isOver: () => boolean): ModelCell => {
+  const scenario = prepared.scenario as unknown as AnyScenario;
   const options = { runs: runsMax, shrinkRunsMax, code, expired: isOver };
-  const { outcome, runs, deciding, neverFaulty } = decideLabCell(prepared, options, 0);
+  const { outcome, runs, deciding, neverFaulty } = decideCell(
+    prepared,
+    options,
+    0,
+    storedRunOf(scenario, prepared.model),
+  );
   if (outcome === "violated")
     return { finding: outcome, runs, violates: titleOf(deciding!), replay: deciding!.replay!, remark: "" };
-  const expectation = expectationOf(prepared.scenario as unknown as AnyScenario, prepared.model);
+  const expectation = expectationOf(scenario, prepared.model);
   const remark = [theoryText(expectation), neverFaulty.length === 0 ? "" : `Never faulty: ${neverFaulty.join(", ")}.`];
   const finding = findingOf(deciding === undefined ? "unknown" : outcome, expectation);
   return { finding, runs, violates: "", replay: "", remark: remark.join(" ").trim() };

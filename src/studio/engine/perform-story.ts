@@ -1,11 +1,11 @@
 import { timedExamples } from "../../course/lab/examples/all-examples.ts";
-import type { TimedExample } from "../../course/textbook/timed-example.setup.ts";
 import { narrated } from "../../tools/reports/examples/narrated.ts";
 import { exampleTitle, runExample } from "../../tools/reports/examples/run-example.ts";
 import { traceOf } from "../../tools/reports/run-trace.ts";
 import { storiesOf } from "../../tools/reports/story.ts";
 import { type AnyScenario, prepare, runStory, type Scenario, type StoryResult } from "../../tools/simulator/index.ts";
 import { runSteps } from "../../tools/simulator/replay/scripted-run.ts";
+import type { TimedExample } from "../../tools/simulator/scenario/timed-example.ts";
 import { countedAs } from "../../tools/trace/index.ts";
 import { hashText, observed, type PerformedRun } from "./perform-run.ts";
 import { recordedRun } from "./recorded-run.ts";

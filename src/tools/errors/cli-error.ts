@@ -1,5 +1,4 @@
 import { errorText } from "../../service/host/error-text.ts";
-import { isAccessRefusal } from "../../service/replication/access-control.ts";
 import { exitFault, exitMissing, exitStorage, exitUnavailable, exitUsage } from "./exit-code.ts";
 
 /** Ends the command with one sentence and an exit code. */
@@ -76,8 +75,6 @@ const exitCodeOfError = (error: Error): number | undefined => {
   // Running out of file descriptors is temporary, whichever operation failed.
   if ([code, codeOf(error.cause)].some((each) => each === "EMFILE" || each === "ENFILE")) return exitUnavailable;
   if (typeof code !== "string") return undefined;
-  // If access was refused, a retry does not help.
-  if (code === "OPERATOR" && isAccessRefusal((error as { readonly why?: unknown }).why)) return exitUsage;
   return exitCodesByCause.get(`${code} ${codeOf(error.cause)}`) ?? exitCodes.get(code);
 };
 

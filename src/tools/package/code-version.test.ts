@@ -1,8 +1,8 @@
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { afterAll, describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 import { codeHash, codeParts, codeVersion } from "./code-version.ts";
 
 const sources = fileURLToPath(new URL("../../", import.meta.url));
@@ -58,6 +58,8 @@ describe("the code version", () => {
       "tools/simulator/index.ts",
       "course/textbook/links/perfect-link.ts",
       "tools/workers/tasks/forbidden-globals.ts",
+      "cli/workers/load-scenario.ts",
+      "course/lab/topics/links.ts",
       "entries/quorate.ts",
       "course/service-scenarios/raft/known-bugs.ts",
     ])
@@ -91,8 +93,10 @@ describe("the code version", () => {
     expect(names.filter((name) => !/Views$|^type |^$/.test(name))).toEqual([]);
   });
 
-  it("the code version lists only paths that exist", () => {
-    expect(codeParts.filter((part) => !existsSync(join(sources, part)))).toEqual([]);
+  it.each(["tools/explorer", "entries/model.ts"])("there is no code version, and so no build, without %s", (part) => {
+    renameSync(join(copy, part), join(copy, "moved"));
+    onTestFinished(() => renameSync(join(copy, "moved"), join(copy, part)));
+    expect(() => codeHash(copy)).toThrow(join(copy, part));
   });
 
   it("the code version covers the transitive imports of its parts, except for presentation and host code", () => {
@@ -100,7 +104,7 @@ describe("the code version", () => {
     const outside = (starts: readonly string[]): string[] => [...reached(starts)].filter((module) => !isPart(module));
     const isPure = (room: string): boolean => room !== "programs";
     for (const module of outside(rooms.filter(isPure).flatMap(modulesIn)))
-      expect(relative(sources, module)).toMatch(/^tools.(trace|lesson-engine)\b/);
+      expect(relative(sources, module)).toMatch(/^tools.(trace|lesson-engine|reports)\b/);
     const files = codeParts.filter((part) => part.endsWith(".ts")).map((part) => join(sources, part));
     for (const module of outside([...files, ...rooms.flatMap(modulesIn)]))
       expect(relative(sources, module)).toMatch(/^(tools|course.hand-ins|service.host)\b/);

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { builtFile } from "./built-files.ts";
 import { readSource, sourceHash } from "./source-hash.ts";
@@ -8,10 +8,14 @@ import { readSource, sourceHash } from "./source-hash.ts";
  * files import, and how a scenario is found, loaded, limited and replayed. All else only displays runs.
  */
 export const codeParts: readonly string[] = [
+  "cli/workers/load-scenario.ts",
   "course/lab/catalog",
   "course/lab/examples",
   "course/lab/exercises",
   "course/lab/index.ts",
+  "course/lab/load-topic.ts",
+  "course/lab/topic.ts",
+  "course/lab/topics",
   "course/service-scenarios",
   "course/textbook",
   "entries/check.ts",
@@ -50,8 +54,7 @@ export const codeParts: readonly string[] = [
   "tools/user-files/require-hooks.ts",
   "tools/user-files/resolve-module.ts",
   "tools/workers/tasks/forbidden-globals.ts",
-  "cli/workers/load-scenario.ts",
-  "cli/options/mutant-argument.ts",
+  "tools/workers/tasks/loaded.ts",
   "tools/workers/tasks/replay-search.ts",
 ];
 
@@ -60,7 +63,6 @@ const isCode = (name: string): boolean =>
   name.endsWith(".ts") && !/\.(test|test-d|lesson|playground|picture|views)\.ts$/.test(name);
 
 const modulesIn = (path: string): string[] => {
-  if (!existsSync(path)) return [];
   if (!statSync(path).isDirectory()) return [path];
   return readdirSync(path).flatMap((name) => {
     const inside = join(path, name);
@@ -69,7 +71,10 @@ const modulesIn = (path: string): string[] => {
   });
 };
 
-/** A hash of the sources that determine the course of a run: twelve hexadecimal digits, the same on every machine. */
+/**
+ * A hash of the sources that determine the course of a run: twelve hexadecimal digits, the same on every machine.
+ * Throws if a part is missing, which fails the build: the version would otherwise ignore the code that has moved.
+ */
 export const codeHash = (folder: string): string => {
   const sources = codeParts.flatMap((part) => modulesIn(join(folder, part))).map((path) => readSource(folder, path));
   return sourceHash(sources.sort((one, other) => (one.name < other.name ? -1 : 1)));

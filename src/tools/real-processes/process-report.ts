@@ -1,8 +1,7 @@
-import type { Loaded } from "../../cli/workers/load-scenario.ts";
-import type { KnownBug } from "../../course/lab/catalog/bugs.ts";
-import { bugReportOf } from "../../course/lab/catalog/find-bug.ts";
 import type { Verdict } from "../checkers/index.ts";
 import { type DrawnViolation, drawViolation } from "../reports/draw-violation.ts";
+import type { KnownBug } from "../reports/known-bug.ts";
+import { bugReportOf } from "../reports/known-bug.ts";
 import { hashUnknown, type ProcessesReport, type RunReport } from "../reports/reports.ts";
 import { traceOf } from "../reports/run-trace.ts";
 import type { CampaignTotals } from "../simulator/campaign/campaign-totals.ts";
@@ -14,6 +13,7 @@ import { declaredFaults } from "../simulator/faults/declared-faults.ts";
 import type { Prepared } from "../simulator/index.ts";
 import { writeTrace } from "../trace/index.ts";
 import type { RunTask } from "../workers/search-task.ts";
+import type { Loaded } from "../workers/tasks/loaded.ts";
 import type { SearchClock } from "../workers/tasks/search-clock.ts";
 import type { ProcessRunResult } from "./process-run.ts";
 

@@ -1,7 +1,6 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { type Loaded, statedProperties } from "../../cli/workers/load-scenario.ts";
-import type { KnownBug } from "../../course/lab/catalog/bugs.ts";
+import type { KnownBug } from "../reports/known-bug.ts";
 import type { RunReport } from "../reports/reports.ts";
 import { CampaignTotals } from "../simulator/campaign/campaign-totals.ts";
 import { coveringEdits, uneditedRuns } from "../simulator/campaign/fault-coverage.ts";
@@ -9,12 +8,14 @@ import type { RunSource } from "../simulator/engine/run-input.ts";
 import { crashesRecover, faultPlanOf } from "../simulator/faults/fault-plan.ts";
 import { type Prepared, runOnce } from "../simulator/index.ts";
 import type { ProcessSite, RunTask } from "../workers/search-task.ts";
-import { bugOfTask, prepareTask } from "../workers/tasks/prepare-task.ts";
+import { type Loaded, statedProperties } from "../workers/tasks/loaded.ts";
+import { prepareTask } from "../workers/tasks/prepare-task.ts";
 import { SearchClock } from "../workers/tasks/search-clock.ts";
 import { ProcessPool } from "./process-pool.ts";
 import { type Findings, processReport } from "./process-report.ts";
 import { type ProcessRunResult, runOnProcesses } from "./process-run.ts";
 import { forRealProcesses, inputOf } from "./real-setup.ts";
+import type { TaskJob } from "./relay-protocol.ts";
 
 /**
  * If the model bounds delays, the time scale is chosen so that this much real lag stays within the bound. An idle
@@ -168,10 +169,10 @@ export const searchProcesses = async (
   const whole = prepareTask(loaded, task);
   statedProperties(loaded.scenario, whole.setup);
   const prepared = forRealProcesses(whole, loaded.scenario.id);
-  const bug = bugOfTask(loaded, task);
+  const { bug } = loaded;
   const clock = new SearchClock(pulse, task.seconds);
   const { scenario, set, change, mutant } = task;
-  const job = { kind: "task", scenario, set, change, mutant, replayId: loaded.replayId } as const;
+  const job: TaskJob = { kind: "task", scenario, set, change, mutant, replayId: loaded.replayId };
   const pool = await ProcessPool.open(site.marker, job);
   const beating = setInterval(() => clock.beat(), beatMs);
   try {

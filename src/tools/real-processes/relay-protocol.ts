@@ -5,19 +5,24 @@
  */
 
 import type { Frame, Incarnation, NodeId } from "../../model/index.ts";
-import type { Parameters } from "../checkers/index.ts";
 import type { RunSource } from "../simulator/engine/run-input.ts";
 import type { Fault } from "../simulator/faults/fault.ts";
 import type { RunTask } from "../workers/search-task.ts";
 import type { TimeBase } from "./scaled-clock.ts";
 
 /**
- * What a process loads. `replayId` is the relay's, so that a process can notice if the file was edited since the relay
+ * The job of a search. `replayId` is the relay's, so that a process can notice if the file was edited since the relay
  * loaded it.
  */
-export type Job =
-  | ({ readonly kind: "task"; readonly replayId: string } & Pick<RunTask, "scenario" | "set" | "change" | "mutant">)
-  | { readonly kind: "swim group"; readonly set: Parameters };
+export interface TaskJob extends Pick<RunTask, "scenario" | "set" | "change" | "mutant"> {
+  readonly kind: "task";
+  readonly replayId: string;
+}
+
+/** What a process loads, as plain data. The program of the process interprets it. */
+export interface Job {
+  readonly kind: string;
+}
 
 /** The line that a process reads from its standard input. Arguments would show the token to other users. */
 export interface Invitation {

@@ -1,4 +1,3 @@
-import type { KnownBug } from "../../course/lab/catalog/bugs.ts";
 import type { Verdict } from "../checkers/index.ts";
 import { blackBoxesOf } from "../simulator/engine/black-box.ts";
 import type { CampaignResult, Counterexample, Prepared } from "../simulator/index.ts";
@@ -13,6 +12,7 @@ import type { Drawing, DrawnViolation } from "./draw-violation.ts";
 import { isOfUpgrade, rowsShownOfMany } from "./draw-violation.ts";
 import { drawnOptions } from "./drawn-options.ts";
 import { drawCounterexample } from "./explain/observe-run.ts";
+import type { KnownBug } from "./known-bug.ts";
 import { neverFaultyIn } from "./never-faulty.ts";
 import { type RandomSearchOptions, randomSearch } from "./random-search.ts";
 import type { RunReport } from "./reports.ts";

@@ -1,8 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { findScenario } from "../../course/lab/index.ts";
 import type { Verdict } from "../checkers/index.ts";
-import { prepare } from "../simulator/index.ts";
-import { decideLabCell, decidingVerdict, findingOf } from "./cell.ts";
+import { decidingVerdict } from "./cell.ts";
 
 const violated = (property: string, events: number): Verdict => ({
   property,
@@ -29,18 +27,5 @@ describe("the verdict that decides a cell", () => {
     const open: Verdict = { ...violated("A", 0), verdict: "unknown", strength: { by: "seeds", runs: 5 } };
     expect(decidingVerdict([open, { ...open, property: "B", verdict: "holds" }], "unknown")?.property).toBe("A");
     expect(decidingVerdict([{ ...open, verdict: "holds" }], "violated")).toBeUndefined();
-  });
-});
-
-describe("a cell of the lab", () => {
-  it("shows the stored run of a violation that needs other settings", () => {
-    const prepared = prepare(findScenario("byzantine/proof-of-work")!, {}, { network: "fair-loss" });
-    const cell = decideLabCell(prepared, { runs: 1, shrinkRunsMax: 0 }, 0);
-    expect(cell).toMatchObject({ outcome: "violated", settings: { loss: 0.9 } });
-  });
-
-  it("says holds only where theory expects it", () => {
-    const findings = (["holds", "violated", "no claim"] as const).map((expected) => findingOf("holds", { expected }));
-    expect(findings).toEqual(["holds", "not refuted", "not refuted"]);
   });
 });

@@ -1,12 +1,19 @@
 // One cell of the matrix of scenarios and system models, in `quorate matrix` and in the studio.
 
-import { type Refutation, refutationOf } from "../../course/lab/catalog/refutations.ts";
-import type { Expectation } from "../../course/lab/catalog/theory.ts";
 import { type Outcome, type Parameters, type Verdict, worst } from "../checkers/index.ts";
 import { thrownId } from "../checkers/properties/thrown-id.ts";
-import type { AnyScenario, Prepared } from "../simulator/index.ts";
+import { type AnyScenario, type Prepared, prepare } from "../simulator/index.ts";
 import { neverFaultyIn } from "./never-faulty.ts";
 import { type RandomSearchOptions, randomSearch } from "./random-search.ts";
+
+/** A run that is known to violate a property in a cell, but that a short search may miss. */
+export interface StoredRun {
+  readonly seed: number;
+  /** Settings without which the violation is impossible or too rare. */
+  readonly set: Parameters;
+  /** The property that the run must violate. */
+  readonly violates?: string;
+}
 
 export interface CellResult {
   readonly outcome: Outcome;
@@ -30,7 +37,7 @@ export const decidingVerdict = (verdicts: readonly Verdict[], outcome: Outcome):
  * Searches a cell. Once one of the scenario's properties is violated, the search makes `runsAfter` more runs and stops.
  * An exception in a handler does not end the search, because a violated property in a later run is more informative.
  */
-export const decideCell = (prepared: Prepared, options: RandomSearchOptions, runsAfter: number): CellResult => {
+const searchRandomly = (prepared: Prepared, options: RandomSearchOptions, runsAfter: number): CellResult => {
   const until = { isWanted: (property: string) => property !== thrownId, runsAfter };
   const result = randomSearch(prepared, { ...options, until });
   const { runs, verdicts } = result;
@@ -45,11 +52,15 @@ export const decideCell = (prepared: Prepared, options: RandomSearchOptions, run
 };
 
 const replayStored = (
-  { prepared, seed, set, violates }: Refutation,
+  { scenario, model }: Prepared,
+  { seed, set, violates }: StoredRun,
   options: RandomSearchOptions,
 ): CellResult | undefined => {
-  if (seed === undefined) return undefined;
-  const result = decideCell(prepared, { ...options, seed, runs: 1 }, 0);
+  const result = searchRandomly(
+    prepare(scenario as unknown as AnyScenario, set, model),
+    { ...options, seed, runs: 1 },
+    0,
+  );
   if (result.outcome !== "violated") return undefined;
   const wanted = result.verdicts.find(({ property, verdict }) => property === violates && verdict === "violated");
   return {
@@ -60,23 +71,19 @@ const replayStored = (
 };
 
 /**
- * Decides a cell of the lab with default settings. If a counterexample is stored for the cell, it is replayed when the
- * search finds no violation. If the stored counterexample must violate a particular property, it is replayed first, and
- * the search runs only if the replay shows no violation.
+ * Decides a cell. A stored run is replayed when the search finds no violation. If the stored run must violate a
+ * particular property, it is replayed first, and the search runs only if the replay shows no violation.
  */
-export const decideLabCell = (prepared: Prepared, options: RandomSearchOptions, runsAfter: number): CellResult => {
-  const stored = refutationOf(prepared.scenario as unknown as AnyScenario, prepared.model);
-  if (stored?.violates !== undefined) return replayStored(stored, options) ?? decideCell(prepared, options, runsAfter);
-  const searched = decideCell(prepared, options, runsAfter);
+export const decideCell = (
+  prepared: Prepared,
+  options: RandomSearchOptions,
+  runsAfter: number,
+  stored?: StoredRun,
+): CellResult => {
+  if (stored?.violates !== undefined)
+    return replayStored(prepared, stored, options) ?? searchRandomly(prepared, options, runsAfter);
+  const searched = searchRandomly(prepared, options, runsAfter);
   return stored === undefined || searched.outcome === "violated"
     ? searched
-    : (replayStored(stored, options) ?? searched);
+    : (replayStored(prepared, stored, options) ?? searched);
 };
-
-export type Finding = Outcome | "not refuted";
-
-/**
- * Turns "holds" into "not refuted" unless theory expects the cell to hold, since the runs may have missed a violation.
- */
-export const findingOf = (outcome: Outcome, { expected }: Expectation): Finding =>
-  outcome === "holds" && expected !== "holds" ? "not refuted" : outcome;

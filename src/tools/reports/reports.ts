@@ -1,9 +1,9 @@
-import type { BugReport } from "../../course/lab/catalog/find-bug.ts";
 import type { SystemModel } from "../../model/index.ts";
 import type { Outcome, Parameters, Strength, Verdict } from "../checkers/index.ts";
 import type { Cut, Growth, ReachResult } from "../explorer/index.ts";
 import type { AdversaryReport } from "./adversary-search.ts";
 import type { DrawnViolation } from "./draw-violation.ts";
+import type { BugReport } from "./known-bug.ts";
 import type { DrawnStory } from "./story.ts";
 
 /** The placeholder for the hash, if a search's worker was lost before its runs had ended. */

@@ -1,4 +1,3 @@
-import { timedExamples } from "../../course/lab/examples/all-examples.ts";
 import {
   type AnyScenario,
   type NumberedScene,
@@ -11,6 +10,7 @@ import {
   UsageError,
 } from "../simulator/index.ts";
 import { runSteps } from "../simulator/replay/scripted-run.ts";
+import type { TimedExample } from "../simulator/scenario/timed-example.ts";
 import { countedEvents, drawDiagram, sentenceOf } from "../trace/index.ts";
 import { narratedPart } from "../trace/view/narration.ts";
 import type { Drawing } from "./draw-violation.ts";
@@ -84,10 +84,8 @@ export const tellStory = (
   return { title, scenes, diagram, ...factsOf(prepared, result) };
 };
 
-/** Runs and draws the timed example of a scenario of the lab, as the studio shows it; undefined if it has none. */
-export const tellExample = (scenario: Scenario, drawing: Drawing, code: string): DrawnStory | undefined => {
-  const example = timedExamples[scenario.id];
-  if (example === undefined) return undefined;
+/** Runs and draws the timed example of a scenario, as the studio shows it. */
+export const tellExample = (scenario: Scenario, example: TimedExample, drawing: Drawing, code: string): DrawnStory => {
   const run = runExample(scenario as unknown as AnyScenario, example, code);
   const whole = narrated(run.result.trace!, exampleTitle, run);
   const part = narratedPart(whole);

@@ -2,6 +2,7 @@ import type { SystemModel } from "../../model/index.ts";
 import type { Parameters, Verdict } from "../checkers/index.ts";
 import type { Failure } from "../errors/cli-error.ts";
 import type { ExploreOptions } from "../explorer/index.ts";
+import type { StoredRun } from "../reports/cell.ts";
 import type { Drawing } from "../reports/draw-violation.ts";
 /* The messages between the command and its search workers: plain data. */
 import type { RunReport } from "../reports/reports.ts";
@@ -137,10 +138,8 @@ export interface CellTask extends Common {
   readonly exhaustive?: boolean;
   /** In an asynchronous model, the scenario's scheduling adversary tries first. */
   readonly adversary?: boolean;
-  /**
-   * For a scenario of the lab with default settings: if the search misses an expected violation, replay its stored run.
-   */
-  readonly usesStoredRun?: boolean;
+  /** Replayed if the search misses an expected violation. */
+  readonly storedRun?: StoredRun | undefined;
 }
 
 /** Describes a scenario. */
@@ -152,13 +151,12 @@ export interface DescribeTask {
 }
 
 /** Searches for one known bug. */
-export interface MutantTask {
+export interface MutantTask extends Common {
   readonly kind: "mutant";
   readonly mutant: string;
   readonly seconds?: number | undefined;
   /** The kind of search. */
   readonly search: "seeds" | "states" | "both";
-  readonly code: string;
   /** How to draw what is found; absent: no diagram. */
   readonly drawing?: Drawing | undefined;
 }

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { expect, it, onTestFinished } from "vitest";
-import { handInScript } from "../../course/hand-ins/hand-in-text.ts";
+import { handInScript } from "./hand-in-script.ts";
 import { whereItLoops } from "./where-it-loops.ts";
 
 const started = async (code: string): Promise<Worker> => {

@@ -1,8 +1,8 @@
 import { Session } from "node:inspector";
 import { SourceMap, type SourceMapPayload } from "node:module";
-import { handInScript } from "../../course/hand-ins/hand-in-text.ts";
 import { builtFile } from "../package/built-files.ts";
 import { sourceLineOf } from "../simulator/index.ts";
+import { handInScript } from "./hand-in-script.ts";
 
 /** Milliseconds that a worker gets to report its position. */
 const answerMsMax = 3_000;

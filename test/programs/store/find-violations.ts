@@ -4,10 +4,10 @@
  * because it reports only one violation of each property.
  */
 import { fileURLToPath } from "node:url";
-import { asReplayable } from "../../../src/cli/workers/load-scenario.ts";
 import { loadSystem } from "../../../src/programs/load-system.ts";
 import { inNewTurn } from "../../../src/programs/system-tasks.ts";
 import { prepare, runOnce } from "../../../src/tools/simulator/index.ts";
+import { asReplayable } from "../../../src/tools/workers/tasks/loaded.ts";
 
 const [name, secondsMax, ...patterns] = process.argv.slice(2);
 const cpuSeconds = (): number => (process.cpuUsage().user + process.cpuUsage().system) / 1e6;

@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { mutants } from "../../../course/lab/index.ts";
+import { findScenario, mutants } from "../../../course/lab/index.ts";
 import { exitCodeOf, exitInterrupted, exitUnknown } from "../../../tools/errors/exit-code.ts";
 import { codeVersion } from "../../../tools/package/code-version.ts";
 import { outcomeOf } from "../../../tools/reports/outcome.ts";
@@ -14,7 +14,6 @@ import type { RunTask } from "../../../tools/workers/search-task.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { search } from "../../search/search.ts";
 import { drawingOf, print, terminalOf } from "../../terminal/terminal.ts";
-import { scenarioOf } from "../../workers/load-scenario.ts";
 
 /** Known bugs with a short, clear counterexample, the best first. */
 const telling: readonly string[] = ["paxos/own-value", "register/A1"];
@@ -43,7 +42,7 @@ const taskFor = (scenario: string, mutant?: string): RunTask => ({
 });
 
 const claimText = ({ report }: Searched, terminal: Terminal): string => {
-  const { about } = scenarioOf(report.scenario);
+  const { about } = findScenario(report.scenario)!;
   const words = about === undefined ? [] : [wrapText(about, terminal.width)];
   const verdicts = verdictLines(report.verdicts, terminal);
   return [headOf(report, terminal), ...words, verdicts, effortOf(report, terminal)].join("\n\n");

@@ -1,6 +1,6 @@
-import { bugsOf } from "../../../course/lab/catalog/bugs.ts";
-import { bugReportOf } from "../../../course/lab/catalog/find-bug.ts";
+import { loadBugs } from "../../../course/lab/catalog/load-bug.ts";
 import { exitHolds } from "../../../tools/errors/exit-code.ts";
+import { bugReportOf } from "../../../tools/reports/known-bug.ts";
 import { bugListText } from "../../../tools/reports/text/bug-text.ts";
 import type { AnyScenario } from "../../../tools/simulator/index.ts";
 import type { ScenarioReference } from "../../../tools/workers/search-task.ts";
@@ -14,7 +14,7 @@ export const listBugs = async (
   json: boolean | undefined,
 ): Promise<number> => {
   const { scenario: loaded } = await loadScenario(scenario);
-  const bugs = bugsOf(loaded as unknown as AnyScenario);
+  const bugs = await loadBugs(loaded as unknown as AnyScenario);
   if (json === true) printJson({ scenario: loaded.id, bugs: bugs.map(bugReportOf) });
   else print(bugListText(command, loaded.id, bugs, terminalOf()));
   return exitHolds;

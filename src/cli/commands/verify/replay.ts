@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import type { Command } from "commander";
-import { findScenario } from "../../../course/lab/index.ts";
+import { loadScenarioIfAny } from "../../../course/lab/load-topic.ts";
 import { quoteBack } from "../../../model/text/nearest.ts";
 import { usage } from "../../../tools/errors/cli-error.ts";
 import { codeVersion } from "../../../tools/package/code-version.ts";
@@ -57,8 +57,8 @@ const readReplay = (text: string): Replay => {
 };
 
 /** The scenario of a replay string. A run of a user's file needs that file. */
-const referenceOf = (scenario: string, file: string | undefined): ScenarioReference => {
-  const isOfTheLab = findScenario(scenario) !== undefined;
+const referenceOf = async (scenario: string, file: string | undefined): Promise<ScenarioReference> => {
+  const isOfTheLab = (await loadScenarioIfAny(scenario)) !== undefined;
   if (isOfTheLab && file !== undefined)
     throw usage(`this replay string is for scenario ${scenario}: leave out the file ${file}.`);
   if (isOfTheLab) return { kind: "id", id: scenario };
@@ -77,12 +77,12 @@ const referenceOf = (scenario: string, file: string | undefined): ScenarioRefere
  * The scenario of a replay string, which may be of an upgrade. The string then names two files: the new one and the old
  * one.
  */
-const referenceWithUpgrade = (
+const referenceWithUpgrade = async (
   { scenario }: Replay,
   file: string | undefined,
   { upgradeFrom }: ReplayFlags,
-): ScenarioReference => {
-  if (!scenario.startsWith("file:")) return upgradedFrom(referenceOf(scenario, file), upgradeFrom);
+): Promise<ScenarioReference> => {
+  if (!scenario.startsWith("file:")) return upgradedFrom(await referenceOf(scenario, file), upgradeFrom);
   const [next = "", old] = scenario.split(" ");
   if (old === undefined && upgradeFrom !== undefined)
     throw usage("this replay string is not for an upgrade: leave out --upgrade-from.");
@@ -90,8 +90,8 @@ const referenceWithUpgrade = (
     throw usage(
       "this replay string is for an upgrade: pass both files, `quorate replay STRING NEW.ts --upgrade-from OLD.ts`.",
     );
-  if (old !== undefined) referenceOf(old, upgradeFrom);
-  return upgradedFrom(referenceOf(next, file), upgradeFrom);
+  if (old !== undefined) await referenceOf(old, upgradeFrom);
+  return upgradedFrom(await referenceOf(next, file), upgradeFrom);
 };
 
 const checkCode = ({ code }: Replay, anyway: boolean): void => {
@@ -112,7 +112,7 @@ export const replayInWorker = async (
 ): Promise<Searched> => {
   const parsed = readReplay(text);
   const anyway = flags.anyway ?? false;
-  const scenario = withExercise(referenceWithUpgrade(parsed, file, flags), flags.exercise);
+  const scenario = withExercise(await referenceWithUpgrade(parsed, file, flags), flags.exercise);
   checkCode(parsed, anyway);
   const { report, interrupted } = await search(
     {

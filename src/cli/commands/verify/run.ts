@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { firstSeedFor } from "../../../course/lab/catalog/bug-seeds.ts";
-import { bugNamed } from "../../../course/lab/catalog/find-bug.ts";
-import { findScenario } from "../../../course/lab/index.ts";
+import { loadBug } from "../../../course/lab/catalog/load-bug.ts";
+import { loadLabScenario, loadScenarioIfAny } from "../../../course/lab/load-topic.ts";
 import type { SystemModel } from "../../../model/index.ts";
 import { networkModels, nodeModels, timingModels } from "../../../model/index.ts";
 import { grouped } from "../../../model/text/numbers.ts";
@@ -11,9 +11,9 @@ import { codeVersion } from "../../../tools/package/code-version.ts";
 import type { Settings } from "../../../tools/reports/reference-models.ts";
 import type { RunReport } from "../../../tools/reports/reports.ts";
 import { type Shard, seedsOf } from "../../../tools/reports/shards/shard.ts";
-import { storyNamed } from "../../../tools/reports/story.ts";
 import { wrapText } from "../../../tools/reports/text/terminal-text.ts";
 import { runsToCover } from "../../../tools/simulator/campaign/fault-coverage.ts";
+import type { Scenario } from "../../../tools/simulator/index.ts";
 import { dialDefinitions, dialNames } from "../../../tools/simulator/scenario/settings.ts";
 import { watchLoadedCode } from "../../../tools/user-files/late-code.ts";
 import { defaultWorkers } from "../../../tools/workers/default-workers.ts";
@@ -33,14 +33,11 @@ import {
 import { secondsOption, wholeNumber } from "../../options/option-values.ts";
 import { checkOutputFile, writeOutputFile } from "../../options/output-file.ts";
 import { scenarioArgument, stepSecondsFor, upgradedFrom, withExercise } from "../../options/scenario-argument.ts";
-import { describeReference } from "../../search/describe-reference.ts";
 import { finishOnProcesses, finishReport } from "../../search/finish-report.ts";
 import { fileArguments } from "../../search/run-presentation.ts";
 import { search } from "../../search/search.ts";
 import { shardJson } from "../../search/shard-file.ts";
 import { complain, drawingOf } from "../../terminal/terminal.ts";
-import { scenarioOf } from "../../workers/load-scenario.ts";
-import { listBugs } from "./list-bugs.ts";
 
 /** Options of `quorate run`. */
 export interface RunFlags {
@@ -163,24 +160,29 @@ const campaignOf = (replayId: string, report: RunReport, flags: RunFlags): unkno
 };
 
 /** A search for a rare known bug begins near a seed that shows it, unless the user has chosen the runs. */
-const withSeedOfBug = (text: string, flags: RunFlags): RunFlags => {
+const withSeedOfBug = async (text: string, flags: RunFlags): Promise<RunFlags> => {
   const { bug, runs, shard, processes } = flags;
-  if (typeof bug !== "string" || findScenario(text) === undefined || (runs ?? shard ?? processes) !== undefined)
-    return flags;
-  return { ...flags, seed: firstSeedFor(bugNamed(scenarioOf(text), bug).id) };
+  if (typeof bug !== "string" || (runs ?? shard ?? processes) !== undefined) return flags;
+  const scenario = await loadScenarioIfAny(text);
+  return scenario === undefined ? flags : { ...flags, seed: firstSeedFor((await loadBug(scenario, bug)).id) };
 };
 
+/** The worker runs the simulator, so this thread imports it only for the options that need it here. */
 export const run = async (text: string, flags: RunFlags): Promise<number> => {
   for (const path of [flags.trace, flags.saveTest, flags.junit]) checkOutputFile(path);
   if (flags.timeScale !== undefined && flags.processes !== true)
     throw usage("--time-scale is for real processes: add --processes.");
   const scenario = withExercise(upgradedFrom(scenarioArgument(text), flags.upgradeFrom), flags.exercise);
-  if (flags.bug === true) return listBugs("run", scenario, flags.json);
-  // A misspelt name fails at once, without a search. The bugs of a file are known once it is loaded.
-  if (flags.bug !== undefined && scenario.kind === "id") bugNamed(scenarioOf(scenario.id), flags.bug);
-  if (typeof flags.story === "string" && scenario.kind === "id") storyNamed(scenarioOf(scenario.id), flags.story);
+  if (flags.bug === true) return (await import("./list-bugs.ts")).listBugs("run", scenario, flags.json);
+  // The worker looks at the name of a story only after its search, so a misspelt one must fail here.
+  if (typeof flags.story === "string" && scenario.kind === "id") {
+    const { storyNamed } = await import("../../../tools/reports/story.ts");
+    storyNamed((await loadLabScenario(scenario.id)) as unknown as Scenario, flags.story);
+  }
   // Describe the scenario before the search, since the user may edit the file while the search runs.
-  const described = flags.shard && (await describeReference(scenario, {}, flags.stepSeconds));
+  const described =
+    flags.shard &&
+    (await (await import("../../search/describe-reference.ts")).describeReference(scenario, {}, flags.stepSeconds));
   const file = scenario.kind === "file" ? fileArguments(text, flags) : undefined;
   const { report, interrupted, loaded } = await watchLoadedCode(() =>
     search(taskOf(scenario, flags), stepSecondsFor(scenario, flags.stepSeconds), file),
@@ -286,6 +288,6 @@ export const declareRun = (command: Command, finish: Finish): void => {
     .addHelpText("after", `${exitCodes}\n\nExample: quorate run links/perfect --nodes crash-recovery --set loss=0.3`)
     .action(async (scenario, flags) => {
       const hasSeed = command.getOptionValueSource("seed") !== "default";
-      finish(await run(scenario, hasSeed ? flags : withSeedOfBug(scenario, flags)));
+      finish(await run(scenario, hasSeed ? flags : await withSeedOfBug(scenario, flags)));
     });
 };

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { ExpectedCounterexample } from "../../../tools/simulator/index.ts";
-import { mutants, scenarios } from "../index.ts";
-import { bugNames } from "./bug-names.ts";
+import { mutants, scenarios, topics } from "../index.ts";
+
+const bugNames: { readonly [id: string]: string } = Object.assign({}, ...topics.map((topic) => topic.bugNames));
 
 const nameOf = (id: string): string => bugNames[id] ?? id.slice(id.indexOf("/") + 1);
 

@@ -1,6 +1,7 @@
 // The stored runs of the violations that theory expects.
 
 import type { SystemModel } from "../../../model/index.ts";
+import type { StoredRun } from "../../../tools/reports/cell.ts";
 import { type AnyScenario, type Prepared, prepare, runOnce, searchedSource } from "../../../tools/simulator/index.ts";
 import { scenarios } from "../index.ts";
 import { modelsAround } from "./claimed-models.ts";
@@ -19,11 +20,17 @@ export interface Refutation extends WantedRun {
 
 export const storedSeeds: { readonly [key: string]: number } = seeds;
 
-export const refutationOf = (scenario: AnyScenario, model: SystemModel): Refutation | undefined => {
+const refutationOf = (scenario: AnyScenario, model: SystemModel): Refutation | undefined => {
   const { run } = expectationOf(scenario, model);
   if (run === undefined) return undefined;
   const key = `${scenario.id} ${model.network} ${model.nodes} ${model.timing}`;
   return { ...run, key, prepared: prepare(scenario, run.set, model), seed: storedSeeds[key] };
+};
+
+/** The stored run of a cell of the lab with default settings, if it has one. */
+export const storedRunOf = (scenario: AnyScenario, model: SystemModel): StoredRun | undefined => {
+  const { seed, set = {}, violates } = refutationOf(scenario, model) ?? {};
+  return seed === undefined ? undefined : { seed, set, ...(violates !== undefined && { violates }) };
 };
 
 export const refutations = (): readonly Refutation[] =>

@@ -1,6 +1,7 @@
 // What theory expects of a scenario of the lab in each system model.
 
 import { isAtMostAsWeakAs, programOf, type SystemModel } from "../../../model/index.ts";
+import type { Outcome } from "../../../tools/checkers/index.ts";
 import { type AnyScenario, declaredFaults, type Prepared, prepare } from "../../../tools/simulator/index.ts";
 import { type Claim, claimedModels, isClaimed, isSameModel, modelsAround, oneStepBelow } from "./claimed-models.ts";
 import { theoryExceptions, type WantedRun, type Weakening } from "./theory-exceptions.ts";
@@ -93,3 +94,11 @@ export const expectationOf = (scenario: AnyScenario, model: SystemModel): Expect
   const { reason } = stronger.find(({ expected }) => expected === "violated") ?? {};
   return reason === undefined ? { expected: "no claim" } : { expected: "violated", reason };
 };
+
+export type Finding = Outcome | "not refuted";
+
+/**
+ * Turns "holds" into "not refuted" unless theory expects the cell to hold, since the runs may have missed a violation.
+ */
+export const findingOf = (outcome: Outcome, { expected }: Expectation): Finding =>
+  outcome === "holds" && expected !== "holds" ? "not refuted" : outcome;

@@ -9,8 +9,9 @@ import {
 import type { Venue } from "../../../tools/lesson-engine/playground/arena.ts";
 import type { ShownPlayground } from "../../../tools/lesson-engine/playground/clip.ts";
 import { shownPlayground, venueOf } from "../../../tools/lesson-engine/playground/venue.ts";
+import type { ChangedRule } from "../../../tools/reports/known-bug.ts";
 import { type AnyScenario, UsageError } from "../../../tools/simulator/index.ts";
-import { bugOf, type ChangedRule } from "../catalog/bugs.ts";
+import { bugOf } from "../catalog/bugs.ts";
 import { findScenario } from "../index.ts";
 import type { LessonOutline } from "./lesson-outline.ts";
 import type { LessonText } from "./lesson-text.ts";

@@ -1,4 +1,5 @@
-import { type Omissions, oneWay, type TimedExample, type TimedExamples } from "../../textbook/timed-example.setup.ts";
+import type { Omissions, TimedExample } from "../../../tools/simulator/scenario/timed-example.ts";
+import { oneWay, type TimedExamples } from "../../textbook/timed-example.setup.ts";
 
 export const replicas: NonNullable<Omissions["hides"]> = {
   "messages of Raft": ["RequestPreVote", "RequestVote", "AppendEntries", "InstallSnapshot", "ReadIndex", "ready"],

@@ -1,6 +1,6 @@
 // What the examples of Raft and Paxos leave out.
 
-import type { Omissions } from "../timed-example.setup.ts";
+import type { Omissions } from "../../../tools/simulator/scenario/timed-example.ts";
 
 type Hidden = NonNullable<Omissions["hides"]>;
 

@@ -1,4 +1,5 @@
-import { crash, detector, type TimedExample, type TimedExamples, traitor } from "../timed-example.setup.ts";
+import type { TimedExample } from "../../../tools/simulator/scenario/timed-example.ts";
+import { crash, detector, type TimedExamples, traitor } from "../timed-example.setup.ts";
 
 const acks = { acknowledgements: ['"ack"', "ack("] };
 const writeThenRead = (writer: string, reader: string, readMs = 40): TimedExample["calls"] & object => [

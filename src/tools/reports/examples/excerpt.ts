@@ -1,5 +1,5 @@
-import type { Omissions } from "../../../course/textbook/timed-example.setup.ts";
 import type { EventId, NodeId, TraceEvent } from "../../../model/index.ts";
+import type { Omissions } from "../../simulator/scenario/timed-example.ts";
 import type { TraceView } from "../../trace/index.ts";
 import { localText } from "../../trace/view/event-text.ts";
 import type { Transmission } from "./transmissions.ts";

@@ -1,4 +1,3 @@
-import type { MessageOnLink, Moment, TimedExample } from "../../../course/textbook/timed-example.setup.ts";
 import { type Choices, type EventId, edited, seeded, type Trace, type TraceEvent } from "../../../model/index.ts";
 import {
   type AfterStep,
@@ -10,6 +9,7 @@ import {
   type Setup,
   withFaults,
 } from "../../simulator/index.ts";
+import type { MessageOnLink, Moment, TimedExample } from "../../simulator/scenario/timed-example.ts";
 import { viewOf } from "../../trace/index.ts";
 import { localText } from "../../trace/view/event-text.ts";
 import type { Narration } from "../../trace/view/narration.ts";

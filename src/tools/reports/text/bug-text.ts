@@ -1,5 +1,4 @@
-import type { ChangedRule, KnownBug } from "../../../course/lab/catalog/bugs.ts";
-import type { BugReport } from "../../../course/lab/catalog/find-bug.ts";
+import type { BugReport, ChangedRule, KnownBug } from "../known-bug.ts";
 import { type Terminal, wrapText } from "./terminal-text.ts";
 
 const marked = (mark: "-" | "+", text: string): readonly string[] =>

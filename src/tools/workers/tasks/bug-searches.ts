@@ -1,9 +1,9 @@
-import { asReplayable, type Loaded } from "../../../cli/workers/load-scenario.ts";
-import type { KnownBug } from "../../../course/lab/catalog/bugs.ts";
 import { thrownId } from "../../checkers/properties/thrown-id.ts";
 import type { ExploreOptions } from "../../explorer/index.ts";
+import type { KnownBug } from "../../reports/known-bug.ts";
 import { type Prepared, prepare, type StateSearch } from "../../simulator/index.ts";
 import type { ExploreTask } from "../search-task.ts";
+import { asReplayable, type Loaded } from "./loaded.ts";
 import { searchesDefault, searchOptions } from "./mutant-states.ts";
 
 /** One exhaustive search for a known bug. */

@@ -1,9 +1,9 @@
-import { asReplayable, type Loaded, lawsFor } from "../../../cli/workers/load-scenario.ts";
 import { keepUndecided } from "../../explorer/index.ts";
-import { decideCell, decideLabCell } from "../../reports/cell.ts";
+import { decideCell } from "../../reports/cell.ts";
 import type { CellReport } from "../../reports/reports.ts";
 import { type CampaignOptions, type Prepared, prepare } from "../../simulator/index.ts";
 import type { CellTask, SearchNote } from "../search-task.ts";
+import { asReplayable, type Loaded, lawsFor } from "./loaded.ts";
 import { notingViolations } from "./note-violations.ts";
 import { noteOf } from "./run-search.ts";
 import { SearchClock } from "./search-clock.ts";
@@ -57,8 +57,12 @@ export const searchCell = (
     code: task.code,
   };
   const noted = { ...options, ...notingViolations(options, prepared, known, note) };
-  const decide = task.usesStoredRun === true ? decideLabCell : decideCell;
-  const { outcome, runs, verdicts, deciding, settings, neverFaulty } = decide(prepared, noted, runsAfterFirst);
+  const { outcome, runs, verdicts, deciding, settings, neverFaulty } = decideCell(
+    prepared,
+    noted,
+    runsAfterFirst,
+    task.storedRun,
+  );
   return {
     scenario: loaded.scenario.id,
     model: prepared.model,

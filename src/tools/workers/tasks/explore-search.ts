@@ -1,6 +1,3 @@
-import type { Loaded } from "../../../cli/workers/load-scenario.ts";
-import { bugNamed, bugReportOf } from "../../../course/lab/catalog/find-bug.ts";
-import { selectedTest } from "../../../course/lab/exercises/hand-in.ts";
 import type { Verdict } from "../../checkers/index.ts";
 import { thrownId } from "../../checkers/properties/thrown-id.ts";
 import {
@@ -19,6 +16,7 @@ import { findChangedMessage } from "../../reports/changed-messages.ts";
 import type { DrawnViolation } from "../../reports/draw-violation.ts";
 import { drawViolation } from "../../reports/draw-violation.ts";
 import { observeExplored } from "../../reports/explain/observe-run.ts";
+import { bugReportOf } from "../../reports/known-bug.ts";
 import { missesBug } from "../../reports/outcome.ts";
 import type { ReferenceModel } from "../../reports/reference-models.ts";
 import type { ExploreReport } from "../../reports/reports.ts";
@@ -26,8 +24,9 @@ import { type Prepared, UsageError } from "../../simulator/index.ts";
 import { withViolation, writeTrace } from "../../trace/index.ts";
 import { type ExploreTask, pulseGenerated, pulseOpen, type SearchNote } from "../search-task.ts";
 import { bugSearches } from "./bug-searches.ts";
+import type { Loaded } from "./loaded.ts";
 import { makingWorkloads, WorkloadsError } from "./making-workloads.ts";
-import { bugOfTask, prepareTask } from "./prepare-task.ts";
+import { prepareTask } from "./prepare-task.ts";
 import { noteOf } from "./run-search.ts";
 import { SearchClock } from "./search-clock.ts";
 
@@ -154,8 +153,8 @@ const withoutWorkloads = (
 });
 
 /** Runs the searches for a bug until one finds it. If none does, reports the one with the most states. */
-const searchBug = (loaded: Loaded, task: ExploreTask, name: string, clock: SearchClock, pulse: Int32Array) => {
-  const bug = bugNamed(loaded.scenario, name);
+const searchBug = (loaded: Loaded, task: ExploreTask, clock: SearchClock, pulse: Int32Array) => {
+  const bug = loaded.bug!;
   let report: ExploreReport | undefined;
   for (const { prepared, stages, options } of bugSearches(loaded, bug, task)) {
     const next = searchPrepared(loaded, prepared, { ...task, stages }, options, clock, pulse);
@@ -164,7 +163,7 @@ const searchBug = (loaded: Loaded, task: ExploreTask, name: string, clock: Searc
   }
   if (report === undefined)
     throw new UsageError(
-      `no exhaustive search can find ${name}: try \`quorate run ${loaded.scenario.id} --bug ${name}\``,
+      `no exhaustive search can find ${bug.name}: try \`quorate run ${loaded.scenario.id} --bug ${bug.name}\``,
     );
   return report;
 };
@@ -176,10 +175,7 @@ export const searchStates = (
   pulse: Int32Array,
   note: (note: SearchNote) => void,
 ): ExploreReport => {
-  const prepared = prepareTask(
-    loaded,
-    loaded.exercise === undefined ? task : { ...task, set: { stage: "exhaustive", ...task.set } },
-  );
+  const prepared = prepareTask(loaded, { ...task, set: { ...loaded.exploration?.set, ...task.set } });
   const before = noteOf(loaded, prepared);
   note(before);
   const violated = new Map<string, { readonly property: string; readonly clause: string }>();
@@ -189,12 +185,12 @@ export const searchStates = (
     note({ ...before, violated: [...violated.values()] });
   };
   const clock = new SearchClock(pulse, task.seconds);
-  const bounds = loaded.exercise && selectedTest(loaded.exercise, prepared.parameters).bounds;
+  const bounds = loaded.exploration?.boundsOf(prepared.parameters);
   const report =
     task.bug === undefined
       ? searchPrepared(loaded, prepared, task, { ...bounds, onViolation }, clock, pulse)
-      : searchBug(loaded, task, task.bug, clock, pulse);
-  const bug = bugOfTask(loaded, { mutant: task.bug ?? task.mutant });
+      : searchBug(loaded, task, clock, pulse);
+  const { bug } = loaded;
   if (bug === undefined) return report;
   const withBug = { ...report, bug: bugReportOf(bug) };
   // A search for a goal asks whether the goal is reachable, not whether a property holds.

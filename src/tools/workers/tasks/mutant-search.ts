@@ -1,5 +1,3 @@
-import { mutantOf } from "../../../cli/options/mutant-argument.ts";
-import { asReplayable, loadScenario } from "../../../cli/workers/load-scenario.ts";
 import type { DrawnViolation } from "../../reports/draw-violation.ts";
 import { drawCounterexample } from "../../reports/explain/observe-run.ts";
 import type { MutantReport } from "../../reports/reports.ts";
@@ -15,6 +13,7 @@ import {
   shrink,
 } from "../../simulator/index.ts";
 import type { MutantTask } from "../search-task.ts";
+import { asReplayable, type Loaded } from "./loaded.ts";
 import { searchMutantStates } from "./mutant-states.ts";
 import { SearchClock } from "./search-clock.ts";
 
@@ -62,9 +61,8 @@ const drawn = (prepared: Prepared, shrunk: Counterexample, task: MutantTask): Dr
 };
 
 /** Searches for one known bug with random seeds. */
-export const searchMutant = async (task: MutantTask, pulse: Int32Array): Promise<MutantReport> => {
-  const mutant = mutantOf(task.mutant);
-  const loaded = await loadScenario({ kind: "id", id: mutant.scenario });
+export const searchMutant = (loaded: Loaded, task: MutantTask, pulse: Int32Array): MutantReport => {
+  const mutant = loaded.bug!;
   const { rules, parameters = {}, model = {} } = mutant;
   const prepared = prepare(asReplayable(loaded), parameters, model, { rules, mutant: mutant.id });
   const clock = new SearchClock(pulse, task.seconds, shrinkTime);

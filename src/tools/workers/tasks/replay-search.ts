@@ -1,6 +1,4 @@
 import { basename } from "node:path";
-import { asReplayable, type Loaded } from "../../../cli/workers/load-scenario.ts";
-import { bugNamed, bugReportOf } from "../../../course/lab/catalog/find-bug.ts";
 import type { Trace } from "../../../model/index.ts";
 import type { Verdict } from "../../checkers/index.ts";
 import { usage } from "../../errors/cli-error.ts";
@@ -10,6 +8,7 @@ import type { DrawnViolation } from "../../reports/draw-violation.ts";
 import { drawViolation, rowsShownOfOne } from "../../reports/draw-violation.ts";
 import { drawnOptions } from "../../reports/drawn-options.ts";
 import { observeSimulated } from "../../reports/explain/observe-run.ts";
+import { bugReportOf } from "../../reports/known-bug.ts";
 import type { RunReport } from "../../reports/reports.ts";
 import { withBoxCaveats } from "../../simulator/campaign/box-verdict.ts";
 import { blackBoxesOf } from "../../simulator/engine/black-box.ts";
@@ -29,6 +28,7 @@ import { withoutUnfairVerdicts } from "../../simulator/scenario/fairness.ts";
 import { neverCheckedClause } from "../../simulator/scenario/never-checked.ts";
 import { withViolation, writeTrace } from "../../trace/index.ts";
 import type { ReplayTask, SearchNote } from "../search-task.ts";
+import { asReplayable, type Loaded } from "./loaded.ts";
 import { noteOf } from "./run-search.ts";
 import { SearchClock } from "./search-clock.ts";
 
@@ -50,7 +50,7 @@ const checkUnchanged = ({ replayId }: Loaded, { scenario, replay, anyway }: Repl
 
 const prepareReplay = (loaded: Loaded, { replay }: ReplayTask): Prepared => {
   const { mutant, parameters, model, faults = [] } = replay;
-  const changed = mutant === undefined ? {} : { rules: bugNamed(loaded.scenario, mutant).rules, mutant };
+  const changed = mutant === undefined ? {} : { rules: loaded.bug!.rules, mutant };
   return withFaults(prepare(asReplayable(loaded), parameters, model, changed), faults);
 };
 
@@ -211,7 +211,7 @@ export const searchReplay = (
     isReplay: true,
     struck: [...result.struck],
     seconds: clock.seconds,
-    ...(replay.mutant === undefined ? {} : { bug: bugReportOf(bugNamed(loaded.scenario, replay.mutant)) }),
+    ...(loaded.bug === undefined ? {} : { bug: bugReportOf(loaded.bug) }),
     trace: task.trace ? writeTrace(savedTrace(prepared, result)) : undefined,
   };
 };

@@ -1,10 +1,9 @@
-import { type Loaded, lawsFor, statedProperties } from "../../../cli/workers/load-scenario.ts";
-import type { KnownBug } from "../../../course/lab/catalog/bugs.ts";
-import { bugReportOf } from "../../../course/lab/catalog/find-bug.ts";
 import { interimReport, ordered, searchAndReport } from "../../reports/campaign-report.ts";
 import { drawStory } from "../../reports/draw-story.ts";
 import { rowsShownOfOne } from "../../reports/draw-violation.ts";
 import { exampleRun } from "../../reports/example-run.ts";
+import type { KnownBug } from "../../reports/known-bug.ts";
+import { bugReportOf } from "../../reports/known-bug.ts";
 import { type RandomSearchOptions, randomSearch } from "../../reports/random-search.ts";
 import type { RunReport } from "../../reports/reports.ts";
 import { tellExample, tellStory } from "../../reports/story.ts";
@@ -20,8 +19,9 @@ import {
 } from "../../simulator/index.ts";
 import { drawDiagram, withViolation, writeTrace } from "../../trace/index.ts";
 import type { AheadTask, RunTask, SearchNote } from "../search-task.ts";
+import { type Loaded, lawsFor, statedProperties } from "./loaded.ts";
 import { notingViolations } from "./note-violations.ts";
-import { bugOfTask, prepareTask } from "./prepare-task.ts";
+import { prepareTask } from "./prepare-task.ts";
 import { receiveRuns, sendRuns } from "./runs-ahead.ts";
 import { SearchClock, shrinkStepsDefault, shrinkTimeOf } from "./search-clock.ts";
 
@@ -76,13 +76,10 @@ const savedRunOf = ({ scenario }: Loaded, prepared: Prepared, result: CampaignRe
   }
 };
 
-/**
- * The scenario's story, or else its timed example. A user's file gets no example: it may reuse the id of a lab
- * scenario, whose example would not fit.
- */
-const storyOf = ({ scenario }: Loaded, task: RunTask, name: string | undefined): RunReport["story"] =>
+/** The scenario's story, or else its timed example. */
+const storyOf = ({ scenario, example }: Loaded, task: RunTask, name: string | undefined): RunReport["story"] =>
   tellStory(scenario, task.drawing, task.code, name) ??
-  (task.scenario.kind === "id" ? tellExample(scenario, task.drawing, task.code) : undefined);
+  (example && tellExample(scenario, example, task.drawing, task.code));
 
 /**
  * The runs that the search for an example may take. The limit is a count and not a time, so that a busy machine finds
@@ -108,7 +105,8 @@ const drawExample = (prepared: Prepared, { drawing, seed }: RunTask, clock: Sear
 };
 
 /** The options that determine the runs. */
-const campaignOf = (loaded: Loaded, task: RunTask, bug: KnownBug | undefined): CampaignOptions => {
+const campaignOf = (loaded: Loaded, task: RunTask): CampaignOptions => {
+  const { bug } = loaded;
   const first = bug?.violates[0];
   return {
     seed: task.seed,
@@ -138,8 +136,7 @@ const gradingOptions = ({ explains, eventsMax }: NonNullable<RunTask["grading"]>
 
 /** Computes runs for `searchRuns` in another worker. */
 export const searchAhead = (loaded: Loaded, task: AheadTask): void => {
-  const bug = bugOfTask(loaded, task.run);
-  sendRuns(prepareTask(loaded, task.run), campaignOf(loaded, task.run, bug), task);
+  sendRuns(prepareTask(loaded, task.run), campaignOf(loaded, task.run), task);
 };
 
 const withUnshrunkReplays = <Report extends Pick<RunReport, "violations">>(
@@ -160,7 +157,7 @@ export const searchRuns = (
   pulse: Int32Array,
   note: (note: SearchNote) => void,
 ): RunReport => {
-  const bug = bugOfTask(loaded, task);
+  const { bug } = loaded;
   const prepared = prepareTask(loaded, task);
   let known = noteOf(loaded, prepared);
   const remember = (next: SearchNote): void => {
@@ -179,7 +176,7 @@ export const searchRuns = (
     shrinkStepsMax: task.shrinkSteps ?? shrinkStepsDefault,
     ...(task.grading === undefined ? {} : gradingOptions(task.grading)),
     ...(bug === undefined ? {} : untilFound(bug)),
-    ...campaignOf(loaded, task, bug),
+    ...campaignOf(loaded, task),
     ...(task.team === undefined ? {} : { computed: receiveRuns(task.team) }),
     onInterim: (result) => {
       const report = withUnshrunkReplays(interimReport(prepared, result, task, bug), known);

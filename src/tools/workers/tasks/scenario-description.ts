@@ -1,4 +1,3 @@
-import { type Loaded, statedProperties } from "../../../cli/workers/load-scenario.ts";
 import type { SystemModel } from "../../../model/index.ts";
 import { shellWord } from "../../../service/host/shell-word.ts";
 import type { AnyProperty } from "../../checkers/index.ts";
@@ -14,6 +13,7 @@ import {
   type Prepared,
   prepare,
 } from "../../simulator/index.ts";
+import { type Loaded, statedProperties } from "./loaded.ts";
 
 /** Parameters by name, with their types, ranges and defaults. */
 export interface DescribedParameters {

@@ -2,8 +2,8 @@ import { Writer } from "../../../../service/client/backup/backup-writer.ts";
 import type { Backup } from "../../../../service/client/backup/open-backup.ts";
 import { type KeyValueClient, KeyValueError } from "../../../../service/client/index.ts";
 import { refusedText } from "../../../../service/client/kv/store-errors.ts";
-import { CliError, failureOf } from "../../../../tools/errors/cli-error.ts";
-import { asSentence } from "../../../terminal/say-failure.ts";
+import { CliError } from "../../../../tools/errors/cli-error.ts";
+import { asSentence, commandFailureOf } from "../../../terminal/say-failure.ts";
 
 /**
  * Writes the keys of a backup in order, and returns their number. Leased keys are skipped: a restored lock would never
@@ -22,7 +22,7 @@ export const importBackup = async (
     await writer.finish();
     return writer.written;
   } catch (error) {
-    const { exitCode, message } = failureOf(error);
+    const { exitCode, message } = commandFailureOf(error);
     const how = `stopped after the first ${writer.written} of ${count} keys; some later ones may have been written too`;
     // A refusal's own message says that nothing was changed, which is true of the batch, but not of the whole import.
     // A retry would be refused too, so tell the user to correct the cause first.

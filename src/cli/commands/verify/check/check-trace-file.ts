@@ -11,9 +11,6 @@ import { type Terminal, wrapText } from "../../../../tools/reports/text/terminal
 import { markOf } from "../../../../tools/reports/text/verdict-text.ts";
 import { readTrace } from "../../../../tools/trace/index.ts";
 
-/** Whether a text is a trace file of quorate. */
-export const isTraceText = (text: string): boolean => /^\{"format":"quorate-trace"/.test(text);
-
 /** The properties that are checked by default. A property is reported only if its premise occurred in the run. */
 const namesDefault: readonly string[] = ["order", "accuracy"];
 

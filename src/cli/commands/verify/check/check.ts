@@ -1,6 +1,5 @@
 import { basename } from "node:path";
 import { type Command, Help, Option } from "commander";
-import { tracePropertyNames } from "../../../../course/textbook/trace-properties.ts";
 import type { GuaranteeId } from "../../../../tools/checkers/coordination/index.ts";
 import { isCoordinationText } from "../../../../tools/checkers/coordination/read-records.ts";
 import {
@@ -29,8 +28,7 @@ import { errorSentences } from "./call-table.ts";
 import { checkCoordinationFiles } from "./check-coordination-files.ts";
 import { consistencyOption, fieldsOption, functionsOption, guaranteesOption, initialOption } from "./check-options.ts";
 import { type CheckReport, checkJson, checkText, initialSentences } from "./check-report.ts";
-import { checkTraceText, isTraceText, traceOutcome, traceText } from "./check-trace-file.ts";
-import { checkableConsistencies, checkableModels } from "./checkable.ts";
+import { checkableConsistencies, checkableModels, checkableTraceProperties } from "./checkable.ts";
 import { findInitial } from "./find-initial.ts";
 import { type Claim, claimOf, holdHistory, tellHistory } from "./hold-history.ts";
 import { checkLargeHistory, isLargeHistory } from "./large-history.ts";
@@ -136,10 +134,13 @@ const checkHistory = async (files: readonly SourceFile[], flags: CheckFlags): Pr
   return exitCodeOf(report.verdict.verdict);
 };
 
-const checkRun = (
+/** Whether a text is a trace file of quorate. */
+const isTraceText = (text: string): boolean => /^\{"format":"quorate-trace"/.test(text);
+
+const checkRun = async (
   { name, text }: SourceFile,
   { consistency, port, json, html, junit, initial, functions, ignoreFields }: CheckFlags,
-): number => {
+): Promise<number> => {
   if (html !== undefined) throw usage("a trace file is drawn by `quorate export`: --html is for recorded histories.");
   if (initial !== undefined)
     throw usage("a trace file has no object with a value: --initial is for recorded histories.");
@@ -147,6 +148,7 @@ const checkRun = (
     throw usage("a trace file has no functions to name: --functions is for recorded histories.");
   if (ignoreFields !== undefined)
     throw usage("a trace file has no unread fields: --ignore-fields is for recorded histories.");
+  const { checkTraceText, traceOutcome, traceText } = await import("./check-trace-file.ts");
   const verdicts = checkTraceText(text, consistency, port === undefined ? {} : { port });
   const verdict = traceOutcome(verdicts);
   if (json === true) printJson({ verdict, verdicts });
@@ -189,7 +191,8 @@ export const check = async (patterns: readonly string[], flags: CheckFlags): Pro
       return checkRecords(files, flags);
     if (flags.guarantees !== undefined)
       throw usage("--guarantees is for records of watches, leases and locks: leave it out.");
-    if (files.length === 1 && flags.format === undefined && isTraceText(first.text)) return checkRun(first, flags);
+    if (files.length === 1 && flags.format === undefined && isTraceText(first.text))
+      return await checkRun(first, flags);
     return await checkHistory(files, flags);
   } catch (thrown) {
     if (thrown instanceof HistoryFormatError && thrown.file !== undefined) throw usage(thrown.message);
@@ -213,7 +216,7 @@ ${listed(objectConsistencies)}
 for transactions (list-append, rw-register):
 ${listed(consistencyModels)}
 for a trace file of quorate:
-${listed(tracePropertyNames)}
+${listed(checkableTraceProperties)}
 
 Formats: jsonl (one event a line), elle-json (the same in an array), jepsen and
 porcupine-kv (the same in EDN), jepsen-log (history.txt, jepsen.log),

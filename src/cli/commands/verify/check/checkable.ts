@@ -1,4 +1,3 @@
-import { tracePropertyNames } from "../../../../course/textbook/trace-properties.ts";
 import {
   type ConsistencyModel,
   consistencyModels,
@@ -27,9 +26,35 @@ export const checkableModels: readonly string[] = [
   ...new Set([...historyModels.map(({ name }) => name), ...workloads]),
 ];
 
+/** The textbook's `tracePropertyNames`. They are repeated here so that the check of a history loads no textbook. */
+export const checkableTraceProperties: readonly string[] = [
+  "BEB1",
+  "BEB2",
+  "BEB3",
+  "RB1",
+  "RB2",
+  "RB3",
+  "RB4",
+  "URB1",
+  "URB2",
+  "URB3",
+  "URB4",
+  "FRB5",
+  "CRB5",
+  "TOB5",
+  "UTOB5",
+  "gap-free",
+  "PFD1",
+  "PFD2",
+  "EPFD1",
+  "EPFD2",
+  "order",
+  "accuracy",
+];
+
 /** The consistency models for histories, and the properties for recorded runs. */
 export const checkableConsistencies: readonly string[] = [
   ...objectConsistencies,
   ...consistencyModels,
-  ...tracePropertyNames,
+  ...checkableTraceProperties,
 ];

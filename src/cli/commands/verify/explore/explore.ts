@@ -1,5 +1,5 @@
 import { type Command, Option } from "commander";
-import { bugNamed } from "../../../../course/lab/catalog/find-bug.ts";
+import { loadLabScenario } from "../../../../course/lab/load-topic.ts";
 import type { SystemModel } from "../../../../model/index.ts";
 import { networkModels, nodeModels, timingModels } from "../../../../model/index.ts";
 import { grouped } from "../../../../model/text/numbers.ts";
@@ -32,14 +32,12 @@ import {
   stepOption,
   workersOption,
 } from "../../../options/common-options.ts";
-import { mutantOf } from "../../../options/mutant-argument.ts";
 import { secondsOption, wholeNumber } from "../../../options/option-values.ts";
 import { checkOutputFile, writeOutputFile } from "../../../options/output-file.ts";
 import { scenarioArgument, stepSecondsFor, withExercise } from "../../../options/scenario-argument.ts";
 import { expandWildcards } from "../../../options/wildcards.ts";
 import { searchAll } from "../../../search/search-all.ts";
 import { complain, drawingOf, print, printJson, terminalOf } from "../../../terminal/terminal.ts";
-import { scenarioOf } from "../../../workers/load-scenario.ts";
 import { listBugs } from "../list-bugs.ts";
 import { exploreJson, exploreText } from "./explore-report.ts";
 
@@ -137,11 +135,11 @@ const progressText = (scenario: ScenarioReference, pulse: Int32Array, seconds: n
 };
 
 /** Looks up ids before workers start, so that a wrong id fails at once. */
-const argumentOf = (text: string, set: Settings): ScenarioReference => {
+const argumentOf = async (text: string, set: Settings): Promise<ScenarioReference> => {
   const scenario = scenarioArgument(text);
   if (scenario.kind === "file") return scenario;
   if (isReferenceId(scenario.id)) referenceOf(scenario.id, set);
-  else scenarioOf(scenario.id);
+  else await loadLabScenario(scenario.id);
   return scenario;
 };
 
@@ -169,12 +167,11 @@ const tell = (explored: readonly Explored[], { json, trace }: ExploreFlags, seve
   complain(`quorate: ${trace} was not written: there is no run to save.`);
 };
 
-/** Refuses a misspelt name before the search. The bugs of a file are known once it is loaded. */
-const checkBug = (scenario: ScenarioReference, { bug, mutant }: ExploreFlags): void => {
+/** Refuses `--bug` where it has no meaning. The worker checks the name. */
+const checkBug = (scenario: ScenarioReference, { mutant }: ExploreFlags): void => {
   if (mutant !== undefined) throw usage("--bug and --mutant exclude each other: give one of them.");
-  if (scenario.kind === "file") return;
-  if (isReferenceId(scenario.id)) throw usage(`the reference model ${scenario.id} has no known bug.`);
-  if (typeof bug === "string") bugNamed(scenarioOf(scenario.id), bug);
+  if (scenario.kind === "id" && isReferenceId(scenario.id))
+    throw usage(`the reference model ${scenario.id} has no known bug.`);
 };
 
 export const explore = async (patterns: readonly string[], flags: ExploreFlags): Promise<number> => {
@@ -183,8 +180,9 @@ export const explore = async (patterns: readonly string[], flags: ExploreFlags):
   if (texts.length > 1)
     for (const name of ["trace", "goal", "stages", "mutant", "bug"] as const)
       if (flags[name] !== undefined) throw usage(`--${name} needs a single scenario: name one.`);
-  if (flags.mutant !== undefined) mutantOf(flags.mutant);
-  const jobs = texts.map((text) => withExercise(argumentOf(text, flags.set ?? {}), flags.exercise));
+  if (flags.mutant !== undefined) (await import("../../../options/mutant-argument.ts")).mutantOf(flags.mutant);
+  const jobs: ScenarioReference[] = [];
+  for (const text of texts) jobs.push(withExercise(await argumentOf(text, flags.set ?? {}), flags.exercise));
   if (flags.bug !== undefined) checkBug(jobs[0]!, flags);
   if (flags.bug === true) return listBugs("explore", jobs[0]!, flags.json);
   const reports = new Map<ScenarioReference, ExploreReport>();

@@ -1,6 +1,6 @@
 import { isClaimed } from "../../../../course/lab/catalog/claimed-models.ts";
+import { findingOf } from "../../../../course/lab/catalog/theory.ts";
 import { worst } from "../../../../tools/checkers/index.ts";
-import { findingOf } from "../../../../tools/reports/cell.ts";
 import { modelText } from "../../../../tools/reports/text/report-head.ts";
 import type { TestCase } from "../../../terminal/junit.ts";
 import type { Presentation } from "../../../terminal/presentation.ts";

@@ -1,9 +1,8 @@
 import { type Claim, claimedModels, describeStep, isClaimed } from "../../../../course/lab/catalog/claimed-models.ts";
-import { type Expectation, theoryText } from "../../../../course/lab/catalog/theory.ts";
+import { type Expectation, findingOf, theoryText } from "../../../../course/lab/catalog/theory.ts";
 import { describeModel, type SystemModel } from "../../../../model/index.ts";
 import { counted } from "../../../../model/text/numbers.ts";
 import { thrownId } from "../../../../tools/checkers/properties/thrown-id.ts";
-import { findingOf } from "../../../../tools/reports/cell.ts";
 import type { CellReport } from "../../../../tools/reports/reports.ts";
 import { propertyTitle } from "../../../../tools/reports/text/property-title.ts";
 import { modelText } from "../../../../tools/reports/text/report-head.ts";

@@ -1,7 +1,8 @@
 import { type Command, Option } from "commander";
 import { isClaimed, isSameModel, modelsAround } from "../../../../course/lab/catalog/claimed-models.ts";
+import { storedRunOf } from "../../../../course/lab/catalog/refutations.ts";
 import { type Expectation, expectationByClaim, expectationOf } from "../../../../course/lab/catalog/theory.ts";
-import { findScenario, scenarios } from "../../../../course/lab/index.ts";
+import { loadLabScenario } from "../../../../course/lab/load-topic.ts";
 import { describeModel, type SystemModel } from "../../../../model/index.ts";
 import { type CliError, usage } from "../../../../tools/errors/cli-error.ts";
 import { exitCodeOfSearch, exitFault } from "../../../../tools/errors/exit-code.ts";
@@ -9,7 +10,7 @@ import { codeVersion } from "../../../../tools/package/code-version.ts";
 import type { Settings } from "../../../../tools/reports/reference-models.ts";
 import type { CellReport } from "../../../../tools/reports/reports.ts";
 import { jobsOf, type Shard } from "../../../../tools/reports/shards/shard.ts";
-import type { Scenario } from "../../../../tools/simulator/index.ts";
+import type { AnyScenario } from "../../../../tools/simulator/index.ts";
 import { type LoadedCode, watchLoadedCode } from "../../../../tools/user-files/late-code.ts";
 import { lossError, lostCell } from "../../../../tools/workers/lost-report.ts";
 import type { CellTask, ScenarioReference } from "../../../../tools/workers/search-task.ts";
@@ -56,6 +57,8 @@ export interface MatrixFlags {
 interface Subject {
   readonly reference: ScenarioReference;
   readonly description: ScenarioDescription;
+  /** Absent for a user's file, which only workers load. */
+  readonly scenario: AnyScenario | undefined;
 }
 
 /** One cell of the table, to be searched. */
@@ -81,12 +84,15 @@ const checkSettings = (subjects: readonly Subject[], set: Settings): void => {
   }
 };
 
+const wholeLab = async (): Promise<readonly ScenarioReference[]> =>
+  (await import("../../../../course/lab/index.ts")).scenarios.map(({ id }) => ({ kind: "id", id }));
+
 const subjectsOf = async (texts: readonly string[], { set = {}, stepSeconds }: MatrixFlags): Promise<Subject[]> => {
-  const all = (scenarios as unknown as readonly Scenario[]).map(({ id }): ScenarioReference => ({ kind: "id", id }));
-  const references = texts.length === 0 ? all : texts.map(scenarioArgument);
   const subjects: Subject[] = [];
-  for (const reference of references)
-    subjects.push({ reference, description: await describeReference(reference, set, stepSeconds) });
+  for (const reference of texts.length === 0 ? await wholeLab() : texts.map(scenarioArgument)) {
+    const scenario = reference.kind === "id" ? await loadLabScenario(reference.id) : undefined;
+    subjects.push({ reference, scenario, description: await describeReference(reference, set, stepSeconds) });
+  }
   checkSettings(subjects, set);
   return subjects;
 };
@@ -115,10 +121,8 @@ const hasTheory = ({ subject, set }: Place): boolean =>
   subject.reference.kind === "id" && Object.keys(set).length === 0;
 
 const expectationAt = (place: Place): Expectation => {
-  const { description } = place.subject;
-  return hasTheory(place)
-    ? expectationOf(findScenario(description.id)!, place.model)
-    : expectationByClaim(description, place.model);
+  const { description, scenario } = place.subject;
+  return hasTheory(place) ? expectationOf(scenario!, place.model) : expectationByClaim(description, place.model);
 };
 
 /** A cell that was not searched for lack of time. */
@@ -183,7 +187,7 @@ const searchPlaces = async (
           model: place.model,
           set: place.set,
           seconds: granted,
-          usesStoredRun: hasTheory(place),
+          storedRun: hasTheory(place) ? storedRunOf(place.subject.scenario!, place.model) : undefined,
         };
       },
       silenceMsMaxOf: (place) => stepSecondsOf(place) * 1_000,

@@ -104,7 +104,15 @@ const searchMutants = async (
       workers,
       seconds: left,
       noun: "mutants",
-      taskOf: ({ id }, granted) => ({ kind: "mutant", mutant: id, code, seconds: granted, search, drawing }),
+      taskOf: ({ id, scenario }, granted) => ({
+        kind: "mutant",
+        scenario: { kind: "id", id: scenario },
+        mutant: id,
+        code,
+        seconds: granted,
+        search,
+        drawing,
+      }),
       onReport: ({ id }, report) => {
         reports.set(id, report);
         if (isWhole(report)) cache.set(id, report);

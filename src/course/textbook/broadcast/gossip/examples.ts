@@ -1,4 +1,5 @@
-import type { TimedExample, TimedExamples } from "../../timed-example.setup.ts";
+import type { TimedExample } from "../../../../tools/simulator/scenario/timed-example.ts";
+import type { TimedExamples } from "../../timed-example.setup.ts";
 
 const one: TimedExample["calls"] = [[1, "p0", "broadcast", "m"]];
 

@@ -1,4 +1,5 @@
-import { acknowledgements, crash, detector, type TimedExample, type TimedExamples } from "../../timed-example.setup.ts";
+import type { TimedExample } from "../../../../tools/simulator/scenario/timed-example.ts";
+import { acknowledgements, crash, detector, type TimedExamples } from "../../timed-example.setup.ts";
 
 const concurrent: TimedExample["calls"] = [
   [1, "p1", "broadcast", "a"],

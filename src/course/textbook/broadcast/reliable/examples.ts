@@ -1,11 +1,5 @@
-import {
-  acknowledgements,
-  crash,
-  crashAfter,
-  detector,
-  type TimedExample,
-  type TimedExamples,
-} from "../../timed-example.setup.ts";
+import type { TimedExample } from "../../../../tools/simulator/scenario/timed-example.ts";
+import { acknowledgements, crash, crashAfter, detector, type TimedExamples } from "../../timed-example.setup.ts";
 
 const one: TimedExample["calls"] = [[1, "p0", "broadcast", "m"]];
 

@@ -1,4 +1,5 @@
-import type { TimedExample, TimedExamples } from "../../timed-example.setup.ts";
+import type { TimedExample } from "../../../../tools/simulator/scenario/timed-example.ts";
+import type { TimedExamples } from "../../timed-example.setup.ts";
 
 const lateMajority: TimedExample["calls"] = [
   [22, "p3", "propose", "retreat"],

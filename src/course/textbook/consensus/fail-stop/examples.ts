@@ -1,4 +1,5 @@
-import { crashAfter, detector, type TimedExample, type TimedExamples } from "../../timed-example.setup.ts";
+import type { TimedExample } from "../../../../tools/simulator/scenario/timed-example.ts";
+import { crashAfter, detector, type TimedExamples } from "../../timed-example.setup.ts";
 
 const threeProposals: TimedExample["calls"] = [
   [1, "p0", "propose", "a"],

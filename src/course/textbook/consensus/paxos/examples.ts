@@ -1,4 +1,5 @@
-import { crash, detector, type TimedExample, type TimedExamples } from "../../timed-example.setup.ts";
+import type { TimedExample } from "../../../../tools/simulator/scenario/timed-example.ts";
+import { crash, detector, type TimedExamples } from "../../timed-example.setup.ts";
 import { notes } from "../omissions.setup.ts";
 
 const duel = "p0 has promises from a majority for its ballot.";

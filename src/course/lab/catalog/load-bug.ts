@@ -1,19 +1,14 @@
 import { nearest, quoteBack } from "../../../model/text/nearest.ts";
-import type { AnyScenario, Scenario } from "../../../tools/simulator/index.ts";
-import { UsageError } from "../../../tools/simulator/index.ts";
-import { bugsOf, type KnownBug, knownBugs } from "./bugs.ts";
+import type { KnownBug } from "../../../tools/reports/known-bug.ts";
+import { type AnyScenario, UsageError } from "../../../tools/simulator/index.ts";
+import { loadTopic } from "../load-topic.ts";
 
-/** The parts of a known bug that a command reports. */
-export type BugReport = Pick<KnownBug, "id" | "name" | "change" | "changes" | "equivalent">;
-
-/** Reduces a known bug to what a command reports. */
-export const bugReportOf = ({ id, name, change, changes, equivalent }: KnownBug): BugReport => ({
-  id,
-  name,
-  change,
-  changes,
-  ...(equivalent === undefined ? {} : { equivalent }),
-});
+/** The known bugs of a scenario, which may be a user's. Loads at most the topic that its id names. */
+export const loadBugs = async (scenario: AnyScenario): Promise<readonly KnownBug[]> => {
+  // The changed lines of all bugs are a large file, which most searches don't need.
+  const [{ topicBugs }, topic] = await Promise.all([import("./topic-bugs.ts"), loadTopic(scenario.id)]);
+  return topicBugs(scenario, topic === undefined ? [] : [topic]);
+};
 
 /** A bug can be named by its name, its id, or its id without the family: `commits-earlier-terms`, `raft/R1`, `R1`. */
 const isCalled =
@@ -22,11 +17,11 @@ const isCalled =
     [name, id, id.slice(id.indexOf("/") + 1)].some((one) => one.toLowerCase() === text.toLowerCase());
 
 /** The known bug of a scenario by its name or id. Throws a usage error that lists the bugs of the scenario. */
-export const bugNamed = (scenario: Scenario, text: string): KnownBug => {
-  const bugs = bugsOf(scenario as unknown as AnyScenario);
+export const loadBug = async (scenario: AnyScenario, text: string): Promise<KnownBug> => {
+  const bugs = await loadBugs(scenario);
   const found = bugs.find(isCalled(text));
   if (found !== undefined) return found;
-  const elsewhere = knownBugs().find(isCalled(text));
+  const elsewhere = (await import("./bugs.ts")).knownBugs().find(isCalled(text));
   if (elsewhere !== undefined)
     throw new UsageError(
       `${quoteBack(text)} is a bug of another scenario: run \`quorate run ${elsewhere.scenario} --bug ${elsewhere.name}\`.`,

@@ -1,0 +1,111 @@
+import { activity } from "../../model/index.ts";
+import { CliError, failureOf } from "../errors/cli-error.ts";
+import { exitFault, exitUsage } from "../errors/exit-code.ts";
+import type { KnownBug } from "../reports/known-bug.ts";
+import { isReferenceId, type ReferenceModel, referenceOf } from "../reports/reference-models.ts";
+import type { AnyScenario } from "../simulator/index.ts";
+import {
+  type ExploreTask,
+  pulseActivity,
+  type ScenarioReference,
+  type SearchAnswer,
+  type SearchTask,
+} from "./search-task.ts";
+import { searchCell } from "./tasks/cell-search.ts";
+import { searchPacked, searchStates } from "./tasks/explore-search.ts";
+import { keepGlobals } from "./tasks/forbidden-globals.ts";
+import type { Loaded } from "./tasks/loaded.ts";
+import { searchMutant } from "./tasks/mutant-search.ts";
+import { searchReplay } from "./tasks/replay-search.ts";
+import { searchAhead, searchRuns } from "./tasks/run-search.ts";
+import { describeScenario } from "./tasks/scenario-description.ts";
+import { pulseBeat } from "./worker-pool.ts";
+import { serveTasks, type TaskSite } from "./worker-task.ts";
+
+/** How a worker finds what a task names. The searches themselves know no protocol. */
+export interface Loader {
+  readonly loadScenario: (reference: ScenarioReference) => Promise<Loaded>;
+  readonly loadBug: (scenario: AnyScenario, name: string) => Promise<KnownBug>;
+}
+
+/**
+ * Attributes an error outside a handler (in the setup, the workload or a property) to the author, if the scenario is in
+ * a user's file.
+ */
+const inTheFile = (loaded: Loaded, thrown: unknown): unknown => {
+  const failure = failureOf(thrown);
+  if (loaded.file === undefined) return thrown;
+  const ofOthers = loaded.errorOf?.(thrown);
+  if (ofOthers !== undefined) return ofOthers;
+  // Internally a file is identified by its hash. Messages show its path.
+  if (failure.exitCode !== exitFault)
+    return new CliError(failure.exitCode, failure.message.replaceAll(loaded.replayId, loaded.file));
+  return new CliError(exitUsage, `the scenario in ${loaded.file} does not run: ${failure.message}`);
+};
+
+const referenceIn = ({ scenario, set }: ExploreTask): ReferenceModel | undefined =>
+  scenario.kind === "id" && isReferenceId(scenario.id) ? referenceOf(scenario.id, set) : undefined;
+
+const bugNameOf = (task: SearchTask): string | undefined => {
+  if (task.kind === "explore") return task.bug ?? task.mutant;
+  if (task.kind === "replay") return task.replay.mutant;
+  if (task.kind === "ahead") return task.run.mutant;
+  return "mutant" in task ? task.mutant : undefined;
+};
+
+const searchLoaded = (loaded: Loaded, task: SearchTask, { pulse, note }: TaskSite): unknown => {
+  switch (task.kind) {
+    case "run": {
+      const { site } = task;
+      if (site === undefined) return searchRuns(loaded, task, pulse, note);
+      return import("../real-processes/process-search.ts").then(({ searchProcesses }) =>
+        searchProcesses(loaded, task, site, pulse),
+      );
+    }
+    case "ahead":
+      return searchAhead(loaded, task);
+    case "replay":
+      return searchReplay(loaded, task, pulse, note);
+    case "describe":
+      return describeScenario(loaded, task.set);
+    case "cell":
+      return searchCell(loaded, task, pulse, note);
+    case "mutant":
+      return searchMutant(loaded, task, pulse);
+    case "explore":
+      return searchStates(loaded, task, pulse, note);
+  }
+};
+
+const search = async ({ loadScenario, loadBug }: Loader, given: SearchTask, site: TaskSite): Promise<unknown> => {
+  const { pulse } = site;
+  activity.word = pulse.subarray(pulseActivity);
+  activity.beat = () => void Atomics.add(pulse, pulseBeat, 1);
+  const reference = given.kind === "explore" ? referenceIn(given) : undefined;
+  if (given.kind === "explore" && reference?.kind === "packed") return searchPacked(reference, given, pulse);
+  // Reference models are searched without reduction, because their published counts include every state.
+  const task = given.kind === "explore" && reference !== undefined ? { ...given, reduction: false } : given;
+  if (task.kind === "run" && task.site !== undefined) keepGlobals();
+  const loaded: Loaded =
+    reference?.kind === "scenario"
+      ? { scenario: reference.scenario, replayId: reference.scenario.id }
+      : await loadScenario(task.scenario);
+  try {
+    const name = bugNameOf(task);
+    const bug = name === undefined ? undefined : await loadBug(loaded.scenario as unknown as AnyScenario, name);
+    const run = (): unknown => searchLoaded({ ...loaded, bug }, task, site);
+    return await (loaded.enclose === undefined ? run() : loaded.enclose(task, run));
+  } catch (thrown) {
+    throw inTheFile(loaded, thrown);
+  }
+};
+
+/** Makes this thread a search worker. */
+export const serveSearches = (loader: Loader): void =>
+  serveTasks(async (input, site): Promise<SearchAnswer> => {
+    try {
+      return { kind: "report", report: await search(loader, input as SearchTask, site) };
+    } catch (thrown) {
+      return { kind: "failure", failure: failureOf(thrown) };
+    }
+  });
