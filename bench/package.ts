@@ -1,9 +1,12 @@
 // `npm run bench -- package [--json]`
 //
-// Measures the median CPU time to import an entry point in a fresh process, and the package's size and file count.
+// Measures the median CPU time to import an entry point in a fresh process, the CPU time of two commands, and the
+// package's size and file count.
 
 import { spawnSync } from "node:child_process";
+import { commandRows } from "./support/command-start.ts";
 import { type Measurement, measurementsText } from "./support/measurement.ts";
+import { median } from "./support/processor-time.ts";
 
 const imports = 15;
 
@@ -12,9 +15,6 @@ const measured = (entry: string): number => {
   const { stdout } = spawnSync(process.execPath, ["--input-type=module", "-e", script], { encoding: "utf8" });
   return Number(stdout);
 };
-
-const median = (values: readonly number[]): number =>
-  [...values].sort((one, other) => one - other)[Math.floor(values.length / 2)]!;
 
 const importRow = (entry: string): Measurement => ({
   what: `import "${entry}"`,
@@ -33,7 +33,11 @@ const packed = (): readonly Measurement[] => {
   ];
 };
 
-const measurements = [...["quorate", "quorate/client", "quorate/node"].map(importRow), ...packed()];
+const measurements = [
+  ...["quorate", "quorate/client", "quorate/node"].map(importRow),
+  ...(await commandRows()),
+  ...packed(),
+];
 console.log(
   process.argv.includes("--json") ? JSON.stringify({ measurements }, null, 2) : measurementsText(measurements),
 );
