@@ -1,22 +1,19 @@
 // Bundles src/ into dist/: a few files that Node loads in a tenth of the time that the modules would take. `--types` bundles the
 // declarations too, from what the compiler wrote to .cache/types/.
 
+import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { isAbsolute, join, relative, sep } from "node:path";
+import { join, relative, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { rolldown } from "rolldown";
 import { dts } from "rolldown-plugin-dts";
+import { isExternal, notices, packageLoader } from "./bundled-packages.mjs";
+import { chunkNames } from "./chunks.mjs";
 import { markDeprecated } from "./deprecations.mjs";
 import { entries, root, typedEntries } from "./entries.mjs";
 import { writeLessons } from "./write-lessons.mjs";
 
 const dist = join(root, "dist");
-
-/** In the bundle: the bundler's own helpers for syntax that Node 20 lacks, such as `using`, and what only the web page needs. */
-const bundled = /^(?:@oxc-project\/runtime\/|preact|@preact\/)/;
-
-/** Other packages and node: modules stay imports. */
-const external = (id) => /^[^./\0]/.test(id) && !bundled.test(id) && !isAbsolute(id);
 
 const output = {
   dir: dist,
@@ -36,34 +33,46 @@ const inputOf = (names, folder, ending) =>
     }),
   );
 
-/** Preact is bundled into the page. Its files are not in the package, so no source map may point to them. */
-const unmappedPackages = {
-  name: "unmapped-packages",
-  transform: { filter: { id: /node_modules.@?preact/ }, handler: (code) => ({ code, map: { mappings: "" } }) },
-};
-
-async function bundleCode(input, platform, options) {
-  const bundle = await rolldown({
+const bundlerOf = (input, options) =>
+  rolldown({
     input,
     cwd: root,
-    platform,
-    external,
+    external: isExternal,
     transform: { target: "es2023" },
-    plugins: [unmappedPackages],
+    plugins: [packageLoader],
     // As package.json says of the whole package.
     treeshake: { moduleSideEffects: false },
+    ...options,
   });
-  return (await bundle.write({ ...output, ...options })).output;
-}
+
+/** Editors take the docstrings from the declarations, so Node need not read them at each start. */
+const writeCode = async (bundler, options) =>
+  (await bundler.write({ ...output, comments: { jsdoc: false }, ...options })).output;
 
 const sourcesOf = (names) => inputOf(names, join(root, "src"), ".ts");
 const exportedEntries = typedEntries.filter((entry) => /^entries\/[^/]+$/.test(entry));
 
-const bundleModules = () => bundleCode(sourcesOf(entries), "neutral");
+/** The first pass writes nothing. It shows which modules each entry needs once unused code is removed. */
+async function bundleModules() {
+  const input = sourcesOf(entries);
+  const plain = (await (await bundlerOf(input, { platform: "neutral" })).generate({ format: "esm" })).output;
+  const groups = [{ name: chunkNames(plain), debugName: "layers" }];
+  // Groups without their dependencies require "allow-extension", under which an entry could get further exports.
+  const bundler = await bundlerOf(input, { platform: "neutral", preserveEntrySignatures: "allow-extension" });
+  const files = await writeCode(bundler, { codeSplitting: { includeDependenciesRecursively: false, groups } });
+  const exportsIn = (chunks, entry) => chunks.find(({ isEntry, name }) => isEntry && name === entry).exports.toSorted();
+  for (const entry of exportedEntries)
+    assert.deepEqual(
+      exportsIn(files, entry),
+      exportsIn(plain, entry),
+      `${entry} got other exports: a module that it shares needs a layer in chunks.mjs`,
+    );
+  return files;
+}
 
 /** For loaders that cannot require an ES module, such as Jest's. Node can, so a program never gets both copies. */
-const bundleCommonJs = () =>
-  bundleCode(sourcesOf(exportedEntries), "node", {
+const bundleCommonJs = async () =>
+  writeCode(await bundlerOf(sourcesOf(exportedEntries), { platform: "node" }), {
     format: "cjs",
     strict: true,
     dynamicImportInCjs: false,
@@ -86,7 +95,7 @@ async function bundleTypes() {
   const bundle = await rolldown({
     input: inputOf(typedEntries, join(root, ".cache", "types"), ".d.ts"),
     cwd: root,
-    external,
+    external: (id) => isExternal(id) || id === "commander",
     plugins: [declarationMaps, dts({ dtsInput: true, sourcemap: true, tsconfig: false })],
   });
   return (await bundle.write(output)).output;
@@ -127,6 +136,7 @@ if (withTypes) {
 }
 for (const entry of exportedEntries)
   writeFileSync(join(dist, "commonjs", `${entry}.d.cts`), `export * from "../../${entry}.js";\n`);
+writeFileSync(join(dist, "THIRD-PARTY-LICENSES.txt"), notices());
 const { codeHash } = await import(pathToFileURL(join(dist, "tools", "package", "code-version.js")).href);
 const version = codeHash(join(root, "src"));
 writeFileSync(join(dist, "code-version"), version);

@@ -1,7 +1,7 @@
-import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
-import { join, relative, sep } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { dirname, join, relative, sep } from "node:path";
+import { fileURLToPath } from "node:url";
+import { parse } from "es-module-lexer/minimal";
 import { describe, expect, it } from "vitest";
 import { isPure } from "../../scripts/test/test-files.mjs";
 import { importsOf } from "./import-graph.ts";
@@ -33,28 +33,46 @@ describe("the import graph of the built package", () => {
     expect(sources.filter((source) => !isPure(source))).toEqual([]);
   });
 
-  it("quorate/node imports only the packages for certificates and protobuf, the former lazily and from one file", () => {
+  it("quorate/node imports only the packages for certificates, lazily and from one file", () => {
     const { foreign, files } = importsOf(join(root, manifest.exports["./node"]!.default));
     expect([...foreign].filter((name) => !name.startsWith("node:")).sort()).toEqual([
       "@peculiar/x509",
-      "long",
-      "protobufjs/light.js",
       "reflect-metadata",
     ]);
     const importers = [...files].filter((file) => /@peculiar\/x509|reflect-metadata/.test(readFileSync(file, "utf8")));
-    expect(importers.map((file) => relative(root, file))).toEqual([join("dist", "chunks", "issue-certificates.js")]);
+    expect(importers).toHaveLength(1);
     expect(readFileSync(importers[0]!, "utf8")).not.toMatch(/^import .*(@peculiar|reflect-metadata)/m);
   });
 
-  it("loading quorate/node does not load protobuf", () => {
-    const entry = JSON.stringify(pathToFileURL(join(root, manifest.exports["./node"]!.default)).href);
-    const loaded = `Object.keys((await import("node:module")).createRequire(${entry}).cache).some((file) => /protobufjs/.test(file))`;
-    const script = `await import(${entry}); console.log(${loaded}); await import("protobufjs/light.js"); console.log(${loaded});`;
-    const output = execFileSync(process.execPath, ["--input-type=module", "-e", script], {
-      cwd: root,
-      encoding: "utf8",
-    });
-    expect(output).toMatch(/false.*true/s);
+  const built = readdirSync(join(root, "dist"), { recursive: true, encoding: "utf8" })
+    .filter((name) => name.endsWith(".js"))
+    .map((name) => join(root, "dist", name));
+
+  it("each source is in one file, so that all entries share one copy of it", () => {
+    const maps = built.map((file) => `${file}.map`).filter(existsSync);
+    const sources = maps.flatMap((map) =>
+      (JSON.parse(readFileSync(map, "utf8")).sources as string[]).map((source) => join(dirname(map), source)),
+    );
+    expect(sources.length).toBeGreaterThan(1_000);
+    expect(sources.length).toBe(new Set(sources).size);
+  });
+
+  it("the files import each other without a cycle, in which one could run before its imports", () => {
+    const finished = new Set<string>();
+    const visit = (file: string, path: readonly string[]): void => {
+      expect(path).not.toContain(file);
+      if (finished.has(file)) return;
+      for (const { d: dynamicAt, n: name } of parse(readFileSync(file, "utf8"))[0])
+        if (dynamicAt === -1 && name!.startsWith(".")) visit(join(dirname(file), name!), [...path, file]);
+      finished.add(file);
+    };
+    for (const file of built) visit(file, []);
+  });
+
+  it("the package has the licence of each package that it bundles", () => {
+    const notices = readFileSync(join(root, "dist", "THIRD-PARTY-LICENSES.txt"), "utf8");
+    for (const name of ["commander", "long", "preact", "protobufjs"])
+      expect(notices).toContain(readFileSync(join(root, "node_modules", name, "LICENSE"), "utf8").trim());
   });
 
   it("quorate/client reaches neither the server nor the lab", () => {
@@ -69,7 +87,7 @@ describe("the import graph of the built package", () => {
   it("the command reaches no package that is not a dependency", () => {
     const { foreign } = importsOf(join(root, "dist", "cli", "main.js"));
     const packages = [...foreign].filter((name) => !name.startsWith("node:"));
-    expect(packages).toContain("commander");
+    expect(packages).toContain("es-module-lexer/minimal");
     const packageOf = (name: string): string => name.split("/", name.startsWith("@") ? 2 : 1).join("/");
     expect(packages.filter((name) => !(packageOf(name) in manifest.dependencies))).toEqual([]);
   });

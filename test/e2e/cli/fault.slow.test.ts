@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -14,8 +14,6 @@ beforeAll(() => {
   mkdirSync(join(folder, "quorate"));
   for (const part of ["dist", "package.json"])
     cpSync(join(root, part), join(folder, "quorate", part), { recursive: true });
-  mkdirSync(join(folder, "node_modules"));
-  symlinkSync(join(root, "node_modules", "commander"), join(folder, "node_modules", "commander"), "junction");
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 

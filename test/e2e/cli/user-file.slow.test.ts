@@ -442,8 +442,7 @@ describe("without esbuild", () => {
     mkdirSync(join(installed, "quorate"), { recursive: true });
     for (const part of ["dist", "package.json"])
       cpSync(join(root, part), join(installed, "quorate", part), { recursive: true });
-    for (const name of ["commander", "es-module-lexer"])
-      symlinkSync(join(root, "node_modules", name), join(installed, name), "junction");
+    symlinkSync(join(root, "node_modules", "es-module-lexer"), join(installed, "es-module-lexer"), "junction");
     const { status, stderr } = spawnSync(
       process.execPath,
       [join(installed, "quorate", "dist", "cli", "main.js"), "run", save(source("")), "--runs", "5"],

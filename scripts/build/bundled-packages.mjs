@@ -1,0 +1,52 @@
+// The packages whose code is part of dist/. All others stay imports.
+import { readFileSync } from "node:fs";
+import { isAbsolute, join } from "node:path";
+import { build } from "esbuild";
+import { root } from "./entries.mjs";
+
+const bundledPackages = [
+  // The bundler's helpers for syntax that Node 20 lacks, such as `using`.
+  "@oxc-project/runtime",
+  // Only the web page needs these.
+  "@preact/signals",
+  "@preact/signals-core",
+  "preact",
+  // These consist of many small files, which would slow the start of a command or a replica.
+  "commander",
+  "long",
+  "protobufjs",
+];
+
+export const isExternal = (id) =>
+  /^[^./\0]/.test(id) && !isAbsolute(id) && !bundledPackages.some((name) => `${id}/`.startsWith(`${name}/`));
+
+/** The licences, which must accompany the code. */
+export const notices = () =>
+  bundledPackages
+    .map((name) => `${name}\n\n${readFileSync(join(root, "node_modules", name, "LICENSE"), "utf8").trim()}\n`)
+    .join(`\n${"-".repeat(80)}\n\n`);
+
+/**
+ * Converts a CommonJS package to one ES module. The bundler's own conversion offers no `require` for Node's modules in
+ * a build that also serves the browser.
+ */
+async function asModule(path) {
+  const js = 'import { createRequire } from "node:module"; const require = createRequire(import.meta.url);';
+  const options = { bundle: true, write: false, format: "esm", platform: "node", banner: { js }, absWorkingDir: root };
+  return (await build({ entryPoints: [path], ...options })).outputFiles[0].text;
+}
+
+const converted = new Map();
+
+/** The plugin that loads the bundled packages. Their files are not in this package, so no source map points to them. */
+export const packageLoader = {
+  name: "bundled-packages",
+  load: {
+    filter: { id: /node_modules.(commander|protobufjs)/ },
+    handler: (id) => converted.get(id) ?? converted.set(id, asModule(id)).get(id),
+  },
+  transform: {
+    filter: { id: /node_modules.(@?preact|commander|long|protobufjs)/ },
+    handler: (code) => ({ code, map: { mappings: "" } }),
+  },
+};
