@@ -71,7 +71,7 @@ const sections = [
   { text: "API", holds: /^api\/([^/]+|[^/]+\/index\.md)$/, order: ["index", "quorate"] },
   {
     text: "Internals",
-    holds: /^(docs\/internals\/.*|ARCHITECTURE\.md|CONTRIBUTING\.md|(bench|src)\/(?!textbook\/).*README\.md)$/,
+    holds: /^(docs\/internals\/.*|ARCHITECTURE\.md|CONTRIBUTING\.md|(bench|src)\/(?!course\/textbook\/).*README\.md)$/,
     order: ["ARCHITECTURE", "CONTRIBUTING", "chaos", "mutants", "README"],
   },
 ];
