@@ -35,7 +35,7 @@ const workers = {
 const withProcesses = {
   ...workers,
   hookTimeout: 600_000,
-  expect: { poll: { timeout: 60_000 } },
+  expect: { poll: { timeout: 120_000 } },
 } satisfies TestProjectInlineConfiguration["test"];
 
 /** The runner passes the longest files first. Vitest would guess a file's duration from its size. */

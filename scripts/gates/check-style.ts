@@ -147,7 +147,7 @@ function check(path: string): readonly Finding[] {
   const isTest = /\.test(-d)?\.tsx?$/.test(path);
   const place = relative(root, path).replaceAll("\\", "/");
   const isShipped = !isTest && /(^|\/)src\//.test(place);
-  const isTestCode = (isTest || /^test\/|\/test-support\//.test(place)) && !place.startsWith("test/released/");
+  const isTestCode = isTest || /^test\/|\/test-support\//.test(place);
   const rules = [isShipped && longFunction, isTest && waivedTest, isTestCode && ownTimeLimit].filter(
     (rule) => rule !== false,
   );

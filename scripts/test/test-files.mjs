@@ -49,7 +49,7 @@ export const isFast = (test) => !test.endsWith(".slow.test.ts") && projectOf(tes
 
 /** These download or build Wine, etcd, Kubernetes, Prometheus, or several versions of Node and of package managers. */
 export const needsLargeTools = (test) =>
-  /^test\/(deploy\/|windows\/|e2e\/etcd\/(differential|real-etcd)\.|repository\/(installing|campaign-examples)\.)/.test(
+  /^test\/(deploy\/(?!workflows)|windows\/|e2e\/etcd\/(differential|real-etcd)\.|repository\/(installing|campaign-examples)\.)/.test(
     test,
   );
 

@@ -42,7 +42,7 @@ export const repository = {
   },
   "npm run quick": {
     works: "test/repository/quick.slow.test.ts: selects for two paths",
-    refuses: "test/repository/quick.slow.test.ts: fails for a file that no test imports",
+    refuses: "test/repository/quick.slow.test.ts: fails for a file that no test runs",
   },
   "the test runner": {
     works: [
@@ -54,6 +54,10 @@ export const repository = {
       "names every failure in its summary",
       "fails if a test of a feature has another name",
     ),
+  },
+  "the workflows": {
+    works: "test/deploy/workflows.slow.test.ts: accepts",
+    refuses: "test/deploy/workflows.slow.test.ts: refuses",
   },
   "the chaos run": {
     works: "test/chaos/chaos.slow.test.ts: causes no election with --calm",

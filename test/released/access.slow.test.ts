@@ -23,4 +23,4 @@ it("users need every replica upgraded, and then bind clients of 0.2.0 too", asyn
   await expect(old.put("after", "1")).rejects.toMatchObject({ why: "permission denied" });
   await expect(old.get("before")).rejects.toMatchObject({ why: "permission denied" });
   mixed.assertRunning();
-}, 300_000);
+});

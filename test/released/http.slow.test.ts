@@ -1,5 +1,6 @@
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import { leaderIn } from "../../src/service/client/index.ts";
+import { until } from "../support/until.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 import { releases, releasesFrom } from "./release.ts";
 
@@ -10,7 +11,7 @@ it.each(releases)(
     await Promise.all([cluster.start(0, "current"), cluster.start(1, "released"), cluster.start(2, "released")]);
     await using client = await cluster.client("current");
     const { connection } = client;
-    await vi.waitUntil(async () => leaderIn([...(await connection.status()).values()]), 60_000);
+    await until(async () => leaderIn([...(await connection.status()).values()]));
     if (leaderIn([...(await connection.status()).values()])?.member === 0) await connection.transferLeadership(1);
 
     const { host, port } = connection.endpoints.get(0)!;

@@ -34,10 +34,7 @@ describe("data stored by 0.1.0", () => {
     const { stdout, stderr } = spawnSync(
       process.execPath,
       [releasedFile("0.1.0", "program.mjs"), cluster.cluster.clusterFile],
-      {
-        encoding: "utf8",
-        timeout: 900_000,
-      },
+      { encoding: "utf8" },
     );
     expect(stdout + stderr).toBe("357 keys whole; put, get, list, delete, compareAndSet, errors as before\n");
     await expectReleasedFields(cluster, ["status", "kv get new", "member list"]);
@@ -160,7 +157,7 @@ describe.each([
       const served = await metricsOf(cluster);
       return released.filter((line) => !served.includes(`# TYPE ${line}\n`));
     };
-    await expect.poll(missing, { timeout: 60_000 }).toEqual([]);
+    await expect.poll(missing).toEqual([]);
   });
 });
 

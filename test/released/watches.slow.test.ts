@@ -24,7 +24,7 @@ it.each(releasesFrom("0.2.0"))(
       ] as const) {
         const held = await holder.lock("upgrade");
         const next = waiter.lock("upgrade");
-        await expect.poll(async () => (await newer.list("_locks/upgrade/")).length, { timeout: 60_000 }).toBe(2);
+        await expect.poll(async () => (await newer.list("_locks/upgrade/")).length).toBe(2);
         await held.release();
         await (await next).release();
       }
