@@ -77,6 +77,7 @@ it("a linearization point follows a finger, and only the last run has no points 
   await screen.send("Input.dispatchTouchEvent", { type: "touchMove", touchPoints: [to!] });
   await screen.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
   await page.getByText("Carol reads cafe ✔").waitFor();
+  expect(await page.locator(".interval", { hasText: "writes" }).textContent()).toBe("Alice writes cafe");
   await click(page, "Another run");
   await dotOf(page, "Alice writes zoo").waitFor();
   await click(page, "It can't be done");

@@ -141,8 +141,7 @@ export class Connection {
   }
 
   #refuse({ kind }: Payload): void {
-    if (kind === "data")
-      this.conversation?.lost(this.peerSide, this.state === "closed" ? "connection closed" : "connection reset");
+    if (kind === "data") this.conversation?.lost(this.peerSide, this.state === "closed" ? "closed" : "reset");
     if (kind === "data" || (this.state === "forgotten" && kind !== "window")) this.send({ kind: "reset" });
   }
 

@@ -64,13 +64,13 @@ export class Conversation {
   }
 
   /** What `side` wrote will never arrive. Returns whether the story had any of it. */
-  lost(side: 0 | 1, why: string): boolean {
+  lost(side: 0 | 1, connection: "closed" | "reset"): boolean {
     const lost = this.#inFlight[side].splice(0);
     for (const { send, text, data } of lost)
-      this.#engine.tell("drop", this.#nodes[1 - side]!, `lost, ${why}: ${text}`, {
+      this.#engine.tell("drop", this.#nodes[1 - side]!, `lost, connection ${connection}: ${text}`, {
         peer: this.#nodes[side],
         cause: send,
-        data: { ...data, isReset: why === "connection reset" },
+        data: { ...data, isReset: connection === "reset" },
       });
     return lost.length > 0;
   }

@@ -129,7 +129,7 @@ export class Faults {
 
   #reset(fault: PlannedFault, connection: Connection): void {
     this.#note(fault, 0);
-    if (connection.conversation?.lost(connection.peerSide, "connection reset") === false)
+    if (connection.conversation?.lost(connection.peerSide, "reset") === false)
       this.#engine.tell("fault", fault.node, `the connection with ${this.#machines[connection.peer]!.name} is reset`);
     connection.send({ kind: "reset" });
     connection.break();

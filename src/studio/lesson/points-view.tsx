@@ -41,10 +41,10 @@ const Chart = ({ lanes, attempt: { drill, points }, judged, onMove }: ChartProps
     left: `${(100 * from) / end}%`,
     width: `${(100 * (to - from)) / end}%`,
   });
-  const drawBar = ({ lane, text, tone = "plain", from, to }: OperationBar, bar: number): JSX.Element => {
+  const drawBar = ({ isRead, lane, text, tone = "plain", from, to }: OperationBar, bar: number): JSX.Element => {
     const why = judged.wrong.find((one) => one.bar === bar)?.why;
     const [min, max, name] = [steps * from + inset, steps * to - inset, `${lanes[lane]} ${text}`];
-    const mark = why !== undefined ? " ✘" : text.startsWith("read") ? " ✔" : "";
+    const mark = why !== undefined ? " ✘" : isRead ? " ✔" : "";
     return (
       <div
         key={bar}

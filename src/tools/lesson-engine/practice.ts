@@ -21,6 +21,7 @@ export interface EventPair {
 
 /** An operation from its call to its return. The times are whole numbers from 0. */
 export interface OperationBar extends Cell {
+  readonly isRead: boolean;
   readonly lane: number;
   readonly from: number;
   readonly to: number;

@@ -132,6 +132,8 @@ export interface CellReport {
   /** The property that decides, unless all hold. */
   readonly property?: string | undefined;
   readonly propertyName?: string | undefined;
+  /** Whether that property had no case to check. */
+  readonly isUnchecked?: boolean | undefined;
   readonly clause?: string | undefined;
   readonly replay?: string | undefined;
   /** The settings that the violating run needs, if that run is a stored counterexample. */

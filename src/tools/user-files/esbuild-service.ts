@@ -1,7 +1,7 @@
 import { createRequire, isBuiltin } from "node:module";
 import type { BuildFailure, Message } from "esbuild";
 import { type CliError, missing, usage } from "../errors/cli-error.ts";
-import { nodeOnlyText } from "./library-imports.ts";
+import { NodeImportError } from "./library-imports.ts";
 
 type Esbuild = typeof import("esbuild");
 
@@ -20,15 +20,16 @@ const notFoundText = (specifier: string, place: string): string => {
   return `Cannot find module "${specifier}"${place}: ${remedy}`;
 };
 
-const messageText = ({ location, text }: Message): string => {
+const errorOfMessage = ({ location, text, detail }: Message): CliError => {
   const place = location === null ? "" : ` (${location.file}:${location.line})`;
+  if (detail?.nodeEntry !== undefined) return new NodeImportError(detail.nodeEntry, place);
   const specifier = /^Could not resolve "(.*)"$/.exec(text)?.[1];
-  if (specifier === undefined) return text + place;
-  return isBuiltin(specifier) ? nodeOnlyText(specifier) + place : notFoundText(specifier, place);
+  if (specifier === undefined) return usage(text + place);
+  return isBuiltin(specifier) ? new NodeImportError(specifier, place) : usage(notFoundText(specifier, place));
 };
 
 const errorOf = ({ errors: [first] = [], message = "" }: Partial<BuildFailure>): CliError => {
-  if (first !== undefined) return usage(messageText(first));
+  if (first !== undefined) return errorOfMessage(first);
   const reason = message.trim().split("\n")[0]!.replace(/\.?$/, ".");
   return missing(`esbuild does not run: ${reason} Install quorate on this machine, with its optional dependencies.`);
 };

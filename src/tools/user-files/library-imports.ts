@@ -2,14 +2,24 @@ import { createRequire } from "node:module";
 import { relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { OnResolveResult, Platform, Plugin } from "esbuild";
+import { CliError } from "../errors/cli-error.ts";
+import { exitUsage } from "../errors/exit-code.ts";
 import { builtFile, manifestUrl } from "../package/built-files.ts";
 
 const dist = fileURLToPath(builtFile(""));
 const nodeEntries = ["quorate/node", "quorate/client", "quorate/testing", "quorate/programs"];
 
-/** Why the studio refuses an import. */
-export const nodeOnlyText = (specifier: string): string =>
-  `it imports "${specifier}", which needs Node, but the studio runs in a browser. Write a trace with \`quorate run FILE --trace TRACE\`, and open that`;
+/** Refuses an import that the studio cannot load. */
+export class NodeImportError extends CliError {
+  /** The message without its remedy, which applies only to a scenario file. */
+  readonly why: string;
+
+  constructor(specifier: string, place: string) {
+    const why = `it imports "${specifier}", which needs Node, but the studio runs in a browser.`;
+    super(exitUsage, `${why} Write a trace with \`quorate run FILE --trace TRACE\`, and open that${place}`);
+    this.why = why;
+  }
+}
 
 /** Whether an import names this package. */
 export const isLibraryName = (specifier: string): boolean =>
@@ -39,7 +49,8 @@ export const libraryImports = (platform: Platform): Plugin => ({
   name: "library-imports",
   setup: (build) => {
     build.onResolve({ filter: /./ }, ({ path: written, resolveDir, kind }): OnResolveResult | undefined => {
-      if (platform === "browser" && nodeEntries.includes(written)) return { errors: [{ text: nodeOnlyText(written) }] };
+      if (platform === "browser" && nodeEntries.includes(written))
+        return { errors: [{ detail: { nodeEntry: written } }] };
       try {
         const file = written.startsWith("file:") ? fileURLToPath(written) : undefined;
         const path = libraryPath(file ?? written, resolveDir);

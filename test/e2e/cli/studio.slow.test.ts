@@ -153,7 +153,12 @@ describe("quorate studio --lessons", () => {
 
   it.each([
     ["playground: false", changed("runs: [", "playground: false, runs: ["), /^$/],
-    ["an import of Node's", `import "node:os";\n${exampleLesson}`, /without a playground\..*node:os/],
+    [
+      "an import of Node's",
+      `import "node:os";\n${exampleLesson}`,
+      /without a playground\..*node:os.*browser\. To accept/,
+    ],
+    ["an import of the client", `import "quorate/client";\n${exampleLesson}`, /"quorate\/client".*browser\. To accept/],
     [
       "a default playground that can't start",
       changed(

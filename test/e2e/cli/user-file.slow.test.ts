@@ -83,6 +83,11 @@ describe("a protocol file outside the repository", () => {
     expect(status).toBe(2);
   });
 
+  it("the matrix says that a property was never checked", async () => {
+    const { stdout } = await quorateHere(["matrix", save(source("return")), "--no-cache"]);
+    expect(stdout).toMatch(/claimed model .*PING never checked in/);
+  });
+
   it("mutating a sent message is reported with its line in every kind of search", async () => {
     const list = `
 const list: Module<{

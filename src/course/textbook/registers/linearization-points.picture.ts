@@ -84,7 +84,14 @@ const drill = (snapshot: Snapshot): PointsDrill => {
     bars: operations.map((one) => {
       const cell = operationCell(one, snapshot);
       const [from, to] = [one.invokedAt - startAt, one.returnedAt! - startAt];
-      return { ...cell, text: cell.text.replace(/^\w+/, "$&s"), lane: one.node, from, to };
+      return {
+        ...cell,
+        text: cell.text.replace(/^\w+/, "$&s"),
+        isRead: one.input.kind === "read",
+        lane: one.node,
+        from,
+        to,
+      };
     }),
     orders: ordersOf([...operations.keys()]).map((order) => judged(order, operations, snapshot)),
     solution: isLinearizable ? operations.map((one) => points.get(one)! - startAt) : undefined,

@@ -18,21 +18,22 @@ export const receives =
   ({ kind, data }) =>
     kind === "deliver" && fits(data as Message);
 
-/** Labels a message in the colour of the value that it carries. */
-export const registerMessage = ({ data }: TraceEvent, before: readonly TraceEvent[]): MessageLabel => {
+const labelOf = ({ data }: TraceEvent, before: readonly TraceEvent[], storeVerb: string): MessageLabel => {
   const { question, answer } = data as Message;
   const content = (question ?? answer)!;
   if (content === "consult") return { text: "value?", tone: "amber" };
   if (content === "ack") return { text: "ok", tone: "plain" };
-  const text = `${question === undefined ? "has" : "store"} ${content.value} (v${content.timestamp.counter})`;
+  const text = `${question === undefined ? "has" : storeVerb} ${content.value} (v${content.timestamp.counter})`;
   return { text, tone: toneOfValue(content.value, before) };
 };
 
+/** Labels a message in the colour of the value that it carries. */
+export const registerMessage = (send: TraceEvent, before: readonly TraceEvent[]): MessageLabel =>
+  labelOf(send, before, "store");
+
 /** Labels the messages of a register whose only writer is process 0. Any other process stores only to write back. */
-export const writeBackMessage = (send: TraceEvent, before: readonly TraceEvent[]): MessageLabel => {
-  const label = registerMessage(send, before);
-  return send.node === 0 ? label : { ...label, text: label.text.replace("store", "write back") };
-};
+export const writeBackMessage = (send: TraceEvent, before: readonly TraceEvent[]): MessageLabel =>
+  labelOf(send, before, send.node === 0 ? "store" : "write back");
 
 /** Labels the calls and returns of reads and writes. */
 export const registerEvent = (event: TraceEvent, before: readonly TraceEvent[]): EventLabel | null => {

@@ -23,6 +23,9 @@ export interface SetIntervalOptions<V> extends IntervalOptions<SetInput<V>, SetO
 
 type Culprit<V> = IntervalCulprit<SetInput<V>, SetOutput<V>>;
 
+/** What a sentence calls a read. */
+type NameOf<V> = (read: Operation<SetInput<V>, SetOutput<V>>) => string;
+
 /** An add or remove of an element. Changes are identified by their index in the order of invocations. */
 interface Change {
   readonly at: number;
@@ -49,6 +52,7 @@ class SetReads<V extends string | number> {
   readonly #order: EndpointOrder<SetInput<V>, SetOutput<V>>;
   readonly #keepsShown: boolean;
   readonly #deadline: Deadline;
+  readonly #nameOf: NameOf<V>;
   readonly #elements = new Map<V, Element<V>>();
   /**
    * The elements whose absence from a read must be examined, because it may be a violation or may reveal a change. The
@@ -64,10 +68,12 @@ class SetReads<V extends string | number> {
     initial: readonly V[],
     keepsShown: boolean,
     deadline: Deadline,
+    nameOf: NameOf<V>,
   ) {
     this.#order = order;
     this.#keepsShown = keepsShown;
     this.#deadline = deadline;
+    this.#nameOf = nameOf;
     for (const element of initial.map((value) => this.#elementOf(value, true))) {
       this.#expected.settled.add(element);
       this.#expected.stale.add(element);
@@ -168,8 +174,7 @@ class SetReads<V extends string | number> {
 
   #culprit(read: number, what: string, ...causes: readonly number[]): Culprit<V> {
     const { operations } = this.#order;
-    const { input, process } = operations[read]!;
-    const sentence = `${input.kind} of process ${process} ${what}`;
+    const sentence = `${this.#nameOf(operations[read]!)} of process ${operations[read]!.process} ${what}`;
     return { operations: [...causes, read].map((at) => operations[at]!), sentence };
   }
 }
@@ -185,10 +190,11 @@ export const checkSetReads = <V extends string | number>(
   isSettled: (read: Operation<SetInput<V>, SetOutput<V>>) => boolean,
   keepsShown: boolean,
   deadline: Deadline,
+  nameOf: NameOf<V> = ({ input }) => input.kind,
 ): IntervalVerdict<SetInput<V>, SetOutput<V>> => {
   const order = endpointOrder(history);
   const { operations, invoked, returned, byReturn } = order;
-  const reads = new SetReads(order, initial, keepsShown, deadline);
+  const reads = new SetReads(order, initial, keepsShown, deadline, nameOf);
   let exercised = 0;
   let next = 0;
   for (const [at, operation] of operations.entries()) {

@@ -141,12 +141,21 @@ const checkSet = (
     // An update that returns false has changed nothing.
     return operation.output === false ? implied : [implied, operation];
   });
-  const verdict = checkSetReads(history, [...initial], isFinal ?? (() => true), isFinal !== undefined, deadline);
+  const nameOf = (read: SetOperation): string => {
+    const update = updates.get(read);
+    return update === undefined ? read.input.kind : `${update.input.kind} → ${update.output}`;
+  };
+  const verdict = checkSetReads(
+    history,
+    [...initial],
+    isFinal ?? (() => true),
+    isFinal !== undefined,
+    deadline,
+    nameOf,
+  );
   if (verdict.verdict !== "violated") return verdict.verdict === "unknown" ? verdict : {};
-  const { culprit } = verdict;
-  const update = updates.get(culprit.operations.at(-1)!);
-  const sentence = culprit.sentence.replace(/^contains/, update ? `${update.input.kind} → ${update.output}` : "$&");
-  return { culprit: { sentence, operations: culprit.operations.map((one) => updates.get(one) ?? one) } };
+  const { sentence, operations } = verdict.culprit;
+  return { culprit: { sentence, operations: operations.map((one) => updates.get(one) ?? one) } };
 };
 
 const silentNote = ({ operations }: RecordedHistory, { last }: Finals): readonly string[] => {

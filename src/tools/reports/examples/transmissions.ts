@@ -1,6 +1,6 @@
 import { type EventId, storyPath, type TraceEvent } from "../../../model/index.ts";
 import { eventText, isForgery, type TraceView } from "../../trace/index.ts";
-import { comparedText, isSameMessage, nameIn } from "../../trace/view/event-text.ts";
+import { comparedText, forgedText, isSameMessage, nameIn } from "../../trace/view/event-text.ts";
 
 /** One arrow of the diagram. A message that is delivered twice has two. */
 export interface Transmission {
@@ -46,6 +46,7 @@ const repeats = (one: Sent, other: Sent, view: TraceView): boolean =>
 
 /** The messages between different processes, in the order of their sends. */
 export const transmissionsOf = (view: TraceView): readonly Transmission[] => {
+  const limit = valueLengthMax[view.events.length <= smallRunEventsMax ? "smallRun" : "largeRun"];
   const ends = endsBySend(view);
   const latest = new Map<string, Sent>();
   const routine = new Set<EventId | undefined>();
@@ -53,11 +54,7 @@ export const transmissionsOf = (view: TraceView): readonly Transmission[] => {
   for (const send of view.events) {
     const { kind, node, peer, id } = send;
     if ((kind !== "send" && !isForgery(send)) || node === undefined || peer === undefined || node === peer) continue;
-    const text = eventText(
-      send,
-      view,
-      valueLengthMax[view.events.length <= smallRunEventsMax ? "smallRun" : "largeRun"],
-    ).replace(isForgery(send) ? `forged to ${view.nameOf(peer)}: ` : "", "");
+    const text = (isForgery(send) ? forgedText : eventText)(send, view, limit);
     const copies = ends.get(id) ?? [undefined];
     const key = `${node} ${peer} ${copies[0]?.kind} ${nameIn(text)}`;
     // Only a periodic send counts as a repetition. An equal message for a client's new request does not.

@@ -155,6 +155,10 @@ const messageOf = (event: TraceEvent, view: TraceView, limit: number): string =>
   return messageText(isUnnamed ? { kind, ...data } : data, limit, contextOf(source, view));
 };
 
+/** The message of a forgery. */
+export const forgedText = (event: TraceEvent, view: TraceView, limit: number): string =>
+  oneLine(messageText(event.data, limit, contextOf(event, view)));
+
 const isOfStory = ({ path }: TraceEvent): boolean => path?.startsWith(storyPath) === true;
 
 const textOf = (event: TraceEvent, view: TraceView, limit: number): string => {
@@ -185,7 +189,7 @@ const textOf = (event: TraceEvent, view: TraceView, limit: number): string => {
       return name?.endsWith(" end") ? "resumes" : faultText({ ...event, name: "pauses" }, view, limit);
     case "fault":
       return isForgery(event)
-        ? `forged to ${view.nameOf(event.peer!)}: ${messageText(data, limit, contextOf(event, view))}`
+        ? `forged to ${view.nameOf(event.peer!)}: ${forgedText(event, view, limit)}`
         : faultText(event, view, limit);
     case "note":
       return noteText(event, view, limit);

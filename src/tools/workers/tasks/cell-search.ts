@@ -70,6 +70,7 @@ export const searchCell = (
     strength: deciding?.strength ?? { by: "budget", runs },
     property: outcome === "holds" ? undefined : deciding?.property,
     propertyName: outcome === "holds" ? undefined : deciding?.name,
+    isUnchecked: outcome === "unknown" && deciding?.exercised === 0,
     clause: deciding?.clause,
     replay: deciding?.replay,
     settings,

@@ -76,6 +76,7 @@ export const modelsMarkdown = (rows: Rows): string => {
 
 const stepJson = ({ scenario, f, model, verdict, report, command }: FoundStep): object => ({
   ...report,
+  isUnchecked: undefined,
   scenario,
   f,
   model,

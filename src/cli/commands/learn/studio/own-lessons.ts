@@ -85,8 +85,7 @@ const playgroundFor = async (
   try {
     return { playground: written ?? checkedPlayground(lesson, path), module: await compileLessonFile(path) };
   } catch (thrown) {
-    // The remedy of a scenario file, to write a trace, does not apply to a lesson.
-    const cause = (thrown as Error).message.replace(/ Write a trace with .*/, "");
+    const cause = (thrown as Error).message;
     complain(
       `The lesson "${lesson.id}" is shown without a playground. ${cause} To accept that, set playground: false.`,
     );

@@ -107,7 +107,7 @@ const holdObject = (
         : `${consistency} applies to a trace file`;
     throw usage(`${model} cannot be checked for ${consistency}: ${why}.`);
   }
-  const verdict = checkRecorded(history, object, {
+  return checkRecorded(history, object, {
     consistency,
     ...(budget.initial === undefined ? {} : { initial: budget.initial }),
     stepsMax: budget.stepsMax ?? Number.MAX_SAFE_INTEGER,
@@ -115,11 +115,6 @@ const holdObject = (
     explainStepsMax: Math.min(explainStepsMax, budget.stepsMax ?? explainStepsMax),
     expired: expiryOf(budget),
   });
-  // Suggest a weaker consistency model only if the check ran into a limit.
-  const isLimited = verdict.reason?.includes("exceeded while checking") === true;
-  const hasHint = verdict.reason?.includes("--consistency") === true;
-  if (!isLimited || hasHint || consistency !== "linearizable" || !hasIntervals(object)) return verdict;
-  return { ...verdict, reason: `${verdict.reason}; --consistency interval is weaker, and fast to check` };
 };
 
 /** Checks a history. */

@@ -20,7 +20,7 @@ import type { WorkloadName } from "../../../../tools/maelstrom/settings.ts";
 import { type Claim, claimOf, holdHistory } from "../check/hold-history.ts";
 import { parseHistory } from "../check/parse-history.ts";
 import { futureRead, withoutIgnoredReads } from "./ignored-reads.ts";
-import { afterFinalPolls, invisibleWrites, type StricterRule, withheldRecord } from "./stricter-rules.ts";
+import { invisibleWrites, type StricterRule, unseenByFinalPolls, withheldRecord } from "./stricter-rules.ts";
 
 const budget = {
   seconds: 60,
@@ -119,7 +119,7 @@ const ofLogs: MaelstromVerdict = ({ strict, events, recheck }) => {
   const hasSent = events.some(({ f, type }) => f === "send" && type === "ok");
   const unseen = verdict.finding?.kind === "unseen records" ? verdict.finding.sentence : undefined;
   if (unseen === undefined || !hasSent) return verdict;
-  if (!wasStillPolling(events)) return { verdict: "violated", reason: `${unseen}, ${afterFinalPolls}` };
+  if (!wasStillPolling(events)) return unseenByFinalPolls(unseen);
   const remedy = "return more records for each poll, or lower --rate";
   return { verdict: "unknown", reason: `the time for the final polls ended before they had read every log: ${remedy}` };
 };
@@ -197,8 +197,7 @@ export const judgeHistory = (
       strict.verdict === "holds"
         ? strict
         : maelstromVerdict({ events, consistency: claim.consistency, strict, recheck });
-    const stricter: RecordedVerdict =
-      broken === undefined || strict.verdict === "violated" ? strict : { verdict: "violated", reason: broken };
+    const stricter = broken === undefined || strict.verdict === "violated" ? strict : broken;
     if (worst([verdict.verdict, stricter.verdict]) === verdict.verdict) return { title, claim, verdict };
     return { title: strict.verdict === "holds" ? title : `${title} (by Maelstrom's rules)`, claim, verdict, stricter };
   };

@@ -317,3 +317,12 @@ it.each<[string, WorkloadName, Call[], string, RegExp?, number?]>([
   expect([plain.outcome, plain.stricter?.outcome, strict.outcome]).toEqual(["holds", outcome, outcome]);
   expect(strict.stricter?.sentence ?? "").toMatch(sentence);
 });
+
+it.each<[string, Call[], string]>([
+  ["a record that no final poll shows", [sent(0, 0), sent(0, 1), rewound(0), polled(0, 0, 0), polled(0, 1)], "unknown"],
+  ["a record that one node never returns", emptyPolls(50), "unknown"],
+  ["a skipped record", [sent(0, 0), sent(0, 1), sent(0, 2), rewound(0), polled(0, 0, 0, 2)], "violated"],
+])("judges %s with and without lag", async (_what, calls, withLag) => {
+  const outcomeAt = async (lagMs: number) => (await judge("kafka", calls, { strict: true }, lagMs)).outcome;
+  expect([await outcomeAt(0), await outcomeAt(3_000)]).toEqual(["violated", withLag]);
+});

@@ -19,7 +19,6 @@ import {
 } from "./judge-figures.ts";
 import { type HistoryJudgement, judgeHistory, readEvents } from "./judge-history.ts";
 import { type Statistics, statisticsOf } from "./statistics.ts";
-import { afterFinalPolls } from "./stricter-rules.ts";
 import type { TestFlags } from "./test-flags.ts";
 
 /** A run with its verdicts. */
@@ -69,7 +68,7 @@ const historyFinding = (
   const wasRushed =
     consistency === "final-interval"
       ? statistics.lag.max >= Math.max(stallMsMin, settings.recoveryMs / 2)
-      : verdict.reason?.endsWith(afterFinalPolls) === true && statistics.lag.max >= stallMsMin;
+      : verdict.finding?.kind === "unseen records" && statistics.lag.max >= stallMsMin;
   return wasRushed ? excusedByLag(explained, statistics.lag) : explained;
 };
 

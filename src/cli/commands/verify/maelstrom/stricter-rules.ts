@@ -4,7 +4,7 @@
  */
 
 import { grouped } from "../../../../model/text/numbers.ts";
-import type { RecordedHistory } from "../../../../tools/checkers/index.ts";
+import type { RecordedHistory, RecordedVerdict } from "../../../../tools/checkers/index.ts";
 import { findEarlyRead } from "../../../../tools/checkers/recorded/plain-causes.ts";
 import {
   type TransactionWorkload,
@@ -14,10 +14,16 @@ import { toBigInt } from "../../../../tools/maelstrom/exact-json.ts";
 import type { HistoryEvent } from "../../../../tools/maelstrom/recorder.ts";
 import type { TestRun } from "../../../../tools/maelstrom/run-test.ts";
 
-/** Returns a sentence on the violation, if there is one. */
-export type StricterRule = (run: TestRun, history: RecordedHistory) => string | undefined;
+/** Returns the violation, if there is one. */
+export type StricterRule = (run: TestRun, history: RecordedHistory) => RecordedVerdict | undefined;
 
-export const afterFinalPolls = "although the clients polled for 10 s at the end";
+const violated = (reason: string): RecordedVerdict => ({ verdict: "violated", reason });
+
+/** The verdict on records that the final polls should have shown. */
+export const unseenByFinalPolls = (sentence: string): RecordedVerdict => ({
+  ...violated(`${sentence}, although the clients polled for 10 s at the end`),
+  finding: { kind: "unseen records" },
+});
 
 const nodeOf = (process: string): string => process.slice(process.indexOf("@") + 1);
 
@@ -46,7 +52,9 @@ export const withheldRecord: StricterRule = ({ history }) => {
   for (const [process, { offsets, emptyPolls }] of finals)
     for (const [key, from] of emptyPolls < emptyPollsMin ? [] : Object.entries(offsets))
       if (ends.has(key) && toBigInt(from) <= ends.get(key)!)
-        return `in log ${key}, ${nodeOf(process)} never returns the acknowledged record at offset ${ends.get(key)} to ${process}, ${afterFinalPolls}`;
+        return unseenByFinalPolls(
+          `in log ${key}, ${nodeOf(process)} never returns the acknowledged record at offset ${ends.get(key)} to ${process}`,
+        );
   return undefined;
 };
 
@@ -93,12 +101,16 @@ export const invisibleWrites =
   ({ history: events, lateServerMessages }, history) => {
     const transactions = transactionHistory(history, workload);
     const early = findEarlyRead(transactions, transactions.keys());
-    if (early !== undefined) return early.sentence;
+    if (early !== undefined) return violated(early.sentence);
     const { any, remote } = visibilityOf(events);
     if (!any.isShown && any.chances >= chancesMin)
-      return `the nodes store nothing: no transaction read a write of another one, although ${grouped(any.chances)} reads followed such a write`;
+      return violated(
+        `the nodes store nothing: no transaction read a write of another one, although ${grouped(any.chances)} reads followed such a write`,
+      );
     // Keys are soon replaced, so slow replication may never show. Only silence proves that there is none.
     if (!remote.isShown && remote.chances >= chancesMin && lateServerMessages === 0)
-      return `the nodes don't replicate: in the second half of the test they sent no message to each other or to a service, and none of ${grouped(remote.chances)} reads showed an earlier write to another node`;
+      return violated(
+        `the nodes don't replicate: in the second half of the test they sent no message to each other or to a service, and none of ${grouped(remote.chances)} reads showed an earlier write to another node`,
+      );
     return undefined;
   };

@@ -13,13 +13,13 @@ import { markOf } from "../../../../tools/reports/text/verdict-text.ts";
 export type MatrixCell = CellReport & Expectation;
 
 /** The evidence for a verdict: `1,000 seeds`, `PL2, 6 events`, `not searched`. */
-export const evidence = ({ verdict, strength, property, clause, error }: CellReport): string => {
+export const evidence = ({ verdict, strength, property, isUnchecked, error }: CellReport): string => {
   if (error !== undefined) return "search failed";
   if (verdict === "violated")
     return strength.events === undefined ? `${property}` : `${property}, ${counted(strength.events, "event")}`;
   if (verdict === "holds") return counted(strength.runs ?? 0, "seed");
   if ((strength.runs ?? 0) === 0) return "not searched";
-  const why = clause?.startsWith("never checked") === true ? "never checked" : "undecided";
+  const why = isUnchecked === true ? "never checked" : "undecided";
   return `${property ?? ""} ${why} in ${counted(strength.runs ?? 0, "run")}`.trim();
 };
 
