@@ -67,15 +67,20 @@ const installBaseline = (folder: string): string | undefined => {
   return commandIn(folder);
 };
 
-/** Reads from a cluster like that of `quorate up`: three replicas, with TLS. */
-const getRow = async (command: string, directory: string): Promise<Measurement> => {
-  const { replicaFiles } = await makeLocalCluster({ directory, cluster: "bench", replicas: 3 });
+/** Reads from three replicas. Those of `quorate up` use TLS, whose setup costs more than an empty Node program. */
+const getRow = async (command: string, directory: string, open: boolean): Promise<Measurement> => {
+  const { replicaFiles } = await makeLocalCluster({ directory, cluster: "bench", replicas: 3, open });
   const replicas = [...replicaFiles.values()].map((file) =>
     start(process.execPath, [command, "serve", "--config", file]),
   );
   try {
     execFileSync(process.execPath, [command, "kv", "put", "a", "1", "--data", directory, "--timeout", "60"]);
-    return ratioRow("kv get", [command, "kv", "get", "a", "--data", directory], "an empty Node program", ["-e", ""]);
+    return ratioRow(
+      open ? "kv get" : "kv get over TLS",
+      [command, "kv", "get", "a", "--data", directory],
+      "an empty Node program",
+      ["-e", ""],
+    );
   } finally {
     await Promise.all(replicas.map(terminate));
   }
@@ -92,7 +97,11 @@ export const commandRows = async (): Promise<readonly Measurement[]> => {
   const folder = mkdtempSync(join(tmpdir(), "quorate-bench-"));
   try {
     const command = installCurrent(folder);
-    return [await getRow(command, join(folder, "data")), runRow(command, installBaseline(join(folder, "baseline")))];
+    return [
+      await getRow(command, join(folder, "open"), true),
+      await getRow(command, join(folder, "tls"), false),
+      runRow(command, installBaseline(join(folder, "baseline"))),
+    ];
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
