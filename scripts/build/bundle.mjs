@@ -10,7 +10,7 @@ import { dts } from "rolldown-plugin-dts";
 import { isExternal, notices, packageLoader } from "./bundled-packages.mjs";
 import { chunkNames } from "./chunks.mjs";
 import { markDeprecated } from "./deprecations.mjs";
-import { entries, root, typedEntries } from "./entries.mjs";
+import { entries, packageVersion, root, typedEntries } from "./entries.mjs";
 import { writeLessons } from "./write-lessons.mjs";
 
 const dist = join(root, "dist");
@@ -33,13 +33,22 @@ const inputOf = (names, folder, ending) =>
     }),
   );
 
+/** Finding and reading package.json would take a twelfth of the time of `kv get`. */
+const inlineVersion = {
+  name: "inline-version",
+  load: {
+    filter: { id: /wire.package-version\.ts$/ },
+    handler: () => `export const packageVersion = ${JSON.stringify(packageVersion)};`,
+  },
+};
+
 const bundlerOf = (input, options) =>
   rolldown({
     input,
     cwd: root,
     external: isExternal,
     transform: { target: "es2023" },
-    plugins: [packageLoader],
+    plugins: [packageLoader, inlineVersion],
     // As package.json says of the whole package.
     treeshake: { moduleSideEffects: false },
     ...options,

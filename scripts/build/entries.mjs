@@ -5,7 +5,9 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 export const root = fileURLToPath(new URL("../..", import.meta.url));
-const { exports, imports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+const { exports, imports, version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+
+export const packageVersion = version;
 
 /** What package.json names: these have types. */
 const publicEntries = Object.values({ ...exports, ...imports }).flatMap(

@@ -166,7 +166,7 @@ describe("the store's commands", () => {
     await quorate("kv", "put", "a", "1", "--cluster", clusterFile);
     for (const words of [["kv", "get", "a"], ["status"]]) {
       const loaded = await quorate(...words, "--cluster", clusterFile);
-      expect(loaded.files).toEqual(expect.arrayContaining([command, join(installed, "package.json")]));
+      expect(loaded.files).toContain(command);
       expectFilesAtMost(loaded, 15);
       expectWithin(loaded, ["model", "service", ...commandLine]);
     }

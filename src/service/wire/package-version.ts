@@ -1,6 +1,6 @@
 import { createRequire } from "node:module";
 
-// Resolved by name: modules of a build are bundled, so their paths differ from those of the sources.
+// Only for code that runs from the sources. The build replaces this module by the version itself.
 const manifest = createRequire(import.meta.url)("quorate/package.json") as { readonly version: string };
 
 /** The version of this package. */
