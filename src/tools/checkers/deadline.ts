@@ -59,6 +59,5 @@ export const memoryReason = (what: string): string => `${outOfMemory.message} wh
 /** The `reason` of an `unknown` verdict at the time limit. */
 export const timeReason = (what: string): string => `${outOfTime.message} while checking ${what}`;
 
-/** Whether a check was undecided because it reached its limit of time or memory. */
-export const isLimitReason = (reason: string = ""): boolean =>
-  [outOfTime, outOfMemory].some(({ message }) => reason.includes(message));
+/** Whether a check was undecided because it reached a limit: of time, memory, steps or work. */
+export const isLimitReason = (reason: string = ""): boolean => /\blimit (?:of \d+ (?:\w+ )?)?exceeded/.test(reason);
