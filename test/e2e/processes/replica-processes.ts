@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { NodeId } from "../../../src/model/index.ts";
+import { onTestFinished } from "vitest";
 import { KeyValueClient } from "../../../src/service/client/index.ts";
 import { type LocalCluster, makeLocalCluster } from "../../../src/service/server/index.ts";
 import type { ReplicaReport } from "../../../src/service/wire/index.ts";
@@ -65,14 +66,10 @@ export class ReplicaProcesses implements AsyncDisposable {
     await running.serving();
   }
 
-  /** Starts a replica that is expected to refuse to start, and waits for its exit. */
-  async refusal(file: string): Promise<ServeEnd> {
+  /** Starts a replica that is expected to refuse, and waits for its exit. It may listen before its peers refuse it. */
+  refusal(file: string): Promise<ServeEnd> {
     const started = new ServeProcess(file);
-    // A replica that starts after all would never exit.
-    started.serving().then(
-      () => started.child.kill("SIGKILL"),
-      () => {},
-    );
+    onTestFinished(() => void started.child.kill("SIGKILL"));
     return started.ended;
   }
 
