@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { refuse, root } from "../build/setup.mjs";
 import { escaped } from "./picks.mjs";
+import { isFast } from "./test-files.mjs";
 
 const numberMax = 1_000_000;
 /** With this distance between the first seeds of two numbers, every seed fits into 31 bits. */
@@ -13,8 +14,6 @@ export const sliceSeconds = 600;
 const testSecondsMax = 300;
 /** A file that takes longer rotates in pieces of about this cost. */
 export const pieceSecondsMax = 120;
-/** The cost of a file that has none stored. */
-const unmeasuredSeconds = 10;
 
 export function rotationNumber() {
   const variable = process.env.QUORATE_ROTATION;
@@ -33,7 +32,7 @@ const anyOf = (tests) => `(?:${tests.map(([name]) => escaped(name)).join("|")})$
  * The picks of a file, each with its cost. The last one selects all tests that have no stored cost of their own, so
  * new and renamed tests rotate too.
  */
-function piecesOf(file, { seconds = unmeasuredSeconds, setupSeconds = 0, tests: costs = {} } = {}) {
+function piecesOf(file, { seconds, setupSeconds = 0, tests: costs = {} }) {
   const tests = Object.entries(costs);
   if (tests.length === 0) return [{ file, seconds }];
   const costOf = (group) => sum(group.map(([, cost]) => cost));
@@ -48,9 +47,12 @@ function piecesOf(file, { seconds = unmeasuredSeconds, setupSeconds = 0, tests: 
   ];
 }
 
+/** The guess is high, so that a slice does not take much longer than planned. */
+const guessedCostOf = (file) => ({ seconds: isFast(file) ? 3 : testSecondsMax });
+
 /** Each piece goes to the slice that is cheapest so far, the costliest piece first. That mixes the kinds of tests. */
 export function slicesOf(files, costs) {
-  const pieces = files.flatMap((file) => piecesOf(file, costs[file]));
+  const pieces = files.flatMap((file) => piecesOf(file, costs[file] ?? guessedCostOf(file)));
   const count = Math.max(1, Math.ceil(sum(pieces.map(({ seconds }) => seconds)) / sliceSeconds));
   const slices = Array.from({ length: count }, () => ({ seconds: 0, picks: [] }));
   for (const { seconds, ...pick } of pieces.toSorted((one, other) => other.seconds - one.seconds)) {

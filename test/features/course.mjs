@@ -115,6 +115,7 @@ export const course = {
     refuses: [
       "test/exercises/all-cases.slow.test.ts: vector-clocks gives the starting file no points",
       "test/exercises/false-passes.slow.test.ts: says that a variable outside the state is reset",
+      "test/exercises/endless-step.slow.test.ts",
     ],
   },
   "exercise check: scores and replay": {
