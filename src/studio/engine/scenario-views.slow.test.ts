@@ -35,6 +35,10 @@ describe.each((scenarios as readonly unknown[] as Scenario[]).filter(({ views })
         // Not every value of a parameter fits the defaults of the others.
         if (shown instanceof Error && shown.name === "UsageError") continue;
         if (shown instanceof Error) throw shown;
+        if (shown.summary.events > 200_000) {
+          await expect(async () => answers.views({ id: 0 })).rejects.toThrow("up to 200,000 events");
+          continue;
+        }
         for (const id of [0, shown.summary.events >> 2, undefined]) {
           const views = await answers.views({ id });
           const picture = markupOf(svgOf(drawViews(views, [], 340, printPalette)));

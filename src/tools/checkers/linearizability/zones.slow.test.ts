@@ -81,7 +81,7 @@ describe("the zone algorithm agrees with brute force on unique values", () => {
     );
     expect(seen.holds).toBeGreaterThan(180);
     expect(seen.violated).toBeGreaterThan(150);
-    expect(seen.withoutSearch).toBe(600);
+    expect(seen.withoutSearch).toBe(seen.holds + seen.violated);
   });
 
   it("register with compare-and-set", () => {
@@ -121,7 +121,7 @@ describe("the zone algorithm agrees with brute force on unique values", () => {
       );
       expect(seen.holds).toBeGreaterThan(60);
       expect(seen.violated).toBeGreaterThan(60);
-      expect(seen.withoutSearch).toBe(300);
+      expect(seen.withoutSearch).toBe(seen.holds + seen.violated);
     }
   });
 
@@ -137,7 +137,7 @@ describe("the zone algorithm agrees with brute force on unique values", () => {
     );
     expect(seen.holds).toBeGreaterThan(60);
     expect(seen.violated).toBeGreaterThan(60);
-    expect(seen.withoutSearch).toBe(400);
+    expect(seen.withoutSearch).toBe(seen.holds + seen.violated);
   });
 });
 
