@@ -56,7 +56,7 @@ export const repository = {
     ),
   },
   "the workflows": {
-    works: "test/deploy/workflows.slow.test.ts: accepts",
+    works: "test/deploy/workflows.slow.test.ts: accept the workflows",
     refuses: "test/deploy/workflows.slow.test.ts: refuses",
   },
   "the chaos run": {

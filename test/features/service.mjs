@@ -26,6 +26,8 @@ export const service = {
   "replication and sessions": {
     works: [
       "src/service/replication/sessions/client-sessions.test.ts",
+      "src/course/service-scenarios/store/conformance.slow.test.ts: service/counter holds in",
+      "src/course/service-scenarios/store/conformance.slow.test.ts: service/requests holds in",
       "src/course/service-scenarios/replication/replicate.slow.test.ts: satisfies all service properties",
     ],
     refuses: [
@@ -37,9 +39,12 @@ export const service = {
     works: [
       "src/service/store/kv/key-value-machine.test.ts",
       "src/course/service-scenarios/store/coordination-model.slow.test.ts",
-      "src/course/service-scenarios/store/conformance.slow.test.ts: service/store holds in",
+      "src/course/service-scenarios/store/coordination/conformance.slow.test.ts: holds in",
     ],
-    refuses: "src/course/service-scenarios/store/known-bugs.slow.test.ts: mutants finds",
+    refuses: [
+      "src/course/service-scenarios/store/known-bugs.slow.test.ts: mutants finds",
+      "src/course/service-scenarios/store/all-commands/properties.slow.test.ts",
+    ],
   },
   "the store's files": {
     works: [
