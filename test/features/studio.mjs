@@ -15,7 +15,7 @@ export const studio = {
     refuses: "test/web/lessons.test.ts: a question stops the arrow key",
   },
   "studio: a lecturer's lesson": {
-    works: "test/web/lessons.test.ts: gives a lecturer's lesson a playground",
+    works: "test/web/lessons.test.ts: 1440 pixels gives a lecturer's lesson a playground",
     refuses: "test/e2e/cli/studio.slow.test.ts: quorate studio --lessons refuses",
   },
   "studio: playgrounds": {

@@ -87,11 +87,12 @@ describe("the page of a lesson", () => {
     const ids = stepIdsOf({ runs });
     for (const [at, { title, verdict }] of runs.flatMap((run) => run.steps).entries()) {
       await page.goto(`${urls.served}#lesson/${id}/${ids[at]}`);
-      const shown = await page.waitForFunction(`document.querySelector('${drawingOfStep(at)}') && {
-        title: document.querySelector(".caption h2").firstChild.textContent,
-        isViolated: document.querySelector(".outcome.violated") !== null,
-      }`);
-      expect(await shown.jsonValue()).toEqual({ title, isViolated: verdict === "violated" });
+      await page.locator(drawingOfStep(at)).waitFor({ state: "attached" });
+      const shown = await page.evaluate(`[
+        document.querySelector(".caption h2").firstChild.textContent,
+        document.querySelector(".outcome.violated") !== null,
+      ]`);
+      expect(shown).toEqual([title, verdict === "violated"]);
     }
     await page.goto(`${urls.served}#lesson/${id}/play`);
     await settled(page);
