@@ -1,7 +1,7 @@
 import { createRequire, isBuiltin } from "node:module";
 import type { BuildFailure, Message } from "esbuild";
 import { type CliError, missing, usage } from "../errors/cli-error.ts";
-import { NodeImportError } from "./library-imports.ts";
+import { nodeImportError } from "./library-imports.ts";
 
 type Esbuild = typeof import("esbuild");
 
@@ -22,10 +22,10 @@ const notFoundText = (specifier: string, place: string): string => {
 
 const errorOfMessage = ({ location, text, detail }: Message): CliError => {
   const place = location === null ? "" : ` (${location.file}:${location.line})`;
-  if (detail?.nodeEntry !== undefined) return new NodeImportError(detail.nodeEntry, place);
+  if (detail?.nodeEntry !== undefined) return nodeImportError(detail.nodeEntry, place);
   const specifier = /^Could not resolve "(.*)"$/.exec(text)?.[1];
   if (specifier === undefined) return usage(text + place);
-  return isBuiltin(specifier) ? new NodeImportError(specifier, place) : usage(notFoundText(specifier, place));
+  return isBuiltin(specifier) ? nodeImportError(specifier, place) : usage(notFoundText(specifier, place));
 };
 
 const errorOf = ({ errors: [first] = [], message = "" }: Partial<BuildFailure>): CliError => {

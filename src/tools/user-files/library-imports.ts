@@ -2,24 +2,18 @@ import { createRequire } from "node:module";
 import { relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { OnResolveResult, Platform, Plugin } from "esbuild";
-import { CliError } from "../errors/cli-error.ts";
-import { exitUsage } from "../errors/exit-code.ts";
+import { type CliError, usage } from "../errors/cli-error.ts";
 import { builtFile, manifestUrl } from "../package/built-files.ts";
 
 const dist = fileURLToPath(builtFile(""));
 const nodeEntries = ["quorate/node", "quorate/client", "quorate/testing", "quorate/programs"];
 
-/** Refuses an import that the studio cannot load. */
-export class NodeImportError extends CliError {
-  /** The message without its remedy, which applies only to a scenario file. */
-  readonly why: string;
-
-  constructor(specifier: string, place: string) {
-    const why = `it imports "${specifier}", which needs Node, but the studio runs in a browser.`;
-    super(exitUsage, `${why} Write a trace with \`quorate run FILE --trace TRACE\`, and open that${place}`);
-    this.why = why;
-  }
-}
+/** Refuses an import that the studio cannot load. The remedy applies only to a scenario file. */
+export const nodeImportError = (specifier: string, place: string): CliError & { readonly withoutRemedy: string } => {
+  const withoutRemedy = `it imports "${specifier}", which needs Node, but the studio runs in a browser.`;
+  const remedy = `Write a trace with \`quorate run FILE --trace TRACE\`, and open that${place}`;
+  return Object.assign(usage(`${withoutRemedy} ${remedy}`), { withoutRemedy });
+};
 
 /** Whether an import names this package. */
 export const isLibraryName = (specifier: string): boolean =>

@@ -2,7 +2,6 @@
 import { basename } from "node:path";
 import { parse } from "es-module-lexer/minimal";
 import { buildBundle } from "../../../../tools/user-files/build-bundle.ts";
-import { NodeImportError } from "../../../../tools/user-files/library-imports.ts";
 import { loadError } from "../../../../tools/user-files/load-error.ts";
 import { digestOf } from "./studio-modules.ts";
 
@@ -26,6 +25,6 @@ export const compileLessonFile = async (path: string): Promise<LessonModule> => 
     const code = withRelativeImports((await buildBundle(path, { minify: true })).code);
     return { path: `lessons/${digestOf(code)}.js`, code };
   } catch (thrown) {
-    throw loadError(basename(path), thrown instanceof NodeImportError ? thrown.why : thrown);
+    throw loadError(basename(path), (thrown as { readonly withoutRemedy?: string }).withoutRemedy ?? thrown);
   }
 };
