@@ -1,12 +1,7 @@
-import { beforeAll, describe, expect, it } from "vitest";
-import { chaos, resultOf, run, script } from "./run-chaos.ts";
+import { describe, expect, it } from "vitest";
+import { chaos, resultOf } from "./run-chaos.ts";
 
 describe("the chaos run detects a broken build", () => {
-  beforeAll(() => {
-    // Running the script once compiles the harness.
-    expect(run(script, ["--help"]).status).toBe(0);
-  });
-
   it("detects lost writes in the no-sync build, which acknowledges writes before they are durable", () => {
     const { status, stdout } = chaos("--seconds", "3", "--seed", "1", "--broken", "no-sync", "--json");
     expect(resultOf(stdout).violations.join("\n")).toMatch(/lost|not linearizable/);

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { exitCodeOf } from "./harness/exit-code.ts";
-import { chaos, run, script } from "./run-chaos.ts";
+import { chaos } from "./run-chaos.ts";
 
 describe("the chaos run", () => {
   it("exits with 0 for --help and with 64 for invalid options", () => {
-    expect(run(script, ["--help"])).toMatchObject({ status: 0, stderr: "" });
+    expect(chaos("--help")).toMatchObject({ status: 0, stderr: "" });
     expect(chaos("--sceonds", "5")).toMatchObject({ status: 64, stdout: "" });
     expect(chaos("--replicas", "4")).toMatchObject({ status: 64, stdout: "" });
   });

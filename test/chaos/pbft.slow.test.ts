@@ -1,13 +1,8 @@
-import { beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { firstSeed } from "../support/scale.ts";
-import { chaos, resultOf, run, script } from "./run-chaos.ts";
+import { chaos, resultOf } from "./run-chaos.ts";
 
 describe("the chaos run with PBFT", () => {
-  beforeAll(() => {
-    // Running the script once compiles the harness.
-    expect(run(script, ["--help"]).status).toBe(0);
-  });
-
   it("finds no violation with one Byzantine replica", () => {
     const { status, stdout, stderr } = chaos(
       "--consensus",

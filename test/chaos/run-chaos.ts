@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 
 const pathOf = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 /** The script behind `npm run chaos`. It compiles the harness and runs it. */
-export const script: string = pathOf("scripts/chaos.mjs");
+const script: string = pathOf("scripts/chaos.mjs");
 const compiled = pathOf(".cache/chaos/main.js");
 
 /** The fields of the `--json` output that the tests use. */
@@ -22,11 +22,18 @@ export interface Finished {
 }
 
 /** Runs a Node script and waits for it to exit. */
-export const run = (path: string, args: readonly string[]): Finished => {
+const run = (path: string, args: readonly string[]): Finished => {
   const { status, stdout, stderr } = spawnSync(process.execPath, [path, ...args], { encoding: "utf8" });
   return { status, stdout, stderr };
 };
-/** Runs the harness without compiling it. `script` must have run before. */
-export const chaos = (...args: readonly string[]): Finished => run(compiled, args);
+
+let isCompiled = false;
+
+/** Runs the harness. The first call compiles it, so that each test can run alone. */
+export const chaos = (...args: readonly string[]): Finished => {
+  const path = isCompiled ? compiled : script;
+  isCompiled = true;
+  return run(path, args);
+};
 
 export const resultOf = (text: string): Result => JSON.parse(text) as Result;
