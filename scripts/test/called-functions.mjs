@@ -21,7 +21,8 @@ function sourceAt(file, offset) {
 function add(names, scripts) {
   for (const { url, functions } of scripts) {
     const file = url.startsWith("file:") ? fromRoot(fileURLToPath(url)) : "";
-    if (!/^(src|dist)\//.test(file)) continue;
+    // A simulated program runs a rewritten copy of a module, under its path with a query.
+    if (!/^(src|dist)\/[^?]+$/.test(file)) continue;
     for (const { functionName, ranges } of functions) {
       const isTopLevel = functionName === "" && ranges[0].startOffset === 0;
       const source = ranges[0].count > 0 && !isTopLevel ? sourceAt(file, ranges[0].startOffset) : undefined;
