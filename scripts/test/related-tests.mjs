@@ -7,6 +7,7 @@ import { corePicks } from "./core.mjs";
 import { storedCosts } from "./costs.mjs";
 import { dependenciesOf, isModule, memoized, moduleAt, withDependencies } from "./imports.mjs";
 import { wholeFiles } from "./picks.mjs";
+import { costOfFile } from "./rotation.mjs";
 import { storedTestsBySource } from "./sources-run.mjs";
 import { filesIn, isFast, isPure } from "./test-files.mjs";
 
@@ -48,7 +49,7 @@ const stemOf = (file) => basename(file).split(".")[0];
 /** The tests beside a file that have its name, and the cheapest of the others. Slow files run only their core tests. */
 function closestOf(file, { importing, calling }, { core, costs }) {
   const own = importing.filter((test) => dirname(test) === dirname(file) && stemOf(test) === stemOf(file));
-  const secondsOf = (test) => (isFast(test) ? 0 : 100) + (costs[test]?.seconds ?? 0);
+  const secondsOf = (test) => (isFast(test) ? 0 : 100) + costOfFile(test, costs).seconds;
   const cheapest = (tests) => tests.toSorted((one, other) => secondsOf(one) - secondsOf(other)).slice(0, closestMax);
   if (calling.length === 0) return wholeFiles(own.length > 0 ? own : cheapest(importing));
   const coreOf = (test) =>

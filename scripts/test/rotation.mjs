@@ -47,12 +47,12 @@ function piecesOf(file, { seconds, setupSeconds = 0, tests: costs = {} }) {
   ];
 }
 
-/** The guess is high, so that a slice does not take much longer than planned. */
-const guessedCostOf = (file) => ({ seconds: isFast(file) ? 3 : testSecondsMax });
+/** Without a stored cost, the guess is high, so that a slice does not take much longer than planned. */
+export const costOfFile = (file, costs) => costs[file] ?? { seconds: isFast(file) ? 3 : testSecondsMax };
 
 /** Each piece goes to the slice that is cheapest so far, the costliest piece first. That mixes the kinds of tests. */
 export function slicesOf(files, costs) {
-  const pieces = files.flatMap((file) => piecesOf(file, costs[file] ?? guessedCostOf(file)));
+  const pieces = files.flatMap((file) => piecesOf(file, costOfFile(file, costs)));
   const count = Math.max(1, Math.ceil(sum(pieces.map(({ seconds }) => seconds)) / sliceSeconds));
   const slices = Array.from({ length: count }, () => ({ seconds: 0, picks: [] }));
   for (const { seconds, ...pick } of pieces.toSorted((one, other) => other.seconds - one.seconds)) {

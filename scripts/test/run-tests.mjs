@@ -8,6 +8,7 @@ import { refuse, root } from "../build/setup.mjs";
 import { storedCosts } from "./costs.mjs";
 import { merged } from "./picks.mjs";
 import { showProgress } from "./progress.mjs";
+import { costOfFile } from "./rotation.mjs";
 import { fromRoot, projectOf } from "./test-files.mjs";
 
 const rounds = [[["processes"], ["pure", "commands"]], [["web"]]];
@@ -85,7 +86,7 @@ function missingTests(picks, ended) {
 /** If a long file started last, the other cores would be idle for minutes. */
 function longestFirst(picks) {
   const costs = storedCosts();
-  const secondsOf = ({ file }) => costs[file]?.seconds ?? 0;
+  const secondsOf = ({ file }) => costOfFile(file, costs).seconds;
   return picks.toSorted((one, other) => secondsOf(other) - secondsOf(one));
 }
 
