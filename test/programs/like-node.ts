@@ -21,10 +21,13 @@ export const testFolder = (): string => {
   return folder;
 };
 
+/** An empty environment. Node would add the variable with which `npm run test:sources` records calls. */
+const env = { NODE_V8_COVERAGE: undefined };
+
 const onNode = (file: string) =>
   new Promise((resolve) => {
     const loader = file.endsWith("ts") ? ["--import", import.meta.resolve("tsx")] : [];
-    execFile(process.execPath, [...loader, file], { cwd: testFolder(), env: {} }, (error, stdout, stderr) =>
+    execFile(process.execPath, [...loader, file], { cwd: testFolder(), env }, (error, stdout, stderr) =>
       resolve({ file, stdout, stderr, exit: { code: error === null ? 0 : error.code, signal: error?.signal ?? null } }),
     );
   });
