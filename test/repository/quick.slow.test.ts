@@ -38,7 +38,11 @@ describe("npm run quick", () => {
 
   it("selects for two paths the tests of both", () => {
     const [one, other] = ["src/tools/checkers/formats/formats.test.ts", "src/service/store/kv/command-shape.ts"];
-    expect(list(one, other).stdout).toBe(list(one).stdout + list(other).stdout);
+    const testsOf = (...paths: string[]) =>
+      list(...paths)
+        .stdout.trim()
+        .split("\n");
+    expect(testsOf(one, other)).toEqual([...testsOf(one), ...testsOf(other)].sort());
   });
 
   it("fails for a file that no test runs", () => {
@@ -132,7 +136,8 @@ describe("npm run quick in a fresh clone", () => {
 
   it("builds for a test that loads the build, after the pure tests", () => {
     writeFiles(clone.folder, {
-      "src/service/host/built.ts": 'export const built: string = new URL("../../../dist/.stamp", import.meta.url).href;\n',
+      "src/service/host/built.ts":
+        'export const built: string = new URL("../../../dist/.stamp", import.meta.url).href;\n',
       "src/service/host/built.test.ts": testOf("./built.ts", "built"),
     });
     rmSync(join(clone.folder, "dist/.stamp"), { force: true });
