@@ -48,6 +48,8 @@ class InGivenOrder extends BaseSequencer {
 export default defineConfig({
   test: {
     sequence: { sequencer: InGivenOrder },
+    // The command prints other hints in CI, but a test must give the same result everywhere.
+    env: { CI: "" },
     projects: [
       // Pure code keeps no global state, so its files share one module graph: isolation alone would be most of the time.
       {

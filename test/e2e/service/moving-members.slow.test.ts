@@ -141,6 +141,8 @@ describe("members that move or leave", () => {
     await eventually("it stops", () => replicas.failures.length === 1);
     const older = { code: "DIRECTORY_REFUSED", message: expect.stringContaining("is an older copy") };
     expect(replicas.failures[0]).toMatchObject(older);
+    // The replica reports its failure before it has released the directory.
+    await replicas.stopOne(2);
     await expect(replicas.startOne(2)).rejects.toMatchObject(older);
   });
 
@@ -168,6 +170,7 @@ describe("members that move or leave", () => {
     await eventually("it stops", () => replicas.failures.length === 1);
     const refusal = { code: "DIRECTORY_REFUSED", message: expect.stringMatching(/knows it with another one/) };
     expect(replicas.failures[0]).toMatchObject(refusal);
+    await replicas.stopOne(2);
     await expect(replicas.startOne(2)).rejects.toMatchObject(refusal);
   });
 });
