@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { firstSeed } from "../../../../test/support/scale.ts";
 import { applyFrame, copyImage, type DiskImage, type Frame, type Write } from "../../../model/index.ts";
 import { DiskFullError, LogCorruptError, StorageFailedError } from "../errors.ts";
@@ -89,6 +89,8 @@ class UnsyncedNames extends MemoryFiles {
 
 /** Writes six batches of one frame each. `images[k]` is the disk image after the first k. */
 const sixBatches = async (close: boolean): Promise<{ files: MemoryFiles; images: DiskImage[]; ends: number[] }> => {
+  // An idle log writes a further batch after 100 ms, which a stalled process would count among the six.
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   const files = new MemoryFiles();
   const { log } = await openOn(files);
   const images = [copyImage(log.image)];
@@ -102,6 +104,7 @@ const sixBatches = async (close: boolean): Promise<{ files: MemoryFiles; images:
   }
   if (close) await log.close();
   else await log.abandon();
+  vi.useRealTimers();
   return { files, images, ends };
 };
 
