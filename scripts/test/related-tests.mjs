@@ -61,7 +61,7 @@ function closestOf(file, { importing, calling }, { core, costs }) {
 const hasCode = (file) => !/^src\/.*(?<!\.test)\.ts$/.test(file) || moduleAt(file).declared.length > 0;
 
 /**
- * Selects the tests in `paths`, which are files or folders, and the closest tests of each file that none of those runs.
+ * Selects the tests in `paths`, which are files or folders, and the closest tests of each file that has none there.
  * `further` lists the other tests of the files, and `untested` the files that no known test runs.
  */
 export function relatedTests(paths, allTests) {
@@ -73,9 +73,11 @@ export function relatedTests(paths, allTests) {
     .filter((file) => !known.tests.has(file) && hasCode(file))
     .map((file) => ({ file, ...testsOf(file, known) }))
     .map((found) => ({ ...found, all: [...found.importing, ...found.calling] }));
+  const foldersWithTests = paths.filter((path) => own.some((test) => test.startsWith(`${path}/`)));
   const picks = [
     ...wholeFiles(own),
     ...others
+      .filter(({ file }) => !foldersWithTests.some((folder) => file.startsWith(`${folder}/`)))
       .filter(({ all }) => !all.some((test) => own.includes(test)))
       .flatMap((found) => closestOf(found.file, found, ranking)),
   ];

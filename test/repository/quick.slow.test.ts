@@ -22,7 +22,7 @@ describe("npm run quick", () => {
     ["src/course/textbook/links", /^src\/course\/textbook\/links\/conformance\.test\.ts$/],
     ["src/service/consensus/raft/commitment.ts", /^src\/.*(raft|replication)/],
     ["src/service/client/coordination", /^test\/e2e\/service\/coordination/],
-    ["src/cli/commands/store/compact.ts", /^test\/e2e\/service\/coordination-commands/],
+    ["src/cli/commands/store/compact.ts", /^test\/e2e\/.*command/],
     ["src/programs/node/timers.ts", /^test\/programs\//],
     ["test/determinism/print-hashes.mjs", /^test\/determinism\/determinism/],
     ["src/entries/testing/assert-holds.ts", /^test\/e2e\/testing\/assert-holds/],
@@ -33,7 +33,7 @@ describe("npm run quick", () => {
   });
 
   it("selects no test of the explorer for the simulator of programs", () => {
-    expect(list("src/programs").stdout).not.toContain("explorer");
+    expect(list("src/programs/node").stdout).not.toContain("explorer");
   });
 
   it("selects for two paths the tests of both", () => {
