@@ -46,7 +46,8 @@ class Volume extends MemoryFiles {
 }
 
 beforeEach(() => {
-  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval", "performance"] });
+  // With a real timeout, the log would write its idle mark only on a slow machine, and that can take a spare file.
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval", "setTimeout", "clearTimeout", "performance"] });
   // It asks the real file system, which may take longer than the turns that stand for a second here.
   vi.spyOn(DiskUsage.prototype, "update").mockResolvedValue();
 });
@@ -227,6 +228,7 @@ it("small files that return to the reserve are joined, so that the log can run i
   await passTimeUntil(() => store.synced === first);
   files.fill();
   await set("x".repeat(500_000));
+  await passSeconds(1);
   const before = space.spareBytes;
   for (const name of names) store.remove(name);
   await passSeconds(3);
