@@ -23,7 +23,9 @@ const changedFiles = () => [
 ];
 
 const args = process.argv.slice(2);
-const named = args.filter((arg) => !["--all", "--list"].includes(arg)).map(namedPath);
+const named = args
+  .filter((arg) => !["--all", "--list"].includes(arg))
+  .map((arg) => namedPath(arg, "The options are --all and --list."));
 const changed = named.length > 0 ? named : changedFiles();
 if (changed.length === 0) {
   console.error("No file differs from HEAD. To check others: npm run quick -- src/model");

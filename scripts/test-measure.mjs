@@ -7,7 +7,7 @@ import { runWithSummary } from "./test/run-stages.mjs";
 import { runTests } from "./test/run-tests.mjs";
 import { filesIn, namedPath, needsLargeTools, testFiles } from "./test/test-files.mjs";
 
-const named = process.argv.slice(2).map(namedPath).flatMap(filesIn);
+const named = process.argv.slice(2).flatMap((arg) => filesIn(namedPath(arg)));
 const stored = storedCosts();
 const files = testFiles()
   .filter((file) => !needsLargeTools(file))

@@ -52,8 +52,10 @@ function closestOf(file, { importing, calling }, { core, costs }) {
   const secondsOf = (test) => (isFast(test) ? 0 : 100) + costOfFile(test, costs).seconds;
   const cheapest = (tests) => tests.toSorted((one, other) => secondsOf(one) - secondsOf(other)).slice(0, closestMax);
   if (calling.length === 0) return wholeFiles(own.length > 0 ? own : cheapest(importing));
-  const coreOf = (test) =>
-    core.some((pick) => pick.file === test) ? core.filter((pick) => pick.file === test) : [{ file: test }];
+  const coreOf = (test) => {
+    const picks = core.filter((pick) => pick.file === test);
+    return picks.length > 0 ? picks : [{ file: test }];
+  };
   return [...wholeFiles(own), ...cheapest(calling).flatMap(coreOf)];
 }
 

@@ -14,7 +14,7 @@ import { fromRoot, projectOf } from "./test-files.mjs";
 const rounds = [[["processes"], ["pure", "commands"]], [["web"]]];
 
 /** No browser is downloaded. */
-function findChromium() {
+export function findChromium() {
   const usual = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
   const candidates = process.env.CHROMIUM ? [process.env.CHROMIUM] : usual;
   const remedy = "install it (Debian: apt-get install chromium) or set CHROMIUM to its path";

@@ -53,9 +53,9 @@ export const needsLargeTools = (test) =>
     test,
   );
 
-/** Resolves an argument of a script. */
-export function namedPath(arg) {
-  if (arg.startsWith("--")) refuse(64, `there is no option ${arg}.`);
+/** Resolves an argument of a script. `usage` says what else the script takes. */
+export function namedPath(arg, usage = "Name files or folders.") {
+  if (arg.startsWith("--")) refuse(64, `there is no option ${arg}. ${usage}`);
   // npm runs scripts in the package root. INIT_CWD is the user's working directory.
   const path = resolve(process.env.INIT_CWD ?? ".", arg);
   if (!existsSync(path)) refuse(64, `there is no file or folder ${path}.`);
