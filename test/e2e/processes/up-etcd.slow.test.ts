@@ -3,9 +3,10 @@ import { once } from "node:events";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { afterAll, expect, it } from "vitest";
+import { afterAll, expect, it, onTestFinished } from "vitest";
+import { makeLocalCluster } from "../../../src/service/server/index.ts";
 import { EtcdClient } from "../../support/etcd-client.ts";
-import { quorateHere, scratchFolder } from "../cli/command.ts";
+import { quorateHere, scratchFolder, startQuorate } from "../cli/command.ts";
 
 const command = fileURLToPath(new URL("../../../dist/cli/main.js", import.meta.url));
 const folder = scratchFolder();
@@ -54,4 +55,22 @@ it("`quorate up` saves --retention, and with --restart it starts a killed replic
   const pidNow = async () =>
     JSON.parse((await quorateHere(["status", "--data", data, "--json"])).stdout).replicas[0].pid;
   await expect.poll(async () => ![pid, null].includes(await pidNow())).toBe(true);
+});
+
+it("`quorate up --studio` serves the studio, also with --json", async () => {
+  await using running = await up("the studio is at", "--data", join(folder, "studio"), "--studio", "--json");
+  const page = await fetch(/the studio is at (\S+)/.exec(running.output)![1]!);
+  expect(await page.text()).toMatch(/<title>.*quorate/);
+});
+
+it("`quorate serve --bootstrap` founds a cluster without one of its voters", async () => {
+  const directory = join(folder, "founded");
+  const { replicaFiles } = await makeLocalCluster({ directory, cluster: "founded", replicas: 3, open: true });
+  for (const [id, ...flags] of [[0, "--bootstrap"], [1]] as const) {
+    const { child, finished } = startQuorate(["serve", "--config", replicaFiles.get(id)!, ...flags]);
+    onTestFinished(async () => void (child.kill() && (await finished)));
+  }
+  expect(await quorateHere(["kv", "put", "a", "1", "--data", directory, "--timeout", "60"])).toMatchObject({
+    status: 0,
+  });
 });

@@ -309,9 +309,10 @@ const renew = async (cluster: LocalCluster): Promise<void> => {
 };
 
 /** Serves the studio beside the cluster. If the studio's default port is in use, takes any free port. */
-const serveStudio = async (): Promise<Server> => {
+const serveStudio = async ({ json }: UpFlags): Promise<Server> => {
   const { url, server } = await startStudio(studioPort).catch(() => startStudio(0));
-  print(`\n${terminalOf().paint("See and break protocols in the browser", "bold")}\n  ${url}\n`);
+  if (json === true) complain(`the studio is at ${url}`);
+  else print(`\n${terminalOf().paint("See and break protocols in the browser", "bold")}\n  ${url}\n`);
   return server;
 };
 
@@ -329,7 +330,7 @@ const run = async (cluster: LocalCluster, flags: UpFlags): Promise<number> => {
       complain("quorate: the replicas elected no leader; see their messages above.");
       return exitUnavailable;
     }
-    studio = flags.studio === true && flags.json !== true ? await serveStudio() : undefined;
+    studio = flags.studio === true ? await serveStudio(flags) : undefined;
     await stop.received;
     if (flags.json !== true) print("\nstopping\n");
     return 0;
