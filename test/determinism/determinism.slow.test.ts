@@ -24,7 +24,7 @@ describe("the same seed gives the same hash", () => {
     expect(hashesOf(process.execPath, "backwards")).toEqual(here);
   });
 
-  it.each(others)("a seed gives the same hash on this Node and on %s", (other) => {
+  it.each(others)("a seed gives the same hash on this Node and on another one", (other) => {
     expect(hashesOf(other, "forwards")).toEqual(here);
   });
 });

@@ -180,7 +180,7 @@ describe("quorate check", () => {
     });
   });
 
-  it("finds a stale transactional read only with --linearizable-keys", async () => {
+  it("finds a stale transactional read only with an assumption about keys", async () => {
     const transaction = (process: number, ...parts: readonly (readonly unknown[])[]): readonly string[] => [
       JSON.stringify({
         process,
@@ -201,6 +201,15 @@ describe("quorate check", () => {
       (await quorateHere(["check", lost, "--consistency", "serializable", ...args])).status;
     expect(await statusOf()).toBe(0);
     expect(await statusOf("--linearizable-keys")).toBe(1);
+    expect(await statusOf("--sequential-keys")).toBe(0);
+    const backwards = file(
+      "back.jsonl",
+      ...[1, 2].flatMap((value) => transaction(0, ["w", "x", value])),
+      ...transaction(0, ["r", "x", 1]),
+    );
+    const check = (...args: readonly string[]) =>
+      quorateHere(["check", backwards, "--consistency", "serializable", ...args]);
+    expect([(await check()).status, (await check("--sequential-keys")).status]).toEqual([0, 1]);
   });
 
   it("checks a custom model, and reports the history line at which it throws", () => {

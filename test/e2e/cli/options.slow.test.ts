@@ -38,6 +38,20 @@ describe("quorate explore", () => {
     );
     expect(bounds).toEqual(expect.arrayContaining(["crashes: at most 3", "losses: at most 2"]));
   });
+
+  it.each([
+    ["", { distinct: 10, complete: false }],
+    ["--depth-first", { distinct: 16, depth: 7 }],
+    ["--few-interruptions", { distinct: 9 }],
+    ["--keep-going", { distinct: 62, complete: true }],
+  ])("with '%s' visits the states in that order, and to that end", async (option, expected) => {
+    expect(await reportOf(`reference/single-copy --set servers=2 ${option}`.trim())).toMatchObject(expected);
+  });
+
+  it("has more states if writes become durable later", async () => {
+    const statesOf = async (when: string) => (await reportOf(`commit/two-phase --depth 2 --sync ${when}`)).distinct;
+    expect(await statesOf("later")).toBeGreaterThan(await statesOf("at-once"));
+  });
 });
 
 describe("quorate check", () => {
@@ -82,6 +96,17 @@ it("quorate bounds prints what each system needs, and exits with 2 if time runs 
   expect(stdout).toContain("| crashes, partially synchronous | 2f + 1 |");
   expect(stdout).toContain("| lies, synchronous | 3f + 1 |");
   expect(status).toBe(2);
+});
+
+it("quorate mutants --markdown prints a row for each bug, with the seeds that it took", async () => {
+  const { stdout } = await run("mutants broadcast/C1 --search seeds --no-cache --workers 1 --markdown");
+  expect(stdout).toMatch(/^\| `broadcast\/C1` \| \w+ \| \d+ \|/m);
+});
+
+it("quorate matrix --all has more cells than the claim and the models one step weaker", async () => {
+  const cellsOf = async (...more: readonly string[]) =>
+    JSON.parse((await run("matrix links/perfect --seconds 0.001 --no-cache --workers 1 --json", ...more)).stdout).cells;
+  expect((await cellsOf("--all")).length).toBeGreaterThan(2 * (await cellsOf()).length);
 });
 
 it("quorate certs issues certificates for the given members, clients, hosts and days", async () => {

@@ -106,6 +106,7 @@ it("merges the shards of a matrix into a table with each cell once", async () =>
   const shards = await halves(command);
   expect(places(await jsonOf("merge", ...shards))).toEqual(places(await jsonOf(...command.split(" "))));
   expect((await quorateHere(["merge", shards[1]])).stdout).toContain("links/fifo");
+  expect((await quorateHere(["merge", ...shards, "--markdown"])).stdout).toMatch(/^\| .*links\/fifo/m);
 });
 
 it("escapes markup from a history in JUnit XML", async () => {

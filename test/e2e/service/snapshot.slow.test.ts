@@ -122,8 +122,9 @@ describe("the store", () => {
       for (const socket of sockets) socket.destroy();
     });
     expect(JSON.parse((await cluster.run("save", "--json", "--timeout", "60")).stdout)).toMatchObject({ revision });
-    await cluster.local.stopOne(1);
     rmSync(cluster.file);
+    expect(await cluster.run("save", "--member", "0", "--timeout", "0.3")).toMatchObject({ status: 75 });
+    await cluster.local.stopOne(1);
     expect(await cluster.run("save", "--timeout", "0.3")).toMatchObject(refused(75, /add --serializable/));
     expect(readdirSync(cluster.local.cluster.directory).filter((name) => name.startsWith("saved"))).toEqual([]);
     expect(JSON.parse((await cluster.run("save", "--json", "--serializable")).stdout)).toMatchObject({ revision });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { runsOf } from "../../../../../test/support/scale.ts";
 import { hashPlain53 } from "../../../../model/index.ts";
 import type { StateMachine } from "../../../../service/replication/state-machine.ts";
 import { prepare, runCampaign } from "../../../../tools/simulator/index.ts";
@@ -56,7 +57,7 @@ const starting = (pattern: string): unknown => expect.stringMatching(new RegExp(
 
 describe("an upgrade", () => {
   it("the upgrade check passes if a new state layout converts old snapshots and keeps the hash", () => {
-    expect(notHolding(migrated, 200)).toEqual([]);
+    expect(notHolding(migrated, runsOf(30, 200))).toEqual([]);
   });
 
   it("if the new version answers a command differently, both the log replay and the replica comparison fail", () => {
