@@ -1,4 +1,4 @@
-// The features of the project. Their tests and the fast tests form the core, which runs for every change.
+// The features of the project. Their tests, the fast tests and the cheap ones form the core, which runs for every change.
 //
 // Each feature names tests in which it `works`, and tests in which it finds a fault or `refuses`. A string is `FILE`, or
 // `FILE: WORDS` for each test whose full name contains the words. A string that selects no test fails the run.

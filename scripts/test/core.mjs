@@ -1,7 +1,11 @@
-// The core: the tests that run for every change. These are the fast tests, and those that test/features.mjs names.
+// The core: the tests that run for every change. These are the fast tests, those that test/features.mjs names, and
+// the cheap tests of all other files.
 import { features } from "../../test/features.mjs";
-import { escaped, wholeFiles } from "./picks.mjs";
+import { storedCosts } from "./costs.mjs";
+import { allBut, escaped, wholeFiles } from "./picks.mjs";
 import { isFast, testFiles } from "./test-files.mjs";
+
+const setupSecondsMax = 10;
 
 /** `"FILE"` or `"FILE: WORDS"`. The words select each test whose name contains them. */
 function pickOf(feature, text) {
@@ -16,4 +20,14 @@ const featurePicks = () =>
     [works, refuses].flat().map((text) => pickOf(feature, text)),
   );
 
-export const corePicks = () => [...wholeFiles(testFiles().filter(isFast)), ...featurePicks()];
+/** A new test is among these until its cost is stored. A file with a costly setup has no cheap tests. */
+export const cheapPicks = (costs) =>
+  Object.entries(costs)
+    .filter(([, { cheapTests, setupSeconds }]) => cheapTests > 0 && setupSeconds <= setupSecondsMax)
+    .map(([file, { tests }]) => ({ file, pattern: allBut(Object.keys(tests)) }));
+
+export const corePicks = () => [
+  ...wholeFiles(testFiles().filter(isFast)),
+  ...featurePicks(),
+  ...cheapPicks(storedCosts()),
+];

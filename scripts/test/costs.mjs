@@ -2,8 +2,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { root } from "../build/setup.mjs";
-import { pieceSecondsMax } from "./rotation.mjs";
-import { testFiles } from "./test-files.mjs";
+import { isFast, testFiles } from "./test-files.mjs";
 
 const folder = join(root, ".cache", "test-costs");
 const storedFile = join(root, "test", "costs.json");
@@ -20,16 +19,17 @@ export const costsOf = (stage) => JSON.parse(readFileSync(join(folder, `${stage}
 
 export const storedCosts = () => JSON.parse(readFileSync(storedFile, "utf8"));
 
-/** Cheaper tests of a large file rotate together. */
-const listedSecondsMin = 3;
+/** A test that takes less time is *cheap*. It has no stored cost of its own, and belongs to the core. */
+const listedSecondsMin = 1;
 const rounded = (seconds) => Math.max(0.1, Number(seconds.toFixed(seconds < 10 ? 1 : 0)));
 
-function entryOf({ seconds, tests }) {
-  if (seconds <= pieceSecondsMax) return { seconds: rounded(seconds) };
+function entryOf({ file, seconds, tests }) {
+  if (isFast(file)) return { seconds: rounded(seconds) };
   const listed = Object.entries(tests).filter(([, cost]) => cost >= listedSecondsMin);
   return {
     seconds: rounded(seconds),
     setupSeconds: rounded(Object.values(tests).reduce((left, cost) => left - cost, seconds)),
+    cheapTests: Object.keys(tests).length - listed.length,
     tests: Object.fromEntries(listed.map(([name, cost]) => [name, rounded(cost)])),
   };
 }

@@ -8,7 +8,8 @@ let endRecord;
 
 // What runs while modules load is not part of a test.
 beforeAll(async () => {
-  if (process.env.QUORATE_RECORD_CALLS === "1") endRecord = await (await import("./called-functions.mjs")).recordCalls();
+  if (process.env.QUORATE_RECORD_CALLS === "1")
+    endRecord = await (await import("./called-functions.mjs")).recordCalls();
 });
 
 // biome-ignore lint/correctness/noEmptyPattern: Vitest reads the names of fixtures from this pattern.

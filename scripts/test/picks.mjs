@@ -5,6 +5,13 @@ export const wholeFiles = (files) => files.map((file) => ({ file }));
 
 export const escaped = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
 
+const anyOf = (names) => `(?:${names.map(escaped).join("|")})$`;
+
+/** The pattern for the tests with exactly these names. */
+export const only = (names) => `^${anyOf(names)}`;
+
+export const allBut = (names) => `^(?!${anyOf(names)})`;
+
 /** One pick for each file, in the order of the first ones. */
 export function merged(picks) {
   const patterns = new Map();

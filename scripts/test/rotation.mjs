@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { refuse, root } from "../build/setup.mjs";
-import { escaped } from "./picks.mjs";
+import { allBut, only } from "./picks.mjs";
 import { isFast } from "./test-files.mjs";
 
 const numberMax = 1_000_000;
@@ -13,7 +13,7 @@ export const sliceSeconds = 600;
 /** A single test that takes longer runs only in the campaign. */
 const testSecondsMax = 300;
 /** A file that takes longer rotates in pieces of about this cost. */
-export const pieceSecondsMax = 120;
+const pieceSecondsMax = 120;
 
 export function rotationNumber() {
   const variable = process.env.QUORATE_ROTATION;
@@ -26,7 +26,7 @@ export function rotationNumber() {
 export const firstSeedOf = (number) => number * seedsPerNumber + 1;
 
 const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);
-const anyOf = (tests) => `(?:${tests.map(([name]) => escaped(name)).join("|")})$`;
+const namesOf = (tests) => tests.map(([name]) => name);
 
 /**
  * The picks of a file, each with its cost. The last one selects all tests that have no stored cost of their own, so
@@ -34,7 +34,7 @@ const anyOf = (tests) => `(?:${tests.map(([name]) => escaped(name)).join("|")})$
  */
 function piecesOf(file, { seconds, setupSeconds = 0, tests: costs = {} }) {
   const tests = Object.entries(costs);
-  if (tests.length === 0) return [{ file, seconds }];
+  if (seconds <= pieceSecondsMax) return [{ file, seconds }];
   const costOf = (group) => sum(group.map(([, cost]) => cost));
   const groups = [];
   for (const test of tests.filter(([, cost]) => cost <= testSecondsMax)) {
@@ -42,8 +42,8 @@ function piecesOf(file, { seconds, setupSeconds = 0, tests: costs = {} }) {
     groups.at(-1).push(test);
   }
   return [
-    ...groups.map((group) => ({ file, pattern: `^${anyOf(group)}`, seconds: setupSeconds + costOf(group) })),
-    { file, pattern: `^(?!${anyOf(tests)})`, seconds: Math.max(0, seconds - costOf(tests)) },
+    ...groups.map((group) => ({ file, pattern: only(namesOf(group)), seconds: setupSeconds + costOf(group) })),
+    { file, pattern: allBut(namesOf(tests)), seconds: Math.max(0, seconds - costOf(tests)) },
   ];
 }
 

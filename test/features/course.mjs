@@ -114,7 +114,16 @@ export const course = {
     ),
     refuses: [
       "test/exercises/all-cases.slow.test.ts: vector-clocks gives the starting file no points",
-      "test/exercises/false-passes.slow.test.ts: says that a variable outside the state is reset",
+      ...tests(
+        "test/exercises/false-passes.slow.test.ts",
+        "says that a variable outside the state is reset",
+        "imports a finished protocol",
+        "shares a global",
+        "exports its own scenario",
+        "reads the real clock",
+        "never responds",
+        "if the time limit ends its grading",
+      ),
       "test/exercises/endless-step.slow.test.ts",
     ],
   },
@@ -169,7 +178,7 @@ export const course = {
     refuses: "test/e2e/cli/measure.test.ts",
   },
   "quorate swim": {
-    works: "test/e2e/cli/swim.slow.test.ts: a member is listed as alive",
+    works: tests("test/e2e/cli/swim.slow.test.ts", "a member is listed as alive", "follows a real process"),
     refuses: "test/e2e/cli/swim.slow.test.ts: ignores the datagram",
   },
 };

@@ -92,7 +92,11 @@ export const service = {
     ],
     refuses: [
       "test/e2e/service/coordination-commands.slow.test.ts: when the lock is lost",
-      "test/e2e/service/lock-command.slow.test.ts: a command without --",
+      ...tests(
+        "test/e2e/service/lock-command.slow.test.ts",
+        "a command without --",
+        "before the lock is released, on SIGTERM",
+      ),
     ],
   },
   "store: HTTP": {
@@ -143,7 +147,11 @@ export const service = {
     works: ["test/http2/node-client.test.ts", "src/service/server/frontends/admission/fair-queue.test.ts"],
     refuses: [
       "src/service/server/frontends/etcd/http2/limits.test.ts: ends a flood of",
-      "test/e2e/service/etcd/fairness.slow.test.ts: ends a call at its grpc-timeout",
+      ...tests(
+        "test/e2e/service/etcd/fairness.slow.test.ts",
+        "ends a call at its grpc-timeout",
+        "before a throttled backlog",
+      ),
     ],
   },
   "etcd: moving in": {
@@ -167,6 +175,8 @@ export const service = {
       "lets no client name its own principal",
       "refuses forged tokens",
       "lets no empty password",
+      "until the password changes",
+      "asks for a password on a listener without TLS",
     ),
   },
   "quorate auth": {
@@ -231,7 +241,12 @@ export const service = {
   "repair and quorate directory": {
     works: [
       "test/e2e/damage/operator.slow.test.ts: show damage, and then its repair",
-      "test/e2e/damage/repair.slow.test.ts: the scan finds a damaged value",
+      ...tests(
+        "test/e2e/damage/repair.slow.test.ts",
+        "the scan finds a damaged value",
+        "heal from one that lags",
+        "a cluster of 3 restarts by itself",
+      ),
     ],
     refuses: tests(
       "test/e2e/damage/repair.slow.test.ts",
@@ -240,8 +255,16 @@ export const service = {
     ),
   },
   "quorate snapshot": {
-    works: "test/e2e/service/snapshot.slow.test.ts: comes back after all disks are lost",
-    refuses: "test/e2e/service/snapshot.slow.test.ts: a damaged file leaves a directory that does not start",
+    works: tests(
+      "test/e2e/service/snapshot.slow.test.ts",
+      "comes back after all disks are lost",
+      "is saved while the first member hangs",
+    ),
+    refuses: tests(
+      "test/e2e/service/snapshot.slow.test.ts",
+      "a damaged file leaves a directory that does not start",
+      "restored from another file",
+    ),
   },
   "quorate kv export and import": {
     works: [

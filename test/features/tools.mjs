@@ -42,6 +42,7 @@ export const tools = {
       "writes the shrunk violation",
       "starts no further run",
       "warns if --set",
+      "says when",
     ),
     refuses: tests(
       "test/e2e/cli/run.slow.test.ts",
@@ -81,6 +82,8 @@ export const tools = {
       "in a handler is reported as a protocol violation",
       "reports a handler that loops forever as a violation",
       "needs #NAME",
+      "mutating a sent message is reported",
+      "was found before a handler looped",
     ),
   },
   "quorate run --processes": {
@@ -108,15 +111,21 @@ export const tools = {
     ],
   },
   "quorate matrix": {
-    works: tests(
-      "test/e2e/cli/lab.slow.test.ts",
-      "quorate matrix passes the claimed model",
-      "quorate matrix prints a Markdown table",
-    ),
+    works: [
+      ...tests(
+        "test/e2e/cli/lab.slow.test.ts",
+        "quorate matrix passes the claimed model",
+        "quorate matrix prints a Markdown table",
+      ),
+      "test/e2e/cli/options.slow.test.ts: quorate matrix",
+    ],
     refuses: "test/e2e/cli/lab.slow.test.ts: quorate matrix reports cells that it had no time for",
   },
   "quorate mutants": {
-    works: "test/e2e/cli/lab.slow.test.ts: quorate mutants finds a known bug",
+    works: [
+      "test/e2e/cli/lab.slow.test.ts: quorate mutants finds a known bug",
+      "test/e2e/cli/options.slow.test.ts: quorate mutants",
+    ],
     refuses: "test/e2e/cli/lab.slow.test.ts: quorate mutants exits with 2",
   },
   "quorate merge": {
@@ -124,6 +133,7 @@ export const tools = {
       "test/e2e/cli/shards.slow.test.ts",
       "the shards together run each seed once",
       "escapes markup from a history in JUnit",
+      "merges the shards of",
     ),
     refuses: tests(
       "test/e2e/cli/shards.slow.test.ts",

@@ -1,8 +1,10 @@
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
+import { cheapPicks } from "../../scripts/test/core.mjs";
 import { storedCosts } from "../../scripts/test/costs.mjs";
 import { firstSeedOf, sliceSeconds, slicesOf } from "../../scripts/test/rotation.mjs";
+import { isFast, needsLargeTools, testFiles } from "../../scripts/test/test-files.mjs";
 import { rotatingFiles } from "../../scripts/test/test-stages.mjs";
 
 type Slice = { seconds: number; picks: { file: string; pattern?: string }[] };
@@ -34,6 +36,25 @@ describe("the slices", () => {
       expect(seconds).toBeGreaterThan(0.8 * sliceSeconds);
       expect(seconds).toBeLessThan(1.05 * sliceSeconds);
     }
+  });
+});
+
+describe("the stored costs", () => {
+  it("cover every slow file, or `npm run test:measure` is due", () => {
+    const costs = storedCosts();
+    expect(testFiles().filter((file) => !isFast(file) && !needsLargeTools(file) && !(file in costs))).toEqual([]);
+  });
+
+  it("put the cheap tests of a file into the core, unless its setup is costly", () => {
+    const entry = { seconds: 30, setupSeconds: 1, cheapTests: 2, tests: { "a (b)": 9 } };
+    const picks = cheapPicks({
+      mixed: entry,
+      setup: { ...entry, setupSeconds: 20 },
+      none: { ...entry, cheapTests: 0 },
+    });
+    const core = [{ seconds: 0, picks }];
+    expect(picks.map(({ file }) => file)).toEqual(["mixed"]);
+    expect(["a", "a (b)", "a (b) c"].map((name) => timesSelected(core, "mixed", name))).toEqual([1, 0, 1]);
   });
 });
 
