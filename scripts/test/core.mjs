@@ -5,7 +5,8 @@ import { storedCosts } from "./costs.mjs";
 import { allBut, escaped, wholeFiles } from "./picks.mjs";
 import { isFast, testFiles } from "./test-files.mjs";
 
-const setupSecondsMax = 10;
+/** If the cheap tests of a file take longer, with its setup, they repeat one check many times. Then they rotate. */
+const cheapSecondsMax = 20;
 
 /** `"FILE"` or `"FILE: WORDS"`. The words select each test whose name contains them. */
 function pickOf(feature, text) {
@@ -20,10 +21,12 @@ const featurePicks = () =>
     [works, refuses].flat().map((text) => pickOf(feature, text)),
   );
 
-/** A new test is among these until its cost is stored. A file with a costly setup has no cheap tests. */
+const cheapSecondsOf = ({ seconds, tests }) => Object.values(tests).reduce((left, cost) => left - cost, seconds);
+
+/** A new test is among these until its cost is stored. */
 export const cheapPicks = (costs) =>
   Object.entries(costs)
-    .filter(([, { cheapTests, setupSeconds }]) => cheapTests > 0 && setupSeconds <= setupSecondsMax)
+    .filter(([, cost]) => cost.cheapTests > 0 && cheapSecondsOf(cost) <= cheapSecondsMax)
     .map(([file, { tests }]) => ({ file, pattern: allBut(Object.keys(tests)) }));
 
 export const corePicks = () => [

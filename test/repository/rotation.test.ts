@@ -45,11 +45,11 @@ describe("the stored costs", () => {
     expect(testFiles().filter((file) => !isFast(file) && !needsLargeTools(file) && !(file in costs))).toEqual([]);
   });
 
-  it("put the cheap tests of a file into the core, unless its setup is costly", () => {
-    const entry = { seconds: 30, setupSeconds: 1, cheapTests: 2, tests: { "a (b)": 9 } };
+  it("put the cheap tests of a file into the core, unless they add up to much", () => {
+    const entry = { seconds: 29, setupSeconds: 1, cheapTests: 2, tests: { "a (b)": 9 } };
     const picks = cheapPicks({
       mixed: entry,
-      setup: { ...entry, setupSeconds: 20 },
+      many: { ...entry, seconds: 30 },
       none: { ...entry, cheapTests: 0 },
     });
     const core = [{ seconds: 0, picks }];

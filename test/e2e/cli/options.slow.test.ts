@@ -49,7 +49,8 @@ describe("quorate explore", () => {
   });
 
   it("has more states if writes become durable later", async () => {
-    const statesOf = async (when: string) => (await reportOf(`commit/two-phase --depth 2 --sync ${when}`)).distinct;
+    const statesOf = async (when: string) =>
+      (await reportOf(`commit/two-phase --set transactions=1 --depth 2 --sync ${when}`)).distinct;
     expect(await statesOf("later")).toBeGreaterThan(await statesOf("at-once"));
   });
 });
