@@ -12,7 +12,7 @@ import { installSimulation } from "./node/install.ts";
 import { hostsOf } from "./run/hosts.ts";
 import { isSystem, type System } from "./system.ts";
 import { runCalmly, systemScenario } from "./system-scenario.ts";
-import { inNewTurn, searchSystem } from "./system-tasks.ts";
+import { enclosureOf, inNewTurn } from "./system-tasks.ts";
 
 /** The exports of a file. Those of CommonJS may be one level down. */
 const systemsIn = (exports: Namespace): ReadonlyMap<string, System> => {
@@ -64,5 +64,5 @@ export const loadSystem = async (path: string, wanted: string | undefined): Prom
   const id = name === "default" ? basename(path) : `${basename(path)}#${name}`;
   // Node's own HTTP code runs inside, so another version of Node may give another run.
   const replayId = `file:${hash}-node${Number.parseInt(process.versions.node, 10)}`;
-  return { scenario: systemScenario(id, plan) as unknown as Scenario, replayId, file: path, enclose: searchSystem };
+  return { scenario: systemScenario(id, plan) as unknown as Scenario, replayId, file: path, enclosureOf };
 };

@@ -29,9 +29,9 @@ const refusalOf = (task: SearchTask): string | undefined => {
     : "--processes is for protocols; your programs run on Node as they are";
 };
 
-/** Runs the search of a system. Throws a usage error for a task that works only with protocols. */
-export const searchSystem = (task: SearchTask, search: () => unknown): Promise<unknown> => {
+/** What runs the search of a system. Throws a usage error for a task that works only with protocols. */
+export const enclosureOf = (task: SearchTask): typeof inNewTurn => {
   const why = refusalOf(task);
   if (why !== undefined) throw usage(`${why}. Search a system with \`quorate run FILE\`.`);
-  return inNewTurn(search);
+  return inNewTurn;
 };

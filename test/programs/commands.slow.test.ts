@@ -92,6 +92,7 @@ it("--story draws a run that holds", () =>
 
 it.each([
   [["explore", right], "explore needs to see the state"],
+  [["explore", right, "--bug", "none"], "explore needs to see the state"],
   [["run", "api.mjs"], "To test a Node program, see"],
   [["matrix", right], "matrix varies the system model"],
   [["run", right, "--exhaustive"], "--exhaustive needs to see the state"],

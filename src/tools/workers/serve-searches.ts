@@ -91,10 +91,11 @@ const search = async ({ loadScenario, loadBug }: Loader, given: SearchTask, site
       ? { scenario: reference.scenario, replayId: reference.scenario.id }
       : await loadScenario(task.scenario);
   try {
+    const enclose = loaded.enclosureOf?.(task);
     const name = bugNameOf(task);
     const bug = name === undefined ? undefined : await loadBug(loaded.scenario as unknown as AnyScenario, name);
     const run = (): unknown => searchLoaded({ ...loaded, bug }, task, site);
-    return await (loaded.enclose === undefined ? run() : loaded.enclose(task, run));
+    return await (enclose === undefined ? run() : enclose(run));
   } catch (thrown) {
     throw inTheFile(loaded, thrown);
   }

@@ -23,8 +23,8 @@ export interface Loaded {
     readonly set: Settings;
     readonly boundsOf: (parameters: Parameters) => Partial<ExploreOptions> | undefined;
   };
-  /** Runs a search that needs special surroundings, or refuses its task. */
-  readonly enclose?: (task: SearchTask, search: () => unknown) => Promise<unknown>;
+  /** Refuses a task that doesn't apply. Otherwise, returns what runs the search in its special surroundings. */
+  readonly enclosureOf?: (task: SearchTask) => (search: () => unknown) => Promise<unknown>;
   /** The error for an exception outside the handlers, if the file's author may not be to blame. */
   readonly errorOf?: (thrown: unknown) => CliError | undefined;
 }
