@@ -1,20 +1,28 @@
 // Records which functions of src/ a test file calls, also in the processes and workers that it starts. A process that is
 // killed reports nothing, so the record may lack calls, but it has none that did not happen.
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { Session } from "node:inspector/promises";
+import { SourceMap } from "node:module";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { fromRoot } from "./test-files.mjs";
 
-const regionsByFile = new Map();
+const bundles = new Map();
 
-/** The bundler marks where the code of each source begins. */
+function readBundle(file) {
+  const lineStarts = [...readFileSync(file, "utf8").matchAll(/(?<=^|\n)/g)].map(({ index }) => index);
+  return { lineStarts, map: new SourceMap(JSON.parse(readFileSync(`${file}.map`, "utf8"))) };
+}
+
 function sourceAt(file, offset) {
   if (!file.startsWith("dist/")) return file;
-  if (!regionsByFile.has(file))
-    regionsByFile.set(file, [...readFileSync(file, "utf8").matchAll(/^\/\/ (\S+\.\w+)$/gm)]);
-  return regionsByFile.get(file).findLast(({ index }) => index <= offset)?.[1];
+  if (!bundles.has(file)) bundles.set(file, existsSync(`${file}.map`) ? readBundle(file) : undefined);
+  if (bundles.get(file) === undefined) return undefined;
+  const { lineStarts, map } = bundles.get(file);
+  const line = lineStarts.findLastIndex((start) => start <= offset);
+  const { originalSource } = map.findEntry(line, offset - lineStarts[line]);
+  return originalSource && fromRoot(join(dirname(file), originalSource));
 }
 
 /** Adds V8's coverage of scripts to the names of the called functions, by source. */

@@ -16,7 +16,7 @@ function pickOf(feature, text) {
 }
 
 /** Each pick has the message for the case that it selects no test. */
-const featurePicks = () =>
+export const featurePicks = () =>
   Object.entries(features).flatMap(([feature, { works, refuses }]) =>
     [works, refuses].flat().map((text) => pickOf(feature, text)),
   );
