@@ -89,14 +89,19 @@ export default defineConfig({
         },
       },
       {
+        test: { ...withProcesses, name: "load", include: filesOf("load"), maxWorkers: 1, sequence: { groupOrder: 3 } },
+      },
+      {
         test: {
           name: "web",
           include: filesOf("web"),
           testTimeout: 900_000,
           hookTimeout: 900_000,
+          // This also limits the waits of Playwright.
+          expect: withProcesses.expect,
           // One browser keeps about one and a half cores busy.
           maxWorkers: 2,
-          sequence: { groupOrder: 3 },
+          sequence: { groupOrder: 4 },
         },
       },
     ],

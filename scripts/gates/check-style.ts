@@ -122,8 +122,8 @@ function setsTimeLimit({ expression, arguments: args }: ts.CallExpression): bool
   // Without options, `vi.waitFor` and `vi.waitUntil` give up after a second, which no configuration changes.
   if (owner === "vi") return /^(setConfig|waitFor|waitUntil)$/.test(name);
   if (owner === "expect" && name === "poll") return second !== undefined && mayHaveTimeout(second);
-  // 0 turns off Playwright's limit of 30 seconds.
-  if (/^setDefault\w*Timeout$/.test(name)) return first?.getText() !== "0";
+  // Playwright's own limit is 30 seconds.
+  if (/^setDefault\w*Timeout$/.test(name)) return first?.getText() !== "configuredLimitMs()";
   return waits.test(name) && args.some(hasTimeout);
 }
 

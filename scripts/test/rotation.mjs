@@ -1,5 +1,6 @@
-// Divides the tests into slices of equal cost. One number chooses the slice that `.ci/run` adds to the core, and the
+// Divides the tests into slices of about equal cost. One number chooses the slice that `.ci/run` adds to the core, and the
 // first seed of the searches that must hold.
+import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { refuse, root } from "../build/setup.mjs";
@@ -50,15 +51,27 @@ function piecesOf(file, { seconds, setupSeconds = 0, tests: costs = {} }) {
 /** Without a stored cost, the guess is high, so that a slice does not take much longer than planned. */
 export const costOfFile = (file, costs) => costs[file] ?? { seconds: isFast(file) ? 3 : testSecondsMax };
 
-/** Each piece goes to the slice that is cheapest so far, the costliest piece first. That mixes the kinds of tests. */
+/** The place of a piece in the order. It ignores the costs, and mixes the kinds of tests. */
+const placeOf = (file, at) => createHash("sha256").update(`${file} ${at}`).digest("hex");
+
+/**
+ * Cuts the pieces, in a fixed order, into slices. A new test or cost only shifts the cuts a little. If it dealt out all
+ * pieces anew, some would by chance not run for months.
+ */
 export function slicesOf(files, costs) {
-  const pieces = files.flatMap((file) => piecesOf(file, costOfFile(file, costs)));
-  const count = Math.max(1, Math.ceil(sum(pieces.map(({ seconds }) => seconds)) / sliceSeconds));
+  const pieces = files
+    .flatMap((file) => piecesOf(file, costOfFile(file, costs)).map((piece, at) => [placeOf(file, at), piece]))
+    .sort(([one], [other]) => (one < other ? -1 : 1))
+    .map(([, piece]) => piece);
+  const totalSeconds = sum(pieces.map(({ seconds }) => seconds));
+  const count = Math.max(1, Math.ceil(totalSeconds / sliceSeconds));
   const slices = Array.from({ length: count }, () => ({ seconds: 0, picks: [] }));
-  for (const { seconds, ...pick } of pieces.toSorted((one, other) => other.seconds - one.seconds)) {
-    const slice = slices.reduce((cheapest, next) => (next.seconds < cheapest.seconds ? next : cheapest));
+  let startSeconds = 0;
+  for (const { seconds, ...pick } of pieces) {
+    const slice = slices[Math.min(count - 1, Math.floor((count * (startSeconds + seconds / 2)) / totalSeconds))];
     slice.seconds += seconds;
     slice.picks.push(pick);
+    startSeconds += seconds;
   }
   return slices;
 }

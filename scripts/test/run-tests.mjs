@@ -1,5 +1,5 @@
-// Runs tests in *lanes*, each a Vitest process. The I/O-bound tests run beside the CPU-bound ones. The browser comes
-// last, since it keeps both cores busy.
+// Runs tests in *lanes*, each a Vitest process. The I/O-bound tests run beside the CPU-bound ones. Tests of load and
+// the browser come last, since each keeps both cores busy.
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
@@ -11,7 +11,10 @@ import { showProgress } from "./progress.mjs";
 import { costOfFile } from "./rotation.mjs";
 import { fromRoot, projectOf } from "./test-files.mjs";
 
-const rounds = [[["processes"], ["pure", "commands"]], [["web"]]];
+const rounds = [[["processes"], ["pure", "commands"]], [["load"]], [["web"]]];
+
+/** A fault of the studio can make every test wait for its limit, for hours in all. */
+const limitsOf = ([{ file }]) => (projectOf(file) === "web" ? { bail: 4 } : {});
 
 /** No browser is downloaded. */
 export function findChromium() {
@@ -112,7 +115,7 @@ export async function runTests({ picks, options = {}, variables = {}, onFile = (
     const runs = lanes
       .map((projects) => files.filter(({ file }) => projects.includes(projectOf(file))))
       .filter((own) => own.length > 0)
-      .map((own) => runLane({ picks: own, options }, env, progress, receive));
+      .map((own) => runLane({ picks: own, options: { ...limitsOf(own), ...options } }, env, progress, receive));
     outcomes.push(...(await Promise.all(runs)));
   }
   progress.stop();

@@ -38,16 +38,20 @@ const startsCommands = (test) =>
     test,
   );
 
+/** These flood a replica, whose calls would time out if other tests took its CPU time too. */
+const makesLoad = (test) => /^test\/e2e\/service\/(etcd\/(http2-exhaustion|overload)|many-waiters)\./.test(test);
+
 export function projectOf(test) {
   if (isPure(test)) return "pure";
   if (test.startsWith("test/web/")) return "web";
+  if (makesLoad(test)) return "load";
   return startsCommands(test) ? "commands" : "processes";
 }
 
 /** Whether `npm test` runs a test file. */
 export const isFast = (test) => !test.endsWith(".slow.test.ts") && projectOf(test) !== "web";
 
-/** These download or build Wine, etcd, Kubernetes, Prometheus, or several versions of Node and of package managers. */
+/** These need Wine, etcd, Kubernetes, Prometheus, systemd, or several versions of Node and of package managers. */
 export const needsLargeTools = (test) =>
   /^test\/(deploy\/(?!workflows)|windows\/|e2e\/etcd\/(differential|real-etcd)\.|repository\/(installing|campaign-examples)\.)/.test(
     test,

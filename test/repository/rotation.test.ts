@@ -31,10 +31,23 @@ describe("the slices", () => {
     expect(timesSelected(slices, "large", "longer")).toBe(0);
   });
 
+  it("reach every test within three rounds, although each run comes with a new file", () => {
+    const costs: Record<string, object> = {};
+    const add = (at: number) => Object.assign(costs, { [`file ${at}`]: { seconds: 1 + ((at * 37) % 60) } });
+    for (let at = 0; at < 400; at++) add(at);
+    const left = new Set(Object.keys(costs));
+    const count = slicesOf([...left], costs).length;
+    for (let number = 0; number < 3 * count; number++) {
+      const all: Slice[] = slicesOf(Object.keys(add(400 + number)), costs);
+      for (const { file } of all[number % all.length]!.picks) left.delete(file);
+    }
+    expect([...left]).toEqual([]);
+  });
+
   it("of this repository take about ten minutes each", () => {
     for (const { seconds } of slicesOf(rotatingFiles(), storedCosts())) {
-      expect(seconds).toBeGreaterThan(0.8 * sliceSeconds);
-      expect(seconds).toBeLessThan(1.05 * sliceSeconds);
+      expect(seconds).toBeGreaterThan(0.4 * sliceSeconds);
+      expect(seconds).toBeLessThan(1.5 * sliceSeconds);
     }
   });
 });

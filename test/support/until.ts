@@ -6,7 +6,7 @@ const intervalMs = 10;
 const nowMs = performance.now.bind(performance);
 
 /** The limit of `expect.poll` in the Vitest configuration. Vitest has no public way to read it. */
-function configuredLimitMs(): number {
+export function configuredLimitMs(): number {
   const limitMs: unknown = Reflect.get(globalThis, "__vitest_worker__")?.config.expect?.poll?.timeout;
   assert(typeof limitMs === "number", "the Vitest configuration of this test must set expect.poll.timeout");
   return limitMs;

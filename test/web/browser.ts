@@ -3,6 +3,7 @@ import { once } from "node:events";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
 import { command, type Finished } from "../e2e/cli/command.ts";
+import { configuredLimitMs } from "../support/until.ts";
 import { launchChromium } from "./launch.ts";
 
 const studios: ChildProcess[] = [];
@@ -57,7 +58,7 @@ export const newPage = async (options: BrowserContextOptions): Promise<{ page: P
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, ...options });
   const errors: Error[] = [];
   page.on("pageerror", (error) => errors.push(error));
-  page.setDefaultTimeout(0);
+  page.setDefaultTimeout(configuredLimitMs());
   await stopClocks(page);
   return { page, errors };
 };

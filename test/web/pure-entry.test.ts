@@ -5,6 +5,7 @@ import { join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { configuredLimitMs } from "../support/until.ts";
 import { launchChromium } from "./launch.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -36,7 +37,7 @@ describe("the pure entries in Chromium", () => {
     "%s loads and exports the same names",
     async (room) => {
       const page = await browser.newPage();
-      page.setDefaultTimeout(0);
+      page.setDefaultTimeout(configuredLimitMs());
       await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
       const path = `/entries/${room === "." ? "quorate" : room}.js`;
       // The script is a string, because the test runner would rewrite an import() inside a function.
@@ -51,7 +52,7 @@ describe("the pure entries in Chromium", () => {
 describe("determinism", () => {
   it("the same seed gives the same hash in Chromium as in Node", async () => {
     const page = await browser.newPage();
-    page.setDefaultTimeout(0);
+    page.setDefaultTimeout(configuredLimitMs());
     await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
     const script = `Promise.all([import("/entries/scenarios.js"), import("/entries/simulate.js")])
       .then(([{ scenarios }, { runHashes }]) => runHashes(scenarios, [1, 2, 3]))`;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { isCampaign, runsOf } from "../../../../test/support/scale.ts";
+import { runsOf } from "../../../../test/support/scale.ts";
 import { checkPlayground } from "../../../tools/lesson-engine/playground/check-playground.ts";
 import { lessons } from "./lessons.ts";
 import { playgroundOf } from "./show-lesson.ts";
@@ -34,8 +34,9 @@ describe.each(lessons)("the playground of $id", (lesson) => {
     },
   );
 
-  it.each(goals.filter(({ isImpossible }) => isCampaign && !isImpossible))("survives random play for $id", ({ id }) => {
-    expect(playAtRandom(venue, id, 1, 12).clip.limit).not.toMatch(/failed/);
+  it("survives random play for each possible goal", () => {
+    for (const { id } of goals.filter(({ isImpossible }) => !isImpossible))
+      expect(playAtRandom(venue, id, 1, 12).clip.limit, id).not.toMatch(/failed/);
   });
 });
 

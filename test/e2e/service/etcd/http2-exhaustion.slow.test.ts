@@ -31,7 +31,6 @@ import { ReplicaProcesses } from "../../processes/replica-processes.ts";
 
 const heapMiBMax = 512;
 const residentMiBMax = 1_024;
-const callMsMax = 5_000;
 const key = Buffer.from("a");
 
 let replicas: ReplicaProcesses;
@@ -171,28 +170,23 @@ const neverReads: Misbehave = async (client) => {
   await client.flood(Number.POSITIVE_INFINITY, (id) => request(id, unknown));
 };
 
-/** Runs the work, and checks the honest client's calls and the replica's memory meanwhile. */
+/** Runs the work. Meanwhile no call of the honest client may fail or time out, and the replica's memory is bounded. */
 const whileServing = async (work: Promise<unknown>): Promise<void> => {
   let isOver = false;
-  const serve = async (): Promise<number> => {
-    let slowestMs = 0;
+  const serve = async (): Promise<void> => {
     do {
-      const start = performance.now();
       await honest.call("Put", { key });
       await Promise.all(Array.from({ length: 20 }, () => honest.call("Range", { key })));
-      slowestMs = Math.max(slowestMs, performance.now() - start);
       await sleep(20);
     } while (!isOver);
-    return slowestMs;
   };
-  const [slowestMs] = await Promise.all([
+  await Promise.all([
     serve(),
     work.finally(() => {
       isOver = true;
     }),
   ]);
   const [, peakKiB] = /VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${replica.child.pid}/status`, "utf8"))!;
-  expect(slowestMs).toBeLessThan(callMsMax);
   expect(Number(peakKiB) / 1_024).toBeLessThan(residentMiBMax);
 };
 

@@ -3,6 +3,7 @@ import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, it, vi } from "vitest";
 
 declare const page: Page;
+declare const configuredLimitMs: () => number;
 const patience = { timeout: 1 };
 
 it("has a third argument", () => {}, 1); // ✗
@@ -18,4 +19,4 @@ await page.goto("/", { timeout: 1 }); // ✗
 
 it("has another option", { concurrent: true }, () => {});
 await expect.poll(() => 1, { interval: 1 }).toBe(1);
-page.setDefaultTimeout(0);
+page.setDefaultTimeout(configuredLimitMs());

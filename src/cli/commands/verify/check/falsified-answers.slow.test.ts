@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { drawing } from "../../../../../test/support/drawing.ts";
-import { fixedAndFreshSeeds, isCampaign, runsOf } from "../../../../../test/support/scale.ts";
+import { fixedAndFreshSeeds, runsOf } from "../../../../../test/support/scale.ts";
 import { consistencyModels } from "../../../../tools/checkers/index.ts";
 import { claimOf, holdHistory } from "./hold-history.ts";
 import { parseHistory } from "./parse-history.ts";
@@ -76,9 +76,7 @@ const readsAreWritten = (history: readonly Call[]): boolean => {
   );
 };
 
-const weakerModels = isCampaign
-  ? consistencyModels.filter((name) => !["serializable", "strict-serializable"].includes(name))
-  : ["read-uncommitted", "read-committed", "read-atomic", "snapshot-isolation", "strong-session-serializable"];
+const weakerModels = consistencyModels.filter((name) => !["serializable", "strict-serializable"].includes(name));
 
 const transactions = (model: string, write: "append" | "w", start: object): readonly Workload[] => {
   const object = objects.database(write);
