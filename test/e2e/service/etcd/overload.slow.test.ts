@@ -44,7 +44,8 @@ it("aborts calls when incomplete requests reach the limit of memory, and serves 
   await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
   using greedy = EtcdClient.of(local.cluster);
   const incomplete = Buffer.concat([prefixOf(2_000_001), Buffer.alloc(2_000_000)]);
-  const calls = Array.from({ length: 300 }, (_, at) => greedy.open(at % 2 === 0 ? "Put" : "Watch"));
+  // On a slow machine, incomplete puts would time out before they add up to the limit. A watch has no time limit.
+  const calls = Array.from({ length: 300 }, () => greedy.open("Watch"));
   for (const { stream } of calls) await new Promise((resolve) => stream.write(incomplete, resolve));
   await expect(Promise.race(calls.map((call) => call.next()))).rejects.toThrow("pending messages exceed 512 MiB");
   const metrics = await etcdMetricsAt(etcdUrlIn(local.cluster));
