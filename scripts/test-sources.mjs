@@ -1,5 +1,5 @@
 // `npm run test:sources`: runs the core without the browser, and stores which tests run each source, for `npm run quick`.
-import { ensureReady } from "./build/setup.mjs";
+import { ensureReady, refuse } from "./build/setup.mjs";
 import { corePicks } from "./test/core.mjs";
 import { saveCosts } from "./test/costs.mjs";
 import { runWithSummary } from "./test/run-stages.mjs";
@@ -15,5 +15,6 @@ async function run() {
   return result;
 }
 
+if (process.argv.length > 2) refuse(64, "this takes no arguments. It runs the core, and renews test/sources-run.json.");
 ensureReady();
 await runWithSummary([{ name: "sources", run }]);
