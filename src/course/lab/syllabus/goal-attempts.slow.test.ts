@@ -46,3 +46,10 @@ it("Bob's old price counts even if Ann has seen it first", () => {
 it("timeouts without randomness split the first vote", () => {
   expect(attempt("raft-election", "split-vote", [waits(61)], { spread: 0 }).isReached).toBe(true);
 });
+
+it("the careful bank rejects a payment whose amount was changed", () => {
+  const venue = playgroundOf(lessons.find(({ id }) => id === "fallacies")!)!;
+  const { session, untilUs } = demonstrate(venue, "careful");
+  const { properties } = playClip(venue, session, untilUs, true).judgement;
+  expect(properties.map(({ outcome }) => outcome)).toEqual(["not violated", "not violated"]);
+});

@@ -1,6 +1,6 @@
 /* The eight small programs, as a student can run them. */
 
-import type { EventId } from "../../../model/index.ts";
+import type { EventId, Signed } from "../../../model/index.ts";
 import {
   calls,
   leaves,
@@ -11,6 +11,7 @@ import {
   together,
 } from "../../../tools/lesson-engine/index.ts";
 import { neverMs } from "../../../tools/lesson-engine/input-steps.ts";
+import { forged } from "../../../tools/simulator/faults/traitors/knowledge.ts";
 import type { AnyScenario, Snapshot } from "../../../tools/simulator/index.ts";
 import { countCalls } from "../count-calls.playground.ts";
 import { withRules } from "../with-rules.playground.ts";
@@ -146,8 +147,10 @@ export const programs: { readonly [name: string]: (isCareful: boolean, latencyMs
     msPerSecond: 3,
     requests: [once("Pay $10", "customer", calls("customer", "send", 1, { pay: 10 }))],
     lies: ({ data }) => {
-      const signed = data as SignedPayment;
-      return [{ text: "Make it $900", message: { ...signed, body: { ...signed.body, message: { pay: 900 } } } }];
+      const signed = data as Signed<SignedPayment["body"]>;
+      // A simulated proof names only its signer, so the old one would be valid for any body.
+      const message = forged({ ...signed, body: { ...signed.body, message: { pay: 900 } } });
+      return [{ text: "Make it $900", message }];
     },
   }),
   [service]: (isCareful) => ({
