@@ -1,5 +1,6 @@
 import type { NodeId, Trace, TraceEvent } from "../../model/index.ts";
 import { HistoryError } from "../../tools/checkers/history.ts";
+import { withNames } from "../../tools/checkers/properties/process-names.ts";
 import type {
   AnyProperty,
   Property,
@@ -203,9 +204,9 @@ export const checkTrace = (
   properties: readonly AnyProperty[],
   { port = "", isFair = false }: TraceReading = {},
 ): readonly TraceVerdict[] => {
-  const names = new Map(trace.header.nodes.map(({ id, name }) => [`${id}`, name]));
-  const nameOf = (clause: string): string =>
-    clause.replace(/\b([Pp]rocess) (\d+)\b/g, (_, word: string, id: string) => `${word} ${names.get(id) ?? id}`);
+  const names: string[] = [];
+  for (const { id, name } of trace.header.nodes) names[id] = name;
+  const nameOf = (clause: string): string => withNames(clause, names);
   const watches = properties.map((property) => new Watch(property, trace, nameOf));
   const traitors = traitorsOf(trace);
   for (const event of trace.events) {
