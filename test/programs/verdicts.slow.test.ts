@@ -298,14 +298,18 @@ it("doesn't blame a handled rejection for an exit on a signal", async () => {
 
 const aSecond = "await new Promise((resolve) => setTimeout(resolve, 1_000));";
 
+/** Retries for longer than a disk stays full, which is at most 120 s. */
+const until = (condition: string): string =>
+  `for (let left = 150; !(${condition}); left--) { assert(left > 0, "the disk stays full"); ${aSecond} }`;
+
 it.each([
   [
     "lets a call wait for a disk that stays full",
-    `await sim.call("save", async () => { while ((await get()) === "") ${aSecond} });`,
+    `await sim.call("save", async () => { ${until('(await get()) === "yes"')} });`,
   ],
   [
     "frees a full disk for a test that keeps making calls",
-    `while ((await sim.call("save", () => get())).value !== "yes") ${aSecond}`,
+    until('(await sim.call("save", () => get())).value === "yes"'),
   ],
 ])("%s", async (_, test) => {
   const program = `import { appendFileSync } from "node:fs";
