@@ -16,6 +16,11 @@ it.each([
   [{ hosts: { store: { cluster: 3, env: {} } } }, /no field "env"/],
   [{ hosts: { Shop: { run: "a.ts" } } }, /lower case/],
   [{ hosts: { test: { run: "a.ts" } } }, /can't name a host/],
+  [{ hosts: { localhost: { run: "a.ts" } } }, /can't name a host/],
+  [{ hosts: { shop: { run: "a.ts", args: [1] } } }, /args of the host shop must be an array of strings/],
+  [{ hosts: { shop: { run: "a.ts", restart: "no" } } }, /"always", "on-failure" or "never"/],
+  [{ hosts: { store: { cluster: 10 } } }, /from 1 to 9/],
+  [{ faults: { pauses: 101 } }, /from 0 to 100/],
   [{ timeoutMs: Number.POSITIVE_INFINITY }, /up to a billion/],
   [{ test: undefined }, /test of the system must be a function/],
 ])("refuses %j", (change, message) => expect(() => checkSystem({ ...valid, ...change } as never)).toThrow(message));

@@ -10,6 +10,10 @@ export const programs = {
     works: "src/programs/check-system.test.ts: accepts programs and clusters",
     refuses: "src/programs/check-system.test.ts: refuses",
   },
+  "programs: hosts, faults and the methods of sim": {
+    works: "test/programs/simulator.slow.test.ts",
+    refuses: "test/programs/simulator.slow.test.ts: is undecided after",
+  },
   "programs: crashes, pauses and partitions": {
     works: [
       "test/programs/verdicts.slow.test.ts: never separates two hosts",

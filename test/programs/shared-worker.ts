@@ -24,7 +24,7 @@ const stepSeconds = 60;
  * Returns a function that searches `system.mjs` among some files. All its searches share one worker thread, since
  * starting a worker takes longer than most of them.
  */
-export const sharedWorker = (): ((files: Files, runs: number) => Promise<Searched>) => {
+export const sharedWorker = (shrinkSteps?: number): ((files: Files, runs: number) => Promise<Searched>) => {
   const pool = searchPool(1);
   afterAll(() => pool.close());
   return async (files, runs) => {
@@ -32,7 +32,7 @@ export const sharedWorker = (): ((files: Files, runs: number) => Promise<Searche
     const folder = testFolder();
     writeFiles(folder, files);
     const scenario = { kind: "file", path: join(folder, "system.mjs"), name: undefined } as const;
-    const settings = { change: {}, set: {}, seed: 1, runs, exhaustive: false, drawing, trace: false };
+    const settings = { change: {}, set: {}, seed: 1, runs, shrinkSteps, exhaustive: false, drawing, trace: false };
     try {
       const { report } = await searchInWorker(
         { kind: "run", scenario, code: codeVersion(), ...settings },
