@@ -151,3 +151,37 @@ it("marks the traitor and its lie, and no message of a loyal general", async () 
   expect(bands).toMatchObject([{ kind: "traitor", node: 2 }]);
   expect([...messages.from].filter((_, row) => messages.traits[row]! & traits.lie)).toEqual([2]);
 });
+
+it("the outline, the verdicts and the panels of a counterexample have these texts", async () => {
+  const model = { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" } as const;
+  const { found } = await answers.find({ request: { ...plainRequest("links/perfect"), set: { n: 2 }, model } });
+  const { summary, scene } = await run(found!, { axis: "order" });
+  const entries = entriesOf(scene);
+  const lines = [
+    `${summary.violated} after ${summary.eventsToViolation} events, with ${summary.faults.join(", ")}`,
+    ...summary.verdicts.map(({ property, verdict, checks, sentence }) =>
+      `${property} ${verdict} ${checks}× ${sentence}`.trim(),
+    ),
+    ...scene.bands.map((band) => JSON.stringify(band)),
+    `marks: ${JSON.stringify(scene.marks)}`,
+  ];
+  for (const { event: id, node, at, timeMs, text } of entries) {
+    const { title, clocks, dotsBefore, dotsAfter } = await answers.event({ id });
+    const { chain } = await answers.relate({ one: id, other: entries[0]!.event });
+    const { isDown, fields } = (await answers.states({ id }))[node]!;
+    lines.push(
+      `${id} in column ${at} of lane ${node}, at ${timeMs} ms: ${text}`,
+      `  ${title}, ${JSON.stringify(clocks)}, ${dotsBefore} before, ${dotsAfter} after, chain ${chain.map((link) => link.id)}`,
+      ...(isDown ? ["  down"] : []),
+      ...fields.flatMap(({ name, text, before }) => (before === null ? [] : `  ${name}: ${before} → ${text}`)),
+    );
+  }
+  await expect(`${lines.join("\n")}\n`).toMatchFileSnapshot("test-support/counterexample.golden.txt");
+});
+
+it("a run's replay string opens the same run, and says whether other code made it", async () => {
+  const { summary } = await run({ ...plainRequest("links/perfect"), seed: 5, set: { n: 2, loss: 0.3 } });
+  const { request, ...facts } = await answers.open({ replay: summary.replay });
+  expect([(await run(request)).summary.hash, facts]).toEqual([summary.hash, { isOtherCode: false, isOfLab: true }]);
+  expect((await new Engine("other", () => 0).answers.open({ replay: summary.replay })).isOtherCode).toBe(true);
+});
