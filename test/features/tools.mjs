@@ -142,6 +142,10 @@ export const tools = {
       "merge refuses invalid input",
     ),
   },
+  "the text, JSON and JUnit of reports": {
+    works: ["src/cli/commands/verify/presentations.slow.test.ts", "test/e2e/cli/transcripts.slow.test.ts"],
+    refuses: "test/e2e/cli/transcripts.slow.test.ts: the transcript of check",
+  },
   assertHolds: {
     works: "test/e2e/testing/assert-holds.test.ts",
     refuses: "test/e2e/testing/assert-holds.test.ts: throws an error with the diagram",

@@ -19,11 +19,18 @@ describe("assertHolds", () => {
     expect(assertHolds(links, { runs: 20 })[0]).toMatchObject({ verdict: "holds", strength: { runs: 20 } });
   });
 
+  it("takes its seed and its parameters", () => {
+    const casesOf = (seed: number, messages: number) =>
+      assertHolds(links, { runs: 2, seed, parameters: { messages } }).map(({ exercised }) => exercised);
+    expect(casesOf(1, 9)[0]).toBeGreaterThan(casesOf(1, 2)[0]!);
+    expect(casesOf(3, 9)).not.toEqual(casesOf(1, 9));
+  });
+
   it("throws an error with the diagram and a replay string for a violation", () => {
     const { message, replay } = thrownBy(() =>
       assertHolds(links, { model: { nodes: "crash-recovery" }, file: "a.ts" }),
     );
-    expect(message).toContain("│");
+    expect(message).toMatch(/^links\/perfect violates: PL2\n[\s\S]*random runs with seeds from 1 [\s\S]*│/);
     expect(message).toContain(`npx quorate replay ${replay} a.ts`);
     const { parameters, model, source, property } = parseReplay(replay!);
     const { violations } = runOnce(prepare(links, parameters, model), source, { stopAtViolation: false });

@@ -26,6 +26,7 @@ describe("a test cluster", () => {
     "a test cluster of %i replicas serves the key-value store, and leaves no files",
     async (replicas) => {
       await using cluster = await testCluster({ replicas });
+      expect(cluster.ids).toEqual([0, 1, 2, 3, 4].slice(0, replicas));
       await cluster.client.put("a", "1");
       expect((await cluster.client.get("a"))?.version).toBe(1);
       await cluster.close();
@@ -40,6 +41,7 @@ describe("a test cluster", () => {
       await cluster.client.execute(1);
       const old = await cluster.leader();
       await cluster[fault](old);
+      expect(cluster.status(old) === null).toBe(fault !== "cut");
       expect(await cluster.leader()).not.toBe(old);
       expect(await cluster.client.execute(1)).toBe(2);
       await cluster.heal();
@@ -118,6 +120,7 @@ describe("a test cluster", () => {
   it("a wrong argument gives an error that explains the mistake", async () => {
     await expect(testCluster({ replicas: 0 })).rejects.toThrow(/replicas must be a whole number from 1 to 9/);
     await using cluster = await testCluster();
+    expect(() => cluster.slowDisk(0, -1)).toThrow(/milliseconds from 0/);
     expect(() => cluster.pause(3)).toThrow(/from 0 to 2/);
     expect(() => cluster.cut("other.json")).toThrow(/cluster\.file/);
     await cluster.close();

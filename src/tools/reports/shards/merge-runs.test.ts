@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import type { Verdict } from "../../checkers/index.ts";
-import { mergeVerdicts } from "./merge-runs.ts";
+import type { RunReport } from "../reports.ts";
+import { mergeRuns, mergeVerdicts } from "./merge-runs.ts";
 
 const verdict = (outcome: Verdict["verdict"], strength: Verdict["strength"], exercised = 5): Verdict => ({
   ...({ property: "P", kind: "safety", text: "" } as const),
@@ -23,4 +24,22 @@ it.each([
 ])("merges the verdicts of shards, in any order: %s", (_name, verdicts, expected) => {
   expect(mergeVerdicts(verdicts, 100)).toMatchObject(expected);
   expect(mergeVerdicts(verdicts.toReversed(), 100)).toMatchObject(expected);
+});
+
+it("adds up the runs, cases, faults and seconds of shards, and joins their fault windows", () => {
+  const shard = (seed: number, runs: number, more: Partial<RunReport>) =>
+    ({ seed, runs, seconds: runs / 10, hash: "1", verdicts: [holds], violations: [], ...more }) as RunReport;
+  const merged = mergeRuns([
+    shard(1, 30, { struck: [["crash", 2]], windowMs: { min: 5, max: 9 } }),
+    shard(31, 40, {
+      struck: Object.entries({ loss: 7, crash: 4 }),
+      windowMs: { min: 3, max: 8 },
+      wasShrinkingCut: true,
+    }),
+  ]);
+  expect(merged).toEqual({
+    ...{ seed: 1, runs: 70, seconds: 7, hash: expect.stringMatching(/^[\da-f]{8}$/), violations: [] },
+    ...{ struck: Object.entries({ crash: 6, loss: 7 }), windowMs: { min: 3, max: 9 }, wasShrinkingCut: true },
+    verdicts: [verdict("holds", { by: "seeds", runs: 70 }, 10)],
+  });
 });

@@ -20,6 +20,22 @@ describe("exportTrace", () => {
     expect(exportFormats.map((format) => exportTrace(trace, format))).toEqual(exporters.map((by) => by(trace)));
   });
 
+  it.each(["svg", "text", "shiviz", "perfetto"] as const)("writes a small run with each mark as %s", async (format) => {
+    const run = new TraceBuilder(["a", "b"]);
+    run.add("call", 0, { name: "put", data: [1] });
+    run.drop(run.send(0, 1, "lost"));
+    const send = run.send(0, 1, "m", { cause: run.add("timer", 0, { name: "retry" }) });
+    run.deliver(send);
+    const answer = run.add("answer", 1, { name: "done", data: [2], cause: run.deliver(send) });
+    run.send(1, 0, "late");
+    for (const kind of ["crash", "recover"] as const) run.add(kind, 0);
+    const trace = run.trace({
+      violation: { property: "P1", kind: "safety", clause: "b is done too early", events: [answer] },
+    });
+    const text = exportTrace(trace, format, { all: true });
+    await expect(text).toMatchFileSnapshot(`test-support/${format}.golden.txt`);
+  });
+
   it.each(["pdf", "toString", ""])("rejects the format %j and lists the valid ones", (format) => {
     expect(() => exportTrace(build.trace(), format as ExportFormat)).toThrow(TraceError);
     expect(() => exportTrace(build.trace(), format as ExportFormat)).toThrow(
