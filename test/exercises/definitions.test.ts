@@ -6,12 +6,40 @@ import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
 import { vectorClocksExercise } from "../../src/course/textbook/clocks/logical/exercise/exercise.ts";
 import { pointsOf } from "../../src/course/textbook/exercise.setup.ts";
 import { defineExercise } from "../../src/course/textbook/exercise-definition.setup.ts";
-import { prepare } from "../../src/tools/simulator/index.ts";
+import { seeded } from "../../src/model/index.ts";
+import { prepare, type Setup } from "../../src/tools/simulator/index.ts";
+import { drawFrom } from "../../src/tools/simulator/scenario/workload.ts";
+import { drawsOf, settingsOf } from "../support/described-setup.ts";
+import { shortJson } from "../support/short-json.ts";
 import { casesOf, replaced, solutionText } from "./cases.ts";
 
 const withProperty = (fields: object) => ({
   setup: (usual: object) => ({ ...usual, properties: [{ id: "M1", text: "Mine.", init: () => ({}), ...fields }] }),
 });
+
+/** Enough to meet a variant that one run in twenty has. */
+const seeds = 40;
+
+const callsOf = ({ workload }: Setup): string =>
+  workload(drawFrom(seeded(1)))
+    .map(({ node, resumes, calls }) => {
+      const first = calls.slice(0, 3).map(({ request, args, afterMs }) => `+${afterMs} ${request}(${args})`);
+      return `${node}${resumes ? " resumes" : ""}, ${calls.length} calls: ${first.join(" ")}`;
+    })
+    .join(" | ");
+
+/** What a test does to a hand-in. A variant is shown for each distinct set of fields, with the first seed that has it. */
+const setupLines = (setup: Setup): readonly string[] => {
+  const variants = Array.from({ length: seeds }, (_, at) => setup.swarm?.(drawFrom(seeded(at + 1))) ?? []).flat();
+  const shapes = variants.map((variant) => Object.keys(variant).join());
+  const draws = drawsOf((draw) => ({ ...setup, ...setup.swarm?.(draw) }).workload(draw), seeds);
+  return [
+    settingsOf(setup),
+    `workload: ${callsOf(setup)}`,
+    `draws: ${draws.slice(0, 16).join("; ")}`,
+    ...variants.flatMap((one, at) => (shapes.indexOf(shapes[at]!) === at ? `variant: ${shortJson(one)}` : [])),
+  ];
+};
 
 describe.each(exercises)("$name", (exercise) => {
   const { name, lesson, tests } = exercise;
@@ -25,6 +53,19 @@ describe.each(exercises)("$name", (exercise) => {
     const scenario = handInScenario(checkSetups(exercise), idleHandIn(exercise));
     const idsOf = (set: { readonly test?: string }) => prepare(scenario, set).setup.properties.map(({ id }) => id);
     for (const test of tests) expect(idsOf({ test: test.name })).toEqual(idsOf({}));
+  });
+
+  it("has the stored points, limits, faults and workload in each test", async () => {
+    const scenario = handInScenario(exercise, idleHandIn(exercise));
+    const lines = tests.map(({ name: test }) => setupLines(prepare(scenario, { test }).setup));
+    // A line appears only where it differs from the test before.
+    const texts = tests.map(({ name: test, text: _, ...fields }, at) =>
+      [`${test}: ${shortJson(fields)}`, ...new Set(lines[at]!.filter((line) => !lines[at - 1]?.includes(line)))].join(
+        "\n  ",
+      ),
+    );
+    const text = `${[shortJson(exercise.model), ...texts].join("\n")}\n`;
+    await expect(text).toMatchFileSnapshot(`${name}/tests.golden.txt`);
   });
 
   it("has all faults with four and with five processes", () => {

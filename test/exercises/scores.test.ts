@@ -1,8 +1,19 @@
 import { expect, it } from "vitest";
 import { feedbackNames } from "../../src/cli/commands/learn/exercise/feedback-names.ts";
 import { type Grade, scoreOf, scoreTests, stagesPassed } from "../../src/cli/commands/learn/exercise/grade.ts";
-import { gradesCsv } from "../../src/cli/commands/learn/exercise/grade-formats.ts";
+import { gradeCases, gradesCsv, gradesJson } from "../../src/cli/commands/learn/exercise/grade-formats.ts";
+import {
+  cautionText,
+  classText,
+  closingText,
+  fileText,
+  testText,
+} from "../../src/cli/commands/learn/exercise/grade-text.ts";
+import type { Grading } from "../../src/cli/commands/learn/exercise/grading.ts";
+import { budgetResult } from "../../src/cli/commands/learn/exercise/message-budget.ts";
 import { raftExercise as exercise } from "../../src/course/textbook/consensus/raft/exercise/exercise.ts";
+import type { Trace } from "../../src/model/index.ts";
+import { shortJson } from "../support/short-json.ts";
 
 const failing = (...names: readonly string[]): Grade => {
   const results = exercise.tests.map(
@@ -37,6 +48,57 @@ it("appends the seed and the score to the columns of the CSV file", () => {
   expect(gradesCsv([failing("figure-8")], 7, undefined)).toMatch(
     /"reason","seed","score"\r\n.*"not run","","",7,83\r\n$/,
   );
+});
+
+const terminal = { width: 80, colour: false, ascii: false, paint: (text: string) => text };
+const grading = { seed: 7, drawing: terminal } as unknown as Grading;
+
+it("reports a class that passed, failed, was undecided and was refused, as text, CSV, JSON and JUnit", () => {
+  const chosen = exercise.tests.filter(({ name }) => /^(basic|concurrent|loss|all-faults|budget)$/.test(name));
+  const short = {
+    ...exercise,
+    tests: chosen.map((test, at) => ({ ...test, needs: at === 0 ? [] : [chosen[at - 1]!.name] })),
+  };
+  const gradeOf = (file: string, outcomes: readonly ("holds" | "violated" | "unknown")[]): Grade => {
+    const results = outcomes.map((outcome, at) => ({
+      test: chosen[at]!.name,
+      outcome,
+      summary: `summary ${at}`,
+      ...(outcome === "holds" &&
+        at < 4 && { runs: 10 + at, cases: [["Validity", 0] as const, ["Progress", at] as const] }),
+      ...(outcome === "violated" && { property: `P${at}`, replay: `replay ${at}`, counterexample: `diagram ${at}` }),
+    }));
+    return { file, source: `${file}/raft.ts`, exercise: short, tests: scoreTests(short, short.tests, results) };
+  };
+  const failed = gradeOf("bob", ["holds", "violated", "holds", "violated", "unknown"]);
+  const refusal = { outcome: "violated", summary: 'no "export"' } as const;
+  const grades = [
+    gradeOf("ann", ["holds", "holds", "holds", "holds", "holds"]),
+    failed,
+    gradeOf("cem", ["holds", "holds", "unknown"]),
+    { file: "=dee", source: undefined, exercise: undefined, tests: [], refusal },
+  ];
+  const { handIns } = gradesJson([failed], 7, ["bob.html"]) as { handIns: { stages: object[]; tests: object[] }[] };
+  const { stages, tests, ...handIn } = handIns[0]!;
+  const lines = [
+    ...failed.tests.map((_, at) => testText(failed.tests, at, terminal)),
+    closingText(failed, grading, terminal),
+    ...grades.map((grade) => fileText(grade, grading, terminal)),
+    classText(grades, grading),
+    cautionText(grades, grading, terminal),
+    gradesCsv(grades, 7, exercise).replaceAll("\r", ""),
+    ...[handIn, ...stages, ...tests, ...gradeCases(grades.slice(0, 2))].map(shortJson),
+  ];
+  return expect(`${lines.join("\n")}\n`).toMatchFileSnapshot("grades.golden.txt");
+});
+
+it("allows exactly the budget, and counts no message of a process to itself", () => {
+  const events = [1, 0, 1].map((peer, id) => ({ id, at: id, kind: "send", node: 0, peer }));
+  const header = { nodes: [0, 1].map((id) => ({ id, name: `p${id}` })) };
+  const judge = (messagesMax: number) =>
+    budgetResult({ header, events } as unknown as Trace, { ...exercise.tests[0]!, messagesMax }, grading, "again");
+  expect(judge(2)).toEqual({ outcome: "holds", summary: "2 messages; the limit is 2" });
+  expect(judge(1)).toMatchObject({ outcome: "violated", property: "budget", summary: "2 messages; the limit is 1" });
 });
 
 it.each([

@@ -8,8 +8,14 @@ const topic = (folder) => ({
 
 /** One correct solution, and mistakes that between them cover each test and property that any mistake names. */
 const grader = (exercise, solution) => ({
-  works: `test/exercises/all-cases.slow.test.ts: ${exercise} passes ${solution} in every stage`,
-  refuses: `test/exercises/all-cases.slow.test.ts: ${exercise} for each test and property`,
+  works: [
+    `test/exercises/all-cases.slow.test.ts: ${exercise} passes ${solution} in every stage`,
+    "test/exercises/definitions.test.ts: has the stored points",
+  ],
+  refuses: [
+    `test/exercises/all-cases.slow.test.ts: ${exercise} for each test and property`,
+    `test/exercises/properties.test.ts: ${exercise}`,
+  ],
 });
 
 export const course = {
@@ -71,6 +77,10 @@ export const course = {
       "src/course/textbook/byzantine/hotstuff/hotstuff.test.ts: mutants finds",
     ],
   },
+  "textbook: properties and settings": {
+    works: "src/course/lab/every-scenario.test.ts: each scenario has the stored",
+    refuses: "test/course/textbook-properties.test.ts",
+  },
 
   // Lessons
   "lessons: scripts and captions": {
@@ -80,7 +90,9 @@ export const course = {
   "lessons: every playground": {
     works: "src/course/lab/syllabus/playgrounds.slow.test.ts: each solution reaches its goal",
     refuses: [
+      "src/course/lab/syllabus/playgrounds.slow.test.ts: each solution and its near misses",
       "src/course/lab/syllabus/goal-attempts.slow.test.ts",
+      "src/course/lab/syllabus/goal-settings.test.ts",
       "src/course/lab/syllabus/playground-rules.test.ts: an action that is not offered is refused",
     ],
   },
@@ -148,7 +160,11 @@ export const course = {
     refuses: "test/e2e/cli/lab.slow.test.ts: help for an unknown command",
   },
   "quorate lab": {
-    works: ["test/e2e/cli/lab.slow.test.ts: quorate lab", "src/course/lab/syllabus/find-in-course.test.ts"],
+    works: [
+      "test/e2e/cli/lab.slow.test.ts: quorate lab",
+      "test/e2e/cli/learn-output.slow.test.ts: quorate lab",
+      "src/course/lab/syllabus/find-in-course.test.ts",
+    ],
     refuses: "test/repository/lab-pages.test.ts: the check detects a missing scenario",
   },
   "quorate play": {
@@ -166,15 +182,22 @@ export const course = {
     refuses: "test/e2e/cli/happened-before.test.ts: exits with 2 if deliveries are not linked",
   },
   "quorate models": {
-    works: "src/course/lab/catalog/minimum-models.test.ts",
+    works: ["src/course/lab/catalog/minimum-models.test.ts", "test/course/result-tables.test.ts: the weakest model"],
     refuses: "test/course/minimum-models.slow.test.ts: reports no weakest model",
   },
   "quorate bounds": {
-    works: "test/e2e/cli/bounds.slow.test.ts: hexagon argument",
+    works: [
+      "test/e2e/cli/bounds.slow.test.ts: hexagon argument",
+      "test/e2e/cli/learn-output.slow.test.ts: quorate bounds",
+      "test/course/result-tables.test.ts: draws the bounds",
+    ],
     refuses: "test/e2e/cli/options.slow.test.ts: quorate bounds",
   },
   "quorate measure": {
-    works: "test/e2e/cli/measure.test.ts: plots a probability beside its label",
+    works: [
+      "test/e2e/cli/measure.test.ts: plots a probability beside its label",
+      "test/e2e/cli/learn-output.slow.test.ts: quorate measure",
+    ],
     refuses: "test/e2e/cli/measure.test.ts",
   },
   "quorate swim": {

@@ -4,6 +4,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { causalHistoryScenario } from "../../../src/course/textbook/snapshots/causal-history.scenario.ts";
 import { runStory } from "../../../src/tools/simulator/index.ts";
 import { writeTrace } from "../../../src/tools/trace/index.ts";
+import { shortJson } from "../../support/short-json.ts";
 import { quorateHere, scratchFolder } from "./command.ts";
 
 const folder = scratchFolder();
@@ -44,6 +45,17 @@ describe("quorate happened-before", () => {
       stdout: expect.stringMatching(/in transit.*sends "m1"/),
     });
     expect(await ask("--cut", a, c)).toMatchObject({ status: 1, stdout: expect.stringMatching(/outside.*sends "m1"/) });
+  });
+
+  it("prints the stored answer to each kind of question", async () => {
+    const questions = [["--all"], [c], [a, f], [f, a], [a, e], [a, a], ["--cut", b, e], ["--cut", a, c]];
+    let text = "";
+    for (const args of questions) {
+      const { status, stdout } = await ask(...args);
+      const json = args[0] === "--all" ? "" : shortJson(JSON.parse((await ask(...args, "--json")).stdout));
+      text += `$ ${args.join(", ")} (exit ${status})\n${stdout}${json.replace(/ ?\{id:/g, "\n  {id:")}\n\n`;
+    }
+    await expect(text).toMatchFileSnapshot("golden/happened-before.golden.txt");
   });
 
   it("exits with 2 if deliveries are not linked to their sends", async () => {

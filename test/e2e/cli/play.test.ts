@@ -30,6 +30,19 @@ describe("quorate play", () => {
     expect(broken).toEqual([]);
   });
 
+  it("prints the same name, title and steps as text and as JSON", async () => {
+    const { name, title, like } = raftSituations.find((one) => one.name === "campaign")!;
+    const golden = new URL("../../../src/course/service-scenarios/raft/scripted/golden/", import.meta.url);
+    const text = readFileSync(new URL("campaign.golden.txt", golden), "utf8");
+    const json = JSON.parse((await quorateHere(["play", name, "--json"])).stdout);
+    expect(json).toEqual({ name, title, like, text, isAsSaid: true, broken: [] });
+    const end = "All expectations of the script and Raft's safety properties hold.";
+    const wordsOf = (all: string) => all.trim().split(/\s+/);
+    expect(wordsOf((await quorateHere(["play", name])).stdout)).toEqual(
+      wordsOf(`raft/${name} ${title} ${like} ${text} ${end}`),
+    );
+  });
+
   it("refuses an unknown name in one sentence, and suggests the closest", async () => {
     const finished = await quorateHere(["play", "prevot"]);
     expect(finished.status).toBe(64);

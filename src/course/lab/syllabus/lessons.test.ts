@@ -20,6 +20,7 @@ import { textOf } from "./lesson-text.ts";
 import { lessons } from "./lessons.ts";
 import { termsIn } from "./term-matching.ts";
 import { rawTextsIn } from "./test-support/raw-texts.ts";
+import { framesText } from "./test-support/shown-text.ts";
 
 const rulesOf: RulesOfBug = (scenario, bug) => bugsOf(scenario).find(({ name }) => name === bug)!.rules;
 const performed = new Map<Lesson, PerformedLesson>();
@@ -51,6 +52,11 @@ describe.each(lessons)("the lesson $id", (lesson) => {
     for (const { title, handler, play } of frames) expect(handler ?? play, title).toBeDefined();
     expect(lesson.problem.match(/[.?](?: |$)/g)).toHaveLength(2);
   });
+
+  it("shows the stored events, views, answers and verdicts", () =>
+    expect(framesText(perform(lesson).frames)).toMatchFileSnapshot(
+      `../../../../test/course/golden/lessons/${lesson.id}.steps.golden.txt`,
+    ));
 
   it("names events in every caption, and shows at most 13 arrows in a step", () => {
     for (const { title, caption, figure, play } of perform(lesson).frames) {

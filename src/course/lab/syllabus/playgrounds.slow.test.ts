@@ -3,6 +3,7 @@ import { runsOf } from "../../../../test/support/scale.ts";
 import { checkPlayground } from "../../../tools/lesson-engine/playground/check-playground.ts";
 import { lessons } from "./lessons.ts";
 import { playgroundOf } from "./show-lesson.ts";
+import { nearMissesText } from "./test-support/near-misses.ts";
 import { playAtRandom } from "./test-support/random-play.ts";
 
 const seeds = Array.from({ length: runsOf(1, 10) }, (_, at) => at + 1);
@@ -13,6 +14,11 @@ describe.each(lessons)("the playground of $id", (lesson) => {
   it("starts each goal unreached, and each solution reaches its goal unless that is impossible", () => {
     expect(() => checkPlayground(venue)).not.toThrow();
   });
+
+  it("gives the stored outcomes for each solution and its near misses", () =>
+    expect(venue.playground.goals.map((goal) => nearMissesText(venue, goal)).join("")).toMatchFileSnapshot(
+      `../../../../test/course/golden/lessons/${lesson.id}.goals.golden.txt`,
+    ));
 
   it("is written for the lesson, and has a solution or an attempt to show for every goal", () => {
     expect(lesson.playground).toBeDefined();

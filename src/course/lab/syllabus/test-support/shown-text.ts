@@ -1,0 +1,45 @@
+/* What a lesson shows, as text that a test can store. Unlike the words for screen readers, it includes the colours. */
+import type { Frame } from "../../../../tools/lesson-engine/frame.ts";
+import { figureWords } from "../../../../tools/lesson-engine/frame-words.ts";
+import type { StateView } from "../../../../tools/simulator/index.ts";
+
+const itemsMax = 24;
+
+/** Any plain data on one line. A cell is its text, followed by its other fields in brackets. */
+export const lineOf = (value: unknown): string => {
+  if (typeof value === "number") return String(Number(value.toFixed(2)));
+  if (Array.isArray(value) && value.length > itemsMax) return `${lineOf(value.slice(0, 4))} … (${value.length} in all)`;
+  if (Array.isArray(value)) return value.map(lineOf).join(Array.isArray(value[0]) ? " → " : ", ");
+  if (typeof value !== "object" || value === null) return String(value);
+  const { name, text, cells, items, ...rest } = value as { readonly [field: string]: unknown };
+  const others = Object.entries(rest)
+    .filter(([, one]) => ![undefined, null, false, "", "plain"].includes(one as never))
+    .map(([field, one]) => (field === "tone" ? one : one === true ? field : `${field} ${lineOf(one)}`));
+  const head = [name, text ?? cells ?? items].flatMap((one) => (one === undefined ? [] : lineOf(one))).join(": ");
+  return others.length === 0 ? head : `${head} [${others.join("; ")}]`.trim();
+};
+
+export const viewLines = (views: readonly StateView[]): readonly string[] =>
+  views.map(({ kind: _, title, ...parts }) => {
+    const rows = Object.entries(parts).flatMap(([part, value]) =>
+      value === undefined ? [] : /^(rows|lines|sets)$/.test(part) ? value.map(lineOf) : `${part} ${lineOf(value)}`,
+    );
+    return [`${title}:`, ...rows].join("\n    ");
+  });
+
+const frameLines = ({ figure, views, question, drill, play, verdict }: Frame, before?: Frame): readonly string[] => [
+  figureWords(figure),
+  ...figure.points.flatMap(({ text, detail, isCurrent }) => (isCurrent && detail ? `${text}: ${detail}` : [])),
+  ...viewLines(views).filter((view) => !viewLines(before?.views ?? []).includes(view)),
+  question ? `Question: ${question.text} Answer: ${question.options.find(({ isRight }) => isRight)!.text}` : "",
+  ...Object.values(drill ?? {}).flatMap((part) => (Array.isArray(part) ? part.slice(-5).map(lineOf) : [])),
+  play ? `Game: ${play.text}` : "",
+  verdict ? `Verdict, ${verdict.outcome}: ${verdict.sentence}` : "",
+];
+
+/** A view appears only in the steps that change it. */
+export const framesText = (frames: readonly Frame[]): string =>
+  frames
+    .map((frame, at) => [`${frame.part}: ${frame.title}`, ...frameLines(frame, frames[at - 1])])
+    .map((lines) => `${lines.filter((line) => line !== "").join("\n  ")}\n`)
+    .join("");
