@@ -1,6 +1,11 @@
 // The replicated service: its protocols under the simulator, and real replicas.
 import { tests } from "./tests.mjs";
 
+const transcript = (...names) =>
+  tests("test/e2e/service/command-transcripts.slow.test.ts", ...names.map((name) => `the transcript of ${name}`));
+const serializableReads = "test/e2e/service/command-transcripts.slow.test.ts: only --serializable reads";
+const etcdTranscripts = "test/e2e/service/etcd/transcripts.slow.test.ts";
+
 export const service = {
   // Under the simulator
   Raft: {
@@ -60,6 +65,9 @@ export const service = {
       "test/e2e/service/key-value.test.ts",
       "test/e2e/service/range-stream.test.ts",
       "test/e2e/service/key-commands.slow.test.ts",
+      ...transcript("kv"),
+      serializableReads,
+      "test/e2e/service/delete-limit.test.ts",
     ],
     refuses: ["test/e2e/service/wrong-arguments.test.ts", "test/e2e/cli/cluster.test.ts"],
   },
@@ -67,6 +75,9 @@ export const service = {
     works: [
       "src/service/store/kv/transaction.test.ts",
       "test/e2e/service/coordination-commands.slow.test.ts: a transaction read from a UTF-16 file",
+      ...transcript("txn"),
+      "test/e2e/service/key-value.test.ts: each kind of condition",
+      "test/e2e/service/coordination.test.ts: transactions",
     ],
     refuses: [
       "test/e2e/service/coordination-commands.slow.test.ts: an invalid transaction changes nothing",
@@ -78,6 +89,9 @@ export const service = {
       "test/e2e/service/pushed-watches.test.ts",
       ...tests("test/e2e/service/store-history.slow.test.ts", "reads at old revisions", "thousands of leases"),
       "test/e2e/service/coordination-commands.slow.test.ts: the history of a leased key",
+      ...transcript("history"),
+      "test/e2e/service/command-transcripts.slow.test.ts: lease show counts",
+      "test/e2e/service/coordination.test.ts",
     ],
     refuses: [
       "src/service/store/history/retention.test.ts: refuses new keys",
@@ -89,6 +103,7 @@ export const service = {
       "test/e2e/service/coordination.test.ts",
       "test/e2e/service/lock-queue.test.ts",
       ...tests("test/e2e/service/coordination-commands.slow.test.ts", "quorate lock runs a command", "quorate elect"),
+      ...tests("test/e2e/service/lock-command.slow.test.ts", "passes the standard streams", "prints the lock"),
     ],
     refuses: [
       "test/e2e/service/coordination-commands.slow.test.ts: when the lock is lost",
@@ -100,7 +115,7 @@ export const service = {
     ],
   },
   "store: HTTP": {
-    works: ["test/e2e/service/http.test.ts", "test/e2e/service/http-semantics.test.ts"],
+    works: ["test/e2e/service/http.test.ts", "test/e2e/service/http-semantics.test.ts", serializableReads],
     refuses: "test/e2e/service/http.test.ts: is refused with 413",
   },
   "store: custom state machines": {
@@ -121,17 +136,22 @@ export const service = {
       "test/e2e/service/etcd/kv.test.ts",
       "test/e2e/service/etcd/coordination.test.ts",
       "test/e2e/service/etcd/operations.test.ts",
+      etcdTranscripts,
+      "src/service/store/etcd/dialect.test.ts",
     ],
     refuses: "test/e2e/service/etcd/bad-input.slow.test.ts: bad input over gRPC refuses",
   },
   "etcd: watches": {
-    works: tests(
-      "test/e2e/service/etcd/watch.slow.test.ts",
-      "begins after every write",
-      "answers its requests in their order",
-      "waits for a future revision",
-      "keeps a large revision",
-    ),
+    works: [
+      ...tests(
+        "test/e2e/service/etcd/watch.slow.test.ts",
+        "begins after every write",
+        "answers its requests in their order",
+        "waits for a future revision",
+        "keeps a large revision",
+      ),
+      `${etcdTranscripts}: etcd's keys`,
+    ],
     refuses: "test/e2e/service/etcd/watch.slow.test.ts: if its start is compacted",
   },
   "etcd: the JSON gateway": {
@@ -168,6 +188,10 @@ export const service = {
     works: [
       "test/e2e/access/access.slow.test.ts: serves a client with a password",
       ...tests("test/e2e/access/table.slow.test.ts", "has a row for each method", "a sample of the table"),
+      `${etcdTranscripts}: etcd's auth`,
+      "src/service/store/auth/store-access.test.ts",
+      "src/service/server/frontends/etcd/tokens.test.ts",
+      "src/service/server/requests/logins.test.ts",
     ],
     refuses: tests(
       "test/e2e/access/access.slow.test.ts",
@@ -180,11 +204,15 @@ export const service = {
     ),
   },
   "quorate auth": {
-    works: "test/e2e/access/command.slow.test.ts",
+    works: ["test/e2e/access/command.slow.test.ts", ...transcript("auth")],
     refuses: "test/e2e/access/undoing-commands.slow.test.ts",
   },
   "TLS and quorate certs": {
-    works: ["test/e2e/cli/options.slow.test.ts: quorate certs", "test/e2e/service/renew-certificates.test.ts"],
+    works: [
+      "test/e2e/cli/options.slow.test.ts: quorate certs",
+      "test/e2e/service/renew-certificates.test.ts",
+      ...transcript("certs"),
+    ],
     refuses: [
       "src/service/host/tls/security.test.ts: expired certificates are refused",
       "test/e2e/service/client-certificates.test.ts: from another CA is refused",
@@ -193,13 +221,19 @@ export const service = {
 
   // Operating a cluster
   "quorate up, serve and status": {
-    works: ["test/e2e/service/readme.slow.test.ts", "test/e2e/processes/up-etcd.slow.test.ts"],
+    works: [
+      "test/e2e/service/readme.slow.test.ts",
+      "test/e2e/processes/up-etcd.slow.test.ts",
+      ...transcript("up"),
+      "test/e2e/service/status-command.slow.test.ts",
+    ],
     refuses: "test/e2e/cli/start-refusals.test.ts",
   },
   "quorate member": {
     works: [
       "test/e2e/processes/members.slow.test.ts",
       "test/e2e/service/moving-members.slow.test.ts: moved members are found",
+      ...transcript("member"),
     ],
     refuses: [
       "test/e2e/service/moving-members.slow.test.ts: restarted from an older copy",
@@ -207,7 +241,11 @@ export const service = {
     ],
   },
   "founding and quorate recover": {
-    works: ["test/e2e/service/founding.test.ts", "test/e2e/service/restore.slow.test.ts: recover ends a lock"],
+    works: [
+      "test/e2e/service/founding.test.ts",
+      "test/e2e/service/restore.slow.test.ts: recover ends a lock",
+      ...transcript("recover"),
+    ],
     refuses: "test/e2e/service/founding.test.ts: replicas that lost their disks stop",
   },
   "PBFT clusters": {
@@ -219,6 +257,10 @@ export const service = {
       "test/e2e/service/store-metrics.test.ts",
       "test/e2e/service/etcd/probes.test.ts",
       "test/e2e/service/etcd/metrics.slow.test.ts: a replica serves what etcd's alerts",
+      "src/service/server/admin/metrics.test.ts",
+      "src/service/server/admin/replica-pages.test.ts",
+      "src/service/server/frontends/etcd/json/health.test.ts",
+      "src/service/server/requests/request-metrics.test.ts",
     ],
     refuses: "src/service/server/admin/admin-listener.test.ts: the admin pages refuse cross-site requests",
   },
@@ -247,6 +289,7 @@ export const service = {
         "heal from one that lags",
         "a cluster of 3 restarts by itself",
       ),
+      ...transcript("directory"),
     ],
     refuses: tests(
       "test/e2e/damage/repair.slow.test.ts",
@@ -255,11 +298,15 @@ export const service = {
     ),
   },
   "quorate snapshot": {
-    works: tests(
-      "test/e2e/service/snapshot.slow.test.ts",
-      "comes back after all disks are lost",
-      "is saved while the first member hangs",
-    ),
+    works: [
+      ...tests(
+        "test/e2e/service/snapshot.slow.test.ts",
+        "comes back after all disks are lost",
+        "is saved while the first member hangs",
+      ),
+      ...transcript("snapshot"),
+      serializableReads,
+    ],
     refuses: tests(
       "test/e2e/service/snapshot.slow.test.ts",
       "a damaged file leaves a directory that does not start",
@@ -270,11 +317,14 @@ export const service = {
     works: [
       "test/e2e/service/restore-revision.test.ts",
       "test/e2e/service/restore.slow.test.ts: kv import ends locks and watches",
+      ...transcript("export"),
+      serializableReads,
+      "src/cli/commands/store/kv/import-target.test.ts",
     ],
     refuses: "test/e2e/service/backup.test.ts: a backup is refused on opening",
   },
   "quorate mark-restored": {
-    works: "test/e2e/service/restore.slow.test.ts: each restore with mark-restored",
+    works: ["test/e2e/service/restore.slow.test.ts: each restore with mark-restored", ...transcript("mark-restored")],
     refuses: "test/e2e/service/restore.slow.test.ts: mark-restored refuses a directory",
   },
 

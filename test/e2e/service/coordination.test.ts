@@ -112,6 +112,9 @@ describe("leases, locks and elections", () => {
     await kv.put("l/b", "");
     await expect(kv.put("l/c", "", lease)).rejects.toMatchObject({ code: "ARGUMENT" });
     expect(await kv.get("l/a")).toMatchObject({ lease: lease.id });
+    expect(lease).toMatchObject({ ...long, isHeld: true });
+    await using standard = await kv.lease();
+    expect(standard.ttlMs).toBe(10_000);
     await lease[Symbol.asyncDispose]();
     expect((await kv.list("l/")).map(({ key }) => text(key))).toEqual(["l/b"]);
     expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST" });
@@ -152,6 +155,7 @@ describe("leases, locks and elections", () => {
     expect(await next()).toBe("one");
     await leadership.proclaim("two");
     expect(await next()).toBe("two");
+    expect([leadership.name, (await kv.leader("e"))!.token]).toEqual(["e", leadership.token]);
     await other.close({ drainMs: 30_000 });
     expect([await next(), leadership.isHeld, await firstEvents(watch, 1)]).toEqual(["-", false, []]);
     expect(await waiting).toMatchObject({ code: "CLIENT_CLOSED" });

@@ -3,6 +3,7 @@ import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { addressText } from "../../../src/service/wire/index.ts";
 import { LocalReplicas } from "./local-replicas.ts";
+import { expectTranscript } from "./transcript.ts";
 
 let local: LocalReplicas;
 const address = () => local.servers.get(0)!.clientAddress;
@@ -82,4 +83,16 @@ it("a page cursor is accepted as returned, URL-encoded again, and in the format 
   const { next } = await page("c/?prefix&limit=1");
   for (const after of [next, encodeURIComponent(next), "c/%c3%a4%201"])
     expect(await page(`c/?prefix&after=${after}`)).toMatchObject({ entries: [{ key: "c/ä 2" }], next: null });
+});
+
+it("answers as in the transcript of HTTP", async () => {
+  await using own = await LocalReplicas.start({ replicas: 1 });
+  await expectTranscript("http", async (request) => {
+    const [line = "", header, body] = request.split(/ ?\| ?/);
+    const response = await text(connect(own.servers.get(0)!.clientAddress).end(message(line, header, body)));
+    const [head = "", content = ""] = response.split("\r\n\r\n");
+    expect(head).toContain("x-content-type-options: nosniff\r\ncache-control: no-store");
+    const shown = head.split("\r\n").filter((field) => /^(HTTP|etag|allow|content-type)/.test(field));
+    return `${[shown.join(" | "), content].join("\n").trim()}\n`;
+  });
 });

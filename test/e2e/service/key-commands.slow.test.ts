@@ -50,4 +50,14 @@ it("log dump lists the writes of a replica, and prints their values only with --
   expect(plain).toMatch(/^segment \d+ .*\n {2}batch at .*\n {4}append /s);
   expect(plain).not.toContain("confidential");
   expect(withValues).toContain("confidential");
+  const lines = (await dump("--json")).trim().split("\n");
+  const first = (kind: string) => JSON.parse(lines.find((line) => line.includes(`"kind":"${kind}"`))!);
+  const [segment, batch, append] = ["segment", "batch", "append"].map(first);
+  expect(plain.split("\n")).toEqual(
+    expect.arrayContaining([
+      `segment ${segment.sequence}  ${segment.file}`,
+      `  batch at ${batch.position}, ${batch.frames} steps, synced before: ${batch.synced}`,
+      `    append ${append.path} ${append.name}[${append.index}]  ${append.bytes} bytes`,
+    ]),
+  );
 });

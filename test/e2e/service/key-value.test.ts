@@ -1,7 +1,14 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import type { NodeId } from "../../../src/model/index.ts";
-import { KeyValueClient, leaderIn } from "../../../src/service/client/index.ts";
+import {
+  compare,
+  type Entry,
+  KeyValueClient,
+  leaderIn,
+  op,
+  type ReadOptions,
+} from "../../../src/service/client/index.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
@@ -66,6 +73,44 @@ describe("a replicated key-value store on sockets and disks", () => {
     await Promise.all(Array.from({ length: count }, (_, at) => client.put(`key/${at}`, String(at))));
     const entries = await client.list("key/");
     expect(new Set(entries.map(({ key }) => String(Buffer.from(key)))).size).toBe(count);
+  });
+
+  it("applies each option of a read, and each kind of condition", async () => {
+    await using replicas = await LocalReplicas.start({ replicas: 1 });
+    await using client = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile });
+    // These are the revisions 2 to 7.
+    for (const [key, value] of ["b0", "c0", "a0", "c1", "b0", "b2"]) await client.put(key!, value!);
+    const textOf = (entries: readonly Entry[]) =>
+      entries.map(({ key, value }) => `${Buffer.from(key)}${Buffer.from(value)}`).join(" ");
+    for (const [options, expected] of [
+      [{}, "a0 b2 c1"],
+      [{ descending: true }, "c1 b2 a0"],
+      [{ sortBy: "create" }, "b2 c1 a0"],
+      [{ sortBy: "mod" }, "a0 c1 b2"],
+      [{ keysOnly: true }, "a b c"],
+      [{ countOnly: true }, ""],
+      [{ modRevisionMin: 5 }, "b2 c1"],
+      [{ modRevisionMax: 5 }, "a0 c1"],
+      [{ createRevisionMin: 3 }, "a0 c1"],
+      [{ createRevisionMax: 3 }, "b2 c1"],
+    ] satisfies [ReadOptions, string][])
+      expect([options, textOf((await client.range({ prefix: "" }, options)).entries)]).toEqual([options, expected]);
+    expect(await client.range({ from: "b" }, { limit: 1 })).toMatchObject({ count: 2, more: true, revision: 7 });
+    expect(textOf((await client.range({ from: "a", to: "c" })).entries)).toBe("a0 b2");
+    expect((await client.range({ from: "a", to: "" })).count).toBe(0);
+    expect(textOf(await client.list("", { limit: 2, keysOnly: true }))).toBe("a b");
+    const conditions = [
+      compare.version("b", "=", 3),
+      compare.createRevision("b", "=", 2),
+      compare.modRevision("b", "=", 7),
+    ];
+    const transaction = client.transaction().if(...conditions, compare.exists("a"), compare.missing("d"));
+    expect(await transaction.andThen(op.get("b"), op.get("d"), op.delete({ from: "b" })).commit()).toMatchObject({
+      succeeded: true,
+      revision: 8,
+      results: [{ createRevision: 2, modRevision: 7, version: 3 }, null, 2],
+    });
+    expect(await client.deleteRange("a")).toEqual({ deleted: 1, revision: 9 });
   });
 
   it("applies the leader's quota on all replicas, even if their config files differ", async () => {

@@ -2,12 +2,13 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
+import { hostname } from "node:os";
 import { dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { KeyValueClient } from "quorate/client";
 import { type TestCluster, testCluster } from "quorate/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { command, quorateHere } from "../cli/command.ts";
+import { command, quorateHere, startQuorate } from "../cli/command.ts";
 
 let cluster: TestCluster<KeyValueClient>;
 let folder: string;
@@ -156,4 +157,36 @@ describe("a command without --", () => {
 it("exits with 69 and the reason if the command cannot be spawned", async () => {
   const finished = await quorateHere(["lock", "a", "--cluster", cluster.file, "--", join(cluster.file, "job")]);
   expect(finished).toMatchObject({ status: 69, stderr: expect.stringContaining("cannot be started (ENOTDIR)") });
+});
+
+it.each([
+  ["lock", "_locks", "holder"],
+  ["elect", "_elections", "leader"],
+])("quorate %s passes the standard streams, its environment and the lock to the command", async (kind, keys, first) => {
+  const script = `echo "$QUORATE_TOKEN $QUORATE_LEASE $QUORATE_LOCK_KEY $OUTER"; read line; echo "read $line" >&2; kill $$`;
+  const words = [kind, "streams", "--cluster", cluster.file];
+  const child = spawn(process.execPath, [command, ...words, "--ttl", "700", "--", "sh", "-c", script], {
+    env: { ...process.env, OUTER: "kept" },
+  });
+  const [stderr, exit] = [text(child.stderr), once(child, "exit")];
+  const seen = String(await once(child.stdout, "data"));
+  const { key, createRevision: token, lease } = (await cluster.client.list(`${keys}/streams`))[0]!;
+  expect(seen).toBe(`${token} ${lease} ${Buffer.from(key)} kept\n`);
+  expect((await cluster.client.leases.inspect(lease!))!.ttlMs).toBe(700_000);
+  const value = `${hostname()}:${child.pid}`;
+  const shown = async (flag: string) => JSON.parse((await quorateHere([...words, flag, "--json"])).stdout);
+  expect(await shown("--queue")).toEqual({ [first]: { value, token, lease }, waiters: [] });
+  if (kind === "elect") expect(await shown("--show")).toEqual({ leader: { value, token } });
+  child.stdin.end("input\n");
+  expect([await stderr, await exit]).toEqual(["read input\n", [143, null]]);
+});
+
+it("quorate lock without a command prints the lock, and holds it until Ctrl-C", async () => {
+  const { child, finished } = startQuorate(["lock", "bare", "--json", "--cluster", cluster.file]);
+  const printed = JSON.parse(String(await once(child.stdout!, "data")));
+  const { key, createRevision: token, lease } = (await cluster.client.list("_locks/bare"))[0]!;
+  expect(printed).toEqual({ token, lease, key: Buffer.from(key).toString() });
+  expect((await cluster.client.leases.inspect(lease!))!.ttlMs).toBe(10_000);
+  child.kill("SIGINT");
+  expect((await finished).status).toBe(130);
 });

@@ -20,7 +20,9 @@ it("--queue shows the holder and the waiters in their order, and the command nam
     holder: { value: "job\n1", token: held.token, lease: held.lease },
     waiters: [{ value: `${hostname()}:${child.pid}` }, { value: "" }],
   });
-  expect((await show("lock")).stdout).toMatch(/^place +token +lease +value\nholder .* "job\\n1"\n1 .*\n2 .* -\n$/);
+  expect((await show("lock")).stdout).toMatch(
+    new RegExp(`^place +token +lease +value\nholder +${held.token} +${held.lease} +"job\\\\n1"\n1 .*\n2 .* -\n$`),
+  );
   expect(await show("lock", "--", "true")).toMatchObject({ status: 64 });
   expect(await show("elect")).toMatchObject({ status: 1, stdout: "no leader\n" });
   await using _leader = await kv.elect("a/b", "me");

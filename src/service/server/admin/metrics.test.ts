@@ -60,3 +60,29 @@ it("metrics have a help text, a type and a value each, and show how full disk an
   expect(text).toMatch(/^quorate_build_info\{version="\d+\.\d+\.\d+",node_version="[\d.]+"\} 1$/m);
   expect(text).toMatch(/^process_resident_memory_bytes [1-9]\d+$/m);
 });
+
+it("each metric shows its own source, also under etcd's names", async () => {
+  const series = new HostSeries();
+  series.onSync(250);
+  series.onRoundTrip(1, 500);
+  series.onSendFailed(2);
+  const host = { bytesReceived: 11, bytesSent: 12 } as NodeHostMetrics;
+  const memberIdOf = (member: number) => `m${member}`;
+  const etcd = { calls: "calls\n", proposalsFailed: 13, bytesReceived: 14, bytesSent: 15, memberIdOf };
+  const service = { clients: 16, clientMessages: 17, clientsRefused: 18, spaceLow: 0, etcd };
+  const samplesOf = (more: Partial<ReplicaStatus>): string[] =>
+    metricsText(host, service, { ...status, ...more }, { series, requests: "requests\n" })
+      .split("\n")
+      .filter((line) => !/^(#|nodejs_|process_|quorate_build_info)|_bucket\{/.test(line));
+  const counts = { snapshot: 5, waiting: 19, watches: 20, leaderChanges: 21 };
+  const healthy = samplesOf(counts);
+  await expect(healthy.join("\n")).toMatchFileSnapshot("golden/metrics.golden.txt");
+  const changedBy = (more: Partial<ReplicaStatus>) =>
+    samplesOf({ ...counts, ...more }).filter((line) => !healthy.includes(line));
+  expect(changedBy({ role: "follower" })).toEqual(["quorate_role 0", "quorate_is_leader 0", "etcd_server_is_leader 0"]);
+  expect(changedBy({ leader: null })).toEqual(["etcd_server_has_leader 0"]);
+  expect(changedBy({ divergedAt: 0 })).toEqual(["quorate_diverged 1"]);
+  expect(changedBy({ repair: "log" })).toEqual(["quorate_repairing 1"]);
+  expect(changedBy({ refusesWrites: true })).toEqual(["quorate_writes_refused 1"]);
+  expect(changedBy({ behindForSpace: true })).toEqual(["quorate_behind_for_space 1"]);
+});

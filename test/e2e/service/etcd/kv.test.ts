@@ -62,6 +62,14 @@ describe("KV", () => {
 });
 
 describe("Lease", () => {
+  it("counts the time to live down, and keeps the granted one", async () => {
+    const { ID } = await client.call("LeaseGrant", { TTL: 600 });
+    const read = () => client.call("LeaseTimeToLive", { ID });
+    await expect.poll(async () => (await read()).TTL.toNumber()).toBeLessThan(600);
+    const { TTL, grantedTTL } = await read();
+    expect([TTL.toNumber() > 300, grantedTTL.toNumber()]).toEqual([true, 600]);
+  });
+
   it("answers many renewals of one stream in their order, and an ended lease with 0", async () => {
     const ID = Long.fromString("-4611686018427387905");
     await client.call("LeaseGrant", { ID, TTL: 60 });

@@ -1,0 +1,56 @@
+import { ServiceConnection } from "quorate/client";
+import { afterAll, afterEach, beforeAll, expect, it, vi } from "vitest";
+import { addressText, type ReplicaReport, readClusterFile } from "../../../src/service/wire/index.ts";
+import { LocalReplicas } from "./local-replicas.ts";
+import { commandAnswer, expectTranscript } from "./transcript.ts";
+
+let local: LocalReplicas;
+
+beforeAll(async () => {
+  local = await LocalReplicas.start();
+});
+afterEach(() => void vi.restoreAllMocks());
+afterAll(() => local[Symbol.asyncDispose]());
+
+const reportOf = (member: number) => ({
+  member,
+  pid: 100 + member,
+  role: member === 1 ? "leader" : "follower",
+  leader: 1,
+  term: 3,
+  commit: 9,
+  applied: 8,
+  hashedAt: 7,
+  stateHash: 0xabc,
+  divergedAt: null,
+  version: "1.2.3",
+  stateSize: { entries: 4, bytes: 5 },
+  spaceLow: false,
+  damageFound: 6,
+  syncPendingMs: 1_000,
+  start: `start ${member}`,
+});
+
+// After "with", a request lists how the reports of replicas differ from healthy ones. Null is no report.
+it("quorate status answers as in its transcript", async () => {
+  const endpoints = readClusterFile(local.cluster.clusterFile).members.map(({ client }) => addressText(client));
+  await expectTranscript("status", async (request) => {
+    const [line = "", json = "{}"] = request.split(" with ");
+    const changes = JSON.parse(json);
+    const reports = [0, 1, 2].map((id) => [id, changes[id] === null ? null : { ...reportOf(id), ...changes[id] }]);
+    vi.spyOn(ServiceConnection.prototype, "status").mockResolvedValue(new Map(reports as [number, ReplicaReport][]));
+    const answer = (await commandAnswer(local, line)).replace(/ {2,}/g, "  ");
+    // The table is shown only where it differs from the first one.
+    const shown =
+      request === "status"
+        ? answer
+        : answer.replace(/^(test: replica 1 leads\n\n|id {2}.*\n|.* (leader|follower) {2}3 {2}8 {2}0+abc\n)/gm, "");
+    return endpoints.reduce((text, endpoint, id) => text.replaceAll(endpoint, `ADDRESS${id}`), shown);
+  });
+});
+
+it("quorate status --strict exits with 75 while a replica is stopped", async () => {
+  await local.stopOne(2);
+  await expect.poll(() => commandAnswer(local, "status")).toMatch(/! quorate: 1 of 3 replicas unreachable: 2\.\n$/);
+  expect(await commandAnswer(local, "status --strict")).toMatch(/\[exit 75\]\n$/);
+});
