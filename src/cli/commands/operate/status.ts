@@ -92,7 +92,7 @@ const weaknessOf = (leader: NodeId | null, replicas: readonly ReturnType<typeof 
       (id) => `The disk of replica ${id} is nearly full${behind.includes(id) ? ", and can't follow the leader" : ""}.`,
     ),
     ...behind.flatMap((id) => (full.includes(id) ? [] : `Replica ${id} has no disk space for the leader's snapshot.`)),
-    ...(refuses ? ["The leader rejects writes: no majority has disk space."] : []),
+    ...(refuses ? ["The leader rejects writes: it or a majority lacks disk space."] : []),
     ...replicas.flatMap(({ id, repair }) => (repair === null ? [] : `Replica ${id} ${repairText(repair)}.`)),
   ];
   return sentences.length === 0 ? null : sentences.join(" ");
