@@ -34,6 +34,10 @@ it.each(releasesFrom("0.3.0"))(
   },
 );
 
+/** In 0.4.0, the careful bank accepted a payment whose amount was changed. */
+const withTodaysOutcome = (line: string): string =>
+  line.replace("~yxw open; violated, not violated; 00431d19", "~yxw open; not violated, not violated; d785cb9a");
+
 const ownLessons = Object.values(lectures) as readonly Lesson[];
 const ownLinks = releasedLines("0.4.0", "payments-links.txt");
 
@@ -44,7 +48,8 @@ describe.each([
   it.each([...new Set(lines.map((line) => addressIn(line).id))])("the links to %s lead to the same runs", (id) => {
     const lesson = known.find((one) => one.id === id)!;
     const released = lines.filter((line) => addressIn(line).id === id);
-    expect(released.map((line) => `${linkIn(line)} ${outcomeOf(lesson, addressIn(line).moves!)}`)).toEqual(released);
+    const outcomes = released.map((line) => `${linkIn(line)} ${outcomeOf(lesson, addressIn(line).moves!)}`);
+    expect(outcomes).toEqual(released.map(withTodaysOutcome));
   });
 });
 
