@@ -4,8 +4,8 @@ import { builtFile } from "../package/built-files.ts";
 import { sourceLineOf } from "../simulator/index.ts";
 import { handInScript } from "./hand-in-script.ts";
 
-/** Milliseconds that a worker gets to report its position. */
-const answerMsMax = 3_000;
+/** Milliseconds that a worker gets to report its position. It first lists all its scripts, which can take seconds. */
+const answerMsMax = 15_000;
 
 interface Script {
   readonly scriptId: string;
@@ -49,10 +49,11 @@ const placeOf = (frames: readonly Frame[], scripts: ReadonlyMap<string, Script>)
 export const whereItLoops = async (threadId: number): Promise<string | undefined> => {
   const session = new Session();
   const scripts = new Map<string, Script>();
+  let timer: NodeJS.Timeout | undefined;
   try {
     session.connect();
     return await new Promise<string | undefined>((resolve) => {
-      setTimeout(resolve, answerMsMax, undefined);
+      timer = setTimeout(resolve, answerMsMax, undefined);
       const tell = (sessionId: string, method: string): void => {
         const message = JSON.stringify({ id: 1, method });
         session.post("NodeWorker.sendMessageToWorker", { sessionId, message });
@@ -71,13 +72,14 @@ export const whereItLoops = async (threadId: number): Promise<string | undefined
         const place = placeOf(said.params.callFrames, scripts);
         // A worker can't be ended while the debugger pauses it.
         tell(sessionId, "Debugger.disable");
-        if (place !== "") resolve(place);
+        resolve(place === "" ? undefined : place);
       });
       session.post("NodeWorker.enable", { waitForDebuggerOnStart: false });
     });
   } catch {
     return undefined;
   } finally {
+    clearTimeout(timer);
     session.disconnect();
   }
 };

@@ -250,7 +250,7 @@ const list: Module<{
     const path = save(
       source('const roll = io.random("roll", 20); if (roll === 7) for (;;); if (roll % 2 === 1) text = "bye"'),
     );
-    const { status, stdout } = await run(path, "--runs", "1000", "--step-seconds", "1");
+    const { status, stdout } = await run(path, "--runs", "1000", "--step-seconds", "2");
     expect(status).toBe(1);
     expect(stdout).toMatch(/✘ .*PING\): violated/);
     expect(stdout).toMatch(/PING is violated\.\nIt says bye\.[\s\S]* p2\n[\s\S]*replay q1:/);
