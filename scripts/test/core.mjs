@@ -21,13 +21,16 @@ export const featurePicks = () =>
     [works, refuses].flat().map((text) => pickOf(feature, text)),
   );
 
+/** This test is cheap only after the other tests of its file, since it searches for what they have not reached. */
+const lastTest = "reaches every mark of the modules of its scenarios";
+
 const cheapSecondsOf = ({ seconds, tests }) => Object.values(tests).reduce((left, cost) => left - cost, seconds);
 
 /** A new test is among these until its cost is stored. */
 export const cheapPicks = (costs) =>
   Object.entries(costs)
     .filter(([, cost]) => cost.cheapTests > 0 && cheapSecondsOf(cost) <= cheapSecondsMax)
-    .map(([file, { tests }]) => ({ file, pattern: allBut(Object.keys(tests)) }));
+    .map(([file, { tests }]) => ({ file, pattern: allBut([...Object.keys(tests), lastTest]) }));
 
 export const corePicks = () => [
   ...wholeFiles(testFiles().filter(isFast)),

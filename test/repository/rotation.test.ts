@@ -68,6 +68,7 @@ describe("the stored costs", () => {
     const core = [{ seconds: 0, picks }];
     expect(picks.map(({ file }) => file)).toEqual(["mixed"]);
     expect(["a", "a (b)", "a (b) c"].map((name) => timesSelected(core, "mixed", name))).toEqual([1, 0, 1]);
+    expect(timesSelected(core, "mixed", "reaches every mark of the modules of its scenarios")).toBe(0);
   });
 });
 
