@@ -6,6 +6,7 @@ import { copyFileSync, existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { chromium } from "playwright-core";
 import { ensureReady, root } from "../build/setup.mjs";
+import { findChromium } from "../test/run-tests.mjs";
 
 const folder = join(root, ".cache", "screenshots");
 const published = join(root, "docs", "images");
@@ -93,8 +94,7 @@ mkdirSync(folder, { recursive: true });
 const studio = spawn(process.execPath, [join(root, "dist", "cli", "main.js"), "studio", "--port", "0", "--json"], {
   stdio: ["ignore", "pipe", "inherit"],
 });
-const executablePath = process.env.CHROMIUM ?? "/usr/bin/chromium";
-const browser = await chromium.launch({ executablePath, args: ["--no-sandbox"] });
+const browser = await chromium.launch({ executablePath: findChromium(), args: ["--no-sandbox"] });
 try {
   const [line] = await once(studio.stdout, "data");
   const { url } = JSON.parse(line);

@@ -63,7 +63,9 @@ describe("npm run quick in a fresh clone", () => {
   afterAll(clone.remove);
 
   const quick = (...args: string[]) => clone.run("scripts/quick.mjs", ...args);
-  const stagesOf = (stdout: string) => stdout.match(/^[✔✘] [a-z]+( tests)?/gm);
+  const allStagesOf = (stdout: string) => stdout.match(/^[✔✘] [a-z]+( tests)?/gm);
+  /** Whichever test runs first also generates sources. */
+  const stagesOf = (stdout: string) => allStagesOf(stdout)?.filter((stage) => stage !== "✔ generate");
   const commitment = "src/service/consensus/raft/commitment.ts";
   function change(file: string, before: string, after: string): void {
     const text = readFileSync(join(clone.folder, file), "utf8");
@@ -73,7 +75,8 @@ describe("npm run quick in a fresh clone", () => {
   const changeCommitment = (after: string) => change(commitment, "s.commitIndex = index;", after);
 
   it("generates the sources that are missing, and needs no build", () => {
-    expect(stagesOf(quick(commitment).stdout)).toEqual(["✔ lint", "✔ generate", "✔ types", "✔ pure tests"]);
+    rmSync(join(clone.folder, "src/course/lab/syllabus/glossary.json"), { force: true });
+    expect(allStagesOf(quick(commitment).stdout)).toEqual(["✔ lint", "✔ generate", "✔ types", "✔ pure tests"]);
   });
 
   it("says so if nothing has changed", () => {
