@@ -1,8 +1,9 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { afterAll, afterEach, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { generated } from "../../scripts/build/setup.mjs";
 import { writeFiles } from "../support/project.ts";
 import { scratchClone } from "./scratch-clone.ts";
 
@@ -59,13 +60,15 @@ describe("npm run quick", () => {
 
 describe("npm run quick in a fresh clone", () => {
   const clone = scratchClone();
+  // Otherwise, whichever test runs first would have a further stage.
+  beforeAll(() => {
+    for (const file of generated) cpSync(file, join(clone.folder, relative(root, file)));
+  });
   afterEach(clone.reset);
   afterAll(clone.remove);
 
   const quick = (...args: string[]) => clone.run("scripts/quick.mjs", ...args);
-  const allStagesOf = (stdout: string) => stdout.match(/^[✔✘] [a-z]+( tests)?/gm);
-  /** Whichever test runs first also generates sources. */
-  const stagesOf = (stdout: string) => allStagesOf(stdout)?.filter((stage) => stage !== "✔ generate");
+  const stagesOf = (stdout: string) => stdout.match(/^[✔✘] [a-z]+( tests)?/gm);
   const commitment = "src/service/consensus/raft/commitment.ts";
   function change(file: string, before: string, after: string): void {
     const text = readFileSync(join(clone.folder, file), "utf8");
@@ -76,7 +79,7 @@ describe("npm run quick in a fresh clone", () => {
 
   it("generates the sources that are missing, and needs no build", () => {
     rmSync(join(clone.folder, "src/course/lab/syllabus/glossary.json"), { force: true });
-    expect(allStagesOf(quick(commitment).stdout)).toEqual(["✔ lint", "✔ generate", "✔ types", "✔ pure tests"]);
+    expect(stagesOf(quick(commitment).stdout)).toEqual(["✔ lint", "✔ generate", "✔ types", "✔ pure tests"]);
   });
 
   it("says so if nothing has changed", () => {

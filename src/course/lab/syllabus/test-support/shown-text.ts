@@ -27,10 +27,15 @@ export const viewLines = (views: readonly StateView[]): readonly string[] =>
     return [`${title}:`, ...rows].join("\n    ");
   });
 
+const changedViewLines = (views: readonly StateView[], before: readonly StateView[] = []): readonly string[] => {
+  const shown = viewLines(before);
+  return viewLines(views).filter((view) => !shown.includes(view));
+};
+
 const frameLines = ({ figure, views, question, drill, play, verdict }: Frame, before?: Frame): readonly string[] => [
   figureWords(figure),
   ...figure.points.flatMap(({ text, detail, isCurrent }) => (isCurrent && detail ? `${text}: ${detail}` : [])),
-  ...viewLines(views).filter((view) => !viewLines(before?.views ?? []).includes(view)),
+  ...changedViewLines(views, before?.views),
   question ? `Question: ${question.text} Answer: ${question.options.find(({ isRight }) => isRight)!.text}` : "",
   ...Object.values(drill ?? {}).flatMap((part) => (Array.isArray(part) ? part.slice(-5).map(lineOf) : [])),
   play ? `Game: ${play.text}` : "",
