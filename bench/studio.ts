@@ -14,6 +14,10 @@ const lengths: readonly number[] = [10_000, 100_000, 1_000_000];
 const processes = 5;
 const folder = mkdtempSync(join(tmpdir(), "quorate-studio-"));
 
+/** The scripts are not compiled with the benchmarks, which run from .cache/bench. */
+const script = <Exports>(path: string): Promise<Exports> =>
+  import(new URL(`../../scripts/${path}`, import.meta.url).href);
+
 /** Writes a trace file of `events` events, in which each process sends to the next one in a ring. */
 const writeRun = async (path: string, events: number): Promise<void> => {
   const file = createWriteStream(path);
@@ -118,8 +122,7 @@ const firstFrame = async (page: Page): Promise<readonly Measurement[]> => {
   await page.locator("canvas.diagram").waitFor();
   const runMs = performance.now() - start;
   const firstMs = Number(await page.evaluate('performance.getEntriesByType("paint").at(-1).startTime'));
-  const site = new URL("../../scripts/build/site.mjs", import.meta.url).href;
-  const { firstFrameBytes } = (await import(site)) as { readonly firstFrameBytes: () => number };
+  const { firstFrameBytes } = await script<{ readonly firstFrameBytes: () => number }>("build/site.mjs");
   return [
     {
       what: "studio, loaded before the first frame",
@@ -131,10 +134,8 @@ const firstFrame = async (page: Page): Promise<readonly Measurement[]> => {
   ];
 };
 
-const browser = await chromium.launch({
-  executablePath: process.env["CHROMIUM"] ?? "/usr/bin/chromium",
-  args: ["--no-sandbox"],
-});
+const { findChromium } = await script<{ readonly findChromium: () => string }>("test/chromium.mjs");
+const browser = await chromium.launch({ executablePath: findChromium(), args: ["--no-sandbox"] });
 const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, bypassCSP: true });
 const measurements: Measurement[] = [];
 try {

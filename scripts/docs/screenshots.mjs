@@ -6,7 +6,7 @@ import { copyFileSync, existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { chromium } from "playwright-core";
 import { ensureReady, root } from "../build/setup.mjs";
-import { findChromium } from "../test/run-tests.mjs";
+import { findChromium } from "../test/chromium.mjs";
 
 const folder = join(root, ".cache", "screenshots");
 const published = join(root, "docs", "images");

@@ -6,20 +6,19 @@ import { SourceMap } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { memoized } from "./memoized.mjs";
 import { fromRoot } from "./test-files.mjs";
 
-const bundles = new Map();
-
-function readBundle(file) {
+const bundleAt = memoized((file) => {
+  if (!existsSync(`${file}.map`)) return undefined;
   const lineStarts = [...readFileSync(file, "utf8").matchAll(/(?<=^|\n)/g)].map(({ index }) => index);
   return { lineStarts, map: new SourceMap(JSON.parse(readFileSync(`${file}.map`, "utf8"))) };
-}
+});
 
 function sourceAt(file, offset) {
   if (!file.startsWith("dist/")) return file;
-  if (!bundles.has(file)) bundles.set(file, existsSync(`${file}.map`) ? readBundle(file) : undefined);
-  if (bundles.get(file) === undefined) return undefined;
-  const { lineStarts, map } = bundles.get(file);
+  if (bundleAt(file) === undefined) return undefined;
+  const { lineStarts, map } = bundleAt(file);
   const line = lineStarts.findLastIndex((start) => start <= offset);
   const { originalSource } = map.findEntry(line, offset - lineStarts[line]);
   return originalSource && fromRoot(join(dirname(file), originalSource));

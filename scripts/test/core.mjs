@@ -1,7 +1,7 @@
 // The core: the tests that run for every change. These are the fast tests, those that test/features.mjs names, and
 // the cheap tests of all other files.
 import { features } from "../../test/features.mjs";
-import { storedCosts } from "./costs.mjs";
+import { otherSecondsOf, storedCosts } from "./costs.mjs";
 import { allBut, escaped, wholeFiles } from "./picks.mjs";
 import { isFast, testFiles } from "./test-files.mjs";
 
@@ -24,12 +24,10 @@ export const featurePicks = () =>
 /** This test is cheap only after the other tests of its file, since it searches for what they have not reached. */
 const lastTest = "reaches every mark of the modules of its scenarios";
 
-const cheapSecondsOf = ({ seconds, tests }) => Object.values(tests).reduce((left, cost) => left - cost, seconds);
-
 /** A new test is among these until its cost is stored. */
 export const cheapPicks = (costs) =>
   Object.entries(costs)
-    .filter(([, cost]) => cost.cheapTests > 0 && cheapSecondsOf(cost) <= cheapSecondsMax)
+    .filter(([, cost]) => cost.cheapTests > 0 && otherSecondsOf(cost) <= cheapSecondsMax)
     .map(([file, { tests }]) => ({ file, pattern: allBut([...Object.keys(tests), lastTest]) }));
 
 export const corePicks = () => [

@@ -23,12 +23,16 @@ export const storedCosts = () => JSON.parse(readFileSync(storedFile, "utf8"));
 const listedSecondsMin = 1;
 const rounded = (seconds) => Math.max(0.1, Number(seconds.toFixed(seconds < 10 ? 1 : 0)));
 
+/** What a file costs beyond the tests that have a cost of their own. */
+export const otherSecondsOf = ({ seconds, tests = {} }) =>
+  Object.values(tests).reduce((left, cost) => left - cost, seconds);
+
 function entryOf({ file, seconds, tests }) {
   if (isFast(file)) return { seconds: rounded(seconds) };
   const listed = Object.entries(tests).filter(([, cost]) => cost >= listedSecondsMin);
   return {
     seconds: rounded(seconds),
-    setupSeconds: rounded(Object.values(tests).reduce((left, cost) => left - cost, seconds)),
+    setupSeconds: rounded(otherSecondsOf({ seconds, tests })),
     cheapTests: Object.keys(tests).length - listed.length,
     tests: Object.fromEntries(listed.map(([name, cost]) => [name, rounded(cost)])),
   };

@@ -5,16 +5,9 @@ import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSyn
 import { join, posix } from "node:path";
 import { parseSync } from "rolldown/utils";
 import { generated, root } from "../build/setup.mjs";
+import { memoized } from "./memoized.mjs";
 
 const { exports, imports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
-
-export function memoized(compute) {
-  const results = new Map();
-  return (key) => {
-    if (!results.has(key)) results.set(key, compute(key));
-    return results.get(key);
-  };
-}
 
 export const isModule = (file) => /\.(tsx?|mjs)$/.test(file);
 

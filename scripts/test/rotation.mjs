@@ -4,6 +4,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { refuse, root } from "../build/setup.mjs";
+import { otherSecondsOf } from "./costs.mjs";
 import { allBut, only } from "./picks.mjs";
 import { isFast } from "./test-files.mjs";
 
@@ -44,7 +45,7 @@ function piecesOf(file, { seconds, setupSeconds = 0, tests: costs = {} }) {
   }
   return [
     ...groups.map((group) => ({ file, pattern: only(namesOf(group)), seconds: setupSeconds + costOf(group) })),
-    { file, pattern: allBut(namesOf(tests)), seconds: Math.max(0, seconds - costOf(tests)) },
+    { file, pattern: allBut(namesOf(tests)), seconds: Math.max(0, otherSecondsOf({ seconds, tests: costs })) },
   ];
 }
 

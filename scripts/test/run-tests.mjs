@@ -4,7 +4,8 @@ import { fork } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { refuse, root } from "../build/setup.mjs";
+import { root } from "../build/setup.mjs";
+import { findChromium } from "./chromium.mjs";
 import { storedCosts } from "./costs.mjs";
 import { merged } from "./picks.mjs";
 import { showProgress } from "./progress.mjs";
@@ -15,14 +16,6 @@ const rounds = [[["processes"], ["pure", "commands"]], [["load"]], [["web"]]];
 
 /** A fault of the studio can make every test wait for its limit, for hours in all. */
 const limitsOf = ([{ file }]) => (projectOf(file) === "web" ? { bail: 4 } : {});
-
-/** No browser is downloaded. */
-export function findChromium() {
-  const usual = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
-  const candidates = process.env.CHROMIUM ? [process.env.CHROMIUM] : usual;
-  const remedy = "install it (Debian: apt-get install chromium) or set CHROMIUM to its path";
-  return candidates.find(existsSync) ?? refuse(69, `Chromium is missing at ${candidates.join(", ")}: ${remedy}.`);
-}
 
 function environmentOf(picks, variables) {
   const { NODE_EXTRA_CA_CERTS, ...env } = process.env;

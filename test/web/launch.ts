@@ -1,4 +1,5 @@
 import { type Browser, chromium } from "playwright-core";
+import { findChromium } from "../../scripts/test/chromium.mjs";
 
 /** Each new window would preload the popups of its address bar, which takes two seconds of CPU time. */
 const addressBarPopups = ["WebUIOmniboxPopup", "WebUIOmniboxAimPopup"];
@@ -23,6 +24,6 @@ const disabledByPlaywright = [
 /** Starts the system's Chromium without a window. */
 export const launchChromium = (): Promise<Browser> =>
   chromium.launch({
-    executablePath: process.env["CHROMIUM"] ?? "/usr/bin/chromium",
+    executablePath: findChromium(),
     args: ["--no-sandbox", `--disable-features=${[...disabledByPlaywright, ...addressBarPopups].join()}`],
   });
