@@ -71,6 +71,14 @@ export const service = {
     ],
     refuses: ["test/e2e/service/wrong-arguments.test.ts", "test/e2e/cli/cluster.test.ts"],
   },
+  "store: the client's connection": {
+    works: [
+      "test/e2e/service/closing-client.test.ts",
+      "test/e2e/service/cut-client.test.ts",
+      "src/service/client/connection/leader-request.test.ts",
+    ],
+    refuses: ["test/e2e/service/outages.test.ts", "src/service/client/service-errors.test.ts"],
+  },
   "store: transactions": {
     works: [
       "src/service/store/kv/transaction.test.ts",
@@ -138,8 +146,12 @@ export const service = {
       "test/e2e/service/etcd/operations.test.ts",
       etcdTranscripts,
       "src/service/store/etcd/dialect.test.ts",
+      "src/service/server/frontends/etcd/services/maintenance.test.ts",
     ],
-    refuses: "test/e2e/service/etcd/bad-input.slow.test.ts: bad input over gRPC refuses",
+    refuses: [
+      "test/e2e/service/etcd/bad-input.slow.test.ts: bad input over gRPC refuses",
+      "src/service/server/frontends/etcd/statuses.test.ts",
+    ],
   },
   "etcd: watches": {
     works: [
@@ -178,7 +190,7 @@ export const service = {
     works: [
       "test/e2e/cli/etcd-flags.test.ts",
       "test/e2e/etcd/from-etcd.test.ts",
-      "test/e2e/etcd/from-etcd-users.slow.test.ts: a copy keeps users",
+      ...tests("test/e2e/etcd/from-etcd-users.slow.test.ts", "a copy keeps users", "a copy names the passwords"),
     ],
     refuses: "test/e2e/etcd/from-etcd.test.ts: refuses a value that could not be written again",
   },
@@ -226,8 +238,11 @@ export const service = {
       "test/e2e/processes/up-etcd.slow.test.ts",
       ...transcript("up"),
       "test/e2e/service/status-command.slow.test.ts",
+      "test/e2e/service/serve.test.ts",
+      "src/service/server/config/replica-configuration.test.ts",
+      "src/service/server/replica/event-text.test.ts",
     ],
-    refuses: "test/e2e/cli/start-refusals.test.ts",
+    refuses: ["test/e2e/cli/start-refusals.test.ts", "test/e2e/cli/cluster.test.ts"],
   },
   "quorate member": {
     works: [

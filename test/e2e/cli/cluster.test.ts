@@ -11,6 +11,7 @@ mkdirSync(full);
 writeFileSync(join(full, "letter.txt"), "not ours");
 writeFileSync(join(folder, "empty.mjs"), "export const nothing = null;");
 
+const upNew = ["up", "--data", join(folder, "new")];
 const member = { id: 0, peer: "127.0.0.1:7600", client: "127.0.0.1:7700" };
 const replica = {
   format: 1,
@@ -45,6 +46,13 @@ describe("cluster commands with invalid input", () => {
     [["log", "dump", full], /full is not the data directory of a replica/],
     [["up", "--data", full], /full has files but no cluster\.json/],
     [["up", "--data", join(folder, "new"), "--consensus", "pbft", "--etcd"], /PBFT cannot serve etcd's API/],
+    [[...upNew, "--replicas", "4"], /Raft with 4 replicas tolerates no more failures than one with 3: use 1 or 3 or 5/],
+    [[...upNew, "--consensus", "pbft", "--replicas", "5"], /PBFT with 5 replicas .* one with 4: use 4 or 7/],
+    [[...upNew, "--consensus", "pbft", "--replicas", "3"], /at least 4/],
+    [[...upNew, "--consensus", "pbft", "--machine", "m.ts"], /PBFT runs the key-value store/],
+    [[...upNew, "--consensus", "pbft", "--retention", "1h"], /a cluster on PBFT has no history/],
+    [[...upNew, "--machine", "m.ts", "--retention", "1h"], /a custom state machine has no history/],
+    [[...upNew, "--machine", "m.ts", "--etcd"], /a custom state machine cannot serve etcd's API/],
     [["up", "--data", join(full, "letter.txt")], /letter\.txt cannot be created/],
     [["up", "--data", join(folder, "new"), "--machine", join(folder, "none.mjs")], /none\.mjs cannot be loaded/],
     [
@@ -90,6 +98,9 @@ describe("cluster commands with invalid input", () => {
       { ...replica, admin: "127.0.0.1:7700" },
       /member 0 uses the address 127\.0\.0\.1:7700 twice\. Give peer, client and admin different ports/,
     ],
+    [{ ...replica, admin: "localhost:7600" }, /uses the address 127\.0\.0\.1:7600 twice/],
+    [{ ...replica, members: [member, { ...member, id: 1 }] }, /members 0 and 1 have the same address, 127.0.0.1:7600/],
+    [{ ...replica, snapshotEvery: 9 }, /snapshotEvery must be a whole number from 10 to 1000000000; found 9/],
     [{ ...replica, cluster: "" }, /cluster must be a non-empty string; found ""/],
     [{ ...replica, security: { kind: "none" } }, /security\.kind must be one of tls, open; found "none"/],
     [{ ...replica, security: { kind: "tls" } }, /security\.authority must be a non-empty string; found nothing/],

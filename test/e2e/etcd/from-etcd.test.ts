@@ -29,7 +29,12 @@ it("copies keys and leases over TLS, past a dead endpoint; only the first restor
     .security as CertificateFiles;
   const endpoints = `127.0.0.1:${await freePort()},${etcdUrlIn(source.cluster)}`;
   const flags = ["--endpoints", endpoints, "--cacert", authorityFile, "--cert", certificateFile];
-  expect(await moveIn(target, flags, { ETCDCTL_KEY: keyFile })).toMatch(/with 4 leases.*Access control is off/s);
+  const { cluster_id } = (await client.call("Status", {})).header!;
+  const said = (await moveIn(target, flags, { ETCDCTL_KEY: keyFile }))
+    .replace(join(target.cluster.directory, "etcd.snapshot"), "FILE")
+    .replace(cluster_id.toString(16), "ID")
+    .replace(/(?<=(saved at|size|sha256) {2,})\S+/g, "*");
+  await expect(said).toMatchFileSnapshot("../service/golden/from-etcd.golden.txt");
   await expectMoved(target, await contentOf(client));
 
   const { directory, replicaFiles } = target.cluster;
@@ -64,6 +69,35 @@ it("copies one revision while the source changes, and fails if that is compacted
   expect(store.query(all)).toMatchObject({ response: { entries: [] } });
   await client.call("Compact", { revision: revision + 1 });
   await expect(copy()).rejects.toThrow("etcd has compacted the revision");
+});
+
+it.each([
+  [
+    { TTL: 20, grantedTTL: 60 },
+    { ttlMs: 60_000, remainingMs: 21_000 },
+  ],
+  [
+    { TTL: 60, grantedTTL: 60 },
+    { ttlMs: 60_000, remainingMs: 60_000 },
+  ],
+])("copies a lease with %j so that it does not end early", async ({ TTL, grantedTTL }, times) => {
+  const lease = { TTL: Long.fromNumber(TTL), grantedTTL: Long.fromNumber(grantedTTL) };
+  const response = { ...lease, leases: [{ ID: Long.fromNumber(7) }], kvs: [], more: false, count: Long.ZERO };
+  const copied = [];
+  for await (const { imported } of chunksOfEtcd({ call: async () => response } as never, 1))
+    copied.push(...imported.leases);
+  expect(copied).toEqual([{ lease: 7, ...times }]);
+});
+
+it("reads endpoints, the login and the timeout as etcdctl does", () => {
+  expect(etcdOptionsOf({ endpoints: "localhost:1, https://localhost:2/", user: "root:a:b", timeout: 3 })).toEqual({
+    urls: ["http://localhost:1", "https://localhost:2"],
+    tls: {},
+    login: { name: "root", password: "a:b" },
+    timeoutMs: 3_000,
+  });
+  const { login } = etcdOptionsOf({ endpoints: "localhost:1", user: "a:b", password: "c", timeout: 3 });
+  expect(login).toEqual({ name: "a:b", password: "c" });
 });
 
 it("refuses a value that could not be written again", async () => {

@@ -4,7 +4,10 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, it, onTestFinished } from "vitest";
+import { connect } from "../../../src/service/client/index.ts";
 import { makeLocalCluster } from "../../../src/service/server/index.ts";
+import { configureReplicas } from "../../../src/service/server/local-cluster/local-cluster.ts";
+import { addressText, readClusterFile } from "../../../src/service/wire/index.ts";
 import { EtcdClient } from "../../support/etcd-client.ts";
 import { quorateHere, scratchFolder, startQuorate } from "../cli/command.ts";
 
@@ -19,8 +22,16 @@ const up = async (last: string, ...args: readonly string[]) => {
   let output = "";
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += text));
   await expect.poll(() => output).toContain(last);
-  return { output, [Symbol.asyncDispose]: async () => void (child.kill() && (await closed)) };
+  const stop = async (): Promise<string> => {
+    child.kill();
+    const [code] = await closed;
+    return `${output}[exit ${code}]\n`;
+  };
+  return { output, stop, [Symbol.asyncDispose]: async () => void (await stop()) };
 };
+
+/** A replica warns of a slow disk and of little memory. */
+const withoutWarnings = (output: string): string => output.replace(/^replica \d: .*\n/gm, "");
 
 it("`quorate up --etcd` prints what a client needs, and can change the listener of an existing cluster", async () => {
   const key = Buffer.from("a");
@@ -34,10 +45,22 @@ it("`quorate up --etcd` prints what a client needs, and can change the listener 
     address = option("endpoints");
     using client = new EtcdClient(`https://${address}`, { ca, cert, key: own });
     await client.call("Put", { key });
+    const { cluster, members } = readClusterFile(join(folder, "quorate-data", "cluster.json"));
+    const said = (await running.stop())
+      .replace(cluster, "NAME")
+      .replace(addressText(members[0]!.client), "CLIENT")
+      .replace(address, "ETCD")
+      .replace(/process \d+/, "process PID");
+    await expect(withoutWarnings(said)).toMatchFileSnapshot("../service/golden/up-new.golden.txt");
   }
   {
     await using running = await up("\n}", "--etcd", "plain", "--json");
-    expect(JSON.parse(running.output).etcdEndpoints).toEqual([`http://${address}`]);
+    expect(JSON.parse(running.output)).toMatchObject({
+      directory: join(folder, "quorate-data"),
+      alreadyRunning: false,
+      leader: 0,
+      etcdEndpoints: [`http://${address}`],
+    });
     using client = new EtcdClient(`http://${address}`);
     expect((await client.call("Range", { key })).kvs).toHaveLength(1);
   }
@@ -55,6 +78,9 @@ it("`quorate up` saves --retention, and with --restart it starts a killed replic
   const pidNow = async () =>
     JSON.parse((await quorateHere(["status", "--data", data, "--json"])).stdout).replicas[0].pid;
   await expect.poll(async () => ![pid, null].includes(await pidNow())).toBe(true);
+  expect(withoutWarnings(await running.stop())).toBe(
+    `${running.output}replica 0 was killed by SIGKILL. It will be restarted.\n[exit 0]\n`,
+  );
 });
 
 it("`quorate up --studio` serves the studio, also with --json", async () => {
@@ -65,12 +91,22 @@ it("`quorate up --studio` serves the studio, also with --json", async () => {
 
 it("`quorate serve --bootstrap` founds a cluster without one of its voters", async () => {
   const directory = join(folder, "founded");
-  const { replicaFiles } = await makeLocalCluster({ directory, cluster: "founded", replicas: 3, open: true });
-  for (const [id, ...flags] of [[0, "--bootstrap"], [1]] as const) {
-    const { child, finished } = startQuorate(["serve", "--config", replicaFiles.get(id)!, ...flags]);
-    onTestFinished(async () => void (child.kill() && (await finished)));
-  }
-  expect(await quorateHere(["kv", "put", "a", "1", "--data", directory, "--timeout", "60"])).toMatchObject({
+  const cluster = await makeLocalCluster({ directory, cluster: "founded", replicas: 3, open: true });
+  await configureReplicas(cluster, { quotaBytes: 100_000, retention: "off" });
+  const replicas = [["--bootstrap"], []].map((flags, id) =>
+    startQuorate(["serve", "--config", cluster.replicaFiles.get(id)!, "--retention", "10revisions", ...flags]),
+  );
+  for (const { child, finished } of replicas) onTestFinished(async () => void (child.kill() && (await finished)));
+  await once(replicas[1]!.child.stdout!, "data");
+  await using kv = await connect({ cluster: cluster.clusterFile, timeoutMs: 60_000 });
+  const revision = await kv.put("a", "1");
+  // The quota comes from the file, and `--retention` overrides the file.
+  await expect(kv.put("a", new Uint8Array(100_000))).rejects.toMatchObject({ why: "no space" });
+  const readOld = () => kv.put("a", "2").then(() => kv.range("a", { revision }).catch(({ code }) => code));
+  await expect.poll(readOld, { interval: 1 }).toBe("COMPACTED");
+  replicas[1]!.child.kill("SIGINT");
+  expect(await replicas[1]!.finished).toMatchObject({
     status: 0,
+    stdout: `replica 1 of founded serves clients at ${addressText(readClusterFile(cluster.clusterFile).members[1]!.client)}\n`,
   });
 });

@@ -87,3 +87,25 @@ it("a client finds a leader whose address in the cluster file is wrong", async (
   await eventually("it tries another address", () => client.connection.endpoints.get(2)?.port !== moved.port);
   expect(client.connection.endpoints.get(2)).toEqual(file.members[2]!.client);
 });
+
+it("a signal closes its client, or cancels its call, and a timeout names the unreachable replicas", async () => {
+  await using replicas = await LocalReplicas.start({ replicas: 1 });
+  const { clusterFile: cluster } = replicas.cluster;
+  const stop = new AbortController();
+  const { signal } = stop;
+  await using stopped = await KeyValueClient.open({ cluster, signal });
+  await using other = await KeyValueClient.open({ cluster, timeoutMs: 60_000 });
+  stop.abort();
+  for (const client of [stopped, await KeyValueClient.open({ cluster, signal })])
+    await expect(client.put("a", "1")).rejects.toThrow("the client is closed. It did not take effect, and will not.");
+  await expect(other.put("a", "1", { signal })).rejects.toMatchObject({ why: "cancelled", happened: "no" });
+  await expect(other.get("a", "linearizable", { signal })).rejects.toMatchObject({ code: "QUERY", why: "cancelled" });
+  expect(await other.get("a")).toBeNull();
+
+  const file = readClusterFile(cluster);
+  const members = [{ id: 1, client: file.members[0]!.client }];
+  await using misled = await KeyValueClient.open({ cluster: { ...file, members }, timeoutMs: 20 });
+  await expect
+    .poll(() => misled.put("a", "1").catch(String))
+    .toMatch(/^CommandError: no replica responded in time\. It did not take .* Unreachable: .* is replica 0, not 1/);
+});

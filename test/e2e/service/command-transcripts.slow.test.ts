@@ -3,9 +3,10 @@ import { rmSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
+import { ServiceConnection } from "../../../src/service/client/index.ts";
 import { lockCluster } from "../../../src/service/server/index.ts";
 import { addressText, readClusterFile } from "../../../src/service/wire/index.ts";
-import { etcdUrlIn } from "../../support/etcd-client.ts";
+import { EtcdClient, etcdUrlIn } from "../../support/etcd-client.ts";
 import { startQuorate } from "../cli/command.ts";
 import { flipAt } from "../damage/damaged-cluster.ts";
 import { LocalReplicas } from "./local-replicas.ts";
@@ -51,20 +52,32 @@ it.each(["kv", "txn", "history", "auth", "export", "snapshot", "mark-restored", 
 );
 
 it("the commands answer as in the transcript of member, and keep the cluster file current", async () => {
-  await using local = await LocalReplicas.start({ replicas: 1 });
+  await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
   const addresses = new Map([["OWN", addressText(local.servers.get(0)!.clientAddress)]]);
-  for (const name of ["PEER", "FIRST", "SECOND"]) {
+  for (const name of ["PEER", "MOVED", "FIRST", "SECOND"]) {
     const server = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
     onTestFinished(() => void server.close());
     await once(server, "listening");
     addresses.set(name, `127.0.0.1:${(server.address() as AddressInfo).port}`);
   }
   const names = new Map([...addresses].map(([name, address]) => [address, name]));
+  await using connection = await ServiceConnection.open({ cluster: local.cluster.clusterFile });
+  using etcd = EtcdClient.of(local.cluster);
+  const announced = async (): Promise<string[]> => {
+    const { members } = await etcd.call("MemberList", {});
+    const peer = names.get(members[1]?.peerURLs[0]?.replace("http://", "") ?? "");
+    const { endpoints } = (await connection.status()).get(0)!;
+    return endpoints.flatMap(({ id, client }) =>
+      id === 0 ? [] : `${id} --peer ${peer} --client ${names.get(client)}`,
+    );
+  };
   await expectTranscript("member", async (request) => {
     const answer = await commandAnswer(
       local,
       request.replace(/[A-Z]+/g, (name) => addresses.get(name)!),
     );
+    const change = /^member (?:add|move) (5 .*)|^member remove 5/.exec(request);
+    if (change !== null) await expect.poll(announced).toEqual(change[1] === undefined ? [] : [change[1]]);
     const members = readClusterFile(local.cluster.clusterFile).members.map(
       ({ id, client }) => `${id} ${addressText(client)}`,
     );

@@ -1,6 +1,10 @@
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
+import { CommandError, KeyValueClient, QueryError } from "../../../src/service/client/index.ts";
+import { CommandGate } from "../../../src/service/server/frontends/admission/command-gate.ts";
+import { RequestOrder } from "../../../src/service/server/frontends/http/request-order.ts";
+import { configureReplicas } from "../../../src/service/server/local-cluster/local-cluster.ts";
 import { addressText } from "../../../src/service/wire/index.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 import { expectTranscript } from "./transcript.ts";
@@ -95,4 +99,38 @@ it("answers as in the transcript of HTTP", async () => {
     const shown = head.split("\r\n").filter((field) => /^(HTTP|etag|allow|content-type)/.test(field));
     return `${[shown.join(" | "), content].join("\n").trim()}\n`;
   });
+});
+
+it.each([
+  ["PUT", new CommandError("disk full", "no"), [503, "keep-alive", "disk full", "no"]],
+  ["PUT", new CommandError("timeout", "maybe"), [504, "close", "timeout", "maybe"]],
+  ["PUT", new CommandError("answer forgotten", "yes"), [504, "close", "answer forgotten", "yes"]],
+  ["DELETE", new Error("unexpected"), [504, "close", "unavailable", "maybe"]],
+  ["GET", new QueryError("timeout"), [503, "keep-alive", "timeout", "no"]],
+])("a failed %s gets 503 only if it had no effect: %s", async (method, error, [status, connection, why, happened]) => {
+  onTestFinished(() => void vi.restoreAllMocks());
+  vi.spyOn(CommandGate.prototype, "run").mockRejectedValue(error);
+  vi.spyOn(KeyValueClient.prototype, "get").mockRejectedValue(error);
+  const response = await fetch(`http://${addressText(address())}/kv/a`, { method });
+  expect([response.status, response.headers.get("connection")]).toEqual([status, connection]);
+  expect(await response.json()).toEqual({ why, message: error.message, happened });
+});
+
+it("a write beyond the quota gets 507, and the request after 256 pending ones gets 503", async () => {
+  await using own = await LocalReplicas.start({ replicas: 1, only: [] });
+  await configureReplicas(own.cluster, { quotaBytes: 1_000 });
+  const { clientAddress } = await own.startOne(0);
+  onTestFinished(() => void vi.restoreAllMocks());
+  const arrivals = vi.spyOn(RequestOrder.prototype, "add");
+  vi.spyOn(KeyValueClient.prototype, "get").mockResolvedValue(null);
+  vi.spyOn(CommandGate.prototype, "run").mockImplementationOnce(async function (this: CommandGate, command, send) {
+    await expect.poll(() => arrivals.mock.calls.length).toBe(257);
+    return this.run(command, send);
+  });
+  const requests = message("PUT /kv/a", "", "x".repeat(1_000)) + message("GET /kv/a").repeat(256);
+  expect((await text(connect(clientAddress).end(requests))).match(/(?<=HTTP\/1\.1 )\d+/g)!.map(Number)).toEqual([
+    507,
+    ...Array(255).fill(404),
+    503,
+  ]);
 });

@@ -44,9 +44,61 @@ it("a cache shows whole revisions, and sync waits for earlier writes", async () 
   await expect(kv.cache("c/", { signal: AbortSignal.abort("stop") })).rejects.toBe("stop");
 });
 
+it("a cache names the changed keys, sorts its entries, and stops when it is disposed", async () => {
+  const changes: string[][] = [];
+  const cache = await kv.cache("d/", { onChange: (keys) => changes.push(keys.map(text)) });
+  for (const write of [
+    op.put("d/z", "1"),
+    op.put("d/z", "2"),
+    op.put("d/m", ""),
+    op.put("d/a", ""),
+    op.delete("d/m"),
+  ]) {
+    await kv.transaction().andThen(write).commit();
+    await cache.sync();
+  }
+  expect(changes).toEqual([["d/z"], ["d/z"], ["d/m"], ["d/a"], ["d/m"]]);
+  expect([cache.size, cache.get("d/z"), cache.list()]).toEqual([2, await kv.get("d/z"), await kv.list("d/")]);
+  await expect(cache.sync({ signal: AbortSignal.abort("stop") })).rejects.toBe("stop");
+  expect(cache.signal.aborted).toBe(false);
+  await cache[Symbol.asyncDispose]();
+  expect([cache.signal.aborted, cache.isConnected]).toEqual([true, false]);
+});
+
+it("a watch gives whole events, as its options select them, and only to one reader", async () => {
+  const fromRevision = await kv.put("e", "1");
+  const first = await kv.get("e");
+  await kv.put("e", "2");
+  const second = await kv.get("e");
+  await kv.delete("e");
+  const events = [
+    { kind: "put", entry: first },
+    { kind: "put", entry: second },
+    { kind: "delete", entry: null },
+  ].map((event, at) => ({ ...event, key: first!.key, revision: fromRevision + at }));
+  for (const [options, expected] of [
+    [{}, events],
+    [{ previous: true }, events.map((event, at) => ({ ...event, previous: [null, first, second][at] }))],
+    [{ only: "put" }, events.slice(0, 2)],
+    [{ only: "delete" }, events.slice(2)],
+  ] as const) {
+    const watch = kv.watch("e", { fromRevision, ...options });
+    const seen = [];
+    for await (const batch of watch.batches()) {
+      seen.push(...batch.events);
+      if (batch.revision >= fromRevision + 2) break;
+      watch.requestProgress();
+    }
+    expect([await watch.started, seen, watch.isConnected]).toEqual([fromRevision, expected, false]);
+    await expect(watch[Symbol.asyncIterator]().next()).rejects.toThrow("can be read only once");
+  }
+  await using now = kv.watch("e");
+  expect(await now.started).toBe((await kv.range("e")).revision + 1);
+});
+
 it("after an outage that outlasts a lease and the history, a cache reloads and a registration returns", async () => {
   await using cut = await proxied();
-  for (const key of ["r/kept", "r/gone"]) await kv.put(key, "0");
+  for (const key of ["r/kept", "r/gone", "r/again"]) await kv.put(key, "0");
   const [connected, registered, changed]: [boolean[], boolean[], string[]] = [[], [], []];
   const cache = await cut.client.cache("r/", {
     onChange: (keys) => changed.push(...keys.map(text)),
@@ -58,12 +110,13 @@ it("after an outage that outlasts a lease and the history, a cache reloads and a
   await soon(() => [cache.isConnected, own.isRegistered]).toEqual([false, false]);
   await soon(() => kv.get("me")).toBe(null);
   await kv.delete("r/gone");
+  await kv.put("r/again", "0");
   await kv.compact(await kv.put("r/new", "1"));
   cut.proxy.heal();
   await soon(() => [cache.isConnected, own.isRegistered]).toEqual([true, true]);
   expect([contentOf(cache), changed]).toEqual([
-    ["r/kept=0", "r/new=1"],
-    ["r/new", "r/gone"],
+    ["r/again=0", "r/kept=0", "r/new=1"],
+    ["r/again", "r/new", "r/gone"],
   ]);
   expect([connected.slice(0, 2), registered.slice(0, 2)]).toEqual([
     [false, true],
@@ -75,14 +128,23 @@ it("after an outage that outlasts a lease and the history, a cache reloads and a
 });
 
 it("a registration returns after its lease is revoked or its key deleted, until it is released", async () => {
-  const own = await kv.register("s", "up", { ttlMs: 600_000 });
+  const changes: boolean[] = [];
+  const own = await kv.register("s", "up", { ttlMs: 600_000, onChange: (is) => changes.push(is) });
   const first = (await kv.get("s"))!.lease!;
+  expect([own.isRegistered, own.signal.aborted, (await kv.leases.inspect(first))!.ttlMs]).toEqual([
+    true,
+    false,
+    600_000,
+  ]);
   await kv.leases.revoke(first);
   await soon(async () => ((await kv.get("s"))?.lease ?? first) !== first).toBe(true);
+  const { lease } = (await kv.get("s"))!;
+  await kv.put("s", "overwritten", { lease: lease! });
   await kv.delete("s");
-  await soon(() => kv.get("s")).not.toBe(null);
-  await own.release();
-  expect([await kv.get("s"), own.isRegistered]).toEqual([null, false]);
+  await soon(() => changes).toEqual([false, true, false, true]);
+  expect(await kv.get("s")).toMatchObject({ lease, value: new TextEncoder().encode("up") });
+  await own[Symbol.asyncDispose]();
+  expect([await kv.get("s"), own.isRegistered, own.signal.aborted, changes.length]).toEqual([null, false, true, 4]);
   const leases = await kv.leases.list();
   await expect(kv.register("", "up")).rejects.toMatchObject({ why: "empty key" });
   await expect(kv.register("s", "up", { signal: AbortSignal.abort("stop") })).rejects.toBe("stop");
