@@ -6,9 +6,9 @@ import type { AnyProperty } from "../../src/tools/checkers/index.ts";
 const argumentOf = (text: string): unknown => (/^[[{\d-]|^(?:null|true|false)$/.test(text) ? JSON.parse(text) : text);
 
 const eventOf = (step: string, id: number): TraceEvent => {
-  const [, node, sign, name, args] = /^(\d)([!<]?)(\w+)(?::(.*))?$/.exec(step)!;
-  const common = { id, node: Number(node), at: 10 * id };
-  if (sign === "") return { ...common, kind: name as "crash" | "recover" };
+  const [, node, aheadMs = 0, sign, name, args] = /^(\d)([+-]\d+)?([!<]?)(\w+)(?::(.*))?$/.exec(step)!;
+  const common = { id, node: Number(node), at: 10 * id, wall: 10 * id + Number(aheadMs) };
+  if (sign === "") return { ...common, kind: name as "boot" | "crash" | "recover" };
   return {
     ...common,
     kind: sign === "!" ? "call" : "answer",
@@ -19,7 +19,8 @@ const eventOf = (step: string, id: number): TraceEvent => {
 
 /**
  * The violations in a fair run of three processes, each as `ID: clause`. In the run, `0!send:1;a` is the request
- * send(1, "a") at process 0, `1<deliver:0;a` is an indication, and `1crash` and `1recover` are what they say.
+ * send(1, "a") at process 0, `1<deliver:0;a` is an indication, and `1boot`, `1crash` and `1recover` are what they say.
+ * Events are 10 ms apart. In `1+50boot`, the time of day of process 1 is 50 ms ahead.
  */
 const violationsIn = (run: string, properties: readonly AnyProperty[], model: SystemModel): readonly string[] => {
   const nodes = [0, 1, 2].map((id) => ({ id, name: String(id) }));
