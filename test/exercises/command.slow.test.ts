@@ -32,6 +32,12 @@ describe("exercise start", () => {
   });
 });
 
+it("lists the exercises as JSON", async () => {
+  expect(JSON.parse((await quorateHere(["exercise", "list", "--json"])).stdout)).toEqual({
+    exercises: exercises.map(({ name, title, lesson, model }) => ({ name, title, lesson, model })),
+  });
+});
+
 it("grades a file in UTF-16 with any extension", async () => {
   const path = join(folder, "ann.TXT");
   writeFileSync(path, Buffer.from(`\ufeff${vectorClocksExercise.starter}`, "utf16le"));

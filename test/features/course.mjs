@@ -111,7 +111,10 @@ export const course = {
   "grader: paxos": grader("paxos", "classic.ts"),
   "grader: raft": grader("raft", "figure-2.ts"),
   "exercise start": {
-    works: "test/exercises/command.slow.test.ts: writes the starting file of",
+    works: [
+      ...tests("test/exercises/command.slow.test.ts", "writes the starting file of", "lists the exercises"),
+      "test/e2e/cli/learn-output.slow.test.ts: quorate exercise",
+    ],
     refuses: tests(
       "test/exercises/command.slow.test.ts",
       "writes nothing if one of its files exists",
@@ -183,7 +186,12 @@ export const course = {
   },
   "quorate models": {
     works: ["src/course/lab/catalog/minimum-models.test.ts", "test/course/result-tables.test.ts: the weakest model"],
-    refuses: "test/course/minimum-models.slow.test.ts: reports no weakest model",
+    refuses: tests(
+      "test/course/minimum-models.slow.test.ts",
+      "reports no weakest model",
+      "judges the register",
+      "prints the command of each step",
+    ),
   },
   "quorate bounds": {
     works: [
@@ -191,7 +199,7 @@ export const course = {
       "test/e2e/cli/learn-output.slow.test.ts: quorate bounds",
       "test/course/result-tables.test.ts: draws the bounds",
     ],
-    refuses: "test/e2e/cli/options.slow.test.ts: quorate bounds",
+    refuses: ["test/e2e/cli/options.slow.test.ts: quorate bounds", "test/e2e/cli/bounds.slow.test.ts: the verdict of"],
   },
   "quorate measure": {
     works: [
@@ -201,7 +209,14 @@ export const course = {
     refuses: "test/e2e/cli/measure.test.ts",
   },
   "quorate swim": {
-    works: tests("test/e2e/cli/swim.slow.test.ts", "a member is listed as alive", "follows a real process"),
+    works: tests(
+      "test/e2e/cli/swim.slow.test.ts",
+      "a member is listed as alive",
+      "follows a real process",
+      "join with the options",
+      "draws who believes",
+      "tells the stages",
+    ),
     refuses: "test/e2e/cli/swim.slow.test.ts: ignores the datagram",
   },
 };

@@ -2,7 +2,8 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { afterAll, describe, expect, it } from "vitest";
+import { Worker } from "node:worker_threads";
+import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { codeVersion } from "../../../dist/tools/package/code-version.js";
 import { mutants, scenarios } from "../../../src/course/lab/index.ts";
 import { dialNames, type Scenario } from "../../../src/tools/simulator/index.ts";
@@ -319,6 +320,26 @@ describe("quorate demo", () => {
     expect(stdout).toMatch(
       /✔ Agreement \(C4\): no violation[\s\S]*known bug[\s\S]*✘ Agreement \(C4\): violated[\s\S]*\(C4\) is violated\.[\s\S]*Next steps/,
     );
+    expect(stdout.split("known bug")[1]).not.toContain("✔");
+    expect(stdout.match(/ is violated\./g)).toHaveLength(1);
+    expect(stdout.split("Next steps")[1]!.match(/(?<=npx quorate )\S+( \S+)?/g)).toEqual([
+      "lab",
+      "run consensus/paxos-safety",
+      "run ./mine.ts",
+      "--help",
+    ]);
     expect(status).toBe(0);
+  });
+
+  it("quorate demo exits with 2 if it misses the known bug", async () => {
+    const { postMessage } = Worker.prototype;
+    const spy = vi.spyOn(Worker.prototype, "postMessage").mockImplementation(function (this: Worker, task, transfers) {
+      if (task.input !== undefined) Object.assign(task.input, { runs: 1, seconds: 600 });
+      postMessage.call(this, task, transfers);
+    });
+    onTestFinished(() => spy.mockRestore());
+    const { status, stdout } = await quorateHere(["demo"]);
+    expect(stdout.split("known bug")[0]!.match(/^ +\S(?= \w.*: )/gm)).toEqual(Array(8).fill("  ✔"));
+    expect(status).toBe(2);
   });
 });

@@ -30,7 +30,8 @@ it.each([
       "measure regions",
     ],
   ],
-  ["lab", ["lab commit/two-phase"]],
+  ["lab", ["lab commit/two-phase", "lab two generals", "lab vector clock zzzq"]],
+  ["exercise", ["exercise list"]],
   ["bounds", ["bounds --hexagon"]],
 ])("quorate %s prints the stored text", async (name, commands) => {
   await expect(await outputOf(commands)).toMatchFileSnapshot(`golden/${name}.golden.txt`);
