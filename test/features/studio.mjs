@@ -71,8 +71,16 @@ export const studio = {
     works: "test/web/studio-files.test.ts: the printed studio command opens a violation",
     refuses: tests("test/web/studio-files.test.ts", "cannot use the network", "damaged links and files"),
   },
+  "studio: branches and selection": {
+    works: "src/studio/page/run-store.test.ts",
+    refuses: "src/studio/page/run-store.test.ts: stays there if a run fails",
+  },
+  "quorate studio": {
+    works: "test/e2e/cli/studio.slow.test.ts: the page that its arguments name",
+    refuses: tests("test/e2e/cli/studio.slow.test.ts", "only to GET requests", "a file that is no trace"),
+  },
   "quorate studio --out": {
-    works: "test/e2e/cli/studio.slow.test.ts: creates the directory",
+    works: tests("test/e2e/cli/studio.slow.test.ts", "creates the directory", "replaces an earlier version"),
     refuses: "test/e2e/cli/studio.slow.test.ts: writes nothing if it would overwrite",
   },
 

@@ -73,7 +73,12 @@ export const tools = {
         "gets an exact verdict from --exhaustive",
         "quorate lab describes a scenario file",
       ),
-      "test/e2e/cli/user-project.slow.test.ts: a project loads as with tsx",
+      ...tests(
+        "test/e2e/cli/user-project.slow.test.ts",
+        "a project loads as with tsx",
+        "names the line of the imported",
+      ),
+      "test/e2e/cli/module-instances.slow.test.ts: share one instance of CommonJS and JSON",
     ],
     refuses: tests(
       "test/e2e/cli/user-file.slow.test.ts",
@@ -107,6 +112,7 @@ export const tools = {
     works: "test/e2e/cli/run.slow.test.ts: quorate replay reproduces",
     refuses: [
       "test/e2e/cli/run.slow.test.ts: quorate replay refuses",
+      "test/e2e/cli/options.slow.test.ts: quorate replay refuses",
       "test/e2e/cli/user-file.slow.test.ts: a run replays only while its file is unchanged",
     ],
   },
@@ -272,7 +278,10 @@ export const tools = {
     refuses: "test/e2e/cli/check.test.ts: reports invalid input in one sentence",
   },
   "quorate maelstrom": {
-    works: tests("test/e2e/maelstrom/workloads.slow.test.ts", "a correct node passes", "a killed node starts again"),
+    works: [
+      ...tests("test/e2e/maelstrom/workloads.slow.test.ts", "a correct node passes", "a killed node starts again"),
+      "test/e2e/maelstrom/bad-programs.slow.test.ts: --test-count",
+    ],
     refuses: [
       "test/e2e/maelstrom/workloads.slow.test.ts: a broken node fails",
       "test/e2e/maelstrom/bad-programs.slow.test.ts: refuses",

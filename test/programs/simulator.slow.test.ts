@@ -40,6 +40,22 @@ it("starts hosts in order, 100 ms apart, each with its own arguments, environmen
   expect(await search(program, hosts, test)).toEqual(holds);
 });
 
+it("gives each host a name and an address, and a cluster its replicas and its file", async () => {
+  const test = `const { lookup } = await import("node:dns/promises");
+    const found = await Promise.all(["test", "API.", "store-0", "localhost"].map((name) => lookup(name)));
+    assert.deepEqual(found.map(({ address }) => address), ["10.0.0.1", "10.0.0.2", "10.0.0.3", "127.0.0.1"]);
+    assert(fs.existsSync("/root"));
+    const { cluster, members } = sim.onDisk("api", () => JSON.parse(fs.readFileSync("/etc/quorate/store.json", "utf8")));
+    assert.deepEqual([cluster, members], ["store", [{ id: 0, client: "store-0:7700" }]]);
+    assert((await fetch("http://store-0:7700/kv/a", { method: "PUT", body: "1" })).ok);`;
+  expect(await search("", "hosts: { api: { run }, store: { cluster: 1 } }, faults: {}", test)).toEqual(holds);
+});
+
+it("has one crash, partition, reset, delay and pause by default", async () =>
+  expect((await search("", "hosts: { api: { run } }", "")).text).toContain(
+    "faults without a budget: powerLosses, clockSteps, fullDisks, damagedDisks, descriptorLimits",
+  ));
+
 it("signals, stops and starts a program, and keeps the changes of a start", async () => {
   const program = `console.log(process.argv[2], process.env.A); setInterval(() => {}, 1_000);
     process.on("SIGHUP", () => console.error("reload")).on("SIGINT", () => process.exit(7));`;

@@ -3,7 +3,8 @@ import { X509Certificate } from "node:crypto";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { quorateHere, scratchFolder } from "./command.ts";
+import { replayString } from "../../../src/tools/simulator/index.ts";
+import { command, quorateHere, scratchFolder } from "./command.ts";
 
 const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -108,6 +109,68 @@ it("quorate matrix --all has more cells than the claim and the models one step w
   const cellsOf = async (...more: readonly string[]) =>
     JSON.parse((await run("matrix links/perfect --seconds 0.001 --no-cache --workers 1 --json", ...more)).stdout).cells;
   expect((await cellsOf("--all")).length).toBeGreaterThan(2 * (await cellsOf()).length);
+});
+
+/** Runs a search with a cache of its own. `forge` changes the cached results, so that their reuse shows. */
+const withCache = (name: string) => {
+  const env = { XDG_CACHE_HOME: join(folder, name) };
+  const search = (line: string) => quorateHere([name, ...line.split(" "), "--workers", "1", "--json"], { env });
+  const forge = (change: (results: { [key: string]: object }) => object): void => {
+    const cache = join(folder, name, "quorate");
+    const path = join(cache, readdirSync(cache).find((file) => file.startsWith(name))!);
+    writeFileSync(path, JSON.stringify(change(JSON.parse(readFileSync(path, "utf8")))));
+  };
+  return { forge, isReused: async (line: string) => (await search(line)).stdout.includes("FORGED") };
+};
+
+it("quorate matrix reuses a counterexample, and any other cell only if it was searched for long enough", async () => {
+  const { forge, isReused } = withCache("matrix");
+  // This shard has only the cell of the claimed model.
+  const line = "links/perfect --shard 1/99 --seconds 0.001";
+  const model = { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" };
+  await isReused(line);
+  const key = JSON.stringify(["links/perfect", model.network, model.nodes, model.timing, []]);
+  const cell = { scenario: "links/perfect", model, strength: { by: "seeds", runs: 1 }, clause: "FORGED" };
+  for (const [verdict, seconds, options, expected] of [
+    ["violated", 0, "", true],
+    ["holds", 0.00081, "", true],
+    ["holds", 0.00079, "", false],
+    ["violated", 0, " --no-cache", false],
+  ] as const) {
+    forge(() => ({ [key]: { seconds, report: { ...cell, verdict } } }));
+    expect([verdict, seconds, options, await isReused(line + options)]).toEqual([verdict, seconds, options, expected]);
+  }
+});
+
+it("quorate mutants reuses a result, unless --no-cache is given or the search is of another kind", async () => {
+  const { forge, isReused } = withCache("mutants");
+  await isReused("broadcast/C1 --search seeds");
+  forge((results) => ({ "broadcast/C1": { ...results["broadcast/C1"], property: "FORGED" } }));
+  expect(await isReused("broadcast/C1 --search seeds")).toBe(true);
+  expect(await isReused("broadcast/C1 --search states --seconds 0.001")).toBe(false);
+  expect(await isReused("broadcast/C1 --search seeds --no-cache")).toBe(false);
+});
+
+it.each([
+  ["file:new file:old", "new.ts", "is for an upgrade: pass both files"],
+  ["file:new file:old", "@ --upgrade-from gone.ts", "there is no file gone.ts"],
+  ["file:new file:old", "@ --upgrade-from @", "would be compared with itself"],
+  ["file:new", "new.ts --upgrade-from old.ts", "is not for an upgrade: leave out --upgrade-from"],
+  ["links/perfect", "--upgrade-from old.ts", "compares two of your own files"],
+  ["links/perfect", "--exercise links", "--exercise is only for a hand-in"],
+  ["links/perfect", "new.ts", "is for scenario links/perfect: leave out the file new.ts"],
+  ["my/own", "--json", 'is for your own scenario "my/own": pass its path too'],
+])("quorate replay refuses a run of %s with %s", async (scenario, line, sentence) => {
+  const model = { network: "reliable", nodes: "crash-stop", timing: "asynchronous" } as const;
+  const text = replayString({
+    scenario,
+    code: "unknown",
+    model,
+    parameters: {},
+    source: { kind: "seed", seed: 1, edits: [] },
+  });
+  const args = line.split(" ").map((word) => (word === "@" ? command : word));
+  expect(await run(`replay ${text}`, ...args)).toMatchObject({ status: 64, stderr: expect.stringContaining(sentence) });
 });
 
 it("quorate certs issues certificates for the given members, clients, hosts and days", async () => {

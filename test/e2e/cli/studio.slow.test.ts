@@ -1,8 +1,12 @@
 import { createHash } from "node:crypto";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { get } from "node:http";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { afterAll, describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it, onTestFinished } from "vitest";
+import { startStudio } from "../../../src/cli/commands/learn/studio/studio-server.ts";
+import { traceFormat } from "../../../src/model/index.ts";
+import { parseReplay } from "../../../src/tools/simulator/index.ts";
 import { exampleLesson, examplePlayground, exampleWithGame } from "../../support/example-lesson.ts";
 import { quorate, quorateHere } from "./command.ts";
 
@@ -77,12 +81,61 @@ describe("quorate studio", () => {
     ["an unknown parameter", ["consensus/paxos", "--set", "m=5"], /has no parameter "m"/],
     ["a misspelled lesson", ["lesson/paxso"], /no lesson "paxso"\. Did you mean lesson\/paxos/],
     ["an unknown lesson", ["lesson/xyzzy"], /no lesson "xyzzy"\. `quorate lab lessons` lists/],
+    ["a file that is no trace", [file], /notes is not a trace/],
+    ["a second argument", ["consensus/paxos", "my.ts"], /second argument is only for a replay string/],
+    ["an exercise without a hand-in", ["--exercise", "links"], /only for a hand-in/],
     ["a misspelled scenario", ["consensus/paxs"], /Did you mean consensus\/paxos\?/],
   ])("refuses %s", async (_, args, sentence) => {
     expect(await quorateHere(["studio", ...args])).toMatchObject({
       status: 64,
       stderr: expect.stringMatching(sentence),
     });
+  });
+});
+
+describe("quorate studio serves", () => {
+  const trace = join(folderWith({ "my run.jsonl": traceFormat }), "my run.jsonl");
+
+  /** Stops the command once it has printed its address, and returns the part after the port. */
+  const pageOf = async (...args: readonly string[]): Promise<string> => {
+    const before = process.listeners("SIGHUP");
+    const finished = quorateHere(["studio", ...args, "--port", "0", "--json"]);
+    const added = () => process.listeners("SIGHUP").find((listener) => !before.includes(listener));
+    await expect.poll(added).toBeDefined();
+    added()!("SIGHUP");
+    const { status, stdout } = await finished;
+    expect(status).toBe(0);
+    return JSON.parse(stdout).url.replace(/^http:\/\/localhost:\d+\//, "");
+  };
+
+  it("the page that its arguments name", async () => {
+    const pages = [await pageOf(), await pageOf(trace)];
+    for (const text of ["consensus/paxos", "lessons", "lesson/paxos/2/present"]) pages.push(await pageOf(text));
+    expect(pages).toEqual(["", "#trace", "#consensus/paxos", "#lessons", "#lesson/paxos/2/present"]);
+    const replay = (await pageOf("consensus/paxos", "--set", "n=4")).slice(1);
+    expect(parseReplay(replay)).toMatchObject({
+      scenario: "consensus/paxos",
+      parameters: { n: 4 },
+      source: { seed: 1 },
+    });
+    expect(await pageOf(replay)).toBe(`#${replay}`);
+  });
+
+  it("the user's files, only to GET requests for a local name, and not on a port that is in use", async () => {
+    const { url, server } = await startStudio(0, { trace, scenario: () => Promise.reject(new Error("broken")) });
+    onTestFinished(() => void server.close().closeAllConnections());
+    const answerTo = async (path: string, method = "GET") => {
+      const response = await fetch(url + path, { method });
+      return [response.status, response.headers.get("File-Name"), await response.text()];
+    };
+    expect(await answerTo("trace?fresh")).toEqual([200, "my%20run.jsonl", traceFormat]);
+    expect(await answerTo("file")).toEqual([422, null, "broken\n"]);
+    expect(await answerTo("cli/main.js")).toEqual([404, null, "There is no such file.\n"]);
+    expect(await answerTo("trace", "POST")).toEqual([405, null, "Only GET is possible.\n"]);
+    const foreign = new Promise((done) => get(url, { headers: { host: "localhost.example" } }, done));
+    expect(await foreign).toHaveProperty("statusCode", 421);
+    expect(server.address()).toMatchObject({ address: "127.0.0.1" });
+    expect((await quorateHere(["studio", "--port", new URL(url).port])).stderr).toContain("is in use");
   });
 });
 

@@ -37,6 +37,27 @@ it("a program that hangs fails after the time for init, and its long log keeps b
   expect(readFileSync(log, "utf8").match(/first|left out|last/g)).toEqual(["first", "left out", "last"]);
 });
 
+it.each([
+  ["--log-stderr", ["n0: hello"]],
+  ["--log-net-send", ["send init", "send init_ok"]],
+  ["--log-net-recv", ["recv init", "recv init_ok"]],
+])("%s prints only its own lines, and --test-count stops at a test that fails", async (option, expected) => {
+  const code = `console.error("hello"); require("node:readline").createInterface(process.stdin).on("line", (line) => {
+    const { src, dest, body } = JSON.parse(line);
+    if (body.type !== "init") process.exit(3);
+    console.log(JSON.stringify({ src: dest, dest: src, body: { type: "init_ok", in_reply_to: body.msg_id } })); })`;
+  const options = `-w echo --node-count 1 --time-limit 600 --test-count 2 ${option}`;
+  const { status, stderr } = await quorateHere(testArguments(options, ["-e", code]));
+  const lines = stderr.replace(/\{.*"type":"(\w+)".*/g, "$1").match(/^.*(hello|init|init_ok)$/gm);
+  expect([status, lines]).toEqual([1, expected]);
+});
+
+it("--test-count repeats a test that passes with the next seed, and --json prints only the last", async () => {
+  const options = "-w echo --node-count 1 --rate 50 --recovery-time 0 --test-count 2 --seed 7 --json";
+  const { status, stdout } = await runProgram(options, [nodeFile, "echo"]);
+  expect([status, JSON.parse(stdout).seed]).toEqual([0, 8]);
+});
+
 const script = (name: string, text: string, mode: number): string => {
   writeFileSync(join(store, name), text, { mode });
   return join(store, name);

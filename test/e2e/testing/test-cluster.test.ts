@@ -69,6 +69,16 @@ describe("a test cluster", () => {
     expect(await cluster.client.put("a", "2")).toBeGreaterThan(0);
   });
 
+  it("cuts a replica off only from the given replicas, in both directions", async () => {
+    await using cluster = await testCluster(counter(1));
+    const leader = await cluster.leader();
+    const [lonely, other] = cluster.ids.filter((id) => id !== leader);
+    cluster.cut(leader, [lonely!]);
+    cluster.cut(lonely!, [other!]);
+    expect(await cluster.client.execute(1)).toBe(1);
+    await expect.poll(() => cluster.status(other!)!.stateHash !== cluster.status(lonely!)!.stateHash).toBe(true);
+  });
+
   it("cuts one client off while another one is served", async () => {
     await using cluster = await testCluster();
     const lonely = await cluster.connect({ timeoutMs: 200 });

@@ -1,5 +1,5 @@
 // Each form of output, for results that are written down here. A search would give times that differ from run to run.
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Command } from "commander";
@@ -118,6 +118,14 @@ it.each<[string, object]>([
 ])("quorate maelstrom test reads %s", (line, changed) =>
   expect(maelstromOf(line).settings).toEqual({ ...maelstromDefaults, ...changed }),
 );
+
+it("quorate maelstrom test takes the names of --nodes-file first", () => {
+  const file = join(folder, "nodes");
+  writeFileSync(file, "a\r\n\nb\n");
+  const { flags } = maelstromOf("--nodes c");
+  expect(settingsOf({ ...flags, nodesFile: file }, []).nodes).toEqual([..."abc"]);
+  expect(() => settingsOf({ ...flags, nodesFile: folder }, [])).toThrow("cannot be read");
+});
 
 it("quorate maelstrom test has the settings and limits of each challenge", async () => {
   const lines = Object.keys(challenges).map((name) => {

@@ -1,7 +1,9 @@
 import { expect, it } from "vitest";
 import type { GraphView, RingView, StateView } from "../../simulator/index.ts";
 import { markupOf, type Shape } from "../../trace/svg/markup.ts";
+import type { Frame, PerformedLesson } from "../frame.ts";
 import { viewsBetween } from "../views-between.ts";
+import { slideOf } from "./draw-slide.ts";
 import { drawViews } from "./draw-views.ts";
 import { printPalette } from "./palette.ts";
 
@@ -49,4 +51,49 @@ it("a line grows evenly between two samples, but does not slide into a jump", ()
   const halfway = (later: GraphView) => viewsBetween([graph([0, 0], [2, 2])], [later], 0.5)[0];
   expect(halfway(graph([0, 0], [4, 4]))).toMatchObject(graph([0, 0], [3, 3]));
   expect(halfway(graph([0, 0], [4, 4], [4, 1]))).toMatchObject(graph([0, 0], [2, 2]));
+});
+
+it("a slide with each kind of view and of mark has this geometry", async () => {
+  const [a, b] = [{ text: "a" }, { text: "b", tone: "bad" }] as const;
+  const views = [
+    { kind: "table", columns: ["x", "y"], rows: [{ name: "p", cells: [a, b] }] },
+    { kind: "logs", rows: [{ name: "p", role: a, entries: [a, b], commitIndex: 1 }] },
+    { kind: "quorums", members: ["p", "q"], sets: [{ name: "read", tone: "blue", members: [1] }] },
+    { kind: "sequence", items: [a, b] },
+    { kind: "lists", rows: [{ name: "p", items: [a, b] }] },
+    { kind: "bars", rows: [{ ...a, name: "p", share: 0.25 }] },
+    { kind: "lines", lines: [a, b] },
+    {
+      kind: "intervals",
+      rows: [
+        {
+          name: "p",
+          intervals: [
+            { ...a, from: 1, to: 4, point: 2 },
+            { ...b, from: 5 },
+          ],
+        },
+      ],
+    },
+    { ...ring(25, 50), items: [{ ...a, at: 75 }] },
+    { ...graph([0, 1], [5, 3]), y: { text: "y", from: 0, to: 4 }, spans: [{ ...b, from: 6, to: 8 }] },
+  ].map((view) => ({ ...view, title: view.kind }));
+  const arrows = ["delivered", "lost", "in transit"].map((fate, at) => {
+    return { id: fate, text: fate, tone: "blue", fate, from: at % 2, to: 1 - (at % 2), sentRow: at, endRow: at + 1 };
+  });
+  const figure = {
+    ...{ lanes: ["p", "q"], rows: 5, firstRow: 0, arrows, summaries: [], times: [{ row: 1, text: "1 ms" }] },
+    ...{
+      points: [{ ...b, id: "b", lane: 1, row: 4, isAtFault: true }],
+      cuts: [{ afterLane: 0, fromRow: 1, toRow: 2 }],
+    },
+    bands: [{ text: "down", lane: 0, fromRow: 3, isDown: true }],
+  };
+  const verdict = { outcome: "violated", sentence: "Verdict" };
+  const frame = { title: "Step", caption: [a, b], legend: "Legend", figure, views, viewsBefore: [], verdict };
+  const slide = slideOf({ title: "Lesson" } as PerformedLesson, frame as unknown as Frame);
+  const rounded = slide.replace(/\d+\.\d{2,}/g, (number) => String(Number(Number(number).toFixed(1))));
+  await expect(rounded.replace(/<text[^>]*font-weight="700"/g, "\n$&")).toMatchFileSnapshot(
+    "test-support/slide.golden.txt",
+  );
 });
