@@ -113,7 +113,7 @@ export const course = {
   "exercise start": {
     works: [
       ...tests("test/exercises/command.slow.test.ts", "writes the starting file of", "lists the exercises"),
-      "test/e2e/cli/learn-output.slow.test.ts: quorate exercise",
+      "test/e2e/cli/transcripts.slow.test.ts: the transcript of exercise",
     ],
     refuses: tests(
       "test/exercises/command.slow.test.ts",
@@ -165,7 +165,7 @@ export const course = {
   "quorate lab": {
     works: [
       "test/e2e/cli/lab.slow.test.ts: quorate lab",
-      "test/e2e/cli/learn-output.slow.test.ts: quorate lab",
+      "test/e2e/cli/transcripts.slow.test.ts: the transcript of lab",
       "src/course/lab/syllabus/find-in-course.test.ts",
     ],
     refuses: "test/repository/lab-pages.test.ts: the check detects a missing scenario",
@@ -196,7 +196,7 @@ export const course = {
   "quorate bounds": {
     works: [
       "test/e2e/cli/bounds.slow.test.ts: hexagon argument",
-      "test/e2e/cli/learn-output.slow.test.ts: quorate bounds",
+      "test/e2e/cli/transcripts.slow.test.ts: the transcript of bounds",
       "test/course/result-tables.test.ts: draws the bounds",
     ],
     refuses: ["test/e2e/cli/options.slow.test.ts: quorate bounds", "test/e2e/cli/bounds.slow.test.ts: the verdict of"],
@@ -204,7 +204,7 @@ export const course = {
   "quorate measure": {
     works: [
       "test/e2e/cli/measure.test.ts: plots a probability beside its label",
-      "test/e2e/cli/learn-output.slow.test.ts: quorate measure",
+      "test/e2e/cli/transcripts.slow.test.ts: the transcript of measure",
     ],
     refuses: "test/e2e/cli/measure.test.ts",
   },

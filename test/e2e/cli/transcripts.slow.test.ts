@@ -1,4 +1,4 @@
-// All that a command prints, for searches that are the same on every machine.
+// All that a command prints, for commands that do the same on every machine.
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { afterAll, expect, it } from "vitest";
@@ -38,6 +38,24 @@ it.each([
   ],
   ["story", "run commit/two-phase --runs 20 --workers 1 --story"],
   ["explore", "explore reference/single-copy --set servers=2", "explore reference/single-copy --depth 2 --json"],
+  [
+    "measure",
+    "measure",
+    "measure gossip --set n=30 --set runs=4 --set fanOut=2",
+    "measure rumour-mongering --set n=20 --set runs=3 --set k=2",
+    "measure gossip-residue --set n=20 --set runs=2",
+    "measure two-generals --set messengers=3 --set loss=0.2",
+    "measure last-messenger",
+    "measure no-reply",
+    "measure sharding --set groups=2 --set replicas=1 --set costMs=100",
+    "measure rebalancing --set groups=4 --set shards=60",
+    "measure throughput --set bandwidth=100",
+    "measure packets --set runs=5 --set loss=0.1",
+    "measure regions",
+  ],
+  ["lab", "lab commit/two-phase", "lab two generals", "lab vector clock zzzq"],
+  ["exercise", "exercise list"],
+  ["bounds", "bounds --hexagon"],
 ])("the transcript of %s is unchanged", async (name, ...lines) => {
   await expect(await transcriptOf(...lines)).toMatchFileSnapshot(`golden/${name}.golden.txt`);
 });
