@@ -70,6 +70,7 @@ export const tools = {
       ...tests(
         "test/e2e/cli/user-file.slow.test.ts",
         "can import from quorate",
+        "may load for longer",
         "gets an exact verdict from --exhaustive",
         "quorate lab describes a scenario file",
       ),

@@ -19,7 +19,7 @@ import {
   type ScenarioReference,
   type SearchNote,
 } from "./search-task.ts";
-import type { WorkerLostError } from "./worker-pool.ts";
+import { loadMsMin, type WorkerLostError } from "./worker-pool.ts";
 
 /** Heap limit of a search, in megabytes. */
 export const heapMegabytesMax = 4_096;
@@ -32,7 +32,7 @@ export const lossError = (lost: WorkerLostError, scenario: ScenarioReference, st
   if (lost.reason === "silent" || lost.reason === "stalled")
     return new CliError(
       code,
-      `${name} did not load within ${stepSeconds} s: ${lost.place === undefined ? "does it wait or loop while it is imported?" : `does it loop at ${lost.place}?`}`,
+      `${name} did not load within ${Math.max(stepSeconds, loadMsMin / 1_000)} s: ${lost.place === undefined ? "does it wait or loop while it is imported?" : `does it loop at ${lost.place}?`}`,
     );
   if (lost.reason === "memory")
     return new CliError(code, `${name} needs more than ${heapMegabytesMax} MB: use fewer processes, calls or runs.`);

@@ -9,19 +9,19 @@ import type { RunReport } from "../reports/reports.ts";
 import type { Replay } from "../simulator/index.ts";
 
 /** Indexes into the shared memory, after those of the worker pool. */
-export const pulseRuns = 2;
-export const pulseViolated = 3;
+export const pulseRuns = 3;
+export const pulseViolated = 4;
 /** One of the phases below. */
-export const pulsePhase = 4;
+export const pulsePhase = 5;
 /** Counters of an exhaustive search, in thousands: steps taken, and states not expanded yet. */
-export const pulseGenerated = 5;
-export const pulseOpen = 6;
+export const pulseGenerated = 6;
+export const pulseOpen = 7;
 /** Which code is running: one of the `activities`. */
-export const pulseActivity = 7;
+export const pulseActivity = 8;
 /** Counters of shrinking: the violation that it works on, from 1, its runs, and the events that are left. */
-export const pulseShrinking = 8;
-export const pulseShrinkRuns = 9;
-export const pulseShrinkEvents = 10;
+export const pulseShrinking = 9;
+export const pulseShrinkRuns = 10;
+export const pulseShrinkEvents = 11;
 
 /** The phases of a search. */
 export const phaseLoading = 0;

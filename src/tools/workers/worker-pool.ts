@@ -3,8 +3,10 @@ import { Worker, type WorkerOptions } from "node:worker_threads";
 /** Indices into the shared memory of a task: the worker counts heartbeats, the caller requests a stop. */
 export const pulseBeat = 0;
 export const pulseStop = 1;
+/** 1 while the task loads its modules. */
+export const pulseLoading = 2;
 /** The first index that the task may use freely. */
-export const pulseOwn = 2;
+export const pulseOwn = 3;
 const pulseWords = 12;
 
 /** Shared memory for one task, initialised to 0. */
@@ -93,6 +95,8 @@ const lookEveryMs = 25;
 const stallFactor = 20;
 /** Time for a worker to start its task. */
 const beginMsMax = 60_000;
+/** The least CPU time for loading. It includes this package's own modules, which a short limit is not meant for. */
+export const loadMsMin = 5_000;
 
 /**
  * Workers that run one task at a time. A worker that stays silent, exits or fails is replaced. Its task is rejected
@@ -206,6 +210,8 @@ export class WorkerPool {
     for (const member of this.#members) {
       const { task } = member;
       if (task === null || member.isSilent) continue;
+      // This is read first, because a task beats before it says that it has loaded.
+      const isLoading = Atomics.load(task.pulse, pulseLoading) === 1;
       const beat = Atomics.load(task.pulse, pulseBeat);
       if (beat !== member.beat) {
         member.beat = beat;
@@ -215,7 +221,8 @@ export class WorkerPool {
         continue;
       }
       member.computedMs += computedMs;
-      const reason = this.#lossOf(member, task, now - member.heardAt);
+      const silenceMsMax = Math.max(task.options.silenceMsMax, isLoading ? loadMsMin : 0);
+      const reason = this.#lossOf(member, silenceMsMax, now - member.heardAt);
       if (reason !== null) this.#endSilent(member, task, reason).catch(() => {});
     }
   }
@@ -236,8 +243,7 @@ export class WorkerPool {
     return Math.min(passed, (user + system) / 1_000 / Math.max(1, busy));
   }
 
-  #lossOf({ hasBegun, computedMs }: Member, { options }: Task, silentMs: number): "silent" | "stalled" | null {
-    const { silenceMsMax } = options;
+  #lossOf({ hasBegun, computedMs }: Member, silenceMsMax: number, silentMs: number): "silent" | "stalled" | null {
     if (!hasBegun) return silentMs > Math.max(beginMsMax, silenceMsMax) ? "silent" : null;
     if (computedMs > silenceMsMax) return "silent";
     return silentMs > stallFactor * silenceMsMax ? "stalled" : null;

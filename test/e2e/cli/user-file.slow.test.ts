@@ -289,7 +289,7 @@ const list: Module<{
       source("", 'import { randomUUID } from "node:crypto"; randomUUID();'),
       /randomUUID/,
     ],
-    ["loops forever while loading", "while (true) {}", /did not load within/],
+    ["loops forever while loading", "while (true) {}", /did not load within 5 s/],
     ["is not valid TypeScript", "export const a: number = ;", /cannot be loaded/],
     ["imports a missing file", 'import "./nothing.ts";', /cannot be loaded: Cannot find module/],
     ["exports no scenario", "export const a = 1;", /exports no scenario: write/],
@@ -325,11 +325,15 @@ const list: Module<{
       /incomplete: model must be/,
     ],
   ])("a file that %s is refused in one sentence, with exit code 64", async (_what, text, sentence) => {
-    const patience = text.startsWith("while") ? ["--step-seconds", "1"] : [];
-    const finished = await run(save(text), ...patience);
+    const finished = await run(save(text));
     expect(finished.stderr).toMatch(sentence);
     expect(isOneSentence(finished)).toBe(true);
     expect(finished.status).toBe(64);
+  });
+
+  it("a file may load for longer than --step-seconds", async () => {
+    const wait = "for (const end = process.cpuUsage().user + 1_100_000; process.cpuUsage().user < end; );";
+    expect(await run(save(source("", wait)), "--step-seconds", "1")).toMatchObject({ status: 0, stderr: "" });
   });
 
   it("a file is refused with a list of supported extensions if it is not a module", async () => {

@@ -15,6 +15,9 @@ const command = fileURLToPath(new URL("../../../dist/cli/main.js", import.meta.u
 const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
+/** A replica warns of a slow disk and of little memory. */
+const withoutWarnings = (output: string): string => output.replace(/^replica \d: .*\n/gm, "");
+
 /** Runs `quorate up` until it is disposed. Resolves once its output ends with `last`. */
 const up = async (last: string, ...args: readonly string[]) => {
   const child = spawn(process.execPath, [command, "up", "--replicas", "1", ...args], { cwd: folder });
@@ -25,13 +28,10 @@ const up = async (last: string, ...args: readonly string[]) => {
   const stop = async (): Promise<string> => {
     child.kill();
     const [code] = await closed;
-    return `${output}[exit ${code}]\n`;
+    return `${withoutWarnings(output)}[exit ${code}]\n`;
   };
-  return { output, stop, [Symbol.asyncDispose]: async () => void (await stop()) };
+  return { output: withoutWarnings(output), stop, [Symbol.asyncDispose]: async () => void (await stop()) };
 };
-
-/** A replica warns of a slow disk and of little memory. */
-const withoutWarnings = (output: string): string => output.replace(/^replica \d: .*\n/gm, "");
 
 it("`quorate up --etcd` prints what a client needs, and can change the listener of an existing cluster", async () => {
   const key = Buffer.from("a");
@@ -51,7 +51,7 @@ it("`quorate up --etcd` prints what a client needs, and can change the listener 
       .replace(addressText(members[0]!.client), "CLIENT")
       .replace(address, "ETCD")
       .replace(/process \d+/, "process PID");
-    await expect(withoutWarnings(said)).toMatchFileSnapshot("../service/golden/up-new.golden.txt");
+    await expect(said).toMatchFileSnapshot("../service/golden/up-new.golden.txt");
   }
   {
     await using running = await up("\n}", "--etcd", "plain", "--json");
@@ -78,7 +78,7 @@ it("`quorate up` saves --retention, and with --restart it starts a killed replic
   const pidNow = async () =>
     JSON.parse((await quorateHere(["status", "--data", data, "--json"])).stdout).replicas[0].pid;
   await expect.poll(async () => ![pid, null].includes(await pidNow())).toBe(true);
-  expect(withoutWarnings(await running.stop())).toBe(
+  expect(await running.stop()).toBe(
     `${running.output}replica 0 was killed by SIGKILL. It will be restarted.\n[exit 0]\n`,
   );
 });

@@ -69,7 +69,7 @@ describe("a test cluster", () => {
     expect(await cluster.client.put("a", "2")).toBeGreaterThan(0);
   });
 
-  it("cuts a replica off only from the given replicas, in both directions", async () => {
+  it("cuts a replica off only from the given replicas", async () => {
     await using cluster = await testCluster(counter(1));
     const leader = await cluster.leader();
     const [lonely, other] = cluster.ids.filter((id) => id !== leader);

@@ -31,6 +31,7 @@ import { ReplicaProcesses } from "../../processes/replica-processes.ts";
 
 const heapMiBMax = 512;
 const residentMiBMax = 1_024;
+const starvedMsMin = 5_000;
 const key = Buffer.from("a");
 
 let replicas: ReplicaProcesses;
@@ -170,13 +171,22 @@ const neverReads: Misbehave = async (client) => {
   await client.flood(Number.POSITIVE_INFINITY, (id) => request(id, unknown));
 };
 
-/** Runs the work. Meanwhile no call of the honest client may fail or time out, and the replica's memory is bounded. */
+/** The CPU time of the replica's main thread. Unlike the time on a clock, it doesn't grow with the machine's load. */
+const computedMs = (): number => {
+  const { pid } = replica.child;
+  const [user, system] = readFileSync(`/proc/${pid}/task/${pid}/stat`, "utf8").split(") ")[1]!.split(" ").slice(11);
+  return 10 * (Number(user) + Number(system));
+};
+
+/** Runs the work. Meanwhile the honest client may not fail or starve, and the replica's memory is bounded. */
 const whileServing = async (work: Promise<unknown>): Promise<void> => {
   let isOver = false;
   const serve = async (): Promise<void> => {
     do {
+      const beforeMs = computedMs();
       await honest.call("Put", { key });
       await Promise.all(Array.from({ length: 20 }, () => honest.call("Range", { key })));
+      expect(computedMs() - beforeMs).toBeLessThan(starvedMsMin);
       await sleep(20);
     } while (!isOver);
   };

@@ -2,16 +2,17 @@ import type { MutantReport } from "../../../../tools/reports/reports.ts";
 
 const row = (...cells: readonly (string | number)[]): string => `| ${cells.join(" | ")} |`;
 
-const seedsOf = ({ search, found, cost, equivalent }: MutantReport): string => {
+const seedsOf = ({ search, found, complete, cost, equivalent }: MutantReport): string => {
   if (search !== "seeds") return "";
-  if (found) return String(cost);
+  if (found) return equivalent ? `wrongly reported in ${cost}` : String(cost);
+  if (!complete) return `not decided in ${cost}`;
   return equivalent ? `not reported in ${cost}` : `not in ${cost}`;
 };
 
 const statesOf = ({ byStates, equivalent }: MutantReport): string => {
   if (byStates === null) return "";
   const { found, states } = byStates;
-  if (found) return String(states);
+  if (found) return equivalent ? `wrongly reported in ${states}` : String(states);
   return equivalent ? `not reported in ${states}` : `not in ${states}`;
 };
 
