@@ -201,6 +201,7 @@ export const service = {
       "test/e2e/access/access.slow.test.ts: serves a client with a password",
       ...tests("test/e2e/access/table.slow.test.ts", "has a row for each method", "a sample of the table"),
       `${etcdTranscripts}: etcd's auth`,
+      "src/service/store/auth/permits.test.ts",
       "src/service/store/auth/store-access.test.ts",
       "src/service/server/frontends/etcd/tokens.test.ts",
       "src/service/server/requests/logins.test.ts",

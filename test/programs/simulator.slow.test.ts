@@ -44,6 +44,7 @@ it("gives each host a name and an address, and a cluster its replicas and its fi
   const test = `const { lookup } = await import("node:dns/promises");
     const found = await Promise.all(["test", "API.", "store-0", "localhost"].map((name) => lookup(name)));
     assert.deepEqual(found.map(({ address }) => address), ["10.0.0.1", "10.0.0.2", "10.0.0.3", "127.0.0.1"]);
+    await assert.rejects(lookup("unknown"), { code: "ENOTFOUND", syscall: "getaddrinfo", hostname: "unknown" });
     assert(fs.existsSync("/root"));
     const { cluster, members } = sim.onDisk("api", () => JSON.parse(fs.readFileSync("/etc/quorate/store.json", "utf8")));
     assert.deepEqual([cluster, members], ["store", [{ id: 0, client: "store-0:7700" }]]);
@@ -140,6 +141,15 @@ it.each([
   const { status, text } = await search(probe, probes(`${kind}: 1`), test, 200);
   expect([status, text]).toEqual([1, expect.stringContaining(`the test fails: noticed ${kind},`)]);
   expect(text).toMatch(story);
+});
+
+it("damages only files below the folder of a host's disk", async () => {
+  const program = `if (!fs.existsSync("/tmp/kept")) for (const path of ["/data/file", "/tmp/kept"]) fs.writeFileSync(path, "whole");
+    setInterval(() => {}, 1_000);`;
+  const test = `await sleep(20_000); await sim.healed();
+    assert.equal(sim.onDisk("api", () => fs.readFileSync("/tmp/kept", "utf8")), "whole");`;
+  const hosts = 'hosts: { api: { run, disk: "/data" } }, faults: { damagedDisks: 1 }';
+  expect(await search(program, hosts, test, 20)).toEqual(holds);
 });
 
 it("keeps faults within their budget, their hosts and their duration, and ends them all in healed", async () => {
