@@ -23,7 +23,7 @@ describe("npm run quick", () => {
     ["src/course/textbook/links", /^src\/course\/textbook\/links\/conformance\.test\.ts$/],
     ["src/service/consensus/raft/commitment.ts", /^src\/.*(raft|replication)/],
     ["src/service/client/coordination", /^test\/e2e\/service\/coordination/],
-    ["src/cli/commands/store/compact.ts", /^test\/e2e\/.*command/],
+    ["src/cli/commands/store/compact.ts", /^test\/e2e\/service\/coordination-commands/],
     ["src/programs/node/timers.ts", /^test\/programs\//],
     ["test/determinism/print-hashes.mjs", /^test\/determinism\/determinism/],
     ["src/entries/testing/assert-holds.ts", /^test\/e2e\/testing\/assert-holds/],
