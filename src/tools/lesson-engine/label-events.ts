@@ -59,12 +59,17 @@ export const labellerOf = (picture: Picture, view: TraceView): Labeller => ({
 
 export type Role = Cell & { readonly isDown?: true };
 
-/** What stands under the name of a lane. */
-export const roleOf = (picture: Picture, lane: number, snapshot: Snapshot): Role | null => {
+/** What stands under the name of a lane. `faults` are the snapshot's events, or just its crashes and faults. */
+export const roleOf = (
+  picture: Picture,
+  lane: number,
+  snapshot: Snapshot,
+  faults: readonly TraceEvent[] = snapshot.events,
+): Role | null => {
   const node = processOf(picture, lane);
   if (node < snapshot.names.length && !snapshot.isUp(node)) {
-    const crash = snapshot.events.findLast((event) => event.kind === "crash" && event.node === node);
+    const crash = faults.findLast((event) => event.kind === "crash" && event.node === node);
     return { text: crash === undefined ? "not started" : crash.name === "leaves" ? "has left" : "down", isDown: true };
   }
-  return picture.role?.(lane, snapshot) ?? (isTraitor(node, snapshot.events) ? { text: "traitor", tone: "bad" } : null);
+  return picture.role?.(lane, snapshot) ?? (isTraitor(node, faults) ? { text: "traitor", tone: "bad" } : null);
 };

@@ -23,6 +23,8 @@ export class Chronicle {
   readonly #run: LiveRun;
   /** The events that have been read. A picture gets this array itself, because copies would take quadratic time. */
   readonly #before: TraceEvent[] = [];
+  /** Roles are needed at every instant, and a search of all events would take quadratic time. */
+  readonly #faults: TraceEvent[] = [];
   readonly #points: (Omit<Point, "isAtFault"> & { readonly events: readonly number[] })[] = [];
   readonly #rows = new Map<LiveFlight, { sent: number; end?: number }>();
   readonly #bands: Open<Band>[] = [];
@@ -43,6 +45,7 @@ export class Chronicle {
       const label = labeller.event(event, this.#before, fresh.slice(at + 1, at + 100));
       if (label !== null) this.#addPoints(label, event, fresh);
       this.#before.push(event);
+      if (event.kind === "crash" || event.kind === "fault") this.#faults.push(event);
     }
     traffic.route();
     for (const flight of traffic.open) this.#rowsOf(flight);
@@ -60,7 +63,7 @@ export class Chronicle {
     const isCut = (lane: number): boolean => cutOff.includes(processOf(arena.picture, lane));
     const rowOfChange = (): number => (this.#run.agenda.now === 0 ? -1 : this.#row());
     for (const lane of arena.board.lanes.keys()) {
-      const role = roleOf(arena.picture, lane, snapshot);
+      const role = roleOf(arena.picture, lane, snapshot, this.#faults);
       const band = this.#bands.findLast((one) => one.lane === lane && one.toRow === undefined);
       if (!equal([band?.text, band?.tone], [role?.text, role?.tone])) {
         if (band !== undefined) band.toRow = rowOfChange();
