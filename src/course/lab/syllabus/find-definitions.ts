@@ -4,7 +4,8 @@ import { sum } from "./ranked-search.ts";
 import { likeness, type Term, type Vocabulary, withCompounds } from "./search-terms.ts";
 import { isFiller, wordsOf } from "./search-words.ts";
 
-interface Name {
+/** A name of a glossary entry, in the words of a vocabulary. */
+export interface Name {
   readonly entry: GlossaryEntry;
   readonly words: readonly string[];
 }
@@ -52,11 +53,11 @@ export interface Definitions {
   readonly isOneTerm: boolean;
 }
 
+export const glossaryNamesIn = ({ stems }: Vocabulary): readonly Name[] =>
+  glossary.flatMap((entry) => entry.names.map((name) => ({ entry, words: withCompounds(wordsOf(name), stems) })));
+
 /** The definitions of the term that a query names, or of both terms if it names two: `safety and liveness`. */
-export const findDefinitions = (terms: readonly Term[], { stems }: Vocabulary): Definitions => {
-  const names = glossary.flatMap((entry) =>
-    entry.names.map((name) => ({ entry, words: withCompounds(wordsOf(name), stems) })),
-  );
+export const findDefinitions = (terms: readonly Term[], names: readonly Name[]): Definitions => {
   const topical = terms.filter((term) => !term.isFiller);
   // "Distributed system" consists of filler words.
   if (topical.length === 0) {

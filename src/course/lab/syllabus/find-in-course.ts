@@ -1,7 +1,7 @@
 import type { Lesson } from "../../../tools/lesson-engine/index.ts";
 import type { AnyScenario, Scenario } from "../../../tools/simulator/index.ts";
 import { raftExercises, scenarios } from "../index.ts";
-import { findDefinitions } from "./find-definitions.ts";
+import { findDefinitions, glossaryNamesIn, type Name } from "./find-definitions.ts";
 import { entryOf, glossary } from "./glossary.ts";
 import type { GlossaryEntry } from "./glossary-entry.ts";
 import { type Concept, course } from "./index.ts";
@@ -145,6 +145,7 @@ interface Index {
   /** The lecturer's lessons that it includes, as JSON. */
   readonly own: string;
   readonly vocabulary: Vocabulary;
+  readonly names: readonly Name[];
   readonly topics: RankedSearch<Hit>;
   readonly steps: RankedSearch<FoundStep>;
 }
@@ -156,6 +157,7 @@ const indexWith = (own: readonly LessonText[]): Index => {
   return {
     own: JSON.stringify(own),
     vocabulary,
+    names: glossaryNamesIn(vocabulary),
     topics: new RankedSearch(topics, vocabulary),
     steps: new RankedSearch(steps, vocabulary),
   };
@@ -215,7 +217,7 @@ export const findInCourse = (query: string, own: readonly LessonText[] = []): Fo
   if (named.length > 0) return { ...nothing, scenarios: named };
   if (index?.own !== JSON.stringify(own)) index = indexWith(own);
   const terms = termsOf(query, index.vocabulary);
-  const { entries: definitions, isOneTerm } = findDefinitions(terms, index.vocabulary);
+  const { entries: definitions, isOneTerm } = findDefinitions(terms, index.names);
   const items = index.topics.find(terms, isOneTerm ? "all words" : "some words");
   const ranked = items.flatMap((hit) => (hit.kind === "scenario" ? [hit.scenario] : []));
   return {

@@ -64,8 +64,9 @@ const nearestTo = (typed: string, candidates: Iterable<string>): readonly string
 const meaningsOf = (word: string, isLast: boolean, { stems }: Vocabulary): ReadonlyMap<string, number> => {
   const meanings = new Map<string, number>();
   const add = (meant: string, share: number): void => {
+    const meantStem = stemOf(meant);
     for (const [other, stem] of stems)
-      if (stem === stemOf(meant))
+      if (stem === meantStem)
         meanings.set(other, Math.max(meanings.get(other) ?? 0, share * (other === meant ? 1 : likeness.stem)));
   };
   add(word, likeness.same);
