@@ -1,6 +1,6 @@
 import { isError } from "../../../model/plain/realm.ts";
 import type { HostEvent } from "../../host/index.ts";
-import { repairText } from "./repair-text.ts";
+import { diskEventText } from "./disk-events.ts";
 import type { ReplicaEvent } from "./replica-event.ts";
 import { waitingText } from "./waiting-replica.ts";
 
@@ -14,12 +14,6 @@ const thrownText = (error: unknown): string =>
  */
 export const accessWithoutTlsText =
   "access control is enabled, but the cluster has no TLS: any process that reaches a replica can pose as another replica, and read or change all keys. Give the replicas certificates: see `quorate certs`";
-
-const sourceTexts = {
-  copy: "Repairing it from a copy",
-  memory: "Writing the log again from memory",
-  peers: "The other replicas will repair it",
-} as const;
 
 /** The log line for an event; null for events of normal operation. */
 export const eventText = (event: HostEvent | ReplicaEvent): string | null => {
@@ -47,27 +41,13 @@ export const eventText = (event: HostEvent | ReplicaEvent): string | null => {
       return event.message;
     case "access control without tls":
       return `WARNING: ${accessWithoutTlsText}`;
-    case "torn tail cut":
-      return `discarded an unreadable last write of ${event.bytes} bytes in ${event.file}`;
-    case "disk damaged":
-      return `DAMAGE: ${event.finding}. ${sourceTexts[event.source]}`;
-    case "restarts for repair":
-      return `DAMAGE: ${event.finding}. Starting again to repair it`;
-    case "repairing":
-      return event.repair === null ? "the repair is complete" : `this replica ${repairText(event.repair)}`;
-    case "entries lost":
-      return `replica ${event.peer} has lost entries that it had acknowledged: sending them again`;
     case "queue overflow":
       return `replica ${event.peer} is too slow: closed its session with ${event.bytes} bytes waiting to be sent`;
     case "message too large":
       return `a message of ${event.bytes} bytes is too large for replica ${event.peer}: the limit is ${event.bytesMax}. If it needs a snapshot, upgrade it to 0.4.0 or later, or give the state machine a \`slicing\` with small chunks`;
-    case "disk stuck":
-      return `disk stalled: a write has been pending for ${Math.round(event.forMs)} ms`;
-    case "space low":
-      return `the disk is nearly full. This replica runs on its reserve. If no majority has space, writes are rejected: delete keys and compact, or free the disk. The cause: ${event.cause.message}`;
-    case "space back":
-      return "the disk has space again";
     case "diverged":
       return `ALARM: the state of replica ${event.peer} differs from this one after entry ${event.index}. Either the state machine is not deterministic, or a disk returned wrong data.`;
+    default:
+      return diskEventText(event);
   }
 };

@@ -1,8 +1,9 @@
 import type { NodeId } from "../../../model/index.ts";
-import type { Repair } from "../../consensus/raft/index.ts";
+import type { RepairEvent } from "./disk-events.ts";
 
 /** An event for operators from the replica itself. */
 export type ReplicaEvent =
+  | RepairEvent
   | { readonly kind: "client refused"; readonly error: Error }
   /** The state machine threw, or its answer is not plain data. `untold` counts the errors since the last report. */
   | { readonly kind: "machine failed"; readonly error: unknown; readonly untold: number }
@@ -12,11 +13,5 @@ export type ReplicaEvent =
   | { readonly kind: "quota exceeds memory"; readonly message: string }
   /** Access control is enabled, but any process can pose as a replica. Reported once after each start. */
   | { readonly kind: "access control without tls" }
-  /** A read or the scan has met damage. The replica starts again within its process. */
-  | { readonly kind: "restarts for repair"; readonly finding: string }
-  /** The replica repairs its disk, or with null, has done so. */
-  | { readonly kind: "repairing"; readonly repair: Repair | null }
-  /** A follower of this leader has lost entries that it had acknowledged. */
-  | { readonly kind: "entries lost"; readonly peer: NodeId }
   /** ALARM: another replica has a different state after the same entries. */
   | { readonly kind: "diverged"; readonly index: number; readonly peer: NodeId };

@@ -1,0 +1,44 @@
+import type { NodeId } from "../../../model/index.ts";
+import type { Repair } from "../../consensus/raft/index.ts";
+import type { HostEvent } from "../../host/index.ts";
+import { repairText } from "./repair-text.ts";
+
+/** An event of the repair of a replica's disk. */
+export type RepairEvent =
+  /** A read or the scan has met damage. The replica starts again within its process. */
+  | { readonly kind: "restarts for repair"; readonly finding: string }
+  /** The replica repairs its disk, or with null, has done so. */
+  | { readonly kind: "repairing"; readonly repair: Repair | null }
+  /** A follower of this leader has lost entries that it had acknowledged. */
+  | { readonly kind: "entries lost"; readonly peer: NodeId };
+
+export type DiskEvent =
+  | RepairEvent
+  | Extract<HostEvent, { kind: "torn tail cut" | "disk damaged" | "disk stuck" | "space low" | "space back" }>;
+
+const sourceTexts = {
+  copy: "Repairing it from a copy",
+  memory: "Writing the log again from memory",
+  peers: "The other replicas will repair it",
+} as const;
+
+export const diskEventText = (event: DiskEvent): string => {
+  switch (event.kind) {
+    case "torn tail cut":
+      return `discarded an unreadable last write of ${event.bytes} bytes in ${event.file}`;
+    case "disk damaged":
+      return `DAMAGE: ${event.finding}. ${sourceTexts[event.source]}`;
+    case "restarts for repair":
+      return `DAMAGE: ${event.finding}. Starting again to repair it`;
+    case "repairing":
+      return event.repair === null ? "the repair is complete" : `this replica ${repairText(event.repair)}`;
+    case "entries lost":
+      return `replica ${event.peer} has lost entries that it had acknowledged: sending them again`;
+    case "disk stuck":
+      return `disk stalled: a write has been pending for ${Math.round(event.forMs)} ms`;
+    case "space low":
+      return `the disk is nearly full. This replica runs on its reserve. If no majority has space, writes are rejected: delete keys and compact, or free the disk. The cause: ${event.cause.message}`;
+    case "space back":
+      return "the disk has space again";
+  }
+};
