@@ -20,6 +20,8 @@ const refusalTexts: { readonly [K in OperationRefusal | AccessRefusal]: string }
   "disk full": "its disk is full, and no other voter has space",
   unsupported: "a member runs an older release, or was not reached yet: upgrade all replicas, then try again",
   lags: "the replica has not caught up yet; try again later",
+  "no majority":
+    "a majority of the voters would not be running afterwards, so the cluster would stop. Check the id, and see in `quorate status` which replicas are down",
   "not elected": "another replica was elected",
   "outcome unknown": "it lost its leadership before it knew the outcome",
 };

@@ -39,6 +39,7 @@ const drawOptions = (draw: Draw): RaftOptions<string> => {
     hastyStepMs: draw.pick("hasty step", [10, null]),
     startStepMs: draw.pick("start step", [7, null]),
     lease: draw.pick("lease", [null, null, { partsPerMillion: 0 }]),
+    keepsMajority: draw.pick("keeps a majority", [true, false]),
   };
 };
 
@@ -138,6 +139,15 @@ it("a server keeps to its port and its options in every step, and after faults n
   exercised.delete("not elected");
   const refusals = ["busy", "disk full", "impossible", "lags", "not leader", "overloaded", "too early", "transferring"];
   expect(exercised).toEqual(
-    new Set([...refusals, "outcome unknown", "a piece", "appended", "membersChanged", "readReady", "restored"]),
+    new Set([
+      ...refusals,
+      "no majority",
+      "outcome unknown",
+      "a piece",
+      "appended",
+      "membersChanged",
+      "readReady",
+      "restored",
+    ]),
   );
 });

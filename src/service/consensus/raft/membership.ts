@@ -1,8 +1,9 @@
-import type { NodeId } from "../../../model/index.ts";
+import { equal, type NodeId } from "../../../model/index.ts";
 import {
   type Configuration,
   changed,
   configurationOf,
+  hasQuorum,
   isJoint,
   isVoter,
   type MembershipChange,
@@ -12,8 +13,8 @@ import { bestSuccessor } from "./leadership-transfer.ts";
 import { append, configurationIndex, configurationOfServer, lastLogIndex } from "./log.ts";
 import { trackMembers } from "./progress.ts";
 import type { Settings } from "./raft-options.ts";
-import type { ConfigurationAt, Leading, RaftIO, RaftState } from "./raft-state.ts";
-import { confirmReads } from "./read-index.ts";
+import type { ConfigurationAt, Leading, OpenChange, RaftIO, RaftState } from "./raft-state.ts";
+import { beginRound, confirmReads } from "./read-index.ts";
 import type { LogIndex, Refusal, RequestId } from "./replicated-log.ts";
 import { becomeFollower } from "./roles.ts";
 
@@ -37,12 +38,35 @@ const admitLearners = (
   newcomers: readonly NodeId[],
 ): void => appendConfiguration(s, io, settings, configurationOf(before.voters, [...before.learners, ...newcomers]));
 
+const roundOf = (io: RaftIO, leading: Leading, node: NodeId): number =>
+  node === io.self ? leading.round : (leading.progress[node]?.roundAcknowledged ?? 0);
+
 /**
- * Starts the change. If the voters change, it goes through a joint configuration, which needs a majority of both sets.
+ * The next configuration on the way to `after`. A sole voter first adds one other voter, so that it is part of every
+ * majority. Otherwise it could lose the change with its last write, and elect itself beside the leader of the others.
  */
-const beginChange = (s: RaftState, io: RaftIO, settings: Settings, change: MembershipChange): void => {
+const nextStep = (io: RaftIO, leading: Leading, before: Configuration, after: Configuration): Configuration => {
+  const added = after.voters.filter((node) => !before.voters.includes(node));
+  if (before.voters.length > 1 || added.length === 0) return after;
+  const [first] = added.sort((one, other) => roundOf(io, leading, other) - roundOf(io, leading, one));
+  return changed(before, { voters: [first!] });
+};
+
+/**
+ * Starts the change, or its next step. If the voters change, it goes through a joint configuration, which needs a
+ * majority of both sets.
+ */
+const beginChange = (
+  s: RaftState,
+  io: RaftIO,
+  settings: Settings,
+  leading: Leading,
+  change: MembershipChange,
+): void => {
   const before = configurationOfServer(s);
-  const after = changed(before, change);
+  const goal = changed(before, change);
+  // Only a server that repairs its disk starts without its last write.
+  const after = settings.repairs === null ? goal : nextStep(io, leading, before, goal);
   if (sameNodes(before.voters, after.voters) || !settings.rules.goesJoint(before, after))
     return appendConfiguration(s, io, settings, after);
   io.mark("enters a joint configuration");
@@ -94,6 +118,23 @@ export const changeMembers = (
   continueChange(s, io, settings, leading);
 };
 
+/**
+ * Whether a majority of the voters after the change has answered since it became ready. Earlier answers prove nothing:
+ * the operator may have stopped a replica just before the request.
+ */
+const keepsMajority = (s: RaftState, io: RaftIO, settings: Settings, leading: Leading, open: OpenChange): boolean => {
+  const before = configurationOfServer(s);
+  const after = changed(before, open.change);
+  if (sameNodes(before.voters, after.voters)) return true;
+  if (open.round === undefined) {
+    beginRound(io, settings, leading);
+    open.round = leading.round;
+    io.timers.catchUp.set(settings.electionTimeoutMs);
+  }
+  const { round } = open;
+  return hasQuorum(after, (node) => roundOf(io, leading, node) >= round);
+};
+
 /** Continues a change once the new voters have nearly the whole log, so that their votes don't delay commits. */
 export const continueChange = (s: RaftState, io: RaftIO, settings: Settings, leading: Leading): void => {
   const { change } = leading;
@@ -104,19 +145,20 @@ export const continueChange = (s: RaftState, io: RaftIO, settings: Settings, lea
     const progress = leading.progress[node];
     return progress !== null && progress !== undefined && (progress.matchIndex === 0 || progress.matchIndex < enough);
   };
-  if (change.waitsFor.some(lags)) return;
+  if (change.round === undefined && change.waitsFor.some(lags)) return;
+  if (settings.keepsMajority && !keepsMajority(s, io, settings, leading, change)) return;
   io.timers.catchUp.cancel();
   leading.change = { id: change.id, change: change.change, waitsFor: null };
-  beginChange(s, io, settings, change.change);
+  beginChange(s, io, settings, leading, change.change);
 };
 
-/** The new voters didn't catch up in time. They stay learners, and the set of voters is unchanged. */
+/** The new voters didn't catch up or answer in time. They stay learners, and the set of voters is unchanged. */
 export const giveUpChange = (s: RaftState, io: RaftIO): void => {
   const { leading } = s;
   if (leading === null || leading.change === null || leading.change.waitsFor === null) return;
-  const { id } = leading.change;
+  const { id, round } = leading.change;
   leading.change = null;
-  io.up.refused(id, "lags", io.self);
+  io.up.refused(id, round === undefined ? "lags" : "no majority", io.self);
 };
 
 /** A leader that was removed from the cluster steps down. */
@@ -150,6 +192,7 @@ export const onCommitted = (s: RaftState, io: RaftIO, settings: Settings, leadin
   if (index > s.commitIndex) return;
   const { change } = leading;
   if (change !== null && change.waitsFor === null) {
+    if (!equal(changed(latest, change.change), latest)) return beginChange(s, io, settings, leading, change.change);
     leading.change = null;
     io.up.membersChanged(change.id, index);
   } else if (change !== null) continueChange(s, io, settings, leading);

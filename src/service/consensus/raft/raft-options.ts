@@ -64,6 +64,11 @@ export interface RaftOptions<Command> {
   /** A new voter has caught up if it lags by at most this many entries. */
   readonly catchUpEntries?: number;
   /**
+   * Whether a leader changes the voters only if a majority of the new voters answers it after the request, within an
+   * election timeout. By default it doesn't check, and a change may then leave the cluster without a leader.
+   */
+  readonly keepsMajority?: boolean;
+  /**
    * Delay between the elections that voters start when the leader's session ends: each waits according to its position
    * among the voters. Null: they wait for the normal election timeout.
    */
@@ -127,6 +132,7 @@ export const settingsOf = <Command>(options: RaftOptions<Command>): Settings => 
     diskPatienceMs: 10 * electionTimeoutMs,
     catchUpMs: 10_000,
     catchUpEntries: 100,
+    keepsMajority: false,
     hastyStepMs: 10,
     startStepMs: null,
     lease: null,

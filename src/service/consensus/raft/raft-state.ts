@@ -113,6 +113,8 @@ export interface OpenChange {
   readonly change: MembershipChange;
   /** The new voters that still have to catch up. Null once the change is in the log. */
   waitsFor: readonly NodeId[] | null;
+  /** With `keepsMajority`, once the new voters have caught up: the round that a majority of them must answer. */
+  round?: number;
 }
 
 /** State that only a leader has. */

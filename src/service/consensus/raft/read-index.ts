@@ -31,7 +31,8 @@ const confirm = (s: RaftState, io: RaftIO, { ids, remote, readIndex }: ReadBatch
 const holdsLease = (io: RaftIO, { lease, rules }: Settings, leading: Leading): boolean =>
   lease !== null && !leading.leaseForfeited && io.clock(rules.leaseClock()) < leading.leaseUntil;
 
-const beginRound = (io: RaftIO, { lease, rules }: Settings, leading: Leading): void => {
+/** The next messages ask every member for an answer that is newer than this moment. */
+export const beginRound = (io: RaftIO, { lease, rules }: Settings, leading: Leading): void => {
   leading.round++;
   if (lease !== null) leading.roundStarts.push({ round: leading.round, at: io.clock(rules.leaseClock()) });
 };

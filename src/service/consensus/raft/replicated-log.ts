@@ -25,6 +25,7 @@ export type RequestId = number & { readonly brand?: "RequestId" };
  * - `impossible`: a change that leaves no voters or names an unknown process; a transfer to a non-voter.
  * - `disk full`: the disk of this leader is full, and no voter with space could lead instead.
  * - `lags`: the new voter or leader didn't catch up in time. A new voter stays a learner.
+ * - `no majority`: the voters that a change would leave have no majority that answers. A new voter stays a learner.
  * - `not elected`: a transfer ended the term, but another process than the successor won an election. It is named.
  * - `outcome unknown`: the leader stepped down during a membership change, or the result of a transfer's election is not
  *   known in time. The request may have taken effect, or still may.
@@ -38,6 +39,7 @@ export type Refusal =
   | "impossible"
   | "disk full"
   | "lags"
+  | "no majority"
   | "not elected"
   | "outcome unknown";
 

@@ -36,6 +36,7 @@ const raft: KnownOptions<NonNullable<ReplicaServerOptions["raft"]>> = {
   diskPatienceMs: true,
   catchUpMs: true,
   catchUpEntries: true,
+  keepsMajority: true,
   hastyStepMs: true,
   startStepMs: true,
   isSurvivor: true,

@@ -69,6 +69,7 @@ export const raftHostOptions = (
     ...times,
     bytesOf: plainBytes,
     repairs: "announced",
+    keepsMajority: true,
     ...kept,
     ...options,
     voters,

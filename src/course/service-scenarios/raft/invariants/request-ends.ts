@@ -46,7 +46,7 @@ const noRequests = (): Requests => ({ pending: new Map(), configuration: null })
 const falseRefusal = ({ name, argument, effect }: Request, reason: Refusal, leader: unknown): string | null => {
   if (reason === "outcome unknown") return null;
   if (reason === "not elected") return leader === argument || leader === null ? "no other process leads" : null;
-  if (effect === "none" || (effect === "learners" && reason === "lags")) return null;
+  if (effect === "none" || (effect === "learners" && (reason === "lags" || reason === "no majority"))) return null;
   return name === "changeMembers" ? "the change is in its log" : "the successor was told to start an election";
 };
 

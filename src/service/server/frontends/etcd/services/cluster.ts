@@ -14,7 +14,6 @@ const notFound = etcdStatus("notFound", "member not found");
 const notLearner = etcdStatus("failedPrecondition", "can only promote a learner member");
 const learnerLags = etcdStatus("failedPrecondition", "can only promote a learner member which is in sync with leader");
 const badUrls = etcdStatus("invalidArgument", "given member URLs are invalid");
-const tooFewStarted = etcdStatus("failedPrecondition", "re-configuration failed due to not enough started members");
 const noAdd = ownStatus(
   "unimplemented",
   "a new replica needs an id and two addresses: use `quorate member add ID --peer HOST:PORT --client HOST:PORT`",
@@ -59,11 +58,6 @@ const remove =
   async ({ ID }, call) => {
     const { id, configuration } = await find(backend, ID, call);
     await operate(backend, call, async (client) => {
-      const reports = await client.status();
-      const remaining = configuration.voters.filter((voter) => voter !== id);
-      // Without a running majority of the remaining voters, the change could not be committed, and would block all
-      // writes.
-      if (2 * remaining.filter((voter) => reports.get(voter) != null).length <= remaining.length) throw tooFewStarted;
       await client.changeMembers({ removed: [id] });
       await client.setAddress(id, null).catch((error: unknown) => {
         const remedy = `finish with \`quorate member remove ${id}\``;

@@ -6,12 +6,15 @@ import { isAccessRefusal } from "../../../../replication/access-control.ts";
 import { membersIn } from "../../../replica/member-registry.ts";
 import { type Backend, probe, type StoreConnection } from "../backend/backend.ts";
 import type { Call } from "../call.ts";
-import { noLeader, outcomeUnknown, ownStatus, type Status, statusOfRefusal } from "../statuses.ts";
+import { etcdStatus, noLeader, outcomeUnknown, ownStatus, type Status, statusOfRefusal } from "../statuses.ts";
+
+const tooFewStarted = etcdStatus("failedPrecondition", "re-configuration failed due to not enough started members");
 
 const statusOfOperation = ({ why, happened, message }: OperatorError, lags: Status | undefined): Status => {
   if (happened !== "no") return outcomeUnknown;
   if (isAccessRefusal(why)) return statusOfRefusal({ why });
   if (why === "no leader") return noLeader;
+  if (why === "no majority") return tooFewStarted;
   if (why === "lags" && lags !== undefined) return lags;
   return ownStatus("failedPrecondition", message);
 };
