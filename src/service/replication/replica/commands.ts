@@ -142,6 +142,7 @@ export const onCommitted = (s: Replica, io: ReplicaIO, index: number, term: numb
   s.timeMs = Math.max(s.timeMs, entry.timeMs);
   s.carriedMs = s.timeMs;
   s.committedMs = Math.max(s.committedMs, entry.timeMs);
+  if (entry.kind === "execute") s.executedMs = s.committedMs;
   io.machine.apply(index, entry);
   if (entry.kind === "urls") adoptUrls(s, io, withUrls(s.urls, entry.changed));
   if (entry.kind !== "epoch") return;

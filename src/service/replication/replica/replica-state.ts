@@ -136,12 +136,14 @@ export interface ReplicaState<Query> {
   timeMs: number;
   /** The service time of the last entry that was committed, or proposed to advance the time. */
   carriedMs: number;
-  /** The time that this leader has counted in its term, up to the cap in `service-time.ts`. */
+  /** The time that this leader has counted in its term. */
   ledMs: number;
   /** The current delay of the timer that counts the service time. */
   stepMs: number;
   /** The service time of the last committed entry. */
   committedMs: number;
+  /** The service time of the last committed commands, or of a later snapshot that was restored. */
+  executedMs: number;
   /** The id of the last request to the log or to the state machine. */
   lastId: number;
   applied: number;
@@ -241,6 +243,7 @@ export const newReplica = <Query>(): ReplicaState<Query> => ({
   ledMs: 0,
   stepMs: 0,
   committedMs: 0,
+  executedMs: 0,
   lastId: 0,
   applied: 0,
   isFull: false,

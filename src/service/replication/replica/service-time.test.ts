@@ -11,7 +11,11 @@ const replica = () => {
   const s = newReplica();
   const ignore = () => undefined;
   const delaysMs: number[] = [];
-  const commit = (entry: Entry): void => onCommitted(s, io, s.commit + 1, s.term, entry);
+  const loggedMs: number[] = [];
+  const commit = (entry: Entry): void => {
+    loggedMs.push(entry.timeMs);
+    onCommitted(s, io, s.commit + 1, s.term, entry);
+  };
   const io = {
     self: 0,
     timers: { count: { set: (ms: number) => delaysMs.push(ms), cancel: ignore } },
@@ -24,7 +28,7 @@ const replica = () => {
     for (let ms = delaysMs.pop()!; ms <= termMs; ms += delaysMs.pop()!) countTime(s, io, settings);
     onLeadership(s, io, settings, "follower", s.term + 1, 1);
   };
-  return { s, commit, lead };
+  return { s, commit, lead, loggedMs };
 };
 
 it("if a leader is re-elected, elapsed time that it never logged does not count against leases", () => {
@@ -39,11 +43,16 @@ it("if a leader is re-elected, elapsed time that it never logged does not count 
 it.each([30, 90, 400, 900, 5_000])(
   "lease time advances, but never faster than real time, if the leader changes every %i ms",
   (termMs) => {
-    const { s, lead } = replica();
-    s.dueMs = 1e9;
-    for (let term = 0; term < 10; term++) lead(termMs);
-    expect(s.committedMs).toBeGreaterThan(7 * termMs);
-    expect(s.committedMs).toBeLessThanOrEqual(10 * termMs);
+    for (const [dueMs, share] of [
+      [50_000, 0.7],
+      [1e9, 0.5],
+    ] as const) {
+      const { s, lead } = replica();
+      s.dueMs = dueMs;
+      for (let term = 0; term < 10; term++) lead(termMs);
+      expect(s.committedMs).toBeGreaterThanOrEqual(share * 10 * termMs);
+      expect(s.committedMs).toBeLessThanOrEqual(10 * termMs);
+    }
   },
 );
 
@@ -56,4 +65,24 @@ it.each([5_000, 5_100, 5_200, 5_300])("a leader logs the time as soon as it reac
   again.s.dueMs = reachedMs;
   again.lead(dueMs);
   expect(again.s.committedMs).toBe(reachedMs);
+});
+
+it("with a lease of an hour, an idle leader logs the time four times a minute, until the lease ends", () => {
+  const { s, lead, loggedMs } = replica();
+  s.dueMs = 3_600_000;
+  lead(3_600_100);
+  expect(loggedMs.filter((ms) => ms > 60_000 && ms <= 3_600_000).length).toBeLessThanOrEqual(4 * 59 + 1);
+  expect(loggedMs.find((ms) => ms >= 3_600_000)).toBeLessThan(3_600_100);
+});
+
+it.each([
+  [10_000, 500],
+  [50_000, 500],
+  [200_000, 2_000],
+])("a change of leader delays a lease of %i ms by at most %i ms, however late it was granted", (ttlMs, lostMs) => {
+  const { s, commit, lead, loggedMs } = replica();
+  commit({ kind: "execute", timeMs: 1e7, runs: [] });
+  s.dueMs = 1e7 + ttlMs;
+  lead(ttlMs);
+  expect(Math.max(...loggedMs.slice(1).map((ms, at) => ms - loggedMs[at]!))).toBe(lostMs);
 });

@@ -6,15 +6,23 @@ import { isReserveSpent } from "./space.ts";
  * paused or the cluster has no leader, which is when clients can't renew their leases. Time that is not yet in the log
  * is lost when the leader changes. If the state machine has a deadline, a new leader therefore logs the time at short
  * intervals, which grow with the age of its term. Most of each term then counts, however often the leader changes.
+ * If the deadline is distant, the intervals grow further, so that an idle cluster with long leases rarely writes.
  */
 
 const dueIntervalMsMin = 10;
-/** While the state machine has a deadline, a change of leader loses about this much time at most. */
+/** While the state machine has a near deadline, a change of leader loses about this much time at most. */
 const dueIntervalMsMax = 500;
 const intervalsPerTerm = 4;
+/** For a distant deadline, a change of leader loses at most this share of the time to live. */
+const lostShareMax = 0.01;
 
-const dueIntervalMs = ({ dueMs, ledMs }: Replica): number =>
-  dueMs === Number.MAX_SAFE_INTEGER ? dueMs : Math.max(dueIntervalMsMin, Math.floor(ledMs / intervalsPerTerm));
+const dueIntervalMs = ({ dueMs, ledMs, executedMs }: Replica): number => {
+  if (dueMs === Number.MAX_SAFE_INTEGER) return dueMs;
+  // Commands set the deadlines, so no time to live is shorter than the time from the last command to the next deadline.
+  const distantMs = Math.min(ledMs / 2, lostShareMax * (dueMs - executedMs));
+  if (distantMs > dueIntervalMsMax) return Math.floor(distantMs);
+  return Math.max(dueIntervalMsMin, Math.min(Math.floor(ledMs / intervalsPerTerm), dueIntervalMsMax));
+};
 
 const setTimer = (s: Replica, io: ReplicaIO, { countMs }: Settings): void => {
   s.stepMs = Math.min(countMs, dueIntervalMs(s));
@@ -36,7 +44,7 @@ export const countTime = (s: Replica, io: ReplicaIO, settings: Settings): void =
   if (isReserveSpent(s, io)) return setTimer(s, io, settings);
   const intervalMs = Math.min(settings.passMs, dueIntervalMs(s));
   s.timeMs += s.stepMs;
-  s.ledMs = Math.min(s.ledMs + s.stepMs, intervalsPerTerm * dueIntervalMsMax);
+  s.ledMs += s.stepMs;
   setTimer(s, io, settings);
   if (s.timeMs - s.carriedMs < intervalMs && s.timeMs < s.dueMs) return;
   s.carriedMs = s.timeMs;

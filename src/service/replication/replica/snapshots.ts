@@ -192,5 +192,6 @@ export const onRestored = (s: Replica, io: ReplicaIO, index: number, timeMs: num
   s.timeMs = Math.max(s.timeMs, timeMs);
   s.carriedMs = s.timeMs;
   s.committedMs = Math.max(s.committedMs, timeMs);
+  s.executedMs = s.committedMs;
   endRestores(s, io);
 };
