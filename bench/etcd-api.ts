@@ -57,6 +57,8 @@ const startQuorate = async (directory: string): Promise<Cluster> => {
 const cpuText = ({ cpuUs, clientCpuUs }: Result): string =>
   `${figure(cpuUs!)} µs${clientCpuUs === undefined ? "" : ` (client ${figure(clientCpuUs)})`}`;
 
+const ageText = ({ ageMs }: Result): string => `${figure(ageMs!)} ms`;
+
 const warmUp = async (cluster: Cluster): Promise<void> => {
   await drive(cluster, { kind: "fill", keys: filledKeys, outstanding: fillOutstanding, valueBytes });
   await driveLoad(cluster, { ...sharedClient, operation: "put", keys: filledKeys, seconds: 3 * seconds }, "all");
@@ -65,12 +67,14 @@ const warmUp = async (cluster: Cluster): Promise<void> => {
 /** The median round of each system. They take turns, so that a change in the machine's speed affects both. */
 const measureRow = async (row: Row, clusters: ReadonlyMap<string, Cluster>): Promise<ReadonlyMap<string, Figures>> => {
   const results = new Map([...clusters.keys()].map((name): [string, Figures[]] => [name, []]));
+  for (const cluster of clusters.values()) await row.prepare?.(cluster, { seconds, rounds });
   for (let round = 0; round < rounds; round++)
     for (const [name, cluster] of clusters) {
       const result = await row.measure(cluster, { seconds, rounds });
       const memoryMb = cluster.pids().reduce((sum, pid) => sum + anonymousBytes(pid), 0) / 1e6;
       results.get(name)!.push({ ...result, memoryMb });
-      console.error(`${name.padEnd(8)} ${row.what}: ${figure(result.value)} ${row.unit}`);
+      const age = result.ageMs === undefined ? "" : `, ${ageText(result)} old`;
+      console.error(`${name.padEnd(8)} ${row.what}: ${figure(result.value)} ${row.unit}${age}`);
     }
   const medianOf = (all: Figures[]): Figures => all.sort((one, other) => one.value - other.value)[rounds >>> 1]!;
   return new Map([...results].map(([name, all]) => [name, medianOf(all)]));
@@ -91,6 +95,7 @@ const measurementsOf = ({ what, unit }: Row, ours?: Figures, theirs?: Figures, p
   return [
     speed,
     ratio(`etcd's CPU time per ${unit === "events/s" ? "event" : "call"}`, ({ cpuUs }) => cpuUs!, cpuText),
+    ...(unit === "events/s" ? [ratio("the age of etcd's events", ({ ageMs }) => ageMs!, ageText)] : []),
     ratio("etcd's memory", ({ memoryMb }) => memoryMb, memoryText),
   ];
 };

@@ -11,6 +11,7 @@ import (
 	"log"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -28,6 +29,9 @@ const (
 	// A put that was forwarded to a dead leader is never answered, so attempts are short.
 	attemptTimeout = 200 * time.Millisecond
 	attemptsMax    = 1000
+	// Only one watch in this many measures the age of its events, so that measuring costs little. A prime spreads
+	// those watches over the connections.
+	timedEvery = 13
 )
 
 type certificateFiles struct {
@@ -184,13 +188,14 @@ func load(t task, clients []*clientv3.Client, value string) map[string]any {
 	}
 }
 
-// Puts each key once, and returns their number.
-func fill(t task, client *clientv3.Client, value string) int64 {
+// Puts each key once, and returns their number. It calls onPut before each put.
+func fill(t task, client *clientv3.Client, value string, onPut func(number int64)) int64 {
 	var taken atomic.Int64
 	var callers sync.WaitGroup
 	for range t.Outstanding {
 		callers.Go(func() {
 			for count := taken.Add(1); count <= t.Keys; count = taken.Add(1) {
+				onPut(count - 1)
 				check(call(&t, client, "put", count-1, value))
 			}
 		})
@@ -209,41 +214,67 @@ func startWatches(t task, client *clientv3.Client) (last clientv3.WatchChan) {
 	return last
 }
 
-// Waits for the first events of a watch, and returns their number.
-func awaitEvents(watch clientv3.WatchChan) int {
+// Waits for the next events of a watch.
+func awaitEvents(watch clientv3.WatchChan) []*clientv3.Event {
 	select {
 	case response := <-watch:
 		if len(response.Events) > 0 {
-			return len(response.Events)
+			return response.Events
 		}
 	case <-time.After(watchTimeout):
 	}
 	log.Fatal("a watch ended without its event")
-	return 0
+	return nil
 }
 
-// Starts watches on all keys. The group is done when each watch has received an event for every key.
-func watchAllKeys(t task, clients []*clientv3.Client) *sync.WaitGroup {
-	var watchers sync.WaitGroup
+// Watches on all keys. The group is done when each watch has received an event for every key.
+type watchers struct {
+	group sync.WaitGroup
+	// For each key, the time at which its put began.
+	begunUs []atomic.Int64
+	// The sum of the measured ages, and their number.
+	agesUs, aged atomic.Int64
+}
+
+func (w *watchers) measureAges(events []*clientv3.Event) {
+	nowUs := time.Now().UnixMicro()
+	for _, event := range events {
+		number, err := strconv.Atoi(strings.TrimPrefix(string(event.Kv.Key), "key/"))
+		check(err)
+		w.agesUs.Add(nowUs - w.begunUs[number].Load())
+	}
+	w.aged.Add(int64(len(events)))
+}
+
+func watchAllKeys(t task, clients []*clientv3.Client) *watchers {
+	w := &watchers{begunUs: make([]atomic.Int64, t.Keys)}
 	for number := range t.Watches {
 		watch := clients[number%len(clients)].Watch(context.Background(), "key/", clientv3.WithPrefix(), clientv3.WithCreatedNotify())
 		created := <-watch
 		check(created.Err())
-		watchers.Go(func() {
-			for events := 0; int64(events) < t.Keys; {
-				events += awaitEvents(watch)
+		w.group.Go(func() {
+			for count := 0; int64(count) < t.Keys; {
+				events := awaitEvents(watch)
+				count += len(events)
+				if number%timedEvery == 0 {
+					w.measureAges(events)
+				}
 			}
 		})
 	}
-	return &watchers
+	return w
 }
 
-// Puts all keys, and returns the events per second once the watchers have received all of them.
-func fanOut(t task, client *clientv3.Client, watchers *sync.WaitGroup, value string) float64 {
+// Puts all keys, and waits until the watchers have received all of them. Returns the events per second, and the mean
+// time from the start of a put until a watch has its event.
+func fanOut(t task, client *clientv3.Client, w *watchers, value string) map[string]float64 {
 	start := time.Now()
-	fill(t, client, value)
-	watchers.Wait()
-	return float64(t.Keys) * float64(t.Watches) / time.Since(start).Seconds()
+	fill(t, client, value, func(number int64) { w.begunUs[number].Store(time.Now().UnixMicro()) })
+	w.group.Wait()
+	return map[string]float64{
+		"perSecond": float64(t.Keys) * float64(t.Watches) / time.Since(start).Seconds(),
+		"ageMs":     float64(w.agesUs.Load()) / float64(w.aged.Load()) / 1000,
+	}
 }
 
 // Returns the index of the leader among the endpoints.
@@ -284,12 +315,12 @@ func main() {
 		clients = append(clients, client)
 	}
 	var lastWatch clientv3.WatchChan
-	var watchers *sync.WaitGroup
+	var all *watchers
 	switch t.Kind {
 	case "watch":
 		lastWatch = startWatches(t, clients[0])
 	case "fan-out":
-		watchers = watchAllKeys(t, clients)
+		all = watchAllKeys(t, clients)
 	}
 	fmt.Println("connected")
 	value, out := strings.Repeat("x", t.ValueBytes), json.NewEncoder(os.Stdout)
@@ -297,11 +328,11 @@ func main() {
 	case "load":
 		check(out.Encode(load(t, clients, value)))
 	case "fill":
-		check(out.Encode(fill(t, clients[0], value)))
+		check(out.Encode(fill(t, clients[0], value, func(int64) {})))
 	case "watch":
-		check(out.Encode(awaitEvents(lastWatch)))
+		check(out.Encode(len(awaitEvents(lastWatch))))
 	case "fan-out":
-		check(out.Encode(fanOut(t, clients[0], watchers, value)))
+		check(out.Encode(fanOut(t, clients[0], all, value)))
 	case "leader":
 		check(out.Encode(leader(t, clients[0])))
 	case "failover":

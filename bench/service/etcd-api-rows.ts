@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type DrivenCluster, type DrivenWorkload, driveFailover, driveLoad, driveTimed } from "./etcd-driver.ts";
 import { killLeaders, medianMs, settleMs } from "./kills.ts";
-import { oneAtATime, pageKeys, type Shape, sharedClient } from "./workload.ts";
+import { oneAtATime, pageKeys, type Shape, sharedClient, valueBytes } from "./workload.ts";
 
 /** The number of keys that a cluster must have before a row is measured. */
 export const filledKeys = 10_000;
@@ -17,11 +17,15 @@ export interface Result {
   /** The CPU time of all replicas, and of the client, per call or event. */
   readonly cpuUs?: number;
   readonly clientCpuUs?: number;
+  /** The mean time from the start of a put until a watch has its event. Without it, a row would reward delay. */
+  readonly ageMs?: number;
 }
 
 export interface Row {
   readonly what: string;
   readonly unit: "calls/s" | "events/s" | "ms";
+  /** Runs once for each system, before the rounds. */
+  readonly prepare?: (cluster: DrivenCluster, effort: Effort) => Promise<void>;
   /** Runs one round. */
   readonly measure: (cluster: DrivenCluster, effort: Effort) => Promise<Result>;
 }
@@ -52,14 +56,26 @@ const fullSeconds = 2;
 
 const shortened = (count: number, seconds: number): number => Math.ceil(count * Math.min(1, seconds / fullSeconds));
 
+/** Concurrent puts take other paths, so Node optimizes the code of single puts only after thousands of these. */
+const warmUpPuts = 15_000;
+
+const warmPut: Row = {
+  ...load("warm puts", "put", oneAtATime),
+  async prepare(cluster, { seconds }) {
+    // Overwrite existing keys, so that the later rows find the same number of them.
+    const task = { kind: "fill", keys: shortened(warmUpPuts / 2, seconds), outstanding: 1, valueBytes } as const;
+    for (let half = 0; half < 2; half++) await driveTimed(cluster, task, "leader");
+  },
+};
+
 const fanOut = (watches: number, writers: number, at: At): Row => ({
   what: `watch fan-out, ${watches.toLocaleString("en-US")} watches on 10 connections, puts: ${writers} at a time${atText(at)}`,
   unit: "events/s",
   async measure(cluster, { seconds }) {
     const keys = shortened(2_000, seconds);
     const task = { kind: "fan-out", name: "", clients: 10, outstanding: writers, watches, keys } as const;
-    const { result, cpuUs } = await driveTimed<number>(cluster, task, at);
-    return { value: result, cpuUs: cpuUs / (keys * watches) };
+    const { result, cpuUs } = await driveTimed<{ perSecond: number; ageMs: number }>(cluster, task, at);
+    return { value: result.perSecond, ageMs: result.ageMs, cpuUs: cpuUs / (keys * watches) };
   },
 });
 
@@ -93,6 +109,7 @@ export const etcdApiRows: ReadonlyMap<string, Row> = new Map([
   ["shared-puts", puts(sharedClient)],
   ["separate-puts", puts(separate)],
   ["one-put", puts(oneAtATime)],
+  ["one-warm-put", warmPut],
   ["spread-puts", puts(sharedClient, "all")],
   ["transactions", load("transactions", "transaction", sharedClient)],
   ["shared-gets", gets(sharedClient)],
