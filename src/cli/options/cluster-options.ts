@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { memberMax } from "../../service/wire/configuration-fields.ts";
 import { wrapText } from "../../tools/reports/text/terminal-text.ts";
-import { dataDefault } from "./data-default.ts";
+import { clusterVariable, dataDefault } from "./data-default.ts";
 import { secondsOption, wholeNumber } from "./option-values.ts";
 
 /** The exit codes, as text for --help. `one` describes code 1, which only some commands use. */
@@ -14,8 +14,8 @@ export const exitCodes = (one = ""): string =>
 /** Adds the options that select a cluster. */
 export const addClusterOptions = (command: Command): Command =>
   command
-    .addOption(new Option("--data <DIR>", "the directory that `quorate up` uses").default(dataDefault))
-    .option("--cluster <FILE>", "the cluster file of another cluster")
+    .option("--data <DIR>", `the directory that \`quorate up\` uses (default: "${dataDefault}")`)
+    .option("--cluster <FILE>", `the cluster file of another cluster; ${clusterVariable} can name it too`)
     .option("--user <NAME>", "log in as this user; the password is asked for, or taken from QUORATE_PASSWORD")
     .option("--password-file <FILE>", "take the password of --user from a file")
     .option("--json", "print JSON");

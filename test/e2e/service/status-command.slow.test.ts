@@ -1,6 +1,7 @@
 import { ServiceConnection } from "quorate/client";
-import { afterAll, afterEach, beforeAll, expect, it, vi } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { addressText, type ReplicaReport, readClusterFile } from "../../../src/service/wire/index.ts";
+import { quorateHere } from "../cli/command.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 import { commandAnswer, expectTranscript } from "./transcript.ts";
 
@@ -25,6 +26,7 @@ const reportOf = (member: number) => ({
   divergedAt: null,
   version: "1.2.3",
   stateSize: { entries: 4, bytes: 5 },
+  configuration: { voters: [0, 1, 2], votersOutgoing: [], learners: [] },
   spaceLow: false,
   damageFound: 6,
   syncPendingMs: 1_000,
@@ -44,7 +46,10 @@ it("quorate status answers as in its transcript", async () => {
     const shown =
       request === "status"
         ? answer
-        : answer.replace(/^(test: replica 1 leads\n\n|id {2}.*\n|.* (leader|follower) {2}3 {2}8 {2}0+abc\n)/gm, "");
+        : answer.replace(
+            /^(test: replica 1 leads\n\n|id {2}.*\n|\n4 items, size 5 bytes\nversion 1\.2\.3\n|.* (leader|follower) {2}3 {2}8 {2}0+abc\n)/gm,
+            "",
+          );
     return endpoints.reduce((text, endpoint, id) => text.replaceAll(endpoint, `ADDRESS${id}`), shown);
   });
 });
@@ -53,4 +58,17 @@ it("quorate status --strict exits with 75 while a replica is stopped", async () 
   await local.stopOne(2);
   await expect.poll(() => commandAnswer(local, "status")).toMatch(/! quorate: 1 of 3 replicas unreachable: 2\.\n$/);
   expect(await commandAnswer(local, "status --strict")).toMatch(/\[exit 75\]\n$/);
+});
+
+it("QUORATE_CLUSTER names the cluster file, unless --data or --cluster is given", async () => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  vi.stubEnv("QUORATE_CLUSTER", local.cluster.clusterFile);
+  expect((await quorateHere(["kv", "get", "", "--prefix", "--count"])).stdout).toBe("0\n");
+  expect((await quorateHere(["status", "--data", "elsewhere"])).stderr).toContain("there is no cluster in elsewhere");
+  expect((await quorateHere(["status", "--cluster", "other.json"])).stderr).toContain("other.json");
+  vi.stubEnv("QUORATE_CLUSTER", "missing.json");
+  expect(await quorateHere(["status"])).toMatchObject({
+    status: 64,
+    stderr: expect.stringMatching(/QUORATE_CLUSTER names missing\.json/),
+  });
 });

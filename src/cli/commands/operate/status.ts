@@ -1,11 +1,13 @@
 import type { Command } from "commander";
-import type { NodeId } from "../../../model/index.ts";
+import { majorityOf, type NodeId } from "../../../model/index.ts";
+import { byteSize, counted } from "../../../model/text/numbers.ts";
 import { leaderIn, ServiceConnection } from "../../../service/client/index.ts";
 import { readLocalCluster, waitingText } from "../../../service/server/index.ts";
 import { repairText } from "../../../service/server/replica/repair-text.ts";
 import { addressText, type ReplicaReport, readClusterFile } from "../../../service/wire/index.ts";
 import { exitUnavailable, exitViolated } from "../../../tools/errors/exit-code.ts";
-import { type ClusterFlags, clusterFileOf } from "../../options/cluster-flags.ts";
+import { wrapText } from "../../../tools/reports/text/terminal-text.ts";
+import { type ClusterFlags, clusterFileOf, namedClusterFile } from "../../options/cluster-flags.ts";
 import { addClusterOptions, exitCodes } from "../../options/cluster-options.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { dataDefault } from "../../options/data-default.ts";
@@ -73,13 +75,34 @@ export const status = async (flags: StatusFlags): Promise<number> => {
   if (weakness !== null) complain(`quorate: ${weakness}`);
   for (const { id, waitsFor } of replicas)
     if (waitsFor !== undefined) complain(`quorate: replica ${id} is ${waitingText(waitsFor)}.`);
-  if (leader === null) return exitUnavailable;
+  if (leader === null) {
+    const cause = causeOfNoLeader([...reports.values()].filter((report) => report !== null));
+    if (cause !== null) complain(`quorate: ${cause}`);
+    return exitUnavailable;
+  }
   if (unlike !== null || faulty.length > 0) return exitViolated;
   return flags.strict === true && weakness !== null ? exitUnavailable : 0;
 };
 
+/** Why no leader can be elected, if the replicas that respond show it. */
+const causeOfNoLeader = (reports: readonly ReplicaReport[]): string | null => {
+  // A replica that has lost its log may have lost the latest change of members too.
+  const [known] = reports.toSorted(
+    (one, other) => Number(one.repair === "log") - Number(other.repair === "log") || other.commit - one.commit,
+  );
+  if (known === undefined || known.waitsFor !== undefined) return null;
+  const { voters } = known.configuration;
+  const running = reports.filter(({ member }) => voters.includes(member));
+  const majority = majorityOf(voters.length);
+  if (running.filter(({ repair }) => repair === "log").length >= majority)
+    return "A majority of the voters has lost its log, so the replicas can't repair each other. Restore the last snapshot, or run `quorate recover` for an undamaged replica.";
+  return running.length < majority
+    ? `A leader needs ${majority} of ${counted(voters.length, "voter")}: start those that are down.`
+    : null;
+};
+
 /** Problems of a cluster that still works, but may not survive one more failure. */
-const weaknessOf = (leader: NodeId | null, replicas: readonly ReturnType<typeof rowOf>[]): string | null => {
+const weaknessOf = (leader: NodeId | null, replicas: readonly Row[]): string | null => {
   const missing = replicas.filter(({ pid }) => pid === null).map(({ id }) => id);
   const full = replicas.filter(({ spaceLow }) => spaceLow === true).map(({ id }) => id);
   const behind = replicas.filter(({ behindForSpace }) => behindForSpace === true).map(({ id }) => id);
@@ -99,7 +122,7 @@ const weaknessOf = (leader: NodeId | null, replicas: readonly ReturnType<typeof 
 };
 
 /** The index at which the states of two replicas differ; null if there is none. */
-const unlikeAt = (replicas: readonly ReturnType<typeof rowOf>[]): number | null => {
+const unlikeAt = (replicas: readonly Row[]): number | null => {
   const hashes = new Map<number, string>();
   for (const { hashedAt, stateHash } of replicas) {
     if (hashedAt === null || stateHash === null) continue;
@@ -111,9 +134,11 @@ const unlikeAt = (replicas: readonly ReturnType<typeof rowOf>[]): number | null 
 };
 
 /** The commands that start the replicas of a local cluster; empty for a cluster that is named by its file. */
-const startsOf = ({ cluster, data = dataDefault }: ClusterFlags): ReadonlyMap<NodeId, string> =>
-  cluster === undefined
-    ? new Map([...readLocalCluster(data).replicaFiles].map(([id, path]) => [id, startCommandOf(path)]))
+const startsOf = (flags: ClusterFlags): ReadonlyMap<NodeId, string> =>
+  namedClusterFile(flags) === undefined
+    ? new Map(
+        [...readLocalCluster(flags.data ?? dataDefault).replicaFiles].map(([id, path]) => [id, startCommandOf(path)]),
+      )
     : new Map();
 
 /** One row of the status. Fields of an unreachable replica are null. */
@@ -145,15 +170,41 @@ const rowOf = (id: NodeId, endpoint: string, report: ReplicaReport | null, start
   ...(report === null || report.divergedAt === null ? {} : { divergedAt: report.divergedAt }),
 });
 
+type Row = ReturnType<typeof rowOf>;
+
 /** A replica whose disk is stalled this long cannot report its current role. */
 const diskMsMax = 1_000;
-const roleText = ({ role, syncPendingMs, repair }: ReturnType<typeof rowOf>): string => {
+const roleText = ({ role, syncPendingMs, repair }: Row): string => {
   if ((syncPendingMs ?? 0) > diskMsMax) return "waits for disk";
   return repair === null || role === "leader" ? String(role) : "repairing";
 };
 
-const printTable = (cluster: string, leader: number | null, replicas: readonly ReturnType<typeof rowOf>[]): void => {
-  const { paint } = terminalOf();
+/** The size of the state at the leader, or else at the replica that has applied the most. */
+const sizeText = (leader: NodeId | null, replicas: readonly Row[]): string | null => {
+  const source =
+    replicas.find(({ id }) => id === leader) ??
+    replicas.toSorted((one, other) => (other.applied ?? -1) - (one.applied ?? -1))[0];
+  if (source?.stateSize == null) return null;
+  const { entries, bytes, bytesMax, counts } = source.stateSize;
+  const revision = counts?.["revision"];
+  const quota = bytesMax === undefined ? "" : ` of ${byteSize(bytesMax)} (${Math.floor((100 * bytes) / bytesMax)} %)`;
+  const content =
+    revision === undefined ? counted(entries, "item") : `${counted(entries, "key")}, revision ${revision}`;
+  return `${content}, size ${byteSize(bytes)}${quota}`;
+};
+
+const versionText = (replicas: readonly Row[]): string | null => {
+  const idsOf = new Map<string, NodeId[]>();
+  for (const { id, pid, version } of replicas)
+    if (pid !== null) idsOf.set(version ?? "0.1.0", [...(idsOf.get(version ?? "0.1.0") ?? []), id]);
+  const parts = [...idsOf].map(([version, ids]) =>
+    idsOf.size === 1 ? version : `${version} (${ids.length === 1 ? "replica" : "replicas"} ${ids.join(", ")})`,
+  );
+  return parts.length === 0 ? null : `version ${parts.join(", ")}`;
+};
+
+const printTable = (cluster: string, leader: number | null, replicas: readonly Row[]): void => {
+  const { paint, width } = terminalOf();
   const head = ["id", "endpoint", "pid", "role", "term", "applied", "state hash"];
   const rows = replicas.map((row) =>
     row.pid === null
@@ -168,6 +219,8 @@ const printTable = (cluster: string, leader: number | null, replicas: readonly R
       .trimEnd();
   print(`${paint(cluster, "bold")}: ${leader === null ? "no leader" : `replica ${leader} leads`}\n\n`);
   print(`${paint(lineOf(head), "dim")}\n${rows.map(lineOf).join("\n")}\n`);
+  const summary = [sizeText(leader, replicas), versionText(replicas)].filter((line) => line !== null);
+  if (summary.length > 0) print(`\n${summary.map((line) => wrapText(line, width)).join("\n")}\n`);
   for (const { id, divergedAt } of replicas)
     if (divergedAt !== undefined)
       print(
@@ -178,7 +231,7 @@ const printTable = (cluster: string, leader: number | null, replicas: readonly R
 export const declareStatus = (command: Command, finish: Finish): void => {
   addClusterOptions(command)
     .description(
-      "Shows the leader, the progress of each replica, and the hash of its state. Hashes are comparable only at the same log index, so the command waits briefly until the replicas have reached the same one.",
+      "Shows the leader, the size of the store, and the progress, version and state hash of each replica. Hashes are comparable only at the same log index, so the command waits briefly until the replicas have reached the same one.",
     )
     .option("--strict", "also exit with 75 if a replica is unreachable, under repair, or short of disk space")
     .addHelpText("after", exitCodes("the states of replicas differ"))

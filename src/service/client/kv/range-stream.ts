@@ -19,7 +19,7 @@ export class RangeBrokenError extends Error {
 }
 
 /** Keys to read in ascending order. */
-type StreamedRange = Keys & Pick<RangeRequest, "limit" | "revision">;
+type StreamedRange = Keys & Pick<RangeRequest, "limit" | "revision" | "keysOnly">;
 
 /** Some keys of a range. */
 export interface RangePart {

@@ -36,6 +36,8 @@ export interface PutFlags extends KeyValueFlags {
 /** Options of `quorate kv get`. */
 export interface GetFlags extends KeyValueFlags {
   readonly revision?: number;
+  readonly keysOnly?: boolean;
+  readonly count?: boolean;
   readonly raw?: boolean;
   readonly out?: string;
 }
@@ -91,9 +93,9 @@ const indented = (value: object, depth: number): string =>
 class EntriesJson {
   #count = 0;
 
-  piece(entries: readonly Entry[]): string {
+  piece(entries: readonly object[]): string {
     return entries
-      .map((entry) => `${this.#count++ === 0 ? '{\n  "entries": [\n    ' : ",\n    "}${indented(entryJson(entry), 2)}`)
+      .map((entry) => `${this.#count++ === 0 ? '{\n  "entries": [\n    ' : ",\n    "}${indented(entry, 2)}`)
       .join("");
   }
 
@@ -105,20 +107,33 @@ class EntriesJson {
 const tab = Buffer.from("\t");
 const newline = Buffer.from("\n");
 
+const withoutValue = (entry: Entry): object =>
+  Object.fromEntries(Object.entries(entryJson(entry)).filter(([name]) => !name.startsWith("value")));
+
+const countKeys = async (client: KeyValueClient, prefix: string, flags: GetFlags): Promise<number> => {
+  const options = { countOnly: true, consistency: consistencyOf(flags), revision: flags.revision ?? 0 };
+  const { count } = await client.range({ prefix }, options);
+  if (flags.json === true) printJson({ count });
+  else print(`${count}\n`);
+  return 0;
+};
+
 /** Lists all keys with a prefix at one revision, in bounded memory. */
 const listKeys = async (client: KeyValueClient, prefix: string, flags: GetFlags): Promise<number> => {
-  const { revision } = flags;
+  const { revision, keysOnly = false } = flags;
   // This request enables reads at old revisions, or fails with the reason why the cluster can't serve them.
   if (revision !== undefined) await client.range(prefix || "\0", { revision, countOnly: true });
   const request = {
     ...prefixKeys(bytesOf(Buffer.from(prefix))),
     limit: flags.limit ?? 0,
+    ...(keysOnly && { keysOnly }),
     ...(revision === undefined ? {} : { revision }),
   };
   const json = flags.json === true ? new EntriesJson() : null;
   for await (const { entries } of streamRange(client, request, consistencyOf(flags))) {
     await standardOutput.write(
-      json?.piece(entries) ?? Buffer.concat(entries.flatMap(({ key, value }) => [key, tab, value, newline])),
+      json?.piece(entries.map(keysOnly ? withoutValue : entryJson)) ??
+        Buffer.concat(entries.flatMap(({ key, value }) => (keysOnly ? [key, newline] : [key, tab, value, newline]))),
     );
   }
   if (json !== null) await standardOutput.write(json.end());
@@ -143,7 +158,10 @@ export const get = async (key: string, flags: GetFlags): Promise<number> => {
   const isRaw = flags.raw === true || flags.out !== undefined;
   if (isRaw && (flags.prefix === true || flags.json === true))
     throw usage("--raw and --out write the bytes of a single value: leave out --prefix and --json");
+  if ((flags.keysOnly === true || flags.count === true) && flags.prefix !== true)
+    throw usage('--keys-only and --count need --prefix. For all keys, give an empty KEY: quorate kv get "" --prefix');
   return withClient(flags, async (client) => {
+    if (flags.count === true) return countKeys(client, key, flags);
     if (flags.prefix === true) return listKeys(client, key, flags);
     if (isRaw) return getRaw(client, key, flags);
     const entry = await read(client, key, flags);
@@ -233,6 +251,8 @@ export const declareKeyValue = (kv: Command, finish: Finish): void => {
   addClusterOptions(kv.command("get").summary("print the value of a key").argument("<KEY>"))
     .option("--serializable", "read from one replica only; the result may be stale")
     .option("--prefix", "list all keys that begin with KEY, with their values")
+    .option("--keys-only", "with --prefix: leave out the values")
+    .addOption(new Option("--count", "with --prefix: print only the number of keys").conflicts(["limit", "keysOnly"]))
     .addOption(new Option("--limit <N>", "list at most N keys").argParser(wholeNumber(1, 1e9)))
     .option("--revision <N>", "read the store as it was at this revision", positiveOption)
     .option("--raw", "print only the bytes of the value, without a newline")
