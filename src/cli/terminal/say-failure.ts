@@ -16,18 +16,22 @@ export const commandFailureOf = (thrown: unknown): Failure => {
   return { ...failureOf(thrown), ...(code === "OPERATOR" && isAccessRefusal(why) && { exitCode: exitUsage }) };
 };
 
-/**
- * Prints an error to stderr as one sentence. For an internal error, also asks for a report and prints the details that
- * it needs. Returns the exit code.
- */
-export const sayFailure = (thrown: unknown): number => {
+/** An error as one sentence. For an internal error, also a request to report it, and the details that a report needs. */
+export const failureLines = (thrown: unknown): { readonly exitCode: number; readonly lines: readonly string[] } => {
   const { exitCode, message, at } = commandFailureOf(thrown);
-  complain(`quorate: ${asSentence(message)}`);
-  if (exitCode !== exitFault) return exitCode;
   const where = at === undefined ? "" : ` at ${at},`;
-  complain("This is an internal error of quorate. Please report it with the command that you ran and this line:");
-  process.stderr.write(
-    `quorate ${packageVersion},${where} Node ${process.versions.node}, ${process.platform}-${process.arch}\n`,
-  );
+  const report = [
+    "This is an internal error of quorate. Please report it with the command that you ran and this line:",
+    `quorate ${packageVersion},${where} Node ${process.versions.node}, ${process.platform}-${process.arch}`,
+  ];
+  return { exitCode, lines: [`quorate: ${asSentence(message)}`, ...(exitCode === exitFault ? report : [])] };
+};
+
+/** Prints an error to stderr, and returns the exit code. */
+export const sayFailure = (thrown: unknown): number => {
+  const { exitCode, lines } = failureLines(thrown);
+  for (const line of lines.slice(0, 2)) complain(line);
+  // The details are not wrapped, so that they can be copied.
+  for (const line of lines.slice(2)) process.stderr.write(`${line}\n`);
   return exitCode;
 };

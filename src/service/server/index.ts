@@ -6,7 +6,7 @@ export * from "./local-cluster/free-ports.ts";
 export * from "./local-cluster/local-cluster.ts";
 export * from "./local-cluster/renew-certificates.ts";
 export { pbftStack } from "./pbft/pbft-stack.ts";
-export * from "./replica/event-text.ts";
+export { accessWithoutTlsText, eventText } from "./replica/event-text.ts";
 export type { ReplicaEvent } from "./replica/replica-event.ts";
 export type * from "./replica/replica-options.ts";
 export { withOverrides } from "./replica/replica-overrides.ts";

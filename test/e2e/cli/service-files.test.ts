@@ -40,7 +40,7 @@ const runAndStop = async ([program = "", ...rest]: readonly string[]): Promise<n
   const words = args.map((word) => word.replace("/etc/quorate/replica.json", file));
   expect(words).toContain(file);
   const child = spawn(process.execPath, [...replicaNodeOptions, join(root, inPackage), ...words], {
-    stdio: ["ignore", "pipe", "inherit"],
+    stdio: ["ignore", "pipe", "ignore"],
   });
   const ended = new Promise<number | null>((resolve) => void child.once("exit", resolve));
   child.stdout.setEncoding("utf8").on("data", (text: string) => {

@@ -16,7 +16,7 @@ const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true }));
 afterEach(() => void vi.useRealTimers());
 
-/** Runs `quorate serve` with these config fields, and returns its exit code and stderr. */
+/** Runs `quorate serve` with these config fields, and returns its exit code and its last line, without time and level. */
 const refusalOf = async (fields: object, peer = "127.0.0.1:0"): Promise<readonly [number | null, string]> => {
   const file = join(folder, "replica.json");
   const members = [{ id: 0, peer, client: "127.0.0.1:0" }];
@@ -26,7 +26,7 @@ const refusalOf = async (fields: object, peer = "127.0.0.1:0"): Promise<readonly
     JSON.stringify({ format: 1, cluster: "orders", member: 0, directory: "data", members, security, ...fields }),
   );
   const { status, stderr } = await quorateHere(["serve", "--config", file]);
-  return [status, stderr];
+  return [status, stderr.replace(/^.*\dZ ERROR /s, "")];
 };
 
 describe("a replica that cannot start yet exits with 75 and names the cause and the remedy", () => {

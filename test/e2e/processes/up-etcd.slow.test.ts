@@ -16,7 +16,7 @@ const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** A replica warns of a slow disk and of little memory. */
-const withoutWarnings = (output: string): string => output.replace(/^replica \d: .*\n/gm, "");
+const withoutWarnings = (output: string): string => output.replace(/^\S+Z \w+ +replica \d: .*\n/gm, "");
 
 /** Runs `quorate up` until it is disposed. Resolves once its output ends with `last`. */
 const up = async (last: string, ...args: readonly string[]) => {

@@ -73,6 +73,6 @@ describe("the certificate of a client", () => {
       return event?.kind === "client refused" ? event.error.message : undefined;
     };
     await eventually("the replica says why", () => refused() !== undefined);
-    expect(refused()).toBe("its certificate was issued by another CA");
+    expect(refused()).toMatch(/^its certificate was issued by another CA \(from 127\.0\.0\.1:\d+\)$/);
   });
 });

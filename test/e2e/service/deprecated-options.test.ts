@@ -77,7 +77,11 @@ describe("deprecated options", () => {
     });
     const [peers, replica] = [vi.fn((bound) => bound), vi.fn((bound) => bound)];
     const config = replicaFiles.get(0)!;
-    await using _server = await serve(replicate(keyValueMachine()), { config, pbft: { peers, replica } });
+    await using _server = await serve(replicate(keyValueMachine()), {
+      config,
+      pbft: { peers, replica },
+      onEvent: () => undefined,
+    });
     expect(peers).toHaveBeenCalledOnce();
     expect(replica.mock.calls).toMatchObject([[{ module: { name: "PBFT replica" } }]]);
   });

@@ -4,7 +4,7 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { afterAll, describe, expect, it, vi } from "vitest";
+import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { replicate } from "../../../src/course/service-scenarios/replication/replicate.ts";
 import { KeyValueClient, readClusterFile, ServiceConnection } from "../../../src/entries/client.ts";
 import {
@@ -38,29 +38,35 @@ const clusterOf = (name: string, replicas = 1) =>
   makeLocalCluster({ directory: join(folder, name), cluster: "test", replicas, open: true });
 
 describe("serve", () => {
+  let written = "";
+  beforeEach(() => {
+    written = "";
+    vi.spyOn(process.stderr, "write").mockImplementation((text) => {
+      written += String(text);
+      return true;
+    });
+  });
+  afterEach(() => void vi.restoreAllMocks());
+
   it("reports state machine errors on stderr, or to onEvent if it is given", async () => {
     const { replicaFiles, clusterFile } = await clusterOf("reports");
     const config = replicaFiles.get(0)!;
-    const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
-    const written = (): string => stderr.mock.calls.map(([text]) => String(text)).join("");
-    try {
-      await using client = await ServiceConnection.open<number | string, number, null, number>({
-        cluster: clusterFile,
-      });
-      {
-        await using _server = await serve(counter(), { config });
-        await expect(client.execute("one")).rejects.toMatchObject({ why: "machine failed" });
-        expect(written()).toMatch(/^replica 0: the state machine failed: a number was expected \(at .*\)\n$/m);
-      }
-      stderr.mockClear();
-      const kinds: string[] = [];
-      await using _server = await serve(counter(), { config, onEvent: ({ kind }) => kinds.push(kind) });
+    await using client = await ServiceConnection.open<number | string, number, null, number>({
+      cluster: clusterFile,
+    });
+    {
+      await using _server = await serve(counter(), { config });
       await expect(client.execute("one")).rejects.toMatchObject({ why: "machine failed" });
-      expect(kinds).toContain("machine failed");
-      expect(written()).toBe("");
-    } finally {
-      stderr.mockRestore();
+      expect(written).toMatch(
+        /^\d{4}-\S+Z ERROR replica 0: the state machine failed: a number was expected \(at .*\)\n$/m,
+      );
     }
+    written = "";
+    const kinds: string[] = [];
+    await using _server = await serve(counter(), { config, onEvent: ({ kind }) => kinds.push(kind) });
+    await expect(client.execute("one")).rejects.toMatchObject({ why: "machine failed" });
+    expect(kinds).toContain("machine failed");
+    expect(written).toBe("");
   });
 
   it("prints the alarm when replicas diverge", async () => {
@@ -78,20 +84,15 @@ describe("serve", () => {
       },
       { hashEvery: 2 },
     );
-    const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
-    const isAlarm = (): boolean => stderr.mock.calls.some(([text]) => /ALARM: the state of replica/.test(String(text)));
-    try {
-      const servers = await Promise.all([...replicaFiles.values()].map((config) => serve(dice, { config })));
-      await using client = await ServiceConnection.open<null, number, null, number>({ cluster: clusterFile });
-      while (!isAlarm()) {
-        await client.execute(null);
-        await sleep(5);
-      }
-      expect(isAlarm()).toBe(true);
-      await Promise.all(servers.map((server) => server.close()));
-    } finally {
-      stderr.mockRestore();
+    const isAlarm = (): boolean => /ERROR replica \d: ALARM: the state of replica/.test(written);
+    const servers = await Promise.all([...replicaFiles.values()].map((config) => serve(dice, { config })));
+    await using client = await ServiceConnection.open<null, number, null, number>({ cluster: clusterFile });
+    while (!isAlarm()) {
+      await client.execute(null);
+      await sleep(5);
     }
+    expect(isAlarm()).toBe(true);
+    await Promise.all(servers.map((server) => server.close()));
   });
 
   it.each(["peer", "client", "admin"] as const)("can be retried after its %s port was taken", async (kind) => {

@@ -28,7 +28,7 @@ const warningsOf = async (run: () => unknown): Promise<unknown[]> => {
 const serveWith = async (options: object): Promise<void> => {
   await using local = await LocalReplicas.start({ replicas: 1, only: [] });
   const config = readReplicaConfiguration(local.cluster.replicaFiles.get(0)!);
-  await (await serve(replicatedService(keyValueMachine()), { config, ...options })).close();
+  await (await serve(replicatedService(keyValueMachine()), { config, onEvent: () => undefined, ...options })).close();
 };
 
 it.each<[string, object, string, (options: never) => unknown]>([

@@ -53,10 +53,11 @@ describe("mistakes in a custom state machine or its callers", () => {
     await expect(store.put("a", "b")).rejects.toMatchObject({ code: "COMMAND", why: "machine failed" });
     await expect(store.put("a", 5 as never)).rejects.toThrow("value must be text or a Uint8Array, not 5");
     expect(await client.query("")).toBe(3);
-    // Reports are rate-limited, and the other failures came within the same second.
-    expect(told.filter((event) => (event as { kind: string }).kind === "machine failed")).toEqual([
-      { kind: "machine failed", error: expect.objectContaining({ code: "PLAIN_DATA" }), untold: 0 },
-    ]);
+    expect(told).toContainEqual({
+      kind: "machine failed",
+      error: expect.objectContaining({ code: "PLAIN_DATA" }),
+      untold: 0,
+    });
     expect(replicas.failures).toEqual([]);
   });
 

@@ -1,20 +1,16 @@
 import { closeSync, openSync } from "node:fs";
 import type { Command } from "commander";
 import { shellWord } from "../../../service/host/shell-word.ts";
-import {
-  eventText,
-  ReplicaServer,
-  type ReplicaServerOptions,
-  readReplicaConfiguration,
-} from "../../../service/server/index.ts";
+import { ReplicaServer, type ReplicaServerOptions, readReplicaConfiguration } from "../../../service/server/index.ts";
+import { logEventsOf, writeLine } from "../../../service/server/log/log-line.ts";
 import { addressText } from "../../../service/wire/index.ts";
 import { usage } from "../../../tools/errors/cli-error.ts";
 import { exitCodes } from "../../options/cluster-options.ts";
 import { deprecatedAlias, type Finish } from "../../options/common-options.ts";
 import { retentionOption, withRetention } from "../../options/retention-option.ts";
 import { StopRequest } from "../../process/stop-request.ts";
-import { sayFailure } from "../../terminal/say-failure.ts";
-import { complain, print } from "../../terminal/terminal.ts";
+import { failureLines } from "../../terminal/say-failure.ts";
+import { print } from "../../terminal/terminal.ts";
 import { loadService } from "./load-machine.ts";
 import { startCommandOf } from "./start-command.ts";
 
@@ -40,6 +36,13 @@ const isTerminalClosed = (hadTerminal: boolean): boolean => {
   }
 };
 
+/** Logs an error, and returns its exit code. */
+const logFailure = (thrown: unknown): number => {
+  const { exitCode, lines } = failureLines(thrown);
+  for (const line of lines) writeLine("error", line);
+  return exitCode;
+};
+
 /** Runs a replica until `stop` is received or it fails. Returns the exit code. */
 const runReplica = async (
   options: Pick<ReplicaServerOptions, "configuration" | "service" | "start" | "founds">,
@@ -57,10 +60,7 @@ const runReplica = async (
     const server = await ReplicaServer.start({
       ...options,
       signal: starting.signal,
-      onEvent: (event) => {
-        const text = eventText(event);
-        if (text !== null) complain(`replica ${configuration.member}: ${text}`);
-      },
+      onEvent: logEventsOf(configuration.member),
       onFailure,
     });
     print(
@@ -68,11 +68,13 @@ const runReplica = async (
     );
     onStart(server);
     // The exit code tells a supervisor whether a restart can help.
-    const exitCode = await Promise.race([stop.received.then(() => 0), failed.then(sayFailure)]);
+    const exitCode = await Promise.race([stop.received.then(() => 0), failed.then(logFailure)]);
+    if (exitCode !== 0)
+      writeLine("error", `replica ${configuration.member}: has failed, and exits with code ${exitCode}`);
     await server.close();
     return exitCode;
   } catch (error) {
-    return error === starting.signal.reason ? 0 : sayFailure(error);
+    return error === starting.signal.reason ? 0 : logFailure(error);
   }
 };
 
@@ -87,7 +89,7 @@ export const serve = async (flags: ServeFlags): Promise<number> => {
   const onHangUp = (): void => {
     if (isTerminalClosed(hadTerminal)) stop.request();
     else if (server === null) isReloadPending = true;
-    else server.reloadCertificates().catch(sayFailure);
+    else server.reloadCertificates().catch(logFailure);
   };
   process.on("SIGHUP", onHangUp);
   try {

@@ -37,6 +37,7 @@ import { loadService } from "./load-machine.ts";
 import { ReplicaProcesses } from "./replica-processes.ts";
 import { startCommandOf } from "./start-command.ts";
 import { checkServesEtcd, etcdctlLines, etcdEndpointsOf, etcdModeOf, etcdOption } from "./up-etcd.ts";
+import { shownLine, type UpPhase } from "./up-lines.ts";
 
 /** Options of `quorate up`. */
 export interface UpFlags {
@@ -261,10 +262,11 @@ const upJson = (
 };
 
 /** The replicas of a cluster as child processes. Their messages go to stderr. */
-const processesOf = ({ replicaFiles }: LocalCluster, restarts: boolean): ReplicaProcesses =>
+const processesOf = ({ replicaFiles }: LocalCluster, restarts: boolean, phase: () => UpPhase): ReplicaProcesses =>
   new ReplicaProcesses(replicaFiles, restarts, {
     onLine: (_id, line) => {
-      if (!/^replica \d+ of .* serves clients/.test(line)) complain(line);
+      const shown = shownLine(line, phase(), process.stderr.isTTY === true);
+      if (shown !== null) complain(shown);
     },
     onEnd: (id, how, isStartedAgain) => {
       const again = isStartedAgain
@@ -318,7 +320,8 @@ const serveStudio = async ({ json }: UpFlags): Promise<Server> => {
 
 /** Runs the replicas of a cluster until it receives a request to stop. */
 const run = async (cluster: LocalCluster, flags: UpFlags): Promise<number> => {
-  const processes = processesOf(cluster, flags.restart === true);
+  let phase: UpPhase = "starting";
+  const processes = processesOf(cluster, flags.restart === true, () => phase);
   using stop = new StopRequest(stopSignals);
   let studio: Server | undefined;
   // The timer also keeps this process alive when every replica was killed and restarted by hand.
@@ -330,11 +333,13 @@ const run = async (cluster: LocalCluster, flags: UpFlags): Promise<number> => {
       complain("quorate: the replicas elected no leader; see their messages above.");
       return exitUnavailable;
     }
+    phase = "running";
     studio = flags.studio === true ? await serveStudio(flags) : undefined;
     await stop.received;
     if (flags.json !== true) print("\nstopping\n");
     return 0;
   } finally {
+    phase = "stopping";
     clearInterval(daily);
     studio?.closeAllConnections();
     studio?.close();

@@ -3,7 +3,7 @@ import type { HostRecords } from "../directory/host-records.ts";
 import { DirectoryRefusedError, type RefusalReason } from "../errors.ts";
 import type { FoundingOptions, HostEvent } from "../node-host-options.ts";
 import type { DirectoryInfo } from "../transport/directory-info.ts";
-import { RepeatLimiter } from "../transport/repeat-limiter.ts";
+import { RepeatSummary } from "../transport/repeat-summary.ts";
 import type { DirectoryGate } from "../transport/transport-options.ts";
 import type { Hello, Refusal } from "../transport/wire.ts";
 import {
@@ -61,7 +61,7 @@ const otherDirectoryText = (self: NodeId, peer: NodeId, known: string, actual: s
 export class FoundingGate implements DirectoryGate {
   readonly #options: FoundingGateOptions;
   readonly #reached = new Map<NodeId, ReachedVoter & { readonly since: number }>();
-  readonly #texts = new RepeatLimiter();
+  readonly #reminders = new RepeatSummary<null>(1, () => this.#remind());
   #record: FoundingRecord | null;
   #missing: readonly NodeId[] | null = null;
   #watch: NodeJS.Timeout | null = null;
@@ -98,7 +98,7 @@ export class FoundingGate implements DirectoryGate {
       if (waitedMs > missingVotersMs) this.#hasWaited = true;
       void this.#step();
       const missing = this.#missing ?? [];
-      if (waitedMs > reportAfterMs && missing.length > 0 && this.#texts.allows(missing.join())) this.#report(missing);
+      if (waitedMs > reportAfterMs && missing.length > 0) this.#reminders.add(missing.join(), null);
     }, checkMs).unref();
   }
 
@@ -206,8 +206,9 @@ export class FoundingGate implements DirectoryGate {
     onFounded();
   }
 
-  #report(missing: readonly NodeId[]): void {
-    this.#options.onEvent({ kind: "founding waits", missing });
+  #remind(): void {
+    const missing = this.#missing ?? [];
+    if (missing.length > 0 && !this.#isOver) this.#options.onEvent({ kind: "founding waits", missing });
   }
 
   #refuse(peer: NodeId, why: "other directory" | "no voter"): void {

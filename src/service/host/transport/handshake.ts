@@ -28,11 +28,14 @@ export const removedRefusal = (peer: NodeId): Refusal => ({
   message: `member ${peer} was removed from this cluster`,
 });
 
+/** `incoming` is the connection, if the other side has opened it. */
+export type RefusalListener = (error: HandshakeError, incoming?: Socket) => void;
+
 export interface HandshakeEvents {
   /** Both sides have accepted each other. Returns the session that receives the later frames. */
   readonly onAccepted: (socket: Socket, splitter: FrameSplitter, hello: Hello) => PeerSession;
   /** One side refused the other, or the peer sent a malformed frame. */
-  readonly onRefused: (error: HandshakeError) => void;
+  readonly onRefused: RefusalListener;
 }
 
 /** The progress of an outgoing handshake. */
@@ -132,8 +135,10 @@ export class Handshake {
         splitter.push(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length), onFrame);
       } catch (error) {
         splitter.stop();
-        if (error instanceof HandshakeError) this.#events.onRefused(error);
-        else if (error instanceof FrameError) this.#events.onRefused(new HandshakeError("protocol", error.message));
+        const incoming = expected === null ? socket : undefined;
+        if (error instanceof HandshakeError) this.#events.onRefused(error, incoming);
+        else if (error instanceof FrameError)
+          this.#events.onRefused(new HandshakeError("protocol", error.message), incoming);
         else throw error;
         // If a refusal is still being sent, keep the socket open for it.
         if (session !== null || !socket.writableEnded) end();

@@ -4,7 +4,7 @@ import { createServer as createTlsServer, TLSSocket, type Server as TlsServer } 
 import type { Address } from "../address.ts";
 import { HandshakeError } from "../errors.ts";
 import type { Credentials } from "../tls/credentials.ts";
-import type { Handshake } from "./handshake.ts";
+import type { Handshake, RefusalListener } from "./handshake.ts";
 import { handshakeFailureText } from "./handshake-failure.ts";
 import { listenErrorOf } from "./listen-error.ts";
 import { PendingConnections } from "./pending-connections.ts";
@@ -16,7 +16,7 @@ export class PeerListener {
   readonly #pending: PendingConnections;
   readonly #server: Server;
 
-  constructor(options: TransportOptions, handshake: Handshake, onRefused: (error: HandshakeError) => void) {
+  constructor(options: TransportOptions, handshake: Handshake, onRefused: RefusalListener) {
     this.#handshake = handshake;
     this.#pending = new PendingConnections(options.limits, onRefused);
     this.#server = this.#makeServer(options, onRefused);
@@ -46,7 +46,7 @@ export class PeerListener {
     if (this.#server.listening) await once(this.#server.close(), "close");
   }
 
-  #makeServer({ credentials, limits }: TransportOptions, onRefused: (error: HandshakeError) => void): Server {
+  #makeServer({ credentials, limits }: TransportOptions, onRefused: RefusalListener): Server {
     const accept = (socket: Socket): void => this.#accept(socket);
     if (credentials === null) return createServer({ noDelay: true }, accept);
     const server = createTlsServer(
@@ -62,7 +62,7 @@ export class PeerListener {
     );
     server.on("tlsClientError", (cause, socket) => {
       const text = `a connection${socket.remoteAddress === undefined ? "" : ` from ${socket.remoteAddress}`} was refused: ${handshakeFailureText(cause, socket)}`;
-      onRefused(new HandshakeError("certificate", text));
+      onRefused(new HandshakeError("certificate", text), socket);
     });
     // A connection counts even before its TLS handshake.
     server.on("connection", (socket: Socket) => this.#pending.admit(socket));

@@ -59,6 +59,8 @@ export class PeerSession {
   readonly number: number;
   isOver = false;
   lastReceivedMs: number;
+  /** The length of the silence that has ended the session, if one has. */
+  silentMs: number | null = null;
   readonly #socket: Socket;
   readonly #splitter: FrameSplitter;
   readonly #listener: SessionListener;
@@ -133,7 +135,10 @@ export class PeerSession {
 
   /** Sends a heartbeat on a quiet session, or ends it after too long a silence. */
   checkLiveness(now: number): void {
-    if (now - this.lastReceivedMs > this.#limits.silenceMsMax) return this.end();
+    if (now - this.lastReceivedMs > this.#limits.silenceMsMax) {
+      this.silentMs = now - this.lastReceivedMs;
+      return this.end();
+    }
     if (!this.#hasSent) {
       this.#countWrite(heartbeatFrame.length);
       this.#socket.write(heartbeatFrame);

@@ -3,6 +3,7 @@ import { descriptorShortage } from "../descriptors.ts";
 import { HandshakeError } from "../errors.ts";
 import type { TransportLimits } from "../node-host-options.ts";
 import { timerMs } from "../timers/timer-limit.ts";
+import type { RefusalListener } from "./handshake.ts";
 
 /** Identifies a connection, also after TLS was added to it. */
 const keyOf = ({ remoteAddress, remotePort }: Socket): string => `${remoteAddress} ${remotePort}`;
@@ -10,10 +11,10 @@ const keyOf = ({ remoteAddress, remotePort }: Socket): string => `${remoteAddres
 /** Limits the number and duration of connections that are not identified yet. */
 export class PendingConnections {
   readonly #limits: TransportLimits;
-  readonly #refused: (error: HandshakeError) => void;
+  readonly #refused: RefusalListener;
   readonly #sockets = new Map<string, { readonly socket: Socket; readonly identified: () => void }>();
 
-  constructor(limits: TransportLimits, refused: (error: HandshakeError) => void) {
+  constructor(limits: TransportLimits, refused: RefusalListener) {
     this.#limits = limits;
     this.#refused = refused;
   }
@@ -26,13 +27,16 @@ export class PendingConnections {
         ? `more than ${strangersMax} connections are waiting to identify themselves`
         : descriptorShortage(socket, "peer");
     if (why !== null) {
+      this.#refused(new HandshakeError("full", why), socket);
       socket.destroy();
-      this.#refused(new HandshakeError("full", why));
       return false;
     }
     const key = keyOf(socket);
     const timer = setTimeout(() => {
-      this.#refused(new HandshakeError("timeout", `a connection did not identify itself within ${handshakeMsMax} ms`));
+      this.#refused(
+        new HandshakeError("timeout", `a connection did not identify itself within ${handshakeMsMax} ms`),
+        socket,
+      );
       socket.destroy();
     }, timerMs(handshakeMsMax));
     const identified = (): void => {

@@ -4,7 +4,17 @@ import type { HostObserver } from "../host-observer.ts";
 import type { HostEvent, TransportLimits } from "../node-host-options.ts";
 import type { Credentials } from "../tls/credentials.ts";
 import type { DirectoryInfo } from "./directory-info.ts";
+import type { Repeats } from "./repeat-summary.ts";
 import type { Hello, Refusal } from "./wire.ts";
+
+/** An event of the host, with the details that only a replica's log uses. */
+export type TransportEvent = HostEvent & {
+  readonly repeats?: Repeats;
+  /** A session was ended because nothing had arrived for this long. */
+  readonly silentMs?: number;
+  /** The other end of a refused connection, if it has connected to this node. */
+  readonly address?: string;
+};
 
 /** Options of a `Transport`. */
 export interface TransportOptions {
@@ -26,7 +36,7 @@ export interface TransportOptions {
   readonly observer?: Omit<HostObserver, "onSync"> | undefined;
   readonly onMessage: (from: NodeId, channel: number, keys: readonly number[] | null, body: unknown) => void;
   readonly onSession: (kind: "opened" | "ended", peer: NodeId, session: number) => void;
-  readonly onEvent: (event: HostEvent) => void;
+  readonly onEvent: (event: TransportEvent) => void;
 }
 
 /** Decides by the data directories of both nodes whether a connection becomes a session. */

@@ -16,6 +16,7 @@ import { type IssuedCertificates, issueCertificates } from "../tls/issue-certifi
 import { featureNames } from "./features.ts";
 import { introductionsIn, introductionsOf, logged, type MemberOptions, withIntroduced } from "./introductions.ts";
 import { Transport } from "./transport.ts";
+import type { TransportEvent } from "./transport-options.ts";
 import { greetingOf, type Hello } from "./wire.ts";
 
 const limits: TransportLimits = {
@@ -359,16 +360,18 @@ describe("connections before the handshake", () => {
     expect(refusals(seen).sort()).toEqual(["full", "timeout", "timeout", "timeout"]);
   });
 
-  it("every refused connection is counted, but the events about them are rate-limited", async () => {
+  it("every refused connection is counted, and the events about them are summarized", async () => {
     const { transport, seen, call } = await listening();
-    const started = performance.now();
     for (let count = 0; count < 60; count++) {
       const socket = await call(helloFrom(7, 1, 0));
       if (!socket.closed) await once(socket, "close");
     }
     expect(transport.counts.connectionsRefused).toBe(60);
-    const seconds = Math.ceil((performance.now() - started) / 1_000);
-    expect(refusals(seen).length).toBeLessThanOrEqual(20 * (seconds + 1));
+    await transport.close(false);
+    const events = seen.events as readonly TransportEvent[];
+    expect(events.length).toBeLessThan(10);
+    expect(events.reduce((sum, { repeats }) => sum + (repeats?.count ?? 1), 0)).toBe(60);
+    expect(events.at(-1)!.address).toMatch(/^127\.0\.0\.1:\d+$/);
   });
 
   it("a malformed frame ends the session without delivering a message", async () => {

@@ -12,12 +12,24 @@ import { type Introduction, introductionsOf, logged, type MemberOptions, withInt
 import { PeerDialer } from "./peer-dialer.ts";
 import { PeerListener } from "./peer-listener.ts";
 import { PeerSession, type TransportCounts } from "./peer-session.ts";
-import { RefusalLog } from "./refusal-log.ts";
-import { RepeatLimiter } from "./repeat-limiter.ts";
-import type { TransportOptions } from "./transport-options.ts";
+import { remoteAddressOf, withAddress, withoutPort } from "./remote-address.ts";
+import { RepeatSummary } from "./repeat-summary.ts";
+import type { TransportEvent, TransportOptions } from "./transport-options.ts";
 import { type Hello, introductionsChannel } from "./wire.ts";
 
 const closeMsMax = 1_000;
+/** How often the same refusal is reported before it is summarized. */
+const reportsMax = 5;
+
+/** Reasons that persist until an operator intervenes. */
+const lastingReasons: ReadonlySet<string> = new Set([
+  "cluster",
+  "member",
+  "certificate",
+  "directory",
+  "older copy",
+  "removed",
+]);
 
 /**
  * The sessions of a node: one connection to each member, opened by the member with the lower id. A session lasts as
@@ -48,15 +60,17 @@ export class Transport {
   /** The latest list of each member. */
   readonly #introduced = new Map<NodeId, readonly Introduction[]>();
   #credentials: Credentials | null;
-  readonly #refusals: RefusalLog;
-  readonly #tooLarge = new RepeatLimiter();
+  /** The latest lasting refusal for each member that is not connected, by either side. */
+  readonly #refusals = new Map<NodeId, string>();
+  readonly #reports = new RepeatSummary<TransportEvent>(reportsMax, (event, repeats) =>
+    this.#options.onEvent(repeats === undefined ? event : { ...event, repeats }),
+  );
   #closed = false;
 
   constructor(options: TransportOptions) {
     this.#options = options;
     this.#credentials = options.credentials;
-    this.#refusals = new RefusalLog((error) => options.onEvent({ kind: "connection refused", error }));
-    const onRefused = (error: HandshakeError): void => this.#refused(error);
+    const onRefused = (error: HandshakeError, incoming?: Socket): void => this.#refused(error, incoming);
     this.#handshake = new Handshake(options, this.counts, {
       onAccepted: (socket, splitter, hello) => this.#open(socket, splitter, hello),
       onRefused,
@@ -104,7 +118,7 @@ export class Transport {
 
   /** Why members are not connected. A member that is only unreachable is not included. */
   get refusals(): ReadonlyMap<NodeId, string> {
-    return this.#refusals.latest;
+    return this.#refusals;
   }
 
   /** Sets the members to connect to. Sessions with other members end. */
@@ -149,7 +163,7 @@ export class Transport {
     }
     // Forget the features of removed members: a member that is added again may be another process.
     for (const peer of this.#features.keys()) if (!addresses.has(peer)) this.#features.delete(peer);
-    for (const peer of [...this.refusals.keys()]) if (!addresses.has(peer)) this.#refusals.forget(peer);
+    for (const peer of [...this.refusals.keys()]) if (!addresses.has(peer)) this.#refusals.delete(peer);
     this.#dialer.setAddresses(addresses);
   }
 
@@ -187,6 +201,7 @@ export class Transport {
   /** Ends all sessions. If `graceful`, pending messages are sent first. */
   async close(graceful: boolean): Promise<void> {
     this.#closed = true;
+    this.#reports.flush();
     clearInterval(this.#heartbeat);
     this.#dialer.close();
     const listening = this.#listener.close();
@@ -196,19 +211,22 @@ export class Transport {
     await listening;
   }
 
-  #refused(error: HandshakeError): void {
+  #refused(error: HandshakeError, incoming: Socket | undefined): void {
     if (this.#closed) return;
-    // All refusals are counted, but not all are logged.
     this.counts.connectionsRefused++;
-    const lasts = this.#refusals.add(error);
-    if (lasts && error.peer !== null) this.#dialer.backOff(error.peer);
+    const lastingPeer = lastingReasons.has(error.reason) ? error.peer : null;
+    if (lastingPeer !== null) this.#refusals.set(lastingPeer, error.message);
+    const address = incoming && remoteAddressOf(incoming);
+    const event = { kind: "connection refused", error, ...(address && { address }) } as const;
+    this.#reports.add(withoutPort(withAddress(error.message, address)), event);
+    if (lastingPeer !== null) this.#dialer.backOff(lastingPeer);
     if (error.isByPeer && error.peer !== null) this.#options.directories.refusedBy(error.peer, error.reason);
   }
 
   #open(socket: Socket, splitter: FrameSplitter, hello: Hello): PeerSession {
     const { onMessage, onSession, onEvent, directories, limits, channels } = this.#options;
     const { from, session: number } = hello;
-    this.#refusals.forget(from);
+    this.#refusals.delete(from);
     // End the old session. A peer that connects again knows that the old connection is closed, but this node may not
     // have noticed yet.
     this.#sessions.get(from)?.end();
@@ -223,14 +241,15 @@ export class Transport {
         pingAnswered: (peer, ms) => this.#options.observer?.onRoundTrip(peer, ms),
         ended: (ended) => {
           if (this.#sessions.get(from) === ended) this.#sessions.delete(from);
-          onEvent({ kind: "session ended", peer: from, session: number });
+          const { silentMs } = ended;
+          onEvent({ kind: "session ended", peer: from, session: number, ...(silentMs !== null && { silentMs }) });
           onSession("ended", from, number);
         },
         overflow: (_ended, bytes) => onEvent({ kind: "queue overflow", peer: from, bytes }),
         tooLarge: (_ended, bytes) => {
-          // Limit the reports, since the module sends the same message again in every new session.
-          if (this.#tooLarge.allows(`${from}`))
-            onEvent({ kind: "message too large", peer: from, bytes, bytesMax: limits.frameBytesMax });
+          // The module sends the same message again in every new session.
+          const event = { kind: "message too large", peer: from, bytes, bytesMax: limits.frameBytesMax } as const;
+          this.#reports.add(`${event.kind} ${from}`, event);
         },
       },
       limits,

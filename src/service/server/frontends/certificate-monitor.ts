@@ -32,7 +32,15 @@ export class CertificateMonitor {
 
   /** Reloads the files every few seconds. Use this only for files that the host does not watch. */
   poll(): void {
-    this.#polling = setInterval(() => this.reload(), certificateRetryMs).unref();
+    let loggedAtMs = this.#server.expiresAtMs();
+    this.#polling = setInterval(() => {
+      this.reload();
+      const atMs = this.#server.expiresAtMs();
+      if (atMs === loggedAtMs) return;
+      loggedAtMs = atMs;
+      const text = `certificates reloaded on the etcd address: they expire at ${new Date(atMs!).toISOString()}`;
+      this.#onEvent({ kind: "notice", level: "info", text });
+    }, certificateRetryMs).unref();
   }
 
   stop(): void {

@@ -4,9 +4,7 @@ import { descriptorShortage } from "../../host/descriptors.ts";
 import type { Address } from "../../host/index.ts";
 import { handshakeFailureText } from "../../host/transport/handshake-failure.ts";
 import { listenErrorOf } from "../../host/transport/listen-error.ts";
-
-/** Interval between two reports of connections closed because there were too many. */
-const dropReportMs = 10_000;
+import { remoteAddressOf, withAddress } from "../../host/transport/remote-address.ts";
 
 /**
  * A client hangs up if the certificate names another member than it expects. The other replicas do so as long as they
@@ -31,11 +29,6 @@ export interface ConnectionGateOptions {
 export class ConnectionGate {
   readonly #server: Server;
   readonly #options: ConnectionGateOptions;
-  /** Connections that were closed since the last report because there were too many. */
-  #dropped = 0;
-  #whyDropped = "";
-  /** Set while reports are held back. */
-  #quiet: NodeJS.Timeout | undefined;
 
   constructor(server: Server, options: ConnectionGateOptions) {
     this.#server = server;
@@ -47,12 +40,16 @@ export class ConnectionGate {
     const server = this.#server;
     const { connectionsMax, sharedConnections, ignoresHangUps = false, onConnection, onRefused } = this.#options;
     const limitReached = `limit of ${connectionsMax} connections reached`;
+    const refuse = (why: string, address: string | undefined, options?: ErrorOptions): void =>
+      onRefused(new Error(withAddress(why, address), options));
     server.maxConnections = connectionsMax;
     server.on("connection", (socket: Socket) => {
+      // Read the address now, since it is gone when a failed handshake is reported.
+      const address = remoteAddressOf(socket);
       const why = (sharedConnections?.() ?? 0) > connectionsMax ? limitReached : descriptorShortage(socket, "client");
       if (why === null) return;
       socket.destroy();
-      this.#drop(why);
+      refuse(why, address);
     });
     server.on("setSecureContext" in server ? "secureConnection" : "connection", (socket: Socket) => {
       if (!socket.destroyed) onConnection(socket);
@@ -60,11 +57,11 @@ export class ConnectionGate {
     server.on("tlsClientError", (cause: NodeJS.ErrnoException, socket: TLSSocket) => {
       const hasHungUp = cause.code === "ECONNRESET" && !socket.authorizationError;
       const why = hasHungUp ? hangUpText : handshakeFailureText(cause, socket);
-      if (!(hasHungUp && ignoresHangUps)) onRefused(new Error(why, { cause }));
+      if (!(hasHungUp && ignoresHangUps)) refuse(why, remoteAddressOf(socket), { cause });
       // Node leaves a connection open after its handshake has timed out.
       socket.destroy();
     });
-    server.on("drop", () => this.#drop(limitReached));
+    server.on("drop", (dropped) => refuse(limitReached, remoteAddressOf(dropped ?? {})));
     return new Promise((resolve, reject) => {
       server.once("error", (cause) => reject(listenErrorOf(address, cause)));
       server.listen(address.port, address.host, () => {
@@ -76,22 +73,6 @@ export class ConnectionGate {
 
   /** Stops listening. Resolves when all connections have ended. */
   close(): Promise<void> {
-    clearTimeout(this.#quiet);
     return new Promise((resolve) => this.#server.close(() => resolve()));
-  }
-
-  #drop(why: string): void {
-    this.#dropped++;
-    this.#whyDropped = why;
-    if (this.#quiet === undefined) this.#reportDrops();
-  }
-
-  /** Reports the first refusal at once and later refusals at intervals, since refused clients keep retrying. */
-  #reportDrops(): void {
-    this.#quiet = undefined;
-    if (this.#dropped === 0) return;
-    this.#options.onRefused(new Error(this.#whyDropped), this.#dropped);
-    this.#dropped = 0;
-    this.#quiet = setTimeout(() => this.#reportDrops(), dropReportMs).unref();
   }
 }

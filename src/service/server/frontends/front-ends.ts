@@ -19,6 +19,7 @@ const drainMsMax = 3_000;
 export interface FrontEndsOptions extends Omit<HttpGatewayOptions & EtcdEndpointOptions, "members" | "admission"> {
   /** The client addresses of the current members. */
   readonly endpoints: () => ReplicaReport["endpoints"];
+  readonly onSilent: (text: string) => void;
 }
 
 /**
@@ -35,7 +36,7 @@ export class FrontEnds {
   #isClosed = false;
 
   constructor(socketServer: ClientSocketServer, options: FrontEndsOptions) {
-    const { configuration, handler, limits, onRefused } = options;
+    const { configuration, handler, limits, onRefused, onSilent } = options;
     const { cluster, member, pbft } = configuration;
     this.#options = { ...options, admission: new Admission() };
     this.#listener = new ClientListener(socketServer, {
@@ -48,6 +49,7 @@ export class FrontEnds {
       limits: pbft === undefined ? limits : { messageBytesMax: pbftMessageBytesMax, ...limits },
       onHttp: (socket, identity) => this.#serveHttp(socket, identity),
       onRefused,
+      onSilent,
     });
   }
 

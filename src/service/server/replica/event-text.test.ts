@@ -1,11 +1,14 @@
 import { expect, it } from "vitest";
-import { eventText } from "./event-text.ts";
+import { eventLevel, eventText, logText } from "./event-text.ts";
 
-it("each event of a replica has its log line, and normal operation has none", async () => {
+it("each event has its level and its log line, and `eventText` omits those of normal operation", async () => {
   const [peer, bytes, finding, error] = [2, 300, "FINDING", new Error("CAUSE")];
   const events: Parameters<typeof eventText>[0][] = [
     { kind: "session ended", peer, session: 1 },
     { kind: "certificates reloaded" },
+    { kind: "disk recovered" },
+    { kind: "notice", level: "info", text: "TEXT" },
+    { kind: "notice", level: "warn", text: "TEXT" },
     { kind: "founding waits", missing: [1, 4] },
     { kind: "removed", peer },
     { kind: "client refused", error },
@@ -22,6 +25,8 @@ it("each event of a replica has its log line, and normal operation has none", as
     { kind: "space back" },
     { kind: "diverged", peer, index: 70 },
   ];
-  const text = events.map((event) => `[${event.kind}] ${eventText(event)}\n`).join("");
+  const text = events.map((event) => `[${event.kind}] ${eventLevel(event)} ${logText(event)}\n`).join("");
+  const omitted = events.filter((event) => eventText(event) !== logText(event)).map(({ kind }) => kind);
+  expect(omitted).toEqual(["certificates reloaded", "disk recovered", "notice"]);
   await expect(text).toMatchFileSnapshot("golden/events.golden.txt");
 });

@@ -6,7 +6,9 @@ import { etcdFeatures } from "../../replication/client-urls.ts";
 import { keepsFilesFeature } from "../../replication/entry.ts";
 import { featureOfStored, replicatedService, type ServiceOptions } from "../../replication/index.ts";
 import { plainBytes } from "../../replication/plain-bytes.ts";
+import { keyValueMachine } from "../../store/index.ts";
 import { etcdUrlOf } from "../config/etcd-configuration.ts";
+import type { ReplicaObserver } from "../log/replica-observer.ts";
 import type { StoredAccess } from "../requests/rights-gate.ts";
 import { memoryForState, memoryLimits } from "./quota-memory.ts";
 import type { AnyService, ReplicaServerOptions, ServedService } from "./replica-options.ts";
@@ -52,20 +54,24 @@ export type ConsensusOptions = Pick<
 const ownService = (
   { machine, options }: ServedService,
   replica: ServiceOptions["replica"],
-  onError: (error: unknown, suppressedCount: number) => void,
-): AnyService =>
-  replicatedService(watchedMachine(machine, onError), { ...options, replica: { ...options.replica, ...replica } });
+  { log, store }: ReplicaObserver,
+): AnyService => {
+  const onError = (error: unknown): void => log.emit({ kind: "machine failed", error, untold: 0 });
+  const watched = watchedMachine(machine, onError, machine.name === keyValueMachine().name ? store : undefined);
+  return replicatedService(watched, { ...options, replica: { ...options.replica, ...replica } });
+};
 
 /** A replica that agrees with the others by Raft. */
 export const raftHostOptions = (
-  { configuration, service, raft: options, founds, storage, onEvent }: ReplicaServerOptions,
+  { configuration, service, raft: options, founds, storage }: ReplicaServerOptions,
   { needsEpochs }: DirectoryMarks,
   onStoredAccess: (stored: StoredAccess) => void,
+  observer: ReplicaObserver,
 ): ConsensusOptions => {
   const { voters, snapshotEvery } = configuration;
   const times = raftTimes(options?.electionTimeoutMs ?? configuration.electionTimeoutMs ?? electionTimeoutMsDefault);
   const kept = snapshotEvery === undefined ? {} : { entriesKept: Math.ceil(snapshotEvery / 2) };
-  const server = raft<unknown, unknown>({
+  const plain = raft<unknown, unknown>({
     ...times,
     bytesOf: plainBytes,
     repairs: "announced",
@@ -73,6 +79,7 @@ export const raftHostOptions = (
     ...options,
     voters,
   });
+  const server = observer.raft.observed(plain);
   const log = stack(service.machine.access === undefined ? server : reportingAccess(server, onStoredAccess), {
     sessions: hostSessions<never>("raft") as never,
   });
@@ -84,9 +91,7 @@ export const raftHostOptions = (
     ...(snapshotEvery !== undefined && { snapshotEvery }),
   } as const;
   return {
-    stack: ownService(service, replica, (error, suppressedCount) =>
-      onEvent?.({ kind: "machine failed", error, untold: suppressedCount }),
-    ).replica(log as never, undefined, hostSessions("forward")),
+    stack: ownService(service, replica, observer).replica(log as never, undefined, hostSessions("forward")),
     ...(voters.length === 0 ? {} : { founding: { voters, founds: founds === true } }),
     storage: { residentBytesMax, ...storage },
     featureOf: featureOfStored,

@@ -4,6 +4,8 @@ import type { RepairEvent } from "./disk-events.ts";
 /** An event for operators from the replica itself. */
 export type ReplicaEvent =
   | RepairEvent
+  /** A line of the log about an election, a peer, a change or a request. Its words may change with a release. */
+  | { readonly kind: "notice"; readonly level: "info" | "warn" | "error"; readonly text: string }
   | { readonly kind: "client refused"; readonly error: Error }
   /** The state machine threw, or its answer is not plain data. `untold` counts the errors since the last report. */
   | { readonly kind: "machine failed"; readonly error: unknown; readonly untold: number }
@@ -15,3 +17,5 @@ export type ReplicaEvent =
   | { readonly kind: "access control without tls" }
   /** ALARM: another replica has a different state after the same entries. */
   | { readonly kind: "diverged"; readonly index: number; readonly peer: NodeId };
+
+export type LogLevel = Extract<ReplicaEvent, { kind: "notice" }>["level"];

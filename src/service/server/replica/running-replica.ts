@@ -1,5 +1,5 @@
 import type { NodeId } from "../../../model/index.ts";
-import { type Address, type HostEvent, nodeFiles } from "../../host/index.ts";
+import { type Address, nodeFiles } from "../../host/index.ts";
 import { readingCopies } from "../../host/repair/found-superblock.ts";
 import { systemTimers } from "../../host/timers/timer-source.ts";
 import { renewalText } from "../../host/tls/renewal-text.ts";
@@ -8,11 +8,13 @@ import type { AdminListener, AdminPages } from "../admin/admin-listener.ts";
 import { type FrontEndMetrics, replicaPages } from "../admin/replica-pages.ts";
 import type { ReplicaConfiguration } from "../config/replica-configuration.ts";
 import { CertificateMonitor } from "../frontends/certificate-monitor.ts";
-import { ClientRefusals } from "../frontends/client-refusals.ts";
 import { FrontEnds } from "../frontends/front-ends.ts";
 import { handlerConnectors } from "../frontends/in-process/handler-connector.ts";
 import { LeaderLink } from "../frontends/in-process/leader-link.ts";
 import { type ClientSocketServer, openServer } from "../frontends/socket-server.ts";
+import { ReplicaLog } from "../log/replica-log.ts";
+import { ReplicaObserver } from "../log/replica-observer.ts";
+import { RequestLog } from "../log/request-log.ts";
 import { ClientTrust } from "../pbft/client-trust.ts";
 import { pbftHostOptions } from "../pbft/replica-stack.ts";
 import { RequestHandler } from "../requests/request-handler.ts";
@@ -22,7 +24,6 @@ import { memberUrlsOf } from "./member-urls.ts";
 import { memoryLimits, quotaWarning } from "./quota-memory.ts";
 import { raftHostOptions } from "./raft-stack.ts";
 import type { Repairs } from "./repairs.ts";
-import type { ReplicaEvent } from "./replica-event.ts";
 import { ReplicaNode } from "./replica-node.ts";
 import type { ReplicaServerOptions } from "./replica-options.ts";
 import { overridesIn } from "./replica-overrides.ts";
@@ -46,9 +47,11 @@ export class RunningReplica {
   readonly #frontEnds: FrontEnds;
   readonly #pages: AdminPages;
   readonly #certificates: CertificateMonitor;
-  readonly #refusals = new ClientRefusals((error) => this.#emit({ kind: "client refused", error }));
+  readonly #log: ReplicaLog;
+  readonly #observer: ReplicaObserver;
   /** Only with PBFT and TLS. */
   readonly #trust: ClientTrust | undefined;
+  #clientsRefused = 0;
   #admin: AdminListener | null = null;
   #accessCheck: NodeJS.Timeout | undefined;
   #closing: Promise<void> | null = null;
@@ -63,15 +66,24 @@ export class RunningReplica {
     const { authorities } = socketServer;
     this.#options = options;
     this.#socketServer = socketServer;
-    this.#node = new ReplicaNode(options, members, repairs);
-    if (configuration.pbft && authorities)
-      this.#trust = new ClientTrust(configuration.cluster, authorities, this.#refusals.add);
+    this.#log = new ReplicaLog(options.onEvent);
+    this.#observer = new ReplicaObserver(configuration, this.#log, () => this.#node.requests.askStatus());
+    const onMark = (module: string, name: string): void => {
+      this.#observer.raft.onMark(name);
+      options.onMark?.(module, name);
+    };
+    const onRefused = (error: Error, count = 1): void => {
+      this.#clientsRefused += count;
+      this.#log.emit({ kind: "client refused", error }, count);
+    };
+    this.#node = new ReplicaNode({ ...options, onMark }, members, repairs);
+    if (configuration.pbft && authorities) this.#trust = new ClientTrust(configuration.cluster, authorities, onRefused);
     this.#leader = new LeaderLink({
       connectorFor: (caller) => connectorFor(caller),
       members: () => this.#frontEnds.members(),
       hasTls: this.#node.hasTls,
     });
-    this.#handler = new RequestHandler(this.#node, this.#trust, this.#leader);
+    this.#handler = new RequestHandler(this.#node, this.#trust, this.#leader, new RequestLog(this.#log));
     const connectorFor = handlerConnectors(this.#handler, configuration);
     this.#pages = replicaPages(this.#node, () => this.#frontEndMetrics());
     this.#frontEnds = new FrontEnds(socketServer, {
@@ -86,14 +98,11 @@ export class RunningReplica {
       status: () => this.#node.status(),
       urlsOf: (id) => memberUrlsOf(id, configuration, members, this.#node.host.featuresOf(id)),
       metricsText: this.#pages.metrics,
-      onRefused: this.#refusals.add,
-      onEvent: (event) => this.#emit(event),
+      onRefused,
+      onSilent: (text) => this.#log.note("connections", "info", text),
+      onEvent: this.#log.emit,
     });
-    this.#certificates = new CertificateMonitor(
-      socketServer,
-      () => memberRenewalText(configuration),
-      (event) => this.#emit(event),
-    );
+    this.#certificates = new CertificateMonitor(socketServer, () => memberRenewalText(configuration), this.#log.emit);
   }
 
   /** Locks the directory, reads the log, and starts to listen. @throws what `NodeHost.start` throws. */
@@ -144,16 +153,21 @@ export class RunningReplica {
       ...overridesIn(this.#options),
     };
     const { member, members, admin } = configuration;
+    this.#observer.onStarting(marks.restore);
     const consensus =
       configuration.pbft === undefined
-        ? raftHostOptions(this.#options, marks, (stored) => this.#handler.gate.onBoot(stored))
+        ? raftHostOptions(this.#options, marks, (stored) => this.#handler.gate.onBoot(stored), this.#observer)
         : pbftHostOptions(configuration, service.machine, this.#trust, pbftStack);
     if (configuration.pbft === undefined) this.#compareQuota();
     await this.#frontEnds.load();
     await this.#node.start(consensus, timers, {
       ...this.#handler.replicaListener,
+      onStatus: () => {
+        this.#handler.replicaListener.onStatus();
+        this.#observer.onStatus(this.#node.lastStatus);
+      },
       onEvent: (event) => {
-        this.#emit(event);
+        this.#observer.onEvent(event);
         if (event.kind === "removed") {
           this.#frontEnds.etcd?.onRemoved();
           this.#handler.onRemoved();
@@ -176,15 +190,16 @@ export class RunningReplica {
       await this.close();
       throw error;
     }
+    this.#observer.onStarted(this.#node.host.incarnation);
     const { removedBy } = this.#node;
-    if (removedBy !== null) this.#emit({ kind: "removed", peer: removedBy });
+    if (removedBy !== null) this.#observer.onEvent({ kind: "removed", peer: removedBy });
     this.#certificates.start();
     if (this.#node.hasAccessControl && !this.#node.hasTls) this.#warnOfAccessControl();
   }
 
   /** Checks repeatedly: the entry or snapshot that enables access control may be applied long after the start. */
   #warnOfAccessControl(): void {
-    if (this.#node.isAccessControlEnabled) this.#emit({ kind: "access control without tls" });
+    if (this.#node.isAccessControlEnabled) this.#log.emit({ kind: "access control without tls" });
     else this.#accessCheck = setTimeout(() => this.#warnOfAccessControl(), accessCheckMs).unref();
   }
 
@@ -195,7 +210,7 @@ export class RunningReplica {
     const { name, setting: quotaBytes } = this.#options.service.machine;
     if (name !== "key-value store" || quotaBytes === undefined) return;
     const message = quotaWarning(quotaBytes, memoryLimits());
-    if (message !== null) this.#emit({ kind: "quota exceeds memory", message });
+    if (message !== null) this.#log.emit({ kind: "quota exceeds memory", message });
   }
 
   #frontEndMetrics(): FrontEndMetrics {
@@ -206,7 +221,7 @@ export class RunningReplica {
       ...etcd?.metrics,
       // PBFT has other messages, which are not counted.
       requests: this.#options.configuration.pbft === undefined ? this.#handler.metrics.text() : "",
-      clientsRefused: this.#refusals.count,
+      clientsRefused: this.#clientsRefused,
       certificateExpiresAtMs: expiries.length === 0 ? null : Math.min(...expiries),
     };
   }
@@ -219,22 +234,23 @@ export class RunningReplica {
   }
 
   async #close(): Promise<void> {
+    const isPlanned = this.#node.isRunning && this.#observer.hasStarted;
+    if (isPlanned) this.#log.record("info", "stopping, as requested");
     const drained = this.#node.isRunning ? this.#frontEnds.drain() : null;
     await Promise.all([this.#node.prepareStop(), drained?.then(() => this.#node.handOver())]);
     await this.#stopServing();
     await this.#node.close();
+    this.#log.flush();
+    if (isPlanned) this.#log.record("info", "stopped");
   }
 
   async #stopServing(): Promise<void> {
     this.#node.detach();
+    this.#observer.stop();
     clearTimeout(this.#accessCheck);
     this.#handler.gate.stop();
     this.#leader.close();
     this.#certificates.stop();
     await Promise.allSettled([this.#frontEnds.close(), this.#admin?.close()]);
-  }
-
-  #emit(event: HostEvent | ReplicaEvent): void {
-    this.#options.onEvent?.(event);
   }
 }

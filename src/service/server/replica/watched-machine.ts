@@ -1,12 +1,27 @@
 import { PlainDataError, refusalOf } from "../../../model/index.ts";
 import { LogCorruptError } from "../../host/errors.ts";
-import { type StateMachine, wrappedMachine } from "../../replication/index.ts";
+import { type Principal, type StateMachine, type Turn, wrappedMachine } from "../../replication/index.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: a state machine of any types.
 type AnyMachine = StateMachine<any, any, any, any, any>;
 
-/** Minimum interval between two reported errors, since a client may trigger the same one repeatedly. */
-const reportEveryMs = 1_000;
+/** Sees the answers to commands. `index` is that of the command's log entry. */
+export interface AnswerListener {
+  onAnswer(answer: unknown, index: number): void;
+  /** Access control has answered a command itself. */
+  onAccessAnswer(command: unknown, answer: unknown, principal: Principal | undefined, index: number): void;
+}
+
+type Access = NonNullable<AnyMachine["access"]>;
+
+const watchedAccess = (access: Access, answers: AnswerListener): Access => ({
+  ...access,
+  command(state, command, principal, turn) {
+    const answer = access.command(state, command, principal, turn);
+    if (answer !== null) answers.onAccessAnswer(command, answer, principal, (turn as Turn).index);
+    return answer;
+  },
+});
 
 /**
  * Wraps a state machine to report its errors. The replicated answer is only "machine failed", since the text of an
@@ -14,21 +29,9 @@ const reportEveryMs = 1_000;
  */
 export const watchedMachine = (
   machine: AnyMachine,
-  report: (error: unknown, suppressedCount: number) => void,
+  report: (error: unknown) => void,
+  answers?: AnswerListener,
 ): AnyMachine => {
-  let reportedAtMs = Number.NEGATIVE_INFINITY;
-  let suppressedCount = 0;
-  const failed = (error: unknown): unknown => {
-    // The host reports damage to its files, and may repair it.
-    if (error instanceof LogCorruptError) return error;
-    if (performance.now() - reportedAtMs < reportEveryMs) suppressedCount++;
-    else {
-      report(error, suppressedCount);
-      reportedAtMs = performance.now();
-      suppressedCount = 0;
-    }
-    return error;
-  };
   const watched = <T>(answer: () => T): T => {
     try {
       const value = answer();
@@ -36,10 +39,12 @@ export const watchedMachine = (
       if (why === undefined) return value;
       throw new PlainDataError(why);
     } catch (error) {
-      throw failed(error);
+      // The host reports damage to its files, and may repair it.
+      if (!(error instanceof LogCorruptError)) report(error);
+      throw error;
     }
   };
-  const { parts } = machine;
+  const { parts, access } = machine;
   return wrappedMachine(machine, {
     ...(machine.onVolume && {
       onVolume(volume) {
@@ -50,10 +55,15 @@ export const watchedMachine = (
           ...(own.checkpointBytes && { checkpointBytes: own.checkpointBytes.bind(own) }),
           ...(own.proceed && { proceed: own.proceed.bind(own) }),
         };
-        return { ...watchedMachine(own, report), hash: own.hash.bind(own), slicing, checkpointing, ...upkeep };
+        return { ...watchedMachine(own, report, answers), hash: own.hash.bind(own), slicing, checkpointing, ...upkeep };
       },
     }),
-    apply: (state, command, turn) => watched(() => machine.apply(state, command, turn)),
+    ...(access && answers && { access: watchedAccess(access, answers) }),
+    apply(state, command, turn) {
+      const answer = watched(() => machine.apply(state, command, turn));
+      answers?.onAnswer(answer, turn.index);
+      return answer;
+    },
     query: (state, query) => watched(() => machine.query(state, query)),
     ...(parts === undefined
       ? {}

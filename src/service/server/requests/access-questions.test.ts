@@ -33,13 +33,18 @@ const loginsAtStandstill = (isEnabled: boolean): Logins => {
       ? { kind: "access", revision: 1, isEnabled }
       : { kind: "refused", revision: 1, why: "permission denied" };
   const questions: AccessQuestions = new AccessQuestions(replica as never, new RightsGate(status), { query });
-  return new Logins(questions, () => false);
+  return new Logins(questions, () => false, { onFailedLogin: () => undefined });
 };
 
 it("a replica that can't learn a password's hash from the leader doesn't call the password wrong", async () => {
-  expect(await loginsAtStandstill(true).check("ann", "right")).toEqual({ kind: "unavailable", why: "no leader" });
+  expect(await loginsAtStandstill(true).check("ann", "right", { frontEnd: "native" })).toEqual({
+    kind: "unavailable",
+    why: "no leader",
+  });
 });
 
 it("it still serves a client that sends a needless password", async () => {
-  expect(await loginsAtStandstill(false).check("ann", "right")).toMatchObject({ isEnabled: false });
+  expect(await loginsAtStandstill(false).check("ann", "right", { frontEnd: "native" })).toMatchObject({
+    isEnabled: false,
+  });
 });

@@ -10,6 +10,8 @@ export type Identity = (CertificateName & { readonly serial?: string }) | { read
 export interface Caller {
   readonly identity: Identity;
   readonly frontEnd: "native" | "http" | "etcd";
+  /** `HOST:PORT` of a native connection. In the other front ends, callers share connections to the handler. */
+  readonly address?: string | undefined;
   /** The result of checking a password or a token. It takes the place of the certificate's name. */
   readonly login?: Login;
 }

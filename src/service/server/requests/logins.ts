@@ -3,7 +3,9 @@ import { SerialQueue } from "../../host/files/serial-queue.ts";
 import type { Login, PasswordHash } from "../../store/auth/access-types.ts";
 import { passwordIdOf, replicaPrincipal, wrongLogin } from "../../store/auth/principal.ts";
 import { absentHash, hashPassword, matchesHash } from "../../wire/passwords.ts";
+import type { RequestLog } from "../log/request-log.ts";
 import type { AccessQuestions } from "./access-questions.ts";
+import type { Caller } from "./caller.ts";
 
 /** The number of passwords that may wait to be hashed: about fifteen seconds of work. */
 const waitingMax = 64;
@@ -20,13 +22,19 @@ export type LoginOutcome =
 export class Logins {
   readonly #questions: Pick<AccessQuestions, "ask">;
   readonly #hasStaleRights: () => boolean;
+  readonly #log: Pick<RequestLog, "onFailedLogin">;
   readonly #key = randomBytes(32);
   /** Pending and successful checks, oldest first. HTTP callers send their password with every request. */
   readonly #checks = new Map<string, Promise<boolean | null>>();
   readonly #jobs = new SerialQueue();
   #waiting = 0;
 
-  constructor(questions: Pick<AccessQuestions, "ask">, hasStaleRights: () => boolean) {
+  constructor(
+    questions: Pick<AccessQuestions, "ask">,
+    hasStaleRights: () => boolean,
+    log: Pick<RequestLog, "onFailedLogin">,
+  ) {
+    this.#log = log;
     this.#hasStaleRights = hasStaleRights;
     this.#questions = questions;
   }
@@ -40,16 +48,22 @@ export class Logins {
    * Checks a password. The local state, which may be stale, is enough to accept a password, because with each request
    * the store verifies that the user still has this password. Rejecting a password takes a linearizable read.
    */
-  async check(user: string, password: string): Promise<LoginOutcome> {
+  async check(
+    user: string,
+    password: string,
+    { frontEnd, address }: Pick<Caller, "frontEnd" | "address">,
+  ): Promise<LoginOutcome> {
     if (this.#hasStaleRights()) return { kind: "unavailable", why: "no leader" };
     const question = { kind: "password", user } as const;
     let refuted: PasswordHash | null = null;
     let isEnabled = false;
+    let isKnown = false;
     for (const consistency of ["serializable", "linearizable"] as const) {
       const stored = await this.#questions.ask(question, replicaPrincipal, consistency);
       if (stored === null) return { kind: "unavailable", why: "no leader" };
       if (stored.kind === "refused") break;
       isEnabled = stored.isEnabled;
+      isKnown = stored.password !== null;
       // Reject an empty password here. The store can't do so when it is set, since a native client sends only its hash.
       const hash: PasswordHash | null = (password === "" ? null : stored.password) ?? (isEnabled ? absentHash : null);
       if (hash === null || hash === refuted) continue;
@@ -58,6 +72,7 @@ export class Logins {
       if (matches) return { kind: "accepted", login: { user, passwordId: passwordIdOf(hash) } };
       refuted = hash;
     }
+    if (isEnabled) this.#log.onFailedLogin(isKnown ? user : null, frontEnd, address);
     return { kind: "wrong password", login: wrongLogin, isEnabled };
   }
 

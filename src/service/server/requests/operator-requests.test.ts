@@ -17,8 +17,10 @@ const operating = (request: OperatorRequest) => {
     report: () => disk as ReplicaReport,
     repeatStatus: ignore,
   };
-  const requests = new OperatorRequests(replica, null as never, null as never, (_, answer) => answers.push(answer));
-  requests.handle(0, request, undefined);
+  const requests = new OperatorRequests(replica, null as never, null as never, (_, answer) => answers.push(answer), {
+    onOperated: ignore,
+  });
+  requests.handle(0, request, undefined, { principal: undefined, address: undefined });
   return { requests, answers, disk };
 };
 

@@ -3,6 +3,7 @@ import type { OperationRefusal, OperatorAction, Principal } from "../../replicat
 import { showsStandstill } from "../../replication/replica/standstill.ts";
 import type { OperatorAnswer, OperatorRequest, ReplicaReport } from "../../wire/client-protocol.ts";
 import { notOfferedByPbft } from "../../wire/pbft/limits.ts";
+import type { RequestLog, Sender } from "../log/request-log.ts";
 import type { ReplicaPort } from "../replica/waiting-replica.ts";
 import type { AccessQuestions } from "./access-questions.ts";
 import { type RightsGate, showsAccessControl } from "./rights-gate.ts";
@@ -61,6 +62,8 @@ interface Pending {
 }
 
 interface PendingOperation extends Pending {
+  readonly action: OperatorAction;
+  readonly sender: Sender;
   /**
    * Whether the client understands that an outcome may be unknown. Clients before release 0.4.0 assume that a failed
    * request had no effect, so they get no answer instead. They then look for the next leader and retry, which is right
@@ -77,6 +80,7 @@ export class OperatorRequests {
   readonly #questions: AccessQuestions;
   readonly #gate: RightsGate;
   readonly #respond: (connection: number, answer: OperatorAnswer) => void;
+  readonly #log: Pick<RequestLog, "onOperated">;
   readonly #statusRequests: Pending[] = [];
   readonly #operations = new Map<number, PendingOperation>();
   #lastOperation = 0;
@@ -86,14 +90,17 @@ export class OperatorRequests {
     questions: AccessQuestions,
     gate: RightsGate,
     respond: (connection: number, answer: OperatorAnswer) => void,
+    log: Pick<RequestLog, "onOperated">,
   ) {
+    this.#log = log;
     this.#replica = replica;
     this.#questions = questions;
     this.#gate = gate;
     this.#respond = respond;
   }
 
-  handle(connection: number, request: OperatorRequest, principal: Principal | undefined): void {
+  /** `sender` is for the log. It has a principal even if the state machine has no access control. */
+  handle(connection: number, request: OperatorRequest, principal: Principal | undefined, sender: Sender): void {
     const pending = { connection, id: request.id, principal };
     if (request.kind === "status") {
       this.#statusRequests.push(pending);
@@ -102,9 +109,10 @@ export class OperatorRequests {
     }
     if (!this.#replica.acceptsOperations)
       return this.#respond(connection, { kind: "failed", id: request.id, why: notOfferedByPbft, leader: null });
-    if (principal === undefined) return this.#operate(pending, request);
+    if (principal === undefined) return this.#operate(pending, request, sender);
     void this.#questions.ask(mayOperate, principal, "linearizable").then((result) => {
-      if (result?.kind === "access") return this.#operate(pending, request);
+      if (result?.kind === "access") return this.#operate(pending, request, sender);
+      if (result !== null) this.#log.onOperated(actionOf(request), result.why, sender);
       // If this replica gets no read index, it is not the leader, or is about to step down.
       this.#respond(connection, { kind: "failed", id: request.id, why: result?.why ?? "not leader", leader: null });
     });
@@ -128,17 +136,24 @@ export class OperatorRequests {
     const pending = this.#operations.get(operation);
     if (pending === undefined) return;
     this.#operations.delete(operation);
-    const { connection, id, hearsUnknown } = pending;
+    const { connection, id, hearsUnknown, action, sender } = pending;
+    this.#log.onOperated(action, refusal, sender);
     if (refusal === "outcome unknown" && !hearsUnknown) return;
     this.#respond(connection, refusal === null ? { kind: "done", id } : { kind: "failed", id, why: refusal, leader });
   }
 
-  #operate(pending: Pending, request: Exclude<OperatorRequest, { readonly kind: "status" }>): void {
+  #operate(pending: Pending, request: Exclude<OperatorRequest, { readonly kind: "status" }>, sender: Sender): void {
     const operation = ++this.#lastOperation;
     const { acceptsUnknown = false, kind } = request;
-    this.#operations.set(operation, { ...pending, hearsUnknown: acceptsUnknown || kind === "transfer" });
+    const action = actionOf(request);
+    this.#operations.set(operation, {
+      ...pending,
+      action,
+      sender,
+      hearsUnknown: acceptsUnknown || kind === "transfer",
+    });
     if (acceptsUnknown) this.#watchDisk(operation);
-    this.#replica.requests.operate(operation, actionOf(request));
+    this.#replica.requests.operate(operation, action);
   }
 
   #watchDisk(operation: number): void {

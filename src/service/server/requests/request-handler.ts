@@ -4,6 +4,7 @@ import { showsStandstill } from "../../replication/replica/standstill.ts";
 import type { OperatorAnswer, OperatorRequest } from "../../wire/client-protocol.ts";
 import type { LoginRequest, LoginResponse } from "../../wire/login-protocol.ts";
 import type { SnapshotRequest, SnapshotResponse } from "../../wire/snapshot-protocol.ts";
+import type { RequestLog, Sender } from "../log/request-log.ts";
 import type { ClientTrust } from "../pbft/client-trust.ts";
 import type { ReplicaListener } from "../replica/replica-node.ts";
 import type { ReplicaPort } from "../replica/waiting-replica.ts";
@@ -77,6 +78,7 @@ export class RequestHandler {
   readonly logins: Logins;
   readonly gate: RightsGate;
   readonly leader: AskedLeader;
+  readonly log: RequestLog;
   readonly metrics: RequestMetrics = new RequestMetrics();
   readonly #replica: HandledReplica;
   readonly #operators: OperatorRequests;
@@ -87,15 +89,20 @@ export class RequestHandler {
   #clientMessages = 0;
 
   /** `trust` exists only with PBFT and TLS. */
-  constructor(replica: HandledReplica, trust: ClientTrust | undefined, leader: AskedLeader) {
+  constructor(replica: HandledReplica, trust: ClientTrust | undefined, leader: AskedLeader, log: RequestLog) {
+    this.log = log;
     this.leader = leader;
     this.#replica = replica;
     this.#trust = trust;
     this.gate = new RightsGate(() => replica.report());
     this.questions = new AccessQuestions(replica, this.gate, leader);
-    this.logins = new Logins(this.questions, () => this.hasStaleRights);
-    this.#operators = new OperatorRequests(replica, this.questions, this.gate, (connection, answer) =>
-      this.#respond(connection, answer),
+    this.logins = new Logins(this.questions, () => this.hasStaleRights, log);
+    this.#operators = new OperatorRequests(
+      replica,
+      this.questions,
+      this.gate,
+      (connection, answer) => this.#respond(connection, answer),
+      log,
     );
     this.#snapshots = new SnapshotStreams(replica, (connection, response) => this.#respond(connection, response));
   }
@@ -139,10 +146,16 @@ export class RequestHandler {
   /** `respond` may be called from within `handle`. It must copy what it keeps, since a response may share replica state. */
   open(caller: Caller, respond: (response: ReplicaResponse) => void): LocalConnection {
     const id = ++this.#lastId;
-    const pending = caller.frontEnd === "etcd" ? null : new PendingRequests();
-    this.#clients.set(id, { respond, pending, principal: this.#principalOf(caller) });
+    const connection = { kind: "local", caller, id } as const;
+    // The other front ends log their slow requests themselves, and so does a member that relays.
+    const isLogged = caller.frontEnd === "native" && caller.identity.kind !== "member";
+    const onSlow = (method: string, ms: number, code: string): void =>
+      this.log.onSlow(`native ${method}`, ms, this.#loggedSender(connection, client), code === "ok" ? "" : code);
+    const pending = caller.frontEnd === "etcd" ? null : new PendingRequests(isLogged ? onSlow : undefined);
+    const client: Client = { respond, pending, principal: this.#principalOf(caller) };
+    this.#clients.set(id, client);
     this.#trust?.opened(id, caller.identity);
-    return { kind: "local", caller, id };
+    return connection;
   }
 
   /** The replica may keep the request, so the front end must not modify it afterwards. */
@@ -156,7 +169,8 @@ export class RequestHandler {
     if (request.kind === "save snapshot" && this.hasStaleRights)
       return client.respond({ kind: "snapshot refused", why: "not ready" });
     if (request.kind === "save snapshot") return this.#snapshots.begin(connection.id, this.#gated(request), principal);
-    if (isOperatorRequest(request)) return this.#operators.handle(connection.id, request, principal);
+    if (isOperatorRequest(request))
+      return this.#operators.handle(connection.id, request, principal, this.#loggedSender(connection, client));
     this.#clientMessages++;
     if (client.pending !== null) this.metrics.onRequest(client.pending, request);
     if (request.kind === "query" && this.hasStaleRights)
@@ -209,6 +223,10 @@ export class RequestHandler {
       : principal;
   }
 
+  #loggedSender(connection: LocalConnection, client: Client): Sender {
+    return { principal: this.#senderOf(connection, client), address: connection.caller.address };
+  }
+
   /** A connection has one login pending at a time, so it can't fill the queue of passwords. */
   async #logIn(
     { id, caller }: LocalConnection,
@@ -217,7 +235,7 @@ export class RequestHandler {
   ): Promise<void> {
     if (client.isLoggingIn === true) return this.#respond(id, { kind: "login", outcome: "unavailable" });
     client.isLoggingIn = true;
-    const outcome = await this.logins.check(user, password);
+    const outcome = await this.logins.check(user, password, caller);
     client.isLoggingIn = false;
     if (outcome.kind !== "unavailable") client.principal = this.#principalOf({ ...caller, login: outcome.login });
     this.#respond(id, { kind: "login", outcome: outcome.kind });
@@ -228,4 +246,5 @@ export class RequestHandler {
 export type FrontEndHandler = Pick<RequestHandler, "open" | "handle" | "setKeepsUp" | "close">;
 
 /** For front ends that check passwords or tokens themselves. */
-export type LoginHandler = FrontEndHandler & Pick<RequestHandler, "questions" | "leader" | "logins" | "hasStaleRights">;
+export type LoginHandler = FrontEndHandler &
+  Pick<RequestHandler, "questions" | "leader" | "logins" | "log" | "hasStaleRights">;

@@ -3,6 +3,7 @@ import type { Refused, ToClient, ToReplica } from "../../replication/service-mes
 import { heading, sample } from "../admin/metric-format.ts";
 import { Histogram, histogramMetric } from "../admin/metric-histogram.ts";
 import { type Instant, Stopwatch } from "../admin/metric-stopwatch.ts";
+import { slowMsMin } from "../log/request-log.ts";
 
 type Code = "ok" | Refused<CommandFailure | QueryFailure>;
 
@@ -50,27 +51,40 @@ class MethodMetrics {
   }
 }
 
+type SlowListener = (ms: number, code: Code) => void;
+
 /** The start times of a connection's unanswered batches, by the number of the first request in each. */
 class PendingBatches {
+  readonly #onSlow: SlowListener | undefined;
   /** Only the first `#size` entries count. A `Map` would allocate as entries come and go. */
   readonly #keys: number[] = [];
   readonly #starts: Instant[] = [];
+  /** A watch does not count as slow. */
+  readonly #areWatches: boolean[] = [];
   #size = 0;
 
+  constructor(onSlow: SlowListener | undefined) {
+    this.#onSlow = onSlow;
+  }
+
   /** At the limit, the batch replaces the last entry. So requests that are never answered can't stop the timing. */
-  add(key: number, start: Instant): void {
+  add(key: number, start: Instant, isWatch = false): void {
     if (this.#size < timedBatchesMax) this.#size++;
     this.#keys[this.#size - 1] = key;
     this.#starts[this.#size - 1] = start;
+    this.#areWatches[this.#size - 1] = isWatch;
   }
 
-  take(key: number | undefined): Instant | undefined {
+  /** `code` is that of the answer; undefined if the batch goes on waiting. */
+  take(key: number | undefined, code?: Code): Instant | undefined {
     for (let at = 0; at < this.#size; at++) {
       if (this.#keys[at] !== key) continue;
-      const start = this.#starts[at];
+      const start = this.#starts[at]!;
+      if (code !== undefined && !this.#areWatches[at]) this.#reportIfSlow(start, code);
       this.#size--;
       this.#keys[at] = this.#keys[this.#size]!;
       this.#starts[at] = this.#starts[this.#size]!;
+      this.#areWatches[at] = this.#areWatches[this.#size]!;
       return start;
     }
     return undefined;
@@ -79,13 +93,25 @@ class PendingBatches {
   clear(): void {
     this.#size = 0;
   }
+
+  #reportIfSlow(start: Instant, code: Code): void {
+    const ms = performance.now() - start.ms;
+    if (ms >= slowMsMin) this.#onSlow?.(ms, code);
+  }
 }
 
 /** The unanswered requests of one connection. */
 export class PendingRequests {
-  readonly open: PendingBatches = new PendingBatches();
-  readonly command: PendingBatches = new PendingBatches();
-  readonly query: PendingBatches = new PendingBatches();
+  readonly open: PendingBatches;
+  readonly command: PendingBatches;
+  readonly query: PendingBatches;
+
+  constructor(onSlow?: (method: string, ms: number, code: Code) => void) {
+    const batchesOf = (method: string): PendingBatches => new PendingBatches(onSlow?.bind(null, method));
+    this.open = batchesOf("open");
+    this.command = batchesOf("command");
+    this.query = batchesOf("query");
+  }
 }
 
 /**
@@ -102,28 +128,33 @@ export class RequestMetrics {
     if (request.kind === "execute") pending.command.add(request.run.first, this.#stopwatch.start());
     else if (request.kind === "open") pending.open.add(request.token, this.#stopwatch.start());
     else if (request.kind === "query" && request.ids.length > 0)
-      pending.query.add(request.ids[0]!, this.#stopwatch.start());
+      pending.query.add(request.ids[0]!, this.#stopwatch.start(), request.follows);
   }
 
   onResponse({ open, command, query }: PendingRequests, response: ToClient<unknown, unknown>): void {
     switch (response.kind) {
       case "opened":
-        return this.#answered(this.#open, open.take(response.token), "ok", 1);
+        return this.#answered(this.#open, open.take(response.token, "ok"), "ok", 1);
       case "open refused":
-        return this.#answered(this.#open, open.take(response.token), response.why, 1);
+        return this.#answered(this.#open, open.take(response.token, response.why), response.why, 1);
       case "executed":
         for (const end of response.ends)
           this.#command.count(end.kind === "answer" ? "ok" : end.kind === "refused" ? end.why : end.kind, 1);
-        return this.#time(this.#command, command.take(response.first), response.ends.length);
+        return this.#time(this.#command, command.take(response.first, "ok"), response.ends.length);
       case "commands refused":
-        return this.#answered(this.#command, command.take(response.first), response.why, response.count);
+        return this.#answered(this.#command, command.take(response.first, response.why), response.why, response.count);
       case "results":
-        return this.#answered(this.#query, query.take(response.ids[0]), "ok", response.ids.length);
+        return this.#answered(this.#query, query.take(response.ids[0], "ok"), "ok", response.ids.length);
       case "queries refused":
-        return this.#answered(this.#query, query.take(response.ids[0]), response.why, response.ids.length);
+        return this.#answered(
+          this.#query,
+          query.take(response.ids[0], response.why),
+          response.why,
+          response.ids.length,
+        );
       case "part":
         if (response.isLast) this.#query.count("ok", 1);
-        return this.#time(this.#query, query.take(response.id), 1);
+        return this.#time(this.#query, query.take(response.id, "ok"), 1);
       case "held":
       case "pushed":
         // The time until a change happens is not latency.

@@ -5,7 +5,7 @@ import { grpcPathOf, type MethodName, methodNames, methods } from "./schema/meth
 import { codes } from "./statuses.ts";
 
 /** The names of gRPC's status codes in Go, by number. etcd's alerts select by these names. */
-const codeNames: readonly string[] = [
+export const codeNames: readonly string[] = [
   "OK",
   "Canceled",
   "Unknown",

@@ -1,11 +1,13 @@
 import type { EtcdMetrics } from "../../admin/metrics.ts";
 import type { EtcdSeries } from "../../admin/metrics-etcd.ts";
+import type { RequestLog } from "../../log/request-log.ts";
 import { type Admission, waitShare } from "../admission/admission.ts";
 import { greediestFirst } from "../admission/greediest-first.ts";
 import { RequestPacer } from "../admission/request-pacer.ts";
 import type { LocalReplica } from "./backend/local-replica.ts";
 import { Call, type TimeLimit } from "./call.ts";
 import { writesUntracked } from "./call-effects.ts";
+import { logCall } from "./call-log.ts";
 import { CallMemory } from "./call-memory.ts";
 import { CallMetrics } from "./call-metrics.ts";
 import type { CallerClaim, Callers } from "./callers.ts";
@@ -47,6 +49,7 @@ export interface CallHead extends CallerClaim {
 interface DispatcherOptions {
   readonly admission: Admission;
   readonly isRemoved: () => boolean;
+  readonly log?: RequestLog;
 }
 
 /** The metrics of the etcd listener, apart from those of its connections. */
@@ -129,8 +132,10 @@ export class Dispatcher {
     this.#calls.delete(call);
     const { method, start, timeoutMs, mayHaveWritten } = call;
     if (method !== null) {
-      const hasTimedOut = code === codes.canceled && performance.now() - start!.ms >= timedOutShare * timeoutMs;
-      this.#metrics.end(method, start!, hasTimedOut ? codes.deadlineExceeded : code, mayHaveWritten);
+      const ms = performance.now() - start!.ms;
+      const outcome = code === codes.canceled && ms >= timedOutShare * timeoutMs ? codes.deadlineExceeded : code;
+      this.#metrics.end(method, start!, outcome, mayHaveWritten);
+      if (this.#options.log !== undefined) logCall(this.#options.log, call, method, ms, outcome);
     }
     call.end();
   }

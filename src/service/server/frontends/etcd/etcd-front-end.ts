@@ -2,6 +2,7 @@ import type { X509Certificate } from "node:crypto";
 import type { Socket } from "node:net";
 import { browserRefusalOf } from "../../admin/admin-listener.ts";
 import { Backend, type BackendOptions } from "./backend/backend.ts";
+import { rememberAddress } from "./call-log.ts";
 import { Callers } from "./callers.ts";
 import { Dispatcher } from "./dispatcher.ts";
 import { refuseStream } from "./grpc/grpc-call.ts";
@@ -47,7 +48,7 @@ export class EtcdFrontEnd {
       allServices(backend, options.progressMs, tokens, this.probes),
       callers,
       backend.replica,
-      options,
+      { ...options, log: options.handler.log },
     );
     this.#json = new JsonGateway(this.#dispatcher, this.probes, options);
     this.#http2 = new Http2Server(options);
@@ -63,10 +64,15 @@ export class EtcdFrontEnd {
   }
 
   accept(socket: Socket, protocol: "h2" | "http/1.1", certificate: X509Certificate | null): void {
-    if (this.#isClosed || socket.destroyed) socket.destroy();
-    else if (protocol === "h2")
-      this.#http2.accept(socket, (stream, headers) => this.#serve(stream, headers, certificate));
-    else this.#http1.accept(socket, (exchange) => this.#json.serve(exchange, certificate));
+    if (this.#isClosed || socket.destroyed) return void socket.destroy();
+    rememberAddress(socket, socket);
+    if (protocol !== "h2") return this.#http1.accept(socket, (exchange) => this.#json.serve(exchange, certificate));
+    let isFirst = true;
+    this.#http2.accept(socket, (stream, headers) => {
+      if (isFirst) rememberAddress(stream.connection, socket);
+      isFirst = false;
+      this.#serve(stream, headers, certificate);
+    });
   }
 
   /** Tells the clients to move, and ends the calls that follow changes. The other calls may finish. */

@@ -17,11 +17,12 @@ export const callerWithPassword = async (
   logins: Pick<Logins, "check">,
   caller: Caller,
   header: string,
+  address: string | undefined,
 ): Promise<Caller | Reply> => {
   const encoded = /^basic +(\S+)$/i.exec(header)?.[1];
   if (encoded === undefined) return caller;
   const [user = "", ...password] = Buffer.from(encoded, "base64").toString().split(":");
-  const outcome = await logins.check(user, password.join(":"));
+  const outcome = await logins.check(user, password.join(":"), { frontEnd: "http", address });
   if (outcome.kind === "accepted") return { ...caller, login: outcome.login };
   if (outcome.kind === "unavailable")
     return refusal(503, "unavailable", `the password cannot be checked (${outcome.why}): try again later`);

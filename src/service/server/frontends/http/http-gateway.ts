@@ -4,10 +4,12 @@ import { type Connector, withConnector } from "../../../client/connection/replic
 import { KeyValueClient } from "../../../client/kv/key-value-client.ts";
 import { KeyValueError } from "../../../client/kv/store-errors.ts";
 import { errorText } from "../../../host/error-text.ts";
+import { remoteAddressOf, withAddress } from "../../../host/transport/remote-address.ts";
 import { keyValueLimits, keyValueMachine } from "../../../store/index.ts";
 import type { ClusterMember } from "../../../wire/cluster-file.ts";
 import { browserRefusalOf } from "../../admin/admin-listener.ts";
 import type { ReplicaConfiguration } from "../../config/replica-configuration.ts";
+import { slowMsMin } from "../../log/request-log.ts";
 import { type Caller, type Identity, principalOf } from "../../requests/caller.ts";
 import type { LoginHandler } from "../../requests/request-handler.ts";
 import { type Admission, freeUploadBytes } from "../admission/admission.ts";
@@ -108,6 +110,7 @@ export interface HttpGatewayOptions {
   readonly members: () => readonly ClusterMember[];
   /** False while a member is known to run an older release. */
   readonly isUpgraded: () => boolean;
+  readonly onRefused: (error: Error) => void;
 }
 
 /**
@@ -150,7 +153,7 @@ export class HttpGateway {
     if (this.#isClosed || socket.destroyed) return void socket.destroy();
     const connection: Connection = {
       caller: { identity, frontEnd: "http" },
-      idle: setTimeout(() => socket.destroy(), idleMsMax),
+      idle: setTimeout(() => this.#endIdle(socket), idleMsMax),
       order: new RequestOrder(),
       requests: 0,
     };
@@ -206,11 +209,22 @@ export class HttpGateway {
     );
   }
 
+  #endIdle(socket: Socket): void {
+    if (this.#connections.get(socket)?.requests) this.#logClosed(socket, `no request ended for ${idleMsMax / 1_000} s`);
+    socket.destroy();
+  }
+
+  #logClosed(socket: Socket, why: string): void {
+    this.#options.onRefused(new Error(withAddress(`over HTTP: ${why}`, remoteAddressOf(socket))));
+  }
+
   /**
    * Ends a connection that sent invalid HTTP. Earlier requests are answered first, or the client would mistake the
    * refusal for the response to a write that was applied.
    */
-  async #endInvalid(socket: Socket, error: Error): Promise<void> {
+  async #endInvalid(socket: Socket, error: NodeJS.ErrnoException): Promise<void> {
+    // The other errors are those of a client that has disconnected.
+    if (error.code?.startsWith("HPE_")) this.#logClosed(socket, error.message);
     await this.#connections.get(socket.pause())?.order.answered();
     if (socket.writable) socket.write(closingText(unparsable(error)));
     socket.destroySoon();
@@ -246,9 +260,29 @@ export class HttpGateway {
     const asked = keyRequestOf(request);
     if ("status" in asked) return asked;
     const { authorization } = request.headers;
-    const { logins } = this.#options.handler;
-    const caller = authorization === undefined ? connected : await callerWithPassword(logins, connected, authorization);
+    const { logins, log } = this.#options.handler;
+    const caller =
+      authorization === undefined
+        ? connected
+        : await callerWithPassword(logins, connected, authorization, remoteAddressOf(request.socket));
     if ("status" in caller) return caller;
+    const startMs = performance.now();
+    try {
+      return await this.#answerCaller(caller, asked, request, response);
+    } finally {
+      const ms = performance.now() - startMs;
+      const kind = `http ${asked.method}`;
+      if (ms >= slowMsMin)
+        log.onSlow(kind, ms, { principal: principalOf(caller), address: remoteAddressOf(request.socket) });
+    }
+  }
+
+  async #answerCaller(
+    caller: Caller,
+    asked: KeyRequest,
+    request: IncomingMessage,
+    response: ServerResponse,
+  ): Promise<Reply> {
     if (asked.method === "GET") {
       const read = asked.flags.has("prefix")
         ? this.#withClient(caller, "lists", (client) => listKeys(client, asked, this.#options.isUpgraded))

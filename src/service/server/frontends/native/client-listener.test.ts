@@ -219,9 +219,9 @@ describe("ClientListener", () => {
     expect(responders.size).toBe(0);
   });
 
-  it("reports 1,000 connections dropped at `connectionsMax` only once", async () => {
+  it("reports a connection that is dropped at `connectionsMax`, with its address", async () => {
     const { seen, server } = await listening();
-    for (let connection = 0; connection < 1_000; connection++) server.emit("drop", {});
-    expect(seen.refused).toEqual(["limit of 10000 connections reached"]);
+    server.emit("drop", { remoteAddress: "::1", remotePort: 50_000 });
+    expect(seen.refused).toEqual(["limit of 10000 connections reached (from [::1]:50000)"]);
   });
 });

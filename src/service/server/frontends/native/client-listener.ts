@@ -1,6 +1,7 @@
 import type { Socket } from "node:net";
 import type { Address } from "../../../host/index.ts";
 import { timerMs } from "../../../host/timers/timer-limit.ts";
+import { remoteAddressOf, withAddress } from "../../../host/transport/remote-address.ts";
 import { type FrameSocket, livenessCheckMs } from "../../../wire/frame-socket.ts";
 import type { Identity } from "../../requests/caller.ts";
 import type { FrontEndHandler } from "../../requests/request-handler.ts";
@@ -34,10 +35,12 @@ export class ClientListener {
     this.#gate = new ConnectionGate(server, {
       connectionsMax: this.#limits.connectionsMax,
       onConnection: (socket) => {
-        const identity = identify(socket);
-        if (identity.kind !== "refused") return this.#accept(socket, identity);
+        const [identity, address] = [identify(socket), remoteAddressOf(socket)];
+        const onRefused = (error: Error): void =>
+          options.onRefused(Object.assign(new Error(withAddress(error.message, address), { cause: error }), error));
+        if (identity.kind !== "refused") return this.#accept(socket, identity, onRefused);
         socket.destroy();
-        options.onRefused(new Error(identity.why));
+        onRefused(new Error(identity.why));
       },
       onRefused: options.onRefused,
     });
@@ -62,14 +65,14 @@ export class ClientListener {
     await closed;
   }
 
-  #accept(socket: Socket, identity: Identity): void {
-    const { onHttp, onRefused } = this.#options;
+  #accept(socket: Socket, identity: Identity, onRefused: (error: Error) => void): void {
+    const { onHttp } = this.#options;
     const late = setTimeout(() => socket.destroy(new Error("no greeting in time")), timerMs(this.#limits.helloMsMax));
-    if (onHttp === undefined) return this.#serveNative(socket, identity, late);
+    if (onHttp === undefined) return this.#serveNative(socket, identity, late, onRefused);
     socket.once("close", () => clearTimeout(late)).on("error", onRefused);
     detectHttp(socket, (isHttp) => {
       socket.off("error", onRefused);
-      if (!isHttp) return this.#serveNative(socket.resume(), identity, late);
+      if (!isHttp) return this.#serveNative(socket.resume(), identity, late, onRefused);
       clearTimeout(late);
       onHttp(
         socket.on("error", () => undefined),
@@ -78,10 +81,16 @@ export class ClientListener {
     });
   }
 
-  #serveNative(socket: Socket, identity: Identity, helloTimer: NodeJS.Timeout): void {
+  #serveNative(
+    socket: Socket,
+    identity: Identity,
+    helloTimer: NodeJS.Timeout,
+    onRefused: (error: Error) => void,
+  ): void {
     const { frames } = new NativeConnection(socket, identity, {
       ...this.#options,
       limits: this.#limits,
+      onRefused,
       onGreeting: (isAccepted) => {
         clearTimeout(helloTimer);
         if (isAccepted) this.#clients.add(frames);

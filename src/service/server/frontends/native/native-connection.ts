@@ -1,6 +1,7 @@
 import type { Socket } from "node:net";
 import type { Shape } from "../../../../model/index.ts";
 import { featureNames } from "../../../host/transport/features.ts";
+import { remoteAddressOf, withAddress } from "../../../host/transport/remote-address.ts";
 import { supportsProtocol } from "../../../host/transport/wire.ts";
 import { type ClientHello, clientHelloShape, clientProtocol, requestShape } from "../../../wire/client-protocol.ts";
 import { FrameSocket } from "../../../wire/frame-socket.ts";
@@ -36,6 +37,8 @@ export interface NativeProtocolOptions {
   readonly writes: WriteBudget;
   /** Validates the messages of clients in a cluster that uses PBFT instead of Raft. */
   readonly messages?: Shape | undefined;
+  /** The connection of a client that had fallen silent was closed. That is not a refusal. */
+  readonly onSilent?: (text: string) => void;
 }
 
 export interface NativeConnectionOptions extends NativeProtocolOptions {
@@ -61,7 +64,7 @@ export class NativeConnection {
   #slowTimer: NodeJS.Timeout | null = null;
 
   constructor(socket: Socket, identity: Identity, options: NativeConnectionOptions) {
-    this.#caller = { identity, frontEnd: "native" };
+    this.#caller = { identity, frontEnd: "native", address: remoteAddressOf(socket) };
     this.#options = options;
     this.frames = new FrameSocket(
       socket,
@@ -152,14 +155,17 @@ export class NativeConnection {
   }
 
   #onEnd(error: Error | null): void {
-    const { handler, onEnd, onRefused } = this.#options;
+    const { handler, onEnd, onRefused, onSilent } = this.#options;
     const connection = this.#connection;
     this.#connection = null;
     this.#clearSlow();
     this.#writes?.close();
     onEnd();
     if (connection !== null) handler.close(connection);
+    if (error === null) return;
     // A client that crashed or disconnected was not refused.
-    if (error !== null && !(connection !== null && isDisconnect(error))) onRefused(error);
+    if (connection === null || !isDisconnect(error)) onRefused(error);
+    else if ((error as NodeJS.ErrnoException).code === "ETIMEDOUT")
+      onSilent?.(withAddress(`closed the connection of a silent client: ${error.message}`, this.#caller.address));
   }
 }

@@ -4,6 +4,7 @@ import type { AccessChange, PasswordHash } from "../../../../store/auth/access-t
 import { askAccess, changeAccess, requireRight } from "../backend/access.ts";
 import type { Backend } from "../backend/backend.ts";
 import type { Call } from "../call.ts";
+import { addressOfCall } from "../call-log.ts";
 import type { Service } from "../service.ts";
 import { etcdStatus, noLeader, ownStatus, statusOfRefusal, tooManyRequests } from "../statuses.ts";
 import type { Tokens } from "../tokens.ts";
@@ -108,10 +109,14 @@ const wrongPassword = etcdStatus("invalidArgument", "authentication failed, inva
 export const authService = (backend: Backend, tokens: Tokens): Service => ({
   ...changeMethods(backend),
   ...readMethods(backend),
-  async Authenticate({ name, password }, { caller }) {
+  async Authenticate({ name, password }, call) {
+    const { caller } = call;
     if (!(await askAccess(backend, { kind: "status" }, caller)).isEnabled)
       throw statusOfRefusal({ why: "not enabled" });
-    const outcome = await backend.options.handler.logins.check(name, password);
+    const outcome = await backend.options.handler.logins.check(name, password, {
+      frontEnd: "etcd",
+      address: addressOfCall(call),
+    });
     if (outcome.kind === "unavailable") throw outcome.why === "overloaded" ? tooManyRequests : noLeader;
     if (outcome.kind === "wrong password") throw wrongPassword;
     const { token, revision } = await tokens.issue({ ...caller, login: outcome.login }).catch((error: unknown) => {

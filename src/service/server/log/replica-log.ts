@@ -1,0 +1,89 @@
+import { isError } from "../../../model/plain/realm.ts";
+import type { HostEvent } from "../../host/index.ts";
+import { withoutPort } from "../../host/transport/remote-address.ts";
+import { RepeatSummary } from "../../host/transport/repeat-summary.ts";
+import type { LogLevel, ReplicaEvent } from "../replica/replica-event.ts";
+import { safeLine } from "./safe-text.ts";
+
+type Event = HostEvent | ReplicaEvent;
+
+/**
+ * How many events of a topic pass before they are summarized. Each group has its own topics, so that a flood in one
+ * can't hide the events of another.
+ */
+const passesMax = {
+  /** Leaders, peers and the disk. These pass for long, since their order tells what happened. */
+  cluster: 50,
+  changes: 5,
+  faults: 5,
+  connections: 5,
+  logins: 5,
+  "slow requests": 5,
+} as const;
+
+type LogGroup = keyof typeof passesMax;
+
+/** Adds a line to the log. Lines with the same topic are repeats; by default, those with the same text. */
+export type Note = (group: LogGroup, level: LogLevel, text: string, topic?: string) => void;
+
+/** Null for an event that is rare, that the transport has summarized, or by which programs follow the replica's state. */
+const topicOf = (event: Event): readonly [LogGroup, string] | null => {
+  switch (event.kind) {
+    case "client refused":
+      return ["connections", withoutPort(event.error.message)];
+    case "certificates refused":
+      return ["faults", event.error.message];
+    case "machine failed":
+      return ["faults", isError(event.error) ? String(event.error.message) : event.kind];
+    case "removed":
+    case "queue overflow":
+    case "diverged":
+      return ["faults", `${event.kind} ${event.peer}`];
+    case "disk stuck":
+    case "disk recovered":
+      return ["cluster", "disk"];
+    default:
+      return null;
+  }
+};
+
+/** The way of all events from a running replica to its `onEvent`. Summarizes repeats. */
+export class ReplicaLog {
+  readonly #onEvent: (event: Event) => void;
+  readonly #groups = new Map<LogGroup, RepeatSummary<Event>>();
+
+  constructor(onEvent: (event: Event) => void = () => undefined) {
+    this.#onEvent = onEvent;
+  }
+
+  /** `count` is the number of occurrences that the event stands for. */
+  readonly emit = (event: Event, count?: number): void => {
+    const topic = topicOf(event);
+    if (topic === null) this.#onEvent(event);
+    else this.#summaryOf(topic[0]).add(topic[1], event, count);
+  };
+
+  readonly note: Note = (group, level, text, topic = withoutPort(text)) =>
+    this.#summaryOf(group).add(topic, { kind: "notice", level, text: safeLine(text) });
+
+  /** Adds a line that is never summarized, because outsiders can't cause it or each one matters. */
+  readonly record = (level: LogLevel, text: string): void =>
+    this.#onEvent({ kind: "notice", level, text: safeLine(text) });
+
+  /** Reports the repeats that have only been counted so far. */
+  flush(): void {
+    for (const summary of this.#groups.values()) summary.flush();
+  }
+
+  #summaryOf(group: LogGroup): RepeatSummary<Event> {
+    let summary = this.#groups.get(group);
+    if (summary === undefined) {
+      summary = new RepeatSummary(passesMax[group], (event, repeats) => {
+        const untold = event.kind === "machine failed" && { untold: (repeats?.count ?? 1) - 1 };
+        this.#onEvent(repeats === undefined ? event : Object.assign({ repeats }, event, untold));
+      });
+      this.#groups.set(group, summary);
+    }
+    return summary;
+  }
+}

@@ -1,0 +1,72 @@
+import type { HostEvent } from "../../host/index.ts";
+import type { ReplicaStatus, Restore } from "../../replication/index.ts";
+import { packageVersion } from "../../wire/package-version.ts";
+import type { ReplicaConfiguration } from "../config/replica-configuration.ts";
+import type { ReplicaEvent } from "../replica/replica-event.ts";
+import { ClusterLog, tickMs } from "./cluster-log.ts";
+import { RaftObserver } from "./raft-observer.ts";
+import type { ReplicaLog } from "./replica-log.ts";
+import { StoreLog } from "./store-log.ts";
+
+/** Turns what one incarnation of a replica sees into lines of its log. */
+export class ReplicaObserver {
+  readonly log: ReplicaLog;
+  readonly raft: RaftObserver;
+  readonly store: StoreLog;
+  readonly #configuration: ReplicaConfiguration;
+  readonly #cluster: ClusterLog;
+  readonly #askStatus: () => void;
+  #timer: NodeJS.Timeout | undefined;
+  #isStopped = false;
+
+  constructor(configuration: ReplicaConfiguration, log: ReplicaLog, askStatus: () => void) {
+    this.log = log;
+    this.#configuration = configuration;
+    this.#askStatus = askStatus;
+    this.#cluster = new ClusterLog(configuration.member, log);
+    this.raft = new RaftObserver(log.note, (view) => this.#isStopped || this.#cluster.onView(view));
+    this.store = new StoreLog(log, (index) => this.raft.isCurrent(index));
+  }
+
+  get hasStarted(): boolean {
+    return this.#timer !== undefined;
+  }
+
+  onStarting(restore: Restore | null): void {
+    const { cluster, directory } = this.#configuration;
+    const program = `quorate ${packageVersion}, Node ${process.versions.node}, process ${process.pid}`;
+    this.log.record("info", `starting: ${program}, cluster ${cluster}, data in ${directory}`);
+    if (restore !== null)
+      this.log.record("info", `its data comes from a restore or recovery, which sets the revision to ${restore.floor}`);
+  }
+
+  onStarted(incarnation: number): void {
+    if (this.#isStopped) return;
+    this.log.record("info", `started: this is start number ${incarnation + 1} on its data directory`);
+    this.#timer = setInterval(() => this.#tick(), tickMs).unref();
+  }
+
+  onEvent(event: HostEvent | ReplicaEvent): void {
+    this.log.emit(event);
+    if (!this.#isStopped) this.#cluster.onEvent(event);
+  }
+
+  onStatus(status: ReplicaStatus): void {
+    if (this.#isStopped) return;
+    if (this.#configuration.pbft !== undefined) this.#cluster.onView(status);
+    if (this.store.needsSize && status.stateSize) this.store.onSize(status.stateSize);
+  }
+
+  /** From now on, lost peers and leaders are only effects of this replica's own stop. */
+  stop(): void {
+    this.#isStopped = true;
+    clearInterval(this.#timer);
+    this.log.flush();
+  }
+
+  #tick(): void {
+    // Both happen only with the key-value store, whose status is cheap.
+    if (this.#configuration.pbft !== undefined || this.store.needsSize) this.#askStatus();
+    this.#cluster.tick();
+  }
+}
