@@ -4,6 +4,7 @@ import { aDirectory, aList, aText, checkFields, optional } from "../../../model/
 import type { NodeId } from "../../../model/index.ts";
 import { CertificateError } from "../errors.ts";
 import { nodeFiles } from "../files/node-files.ts";
+import { authorityNamePrefix, hostsIn, localHosts, readCertificate } from "./certificate-folder.ts";
 import { type CertificateName, uriOf } from "./member-name.ts";
 
 /** The certificates to issue. */
@@ -93,15 +94,9 @@ const isAddress = (host: string): boolean => /^[\d.]+$|:/.test(host);
 
 /** The hosts in a certificate; by default those of this machine. */
 const hostsOf = async (certificateFile: string): Promise<readonly string[]> => {
-  const bytes = await nodeFiles.readSmall(certificateFile);
-  let names = "";
-  try {
-    if (bytes !== null) names = new X509Certificate(bytes).subjectAltName ?? "";
-  } catch {
-    // Treat a damaged certificate like a missing one.
-  }
-  const hosts = [...names.matchAll(/(?:^|, )(?:DNS|IP Address):([^,\s"]+)/g)].map(([, host]) => host!);
-  return hosts.length > 0 ? hosts : ["localhost", "127.0.0.1", "::1"];
+  const certificate = await readCertificate(certificateFile);
+  const hosts = certificate === null ? [] : hostsIn(certificate);
+  return hosts.length > 0 ? hosts : localHosts;
 };
 
 const readAuthority = async (
@@ -139,7 +134,7 @@ const makeAuthority = async (
   const keys = await makeKeys();
   const certificate = await library.X509CertificateGenerator.createSelfSigned({
     serialNumber: serialNumber(),
-    name: [{ CN: [`quorate authority of ${cluster}`] }],
+    name: [{ CN: [`${authorityNamePrefix}${cluster}`] }],
     ...validity(days),
     signingAlgorithm: algorithm,
     keys,
