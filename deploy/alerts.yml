@@ -1,5 +1,5 @@
 # Prometheus alert rules. They expect one scrape job for each cluster, with a name that begins with "quorate".
-# See "Monitoring" in docs/store/operations.md.
+# See docs/reference/monitoring.md.
 groups:
   - name: quorate
     rules:
@@ -14,7 +14,7 @@ groups:
         expr: quorate_diverged == 1
         labels: { severity: critical }
         annotations:
-          summary: Two replicas have different states after the same log entries. Follow "The alarm" in the operations guide.
+          summary: Two replicas have different states after the same log entries. Follow "The alarm" in docs/reference/failures.md.
       - alert: QuorateDiskFull
         expr: quorate_space_low == 1
         labels: { severity: critical }
@@ -122,6 +122,16 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The replica's certificate or its authority expires within 30 days. Renew it.
+      - alert: QuorateBackupMissing
+        # A replica forgets the last backup when it restarts, so earlier samples count too. A cluster that has been
+        # monitored for less than 26 hours has not missed a backup yet.
+        expr: >-
+          count by (job) (up{job=~"quorate.*"})
+          and on (job) count_over_time(up[1d] offset 26h)
+          unless on (job) max_over_time(quorate_backup_verified_seconds[26h]) > time() - 26 * 3600
+        labels: { severity: warning }
+        annotations:
+          summary: No backup of "quorate snapshot save --keep" has succeeded for 26 hours. Read the log of quorate-backup, or schedule backups.
       - alert: QuorateConnectionsRefused
         expr: rate(quorate_clients_refused_total[5m]) + rate(quorate_connections_refused_total[5m]) > 0
         for: 15m

@@ -52,7 +52,11 @@ type Operation =
 
 /** An operator's request to one replica. It is not part of the replicated service. */
 export type OperatorRequest =
-  | { readonly kind: "status"; readonly id: number }
+  /**
+   * `hasBackup` reports that the client has just stored and verified a backup. It is a field and not a request of its
+   * own, because older releases ignore unknown fields, but close the connection on an unknown request.
+   */
+  | { readonly kind: "status"; readonly id: number; readonly hasBackup?: boolean }
   /** Clients set `acceptsUnknown` if they know that the failure "outcome unknown" may have had an effect. */
   | (Operation & { readonly acceptsUnknown?: boolean });
 
@@ -73,6 +77,8 @@ export interface ReplicaReport extends ReplicaStatus {
   readonly start: string;
   /** The client addresses of the members that this replica knows, from its configuration file and the log. */
   readonly endpoints: readonly { readonly id: number; readonly client: string }[];
+  /** The addresses at which this replica reaches the members. Not reported before release 0.5.0. */
+  readonly peers?: readonly { readonly id: number; readonly peer: string }[];
   /** Members that this replica refuses, or that refuse it, with the reason. Not reported by older releases. */
   readonly unlinked?: readonly { readonly id: number; readonly why: string }[];
   /** It has an etcd listener. Not reported before release 0.4.0. */
@@ -156,7 +162,7 @@ export const requestShape: Shape = kindsOf<ToReplica<unknown> | OperatorRequest 
     forward: {},
     "log in": { user: text, password: text },
     "act for": { principal: text },
-    status: { id: wholeNumber },
+    status: { id: wholeNumber, hasBackup: flag },
     transfer: { ...operation, to: wholeNumber },
     address: { ...operation, member: wholeNumber, address: (value) => value === null || addressShape(value) },
     restore: { ...operation, restore: restoreShape },

@@ -40,6 +40,7 @@ export const gaugeHelp = {
   etcdCallsPending: "Calls of the etcd API that have not ended, including streams.",
   etcdPendingBytes: "Incomplete requests and unread responses of the etcd API.",
   snapshotSaves: "Snapshot files that are being sent to operators.",
+  backupVerifiedSeconds: "Unix time of the last verified backup of snapshot save --keep; 0 if none since the start.",
   certificateExpiresSeconds: "Unix time at which the first certificate or authority expires.",
   spaceLow: "1 if the disk is nearly full, else 0.",
   writesRefused: "1 if this leader refuses writes because it or a majority has no disk space, else 0.",

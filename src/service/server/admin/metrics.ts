@@ -23,6 +23,8 @@ export interface ServiceMetrics extends Partial<EtcdMetrics> {
   readonly clientMessages: number;
   readonly clientsRefused: number;
   readonly snapshotSaves?: number;
+  /** When an operator last reported a verified backup, in seconds since 1970; 0 if none has since the start. */
+  readonly backupVerifiedSeconds?: number;
   readonly damageFound?: number;
   /** Expiry of the certificate in seconds since 1970; absent without TLS. */
   readonly certificateExpiresSeconds?: number;

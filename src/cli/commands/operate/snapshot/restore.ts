@@ -70,6 +70,14 @@ const warningsOf = ({ security }: ReplicaConfiguration, size: StateSize | null):
   return [...warnings, `${sizes}, so writes will fail: raise the quota (quotaBytes) of every replica`];
 };
 
+/** A cluster may change its name in a restore, so another name is only a hint at a wrong file. */
+const nameWarnings = ({ source, cluster }: SnapshotHeader, own: ReplicaConfiguration): readonly string[] =>
+  source !== undefined || cluster === own.cluster
+    ? []
+    : [
+        `the snapshot is of cluster ${JSON.stringify(cluster)}, not of ${JSON.stringify(own.cluster)}. If it is the wrong file, don't start the replica: delete ${own.directory}, and restore again`,
+      ];
+
 /** Restores all directories before it commits any of them, so that an interrupted command can be repeated. */
 const restoreAll = async (
   path: string,
@@ -103,6 +111,7 @@ const restoreAll = async (
     const { source, accessControl } = verified!.header;
     const servesEtcd = configurations.some(({ etcd }) => etcd !== undefined);
     warnOf([
+      ...nameWarnings(verified!.header, configurations[0]!),
       ...configurations.flatMap((one, at) => warningsOf(one, directories[at]!.stateSize)),
       ...(source === "etcd" && accessControl === undefined ? [oldCopyText] : []),
       ...floorWarnings(revision, flags, servesEtcd),

@@ -1,3 +1,4 @@
+import { rmSync } from "node:fs";
 import type { Output } from "../../../../service/client/backup/export-backup.ts";
 import { type SaveOptions, saveSnapshot } from "../../../../service/client/backup/save-snapshot.ts";
 import { DownloadError } from "../../../../service/client/backup/snapshot-download.ts";
@@ -10,12 +11,15 @@ import { standardOutput, writeNewFile } from "../../../options/new-file.ts";
 import { loginOf } from "../../../options/passwords.ts";
 import { ProgressLine } from "../../../terminal/progress.ts";
 import { complain, print, printJson } from "../../../terminal/terminal.ts";
-import { snapshotJson, snapshotText, transferText } from "./snapshot-file.ts";
+import { deleteOldBackups, newBackupFile } from "./backup-folder.ts";
+import { reportBackup } from "./report-backup.ts";
+import { checkReplaceable, readingSnapshot, snapshotJson, snapshotText, transferText } from "./snapshot-file.ts";
 
 /** Options of `quorate snapshot save`. */
 export interface SaveFlags extends ClusterFlags {
   readonly serializable?: boolean;
   readonly member?: number;
+  readonly keep?: number;
   readonly timeout: number;
 }
 
@@ -50,7 +54,24 @@ const saveToFile = async (options: SaveOptions, path: string): Promise<VerifiedS
   }
 };
 
-/** `quorate snapshot save FILE`. */
+/** Adds a backup to a folder. Older backups are deleted only after the new file has been read back. */
+const saveToFolder = async (options: SaveOptions, folder: string, keep: number, json: boolean): Promise<void> => {
+  const { cluster } = options.cluster;
+  const path = newBackupFile(folder, cluster, new Date());
+  await saveToFile(options, path);
+  const verified = await readingSnapshot(path, "verifying", (reader) => reader.end()).catch((error: unknown) => {
+    // A damaged file would count as one of the backups to keep.
+    rmSync(path, { force: true });
+    throw error;
+  });
+  if (!(await reportBackup(options)))
+    complain("warning: the backup is complete, but no replica could be notified, so QuorateBackupMissing may fire");
+  const deleted = await deleteOldBackups(path, cluster, keep);
+  if (json) printJson({ ...snapshotJson(path, verified), deleted });
+  else print(`saved ${path}\n${snapshotText(verified)}${deleted.map((file) => `deleted ${file}\n`).join("")}`);
+};
+
+/** `quorate snapshot save FILE`, or `quorate snapshot save DIR --keep N`. */
 export const save = async (path: string, flags: SaveFlags): Promise<number> => {
   const cluster = readClusterFile(clusterFileOf(flags));
   if (cluster.consensus === "pbft")
@@ -62,6 +83,10 @@ export const save = async (path: string, flags: SaveFlags): Promise<number> => {
     member: flags.member,
     ...(await loginOf(flags)),
   };
+  if (flags.keep !== undefined) {
+    await saveToFolder(options, path, flags.keep, flags.json === true);
+    return 0;
+  }
   if (path === "-") {
     if (process.stdout.isTTY || flags.json === true)
       throw usage("- writes the snapshot itself to the standard output: redirect it, and leave out --json");
@@ -71,6 +96,7 @@ export const save = async (path: string, flags: SaveFlags): Promise<number> => {
     });
     return 0;
   }
+  await checkReplaceable(path, (header) => header.cluster === cluster.cluster);
   const saved = await saveToFile(options, path);
   if (flags.json === true) printJson(snapshotJson(path, saved));
   else print(`saved ${path}\n${snapshotText(saved)}`);

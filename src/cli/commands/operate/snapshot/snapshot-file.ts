@@ -1,7 +1,9 @@
+import { existsSync, statSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { byteSize, grouped } from "../../../../model/text/numbers.ts";
 import { SnapshotReader, type VerifiedSnapshot } from "../../../../service/client/backup/snapshot-reader.ts";
 import { errorText } from "../../../../service/host/error-text.ts";
+import type { SnapshotHeader } from "../../../../service/wire/snapshot-format.ts";
 import { usage } from "../../../../tools/errors/cli-error.ts";
 import { escapeControls } from "../../../../tools/reports/text/terminal-text.ts";
 import { duration, ProgressLine } from "../../../terminal/progress.ts";
@@ -43,6 +45,20 @@ export const readingSnapshot = async <T>(
   } finally {
     progress.end();
   }
+};
+
+/** Null if the file cannot be read, is not a snapshot, or has a damaged header. */
+export const headerOf = (path: string): Promise<SnapshotHeader | null> =>
+  readingSnapshot(path, "reading", (reader) => reader.header()).catch(() => null);
+
+/** @throws CliError if a new snapshot would replace anything but an empty file, or a snapshot of the same source. */
+export const checkReplaceable = async (path: string, isOwn: (header: SnapshotHeader) => boolean): Promise<void> => {
+  const stats = existsSync(path) ? statSync(path) : undefined;
+  if (stats?.isFile() !== true || stats.size === 0) return;
+  const header = await headerOf(path);
+  if (header !== null && isOwn(header)) return;
+  const what = header === null ? "not a readable snapshot" : `a snapshot of cluster ${JSON.stringify(header.cluster)}`;
+  throw usage(`${path} exists, and is ${what}: name another file, or delete this one first`);
 };
 
 export const snapshotJson = (file: string, { header, fileBytes, sha256 }: VerifiedSnapshot): object => ({

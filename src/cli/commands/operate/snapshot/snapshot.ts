@@ -1,6 +1,7 @@
 import { type Command, Option } from "commander";
 import { addClusterOptions, exitCodes, idOption, timeoutOption } from "../../../options/cluster-options.ts";
 import type { Finish } from "../../../options/common-options.ts";
+import { wholeNumber } from "../../../options/option-values.ts";
 import { revisionOption } from "../../../options/restore-floor.ts";
 import { print, printJson } from "../../../terminal/terminal.ts";
 import { addReplicaOptions } from "../replica-files.ts";
@@ -44,10 +45,15 @@ export const declareSnapshot = (command: Command, finish: Finish): void => {
     subcommand(
       "save",
       "save the state of a running cluster in a file",
-      "Saves the state while the cluster keeps running. It includes every write that was acknowledged before. The file appears under its name once it is complete and verified. With - as FILE, writes to the standard output.",
+      "Saves the state while the cluster keeps running. It includes every write that was acknowledged before. The file appears under its name once it is complete and verified. With - as FILE, writes to the standard output. With --keep, FILE is a folder: the command adds a file that is named after the cluster and the time, verifies it, and then deletes this cluster's oldest backups there.",
     ),
   )
     .option("--serializable", "save what one replica has, also without a majority; it may be stale")
+    .addOption(
+      new Option("--keep <N>", "save into the folder FILE, and keep the newest N backups")
+        .argParser(wholeNumber(1, 100_000))
+        .conflicts("serializable"),
+    )
     .option("--member <ID>", "ask only this replica", idOption)
     .addOption(timeoutOption())
     .action(async (file, flags) => finish(await save(file, flags)));

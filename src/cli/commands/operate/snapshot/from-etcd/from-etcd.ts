@@ -13,7 +13,7 @@ import { escapeControls, wrapText } from "../../../../../tools/reports/text/term
 import { writeNewFile } from "../../../../options/new-file.ts";
 import { ProgressLine } from "../../../../terminal/progress.ts";
 import { print, printJson, terminalOf } from "../../../../terminal/terminal.ts";
-import { readingSnapshot, snapshotJson, snapshotText } from "../snapshot-file.ts";
+import { checkReplaceable, readingSnapshot, snapshotJson, snapshotText } from "../snapshot-file.ts";
 import { rulesOfEtcd } from "./copy-access.ts";
 import { chunksOfEtcd, currentState, type EtcdState } from "./copy-etcd.ts";
 import { type EtcdFlags, etcdOptionsOf } from "./etcd-options.ts";
@@ -81,6 +81,7 @@ const accessNotes = (rules: Rules, flags: EtcdFlags): readonly string[] => {
 /** `quorate snapshot from-etcd FILE`. */
 export const fromEtcd = async (path: string, flags: EtcdFlags): Promise<number> => {
   const options = etcdOptionsOf(flags);
+  await checkReplaceable(path, (header) => header.source === "etcd");
   using source = new EtcdSource(options);
   const { rules, revision, leases, latestRevision } = await writeNewFile(path, async (output) => {
     const rules = flags.users === false ? noAccess.rules : await rulesOfEtcd(source, options.login);
