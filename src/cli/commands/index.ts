@@ -162,6 +162,11 @@ export const commandGroups: readonly CommandGroup[] = [
         load: async () => (await import("./operate/up.ts")).declareUp,
       },
       {
+        name: "setup",
+        summary: "write the files for a cluster on several machines",
+        load: async () => (await import("./operate/setup/setup.ts")).declareSetup,
+      },
+      {
         name: "serve",
         summary: "run one replica of a cluster",
         load: async () => (await import("./operate/serve.ts")).declareServe,
@@ -174,7 +179,7 @@ export const commandGroups: readonly CommandGroup[] = [
       {
         name: "member",
         summary: "list or change the replicas, or transfer leadership",
-        load: async () => (await import("./operate/member.ts")).declareMember,
+        load: async () => (await import("./operate/member/member.ts")).declareMember,
       },
       {
         name: "auth",
