@@ -53,6 +53,13 @@ const sections = [
     holds: /^(docs\/(reference\/)?[^/]+|CHANGELOG\.md|SECURITY\.md)$/,
     order: [
       "command-line",
+      "configuration",
+      "deployment",
+      "members",
+      "backups",
+      "monitoring",
+      "log",
+      "failures",
       "glossary",
       "errors",
       "limits",

@@ -91,6 +91,7 @@ let printed = "";
 /** These run until Ctrl-C or need a cluster or a user's program. `test/e2e/service/readme.slow.test.ts` runs those in the README. */
 const clusterCommands: ReadonlySet<string> = new Set([
   "up",
+  "setup",
   "serve",
   "studio",
   "kv",
@@ -112,6 +113,7 @@ const clusterCommands: ReadonlySet<string> = new Set([
 /** Cluster commands that have subcommands. */
 const commandGroups: ReadonlySet<string> = new Set([
   "auth",
+  "setup",
   "kv",
   "lease",
   "member",
@@ -202,12 +204,14 @@ function checkBlock(folder: string, block: Block, blocks: readonly Block[]): rea
       return [checkJson(block.text) ?? []].flat();
     case "text":
       return block.isOutput ? [checkOutput(block.text) ?? []].flat() : [];
+    // The runbook's blocks are run by test/deploy/runbook.slow.test.ts.
+    case "bash":
     // The one Python block is run by test/e2e/maelstrom/long-runs.slow.test.ts.
     case "python":
     case "mermaid":
       return [];
     default:
-      return [`has the language "${block.language}": use ts, diff, sh, json, python, mermaid or text`];
+      return [`has the language "${block.language}": use ts, diff, sh, bash, json, python, mermaid or text`];
   }
 }
 
