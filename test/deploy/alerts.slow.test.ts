@@ -45,6 +45,7 @@ const healthy: Samples = {
   quorate_store_bytes: 70,
   quorate_store_quota_bytes: 100,
   quorate_certificate_expires_seconds: 40 * 86_400,
+  quorate_backup_verified_seconds: 0,
   quorate_clients_refused_total: 3,
   quorate_connections_refused_total: 3,
   'quorate_build_info{version="1"}': 1,
@@ -113,8 +114,50 @@ it.for(cases)("the alerts %j fire, and only for their cluster (%#)", async ([ale
   expect(code, output).toBe(0);
 });
 
+/** A replica's `quorate_backup_verified_seconds` after each hour, if its backups and restarts are at these hours. */
+const backupSamples = (backups: readonly number[], restarts: readonly number[]): readonly number[] =>
+  Array.from({ length: 81 }, (_, hour) => {
+    const last = (hours: readonly number[]): number => Math.max(0, ...hours.filter((one) => one <= hour));
+    return last(backups) > last(restarts) ? last(backups) * 3_600 : 0;
+  });
+
+it.each<[string, backups: number[], restarts: number[], firingHours: [from: number, to: number] | []]>([
+  ["nightly backups", [3, 27, 51, 75], [], []],
+  ["nightly backups, and restarts of all replicas", [3, 27, 51, 75], [4, 28, 50], []],
+  ["backups that never ran", [], [], [26, 80]],
+  ["backups that stop", [3, 27], [], [53, 80]],
+  ["backups that stop, and a restart", [3, 27], [52, 60], [53, 80]],
+  ["a backup that fails once", [3, 51, 75], [], [29, 50]],
+])("BackupMissing fires at the right hours for %s", async (_, backups, restarts, [from = 0, to = -1]) => {
+  const everyFiveMinutes = (samples: readonly number[]): string => samples.map((value) => `${value}+0x11`).join(" ");
+  const replica = (job: string, instance: number, samples: readonly number[]) => [
+    { series: `up{job="${job}",instance="${instance}"}`, values: "1+0x1000" },
+    {
+      series: `quorate_backup_verified_seconds{job="${job}",instance="${instance}"}`,
+      values: everyFiveMinutes(samples),
+    },
+  ];
+  const input_series = [
+    ...replica("quorate", 0, backupSamples(backups, restarts)),
+    // This replica has missed every notification.
+    ...replica("quorate", 1, backupSamples([], [])),
+    ...replica("quorate-healthy", 0, backupSamples([3, 27, 51, 75], [])),
+  ];
+  const promql_expr_test = Array.from({ length: 81 }, (_, hour) => ({
+    expr: 'group by (job) (ALERTS{alertname="QuorateBackupMissing",alertstate="firing"})',
+    eval_time: `${hour}h30m`,
+    exp_samples: hour >= from && hour <= to ? [{ labels: '{job="quorate"}', value: 1 }] : [],
+  }));
+  const tests = [{ interval: "5m", input_series, promql_expr_test }];
+  writeFileSync(join(folder, "test.yml"), JSON.stringify({ rule_files: [file], evaluation_interval: "5m", tests }));
+  const { code, output } = await run(await promtool(), ["test", "rules", join(folder, "test.yml")]);
+  expect(code, output).toBe(0);
+});
+
 it("every alert has a case", () => {
-  expect(new Set(cases.flatMap(([alerts]) => alerts))).toEqual(new Set(rules.match(/(?<=alert: Quorate)\w+/g)));
+  expect(new Set([...cases.flatMap(([alerts]) => alerts), "BackupMissing"])).toEqual(
+    new Set(rules.match(/(?<=alert: Quorate)\w+/g)),
+  );
 });
 
 it("a replica reports every metric that the rules use", async () => {

@@ -8,17 +8,24 @@ const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /** The check requires that the program exists, and this machine may have Node elsewhere. */
-const unit = readFileSync("deploy/quorate.service", "utf8").replace("/usr/bin/node", process.execPath);
+const unitOf = (name: string): string =>
+  readFileSync(join("deploy", name), "utf8").replace("/usr/bin/node", process.execPath);
 
-const verify = (text: string) => {
-  writeFileSync(join(folder, "quorate.service"), text);
-  return run("systemd-analyze", ["verify", join(folder, "quorate.service")]);
+const verify = (name: string, text: string) => {
+  // A timer needs its service.
+  writeFileSync(join(folder, "quorate-backup.service"), unitOf("quorate-backup.service"));
+  writeFileSync(join(folder, name), text);
+  return run("systemd-analyze", ["verify", join(folder, name)]);
 };
 
-it("systemd-analyze accepts the unit without a warning", async () => {
-  expect(await verify(unit)).toMatchObject({ code: 0, output: "" });
-});
+it.each(["quorate.service", "quorate-backup.service", "quorate-backup.timer"])(
+  "systemd-analyze accepts %s without a warning",
+  async (name) => expect(await verify(name, unitOf(name))).toMatchObject({ code: 0, output: "" }),
+);
 
-it("systemd-analyze reports a misspelt setting", async () => {
-  expect((await verify(unit.replace("RestartSec", "RestartSecs"))).output).toContain("RestartSecs");
+it.each([
+  ["quorate.service", "RestartSec", "RestartSecs"],
+  ["quorate-backup.timer", "03:00:00", "25:00:00"],
+])("systemd-analyze reports if in %s, %s becomes %s", async (name, right, wrong) => {
+  expect((await verify(name, unitOf(name).replace(right, wrong))).output).toContain(wrong);
 });

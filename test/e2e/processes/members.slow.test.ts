@@ -32,15 +32,15 @@ describe("members of a cluster of processes", () => {
     const addresses = await prepareMember(processes, 3);
     expect(member("add", "3", "--peer", addresses.peer, "--client", addresses.client)).toMatchObject({ status: 0 });
     await processes.startOne(3);
-    expect(member("list").output).toBe("0\tvoter\n1\tvoter\n2\tvoter\n3\tlearner\n");
+    expect(member("list").output.match(/^\d\t\w+/gm)).toEqual(["0\tvoter", "1\tvoter", "2\tvoter", "3\tlearner"]);
     // Adding an existing member is refused, because it would change its address and demote it.
     const again = member("add", "0", "--peer", addresses.peer, "--client", addresses.client);
     expect(again).toEqual({ status: 64, stdout: "", output: expect.stringContaining("replica 0 is already a member") });
     expect(member("promote", "3")).toMatchObject({ status: 0 });
     expect(member("remove", String(away))).toMatchObject({ status: 0 });
     await processes.end(away);
-    expect(member("list").output).toContain("3\tvoter\n");
-    expect(member("list").output).not.toContain(`${away}\t`);
+    expect(member("list").output).toContain(`3\tvoter\t${addresses.peer}\t${addresses.client}\n`);
+    expect(member("list").output).not.toContain(`${away}\tvoter`);
 
     // A client that connected before the changes must learn the new member's address and follow it as leader.
     expect(member("lead", "3")).toMatchObject({ status: 0 });

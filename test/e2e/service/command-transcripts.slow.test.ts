@@ -53,7 +53,11 @@ it.each(["kv", "txn", "history", "auth", "export", "snapshot", "mark-restored", 
 
 it("the commands answer as in the transcript of member, and keep the cluster file current", async () => {
   await using local = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
-  const addresses = new Map([["OWN", addressText(local.servers.get(0)!.clientAddress)]]);
+  const { clientAddress, peerAddress } = local.servers.get(0)!;
+  const addresses = new Map([
+    ["OWN", addressText(clientAddress)],
+    ["OWN-PEER", addressText(peerAddress)],
+  ]);
   for (const name of ["PEER", "MOVED", "FIRST", "SECOND"]) {
     const server = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
     onTestFinished(() => void server.close());

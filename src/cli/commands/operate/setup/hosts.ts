@@ -51,7 +51,7 @@ export const addressAt = (host: string, port: keyof typeof ports): string => add
  * Where the replica of a host listens. Its own name won't do: Debian maps that name to 127.0.1.1, which no other machine
  * reaches.
  */
-export const listenHostOf = (host: string): string => (isIP(host) !== 0 || isLoopback(host) ? host : "0.0.0.0");
+export const listenHostOf = (host: string): string => (isIP(host) !== 0 || isLoopback(host) ? host : "::");
 
 /** Windows allows no colon in a file name, and `scp` would take it for the end of a host. */
 export const folderNameOf = (host: string): string => host.replaceAll(":", "_");

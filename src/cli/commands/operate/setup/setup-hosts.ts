@@ -141,7 +141,7 @@ export const addHost = async (directory: string, given: string): Promise<Written
   const folder = hostFolderOf(directory, host);
   if (existsSync(folder))
     throw usage(
-      `${folder} exists already: name another host. If the replica on ${host} is lost for good, delete that folder, and repeat the command`,
+      `${folder} exists already: name another host. If the replica on ${host} is lost for good, move that folder out of hosts, and repeat the command`,
     );
   const others = setup.members.filter((member) => member.host !== host);
   checkHosts([...others.map((member) => member.host), host]);

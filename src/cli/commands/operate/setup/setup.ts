@@ -1,4 +1,3 @@
-import { isIP } from "node:net";
 import type { Command } from "commander";
 import { shellWord } from "../../../../service/host/shell-word.ts";
 import { isLoopback } from "../../../../service/server/config/etcd-configuration.ts";
@@ -34,11 +33,8 @@ const report = (written: Written, { json }: SetupFlags, advice: string): number 
 const startAdvice = ({ hosts }: Written): string => {
   if (hosts.every(({ host }) => isLoopback(host)))
     return paragraph("To start a replica:", ...hosts.map(({ folder }) => startCommandOf(replicaFileIn(folder))));
-  const names = hosts.some(({ host }) => isIP(host) === 0)
-    ? " A replica with a host name listens on 0.0.0.0: if its name has only an IPv6 address, write [::] instead in its replica.json."
-    : "";
   return paragraph(
-    `Copy a replica's folder to /etc/quorate on its machine, and start its quorate.service: see docs/store/operations.md.${names}`,
+    "Copy a replica's folder to /etc/quorate on its machine, and start its quorate.service: see docs/store/operations.md.",
   );
 };
 

@@ -1,0 +1,115 @@
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { expect, it } from "vitest";
+import { reportBackup } from "../../../src/cli/commands/operate/snapshot/report-backup.ts";
+import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
+import { addressText, readClusterFile } from "../../../src/service/wire/index.ts";
+import { packageVersion } from "../../../src/service/wire/package-version.ts";
+import { SnapshotWriter } from "../../../src/service/wire/snapshot-format.ts";
+import { quorateHere } from "../cli/command.ts";
+import { LocalReplicas } from "./local-replicas.ts";
+import { commandAnswer } from "./transcript.ts";
+
+const save = ({ cluster }: LocalReplicas, ...args: string[]) =>
+  quorateHere(["snapshot", "save", ...args, "--cluster", cluster.clusterFile]);
+
+const folderIn = ({ cluster }: LocalReplicas): string => {
+  mkdirSync(join(cluster.directory, "backups"));
+  return join(cluster.directory, "backups");
+};
+
+const snapshotOf = (cluster: string): Buffer => {
+  const writer = new SnapshotWriter();
+  const header = { cluster, member: 0, release: packageVersion, savedAt: "", index: 1, machine: "any", version: 1 };
+  return Buffer.concat([...writer.begin(header), ...writer.end()]);
+};
+
+const backupSecondsOf = async ({ cluster }: LocalReplicas, id: number): Promise<number> => {
+  const { admin } = readReplicaConfiguration(cluster.replicaFiles.get(id)!);
+  const metrics = await (await fetch(`http://${addressText(admin!)}/metrics`)).text();
+  return Number(/^quorate_backup_verified_seconds (\d+)$/m.exec(metrics)![1]);
+};
+
+it("--keep deletes only the oldest backups of its own cluster", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1 });
+  const folder = folderIn(local);
+  const deleted = { "test-20200102T030000Z.snapshot.7.part": "test", "test-20200101T030000Z.snapshot": "test" };
+  const kept = {
+    "before-upgrade.snapshot": "test",
+    "test-20190101T030000Z.snapshot": "another",
+    "test-20200103T030000Z.snapshot": "test",
+    "test-20200104T030000Z.snapshot.7.part": "test",
+    "test-29990101T030000Z.snapshot": "test",
+    "test-b-20190101T030000Z.snapshot": "test-b",
+  };
+  for (const [name, cluster] of Object.entries({ ...deleted, ...kept }))
+    writeFileSync(join(folder, name), snapshotOf(cluster));
+  writeFileSync(join(folder, "test-20180101T030000Z.snapshot"), "notes");
+  const { stdout, stderr } = await save(local, folder, "--keep", "2", "--json");
+  const saved = JSON.parse(stdout) as { file: string; deleted: string[] };
+  expect([stderr, saved.deleted.map((file) => basename(file))]).toEqual(["", Object.keys(deleted)]);
+  const left = [...Object.keys(kept), "test-20180101T030000Z.snapshot", basename(saved.file)];
+  expect(readdirSync(folder).sort()).toEqual(left.sort());
+  expect(await quorateHere(["snapshot", "verify", saved.file])).toMatchObject({ status: 0 });
+});
+
+it("a backup that fails deletes nothing, and only one that succeeds shows in the metrics of all replicas", async () => {
+  await using local = await LocalReplicas.start();
+  const folder = folderIn(local);
+  const times = () => Promise.all([0, 1, 2].map((id) => backupSecondsOf(local, id)));
+  writeFileSync(join(folder, "test-20200101T030000Z.snapshot"), snapshotOf("test"));
+  expect(await save(local, folder, "--keep", "1", "--member", "9")).toMatchObject({ status: 64 });
+  expect([readdirSync(folder), await times()]).toEqual([["test-20200101T030000Z.snapshot"], [0, 0, 0]]);
+  const startSeconds = Math.floor(Date.now() / 1_000);
+  expect(await save(local, folder, "--keep", "1")).toMatchObject({ status: 0, stderr: "" });
+  await expect.poll(async () => Math.min(...(await times()))).toBeGreaterThanOrEqual(startSeconds);
+});
+
+it("only an operator can report a backup", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1, open: false });
+  for (const line of ["user add root <<< secret", "user grant root root", "user add client --no-password", "enable"])
+    expect(await commandAnswer(local, `auth ${line}`)).not.toContain("[exit");
+  const options = {
+    cluster: readClusterFile(local.cluster.clusterFile),
+    consistency: "linearizable",
+    timeoutMs: 1,
+  } as const;
+  await reportBackup(options);
+  expect(await backupSecondsOf(local, 0)).toBe(0);
+  await reportBackup({ ...options, user: "root", password: "secret" });
+  await expect.poll(() => backupSecondsOf(local, 0)).toBeGreaterThan(0);
+});
+
+it("a save replaces an earlier snapshot, but no other file", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1 });
+  const folder = folderIn(local);
+  const file = join(folder, "file");
+  const expectRefused = async (args: string[], cause: string): Promise<void> => {
+    const before = readFileSync(file);
+    expect(await save(local, ...args)).toMatchObject({ status: 64, stderr: expect.stringContaining(cause) });
+    expect([readdirSync(folder), readFileSync(file)]).toEqual([["file"], before]);
+  };
+  copyFileSync(local.cluster.clusterFile, file);
+  await expectRefused([file], "is not a readable snapshot: name another file");
+  const copied = await quorateHere(["snapshot", "from-etcd", file, "--endpoints", "127.0.0.1:1"]);
+  expect(copied).toMatchObject({ status: 64, stderr: expect.stringContaining("is not a readable snapshot") });
+  writeFileSync(file, snapshotOf("another"));
+  await expectRefused([file], 'is a snapshot of cluster "another"');
+  await expectRefused([file, "--keep", "1"], "there is no folder");
+  await expectRefused([folder, "--keep", "0"], "from 1 to");
+  await expectRefused([folder, "--keep", "1", "--serializable"], "cannot be used with");
+  for (const content of ["", snapshotOf("test")]) {
+    writeFileSync(file, content);
+    expect(await save(local, file)).toMatchObject({ status: 0 });
+  }
+});
+
+it("a restore warns of another cluster's snapshot", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1 });
+  const [file, config] = ["file", "other.json"].map((name) => join(local.cluster.directory, name)) as [string, string];
+  await save(local, file);
+  const own = JSON.parse(readFileSync(local.cluster.replicaFiles.get(0)!, "utf8"));
+  writeFileSync(config, JSON.stringify({ ...own, cluster: "other", directory: "other" }));
+  const stderr = expect.stringContaining('the snapshot is of cluster "test", not of "other"');
+  expect(await quorateHere(["snapshot", "restore", file, "--config", config])).toMatchObject({ status: 0, stderr });
+});
