@@ -134,7 +134,8 @@ describe("an existing setup", () => {
     setClusterMember(inOrders("cluster.json"), 3, "db4:7700");
     setClusterMember(inOrders("cluster.json"), 1, null);
     await quorateHere(["certs", inOrders("certificates"), "--cluster=orders", "--members=0", "--clients=web"]);
-    expect(await setup("update orders")).toMatchObject({ status: 0 });
+    const stderr = expect.stringContaining("replica 1 is not a member");
+    expect(await setup("update orders")).toMatchObject({ status: 0, stderr });
     expect(peersOf("db1")).toEqual(["0 [::]:7600", "2 db3:7600", "3 db4:7600"]);
     expect(readReplicaConfiguration(fileOf("db1")).quotaBytes).toBe(1_000);
     expect(readReplicaConfiguration(fileOf("db4")).voters).toEqual([0, 2, 3]);

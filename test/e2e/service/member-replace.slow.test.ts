@@ -24,11 +24,13 @@ const start = async (): Promise<LocalReplicas> => {
 it("a wrong id or address is refused, and changes nothing", async () => {
   await using local = await start();
   await local.stopOne(2);
-  const [[peer0, client0], [peer1, client1], [peer2, client2]] = [0, 1, 2].map((id) => addressesOf(local, id)) as never;
+  const [peer0, client0] = addressesOf(local, 0);
+  const [peer1, client1] = addressesOf(local, 1);
+  const [peer2, client2] = addressesOf(local, 2);
   const [peer, client] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
   const free = `--peer ${peer} --client ${client}`;
   const file = readFileSync(local.cluster.clusterFile, "utf8");
-  const alias = (client1 as string).replace("127.0.0.1", "localhost");
+  const alias = client1.replace("127.0.0.1", "localhost");
   for (const [line, cause] of [
     [
       `replace 1 3 ${free}`,
@@ -42,6 +44,7 @@ it("a wrong id or address is refused, and changes nothing", async () => {
     [`add 3 --peer ${peer} --client ${peer}`, "a port for each"],
     [`add 3 --peer ${peer} --client 127.0.0.1:77000`, "a port from 1 to 65535"],
     [`move 2 --peer ${peer0} --client ${client}`, "is an address of replica 0, which is running"],
+    [`move 1 ${free}`, `replica 1 is running at ${client1}, and does not answer at ${client}`],
     [`move 0 --peer ${peer} --client ${alias}`, "member/1"],
   ])
     expect(await member(local, line!), line).toMatchObject({ status: 64, stderr: expect.stringContaining(cause!) });

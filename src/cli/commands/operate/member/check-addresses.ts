@@ -7,21 +7,21 @@ import { usage } from "../../../../tools/errors/cli-error.ts";
 import { askReplica } from "../ask-replica.ts";
 import type { Member } from "./member-list.ts";
 
-/**
- * Finds a wrong id, or another name for a running replica's address. An address that doesn't answer is accepted, since
- * the replica may be started later.
- */
-const checkCertificateAt = async ({ security, cluster }: ClusterFile, id: number, client: string): Promise<void> => {
-  if (security.kind !== "tls") return;
+/** @throws CliError if another replica answers, which reveals a wrong id, or another name for that replica's address. */
+const answersAt = async ({ security, cluster }: ClusterFile, id: number, client: string): Promise<boolean> => {
   const connector = await socketConnector(security, cluster);
-  await askReplica(connector, id, addressOf(client)!, { kind: "status", id: 1 }).catch((error: unknown) => {
-    if (error instanceof CertificateError)
-      throw usage(`another replica answers at ${client}: ${error.message}. Correct the id or the address`);
-  });
+  try {
+    await askReplica(connector, id, addressOf(client)!, { kind: "status", id: 1 });
+    return true;
+  } catch (error) {
+    if (!(error instanceof CertificateError)) return false;
+    throw usage(`another replica answers at ${client}: ${error.message}. Correct the id or the address`);
+  }
 };
 
 /**
- * Checks the new addresses of replica `id`. A replacement may take over the addresses of a member that is down.
+ * Checks the new addresses of replica `id`. A replacement may take over the addresses of a member that is down, and a
+ * replica that is down may be started at its new addresses later.
  *
  * @throws CliError if they can't be this replica's.
  */
@@ -38,5 +38,9 @@ export const checkAddresses = async (
     if (owner !== undefined)
       throw usage(`${address} is an address of replica ${owner.id}, which is running: give those of replica ${id}`);
   }
-  await checkCertificateAt(file, id, client);
+  const running = members.find((one) => one.id === id && one.responds);
+  if (!(await answersAt(file, id, client)) && running !== undefined && running.client !== client)
+    throw usage(
+      `replica ${id} is running at ${running.client}, and does not answer at ${client}: correct the id or the address, or stop the replica first`,
+    );
 };

@@ -31,7 +31,7 @@ const withCluster = async <T>(flags: MemberFlags, use: (cluster: Operated) => Pr
     if (deadline?.aborted !== true) throw error;
     throw new CliError(
       exitUnavailable,
-      `the command did not finish within ${flags.timeout} s, and a change may still take effect: check with \`quorate status\` that the replicas run, and repeat it`,
+      `the command did not finish within ${flags.timeout} s, and any change that it has requested may still take effect: check with \`quorate status\` that the replicas run, and repeat it`,
     );
   }
 };

@@ -8,10 +8,12 @@ import { isLoopback } from "../../../../service/server/config/etcd-configuration
 import { certificatesFolder } from "../../../../service/server/local-cluster/local-certificates.ts";
 import { memberMax } from "../../../../service/wire/configuration-fields.ts";
 import { usage } from "../../../../tools/errors/cli-error.ts";
+import { complain } from "../../../terminal/terminal.ts";
 import { addressAt, checkHosts, hostOf, listenHostOf } from "./hosts.ts";
 import {
   certificatesOf,
   checkHasAuthority,
+  clusterFileIn,
   type ExistingSetup,
   type HostedMember,
   hostFolderOf,
@@ -167,7 +169,7 @@ export const updateSetup = async (directory: string): Promise<Written> => {
     const fields = setup.replicas.get(folder);
     if (fields?.member !== member.id)
       throw usage(
-        `replica ${member.id} is a member, but ${folder} does not have its configuration: put it there, or finish \`quorate member replace\``,
+        `replica ${member.id} is a member, but ${folder} does not have its configuration: put it there, finish \`quorate member replace\`, or delete the member from ${clusterFileIn(directory)}`,
       );
     return { member, folder, fields };
   });
@@ -175,6 +177,9 @@ export const updateSetup = async (directory: string): Promise<Written> => {
     const members = entriesOf(setup.members, fields.members.find(({ id }) => id === member.id)!);
     await writeHostFolder(directory, folder, { ...fields, members, joins: undefined });
   }
+  for (const [folder, { member }] of setup.replicas)
+    if (found.every((one) => one.folder !== folder))
+      complain(`warning: replica ${member} is not a member: unless it is about to join, move ${folder} out of hosts`);
   const hosts = found.map(({ member, folder }) => ({ ...member, folder }));
   return { cluster: setup.cluster, hosts, clients: await writeClientFolders(setup) };
 };
