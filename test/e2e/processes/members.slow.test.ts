@@ -39,7 +39,7 @@ describe("members of a cluster of processes", () => {
     expect(member("promote", "3")).toMatchObject({ status: 0 });
     expect(member("remove", String(away))).toMatchObject({ status: 0 });
     await processes.end(away);
-    expect(member("list").output).toContain(`3\tvoter\t${addresses.peer}\t${addresses.client}\n`);
+    expect(member("list").output).toContain(`3\tvoter\t${addresses.peer}\t${addresses.client}`);
     expect(member("list").output).not.toContain(`${away}\tvoter`);
 
     // A client that connected before the changes must learn the new member's address and follow it as leader.

@@ -13,20 +13,27 @@ export const askReplica = async (
   member: number,
   address: Address,
   request: OperatorRequest,
+  deadline?: AbortSignal,
 ): Promise<void> => {
-  const signal = AbortSignal.timeout(timeoutMs);
+  deadline?.throwIfAborted();
+  const ended = new AbortController();
   let link: ReplicaLink | undefined;
-  await new Promise<void>((resolve, reject) => {
-    signal.addEventListener("abort", () => reject(signal.reason));
-    const events = { onOpen: () => link!.send(request), onMessage: () => resolve(), onEnd: reject };
-    connector({ member, address, signal, timeoutMs }, events).then((opened) => {
-      link = opened;
-    }, reject);
-  }).then(
-    () => link?.close(),
-    (error: unknown) => {
-      link?.destroy();
-      throw error;
-    },
-  );
+  let late: NodeJS.Timeout | undefined;
+  try {
+    await new Promise<void>((resolve, reject) => {
+      late = setTimeout(() => reject(new Error("no answer in time")), timeoutMs);
+      deadline?.addEventListener("abort", () => reject(deadline.reason), { signal: ended.signal });
+      const events = { onOpen: () => link!.send(request), onMessage: () => resolve(), onEnd: reject };
+      connector({ member, address, signal: ended.signal, timeoutMs }, events).then((opened) => {
+        link = opened;
+      }, reject);
+    });
+    link!.close();
+  } catch (error) {
+    link?.destroy();
+    throw error;
+  } finally {
+    clearTimeout(late);
+    ended.abort();
+  }
 };

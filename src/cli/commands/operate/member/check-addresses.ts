@@ -1,17 +1,13 @@
-import { socketConnector } from "../../../../service/client/connection/socket-connector.ts";
 import { CertificateError } from "../../../../service/host/errors.ts";
 import type { MemberAddress } from "../../../../service/replication/index.ts";
 import { addressOf } from "../../../../service/wire/configuration-fields.ts";
-import type { ClusterFile } from "../../../../service/wire/index.ts";
 import { usage } from "../../../../tools/errors/cli-error.ts";
-import { askReplica } from "../ask-replica.ts";
-import type { Member } from "./member-list.ts";
+import type { Member, Probe } from "./member-list.ts";
 
 /** @throws CliError if another replica answers, which reveals a wrong id, or another name for that replica's address. */
-const answersAt = async ({ security, cluster }: ClusterFile, id: number, client: string): Promise<boolean> => {
-  const connector = await socketConnector(security, cluster);
+const answersAt = async (probe: Probe, id: number, client: string): Promise<boolean> => {
   try {
-    await askReplica(connector, id, addressOf(client)!, { kind: "status", id: 1 });
+    await probe(id, addressOf(client)!);
     return true;
   } catch (error) {
     if (!(error instanceof CertificateError)) return false;
@@ -26,7 +22,7 @@ const answersAt = async ({ security, cluster }: ClusterFile, id: number, client:
  * @throws CliError if they can't be this replica's.
  */
 export const checkAddresses = async (
-  file: ClusterFile,
+  probe: Probe,
   members: readonly Member[],
   id: number,
   { peer, client }: MemberAddress,
@@ -39,7 +35,7 @@ export const checkAddresses = async (
       throw usage(`${address} is an address of replica ${owner.id}, which is running: give those of replica ${id}`);
   }
   const running = members.find((one) => one.id === id && one.responds);
-  if (!(await answersAt(file, id, client)) && running !== undefined && running.client !== client)
+  if (!(await answersAt(probe, id, client)) && running !== undefined && running.client !== client)
     throw usage(
       `replica ${id} is running at ${running.client}, and does not answer at ${client}: correct the id or the address, or stop the replica first`,
     );

@@ -5,13 +5,14 @@ import { CliError, usage } from "../../../../tools/errors/cli-error.ts";
 import { exitUnavailable } from "../../../../tools/errors/exit-code.ts";
 import { complain } from "../../../terminal/terminal.ts";
 import { checkAddresses } from "./check-addresses.ts";
-import { type Connection, type Member, memberAt } from "./member-list.ts";
+import { type Connection, type Member, memberAt, type Probe } from "./member-list.ts";
 
 /** A cluster at the start of a command. Each change below returns the sentence that reports its success. */
 export interface Operated {
   readonly connection: Connection;
   readonly file: ClusterFile;
   readonly members: readonly Member[];
+  readonly probe: Probe;
   /** Aborted when `--timeout` has passed; undefined without that option. */
   readonly deadline: AbortSignal | undefined;
 }
@@ -32,7 +33,7 @@ export const add = async (cluster: Operated, id: number, { peer, client }: Membe
   // Refuse an existing member: adding it again would change its address, and demote a voter to a learner.
   if (members.some((member) => member.id === id))
     throw usage(`replica ${id} is already a member: give a new replica an id that was never used`);
-  await checkAddresses(file, members, id, { peer, client });
+  await checkAddresses(cluster.probe, members, id, { peer, client });
   await connection.setAddress(id, { peer, client });
   await connection.changeMembers({ learners: [id] });
   tellClients(file, id, client);
@@ -42,7 +43,7 @@ export const add = async (cluster: Operated, id: number, { peer, client }: Membe
 export const move = async (cluster: Operated, id: number, { peer, client }: MemberAddress): Promise<string> => {
   const { connection, file, members } = cluster;
   memberAt(members, id);
-  await checkAddresses(file, members, id, { peer, client });
+  await checkAddresses(cluster.probe, members, id, { peer, client });
   await connection.setAddress(id, { peer, client });
   tellClients(file, id, client);
   return `replica ${id} is now at ${peer}, for clients at ${client}; change its configuration file too`;

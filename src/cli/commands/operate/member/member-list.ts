@@ -1,4 +1,5 @@
 import { leaderIn, type ServiceConnection } from "../../../../service/client/index.ts";
+import type { Address } from "../../../../service/host/index.ts";
 import { addressText, type ReplicaReport } from "../../../../service/wire/index.ts";
 import { usage } from "../../../../tools/errors/cli-error.ts";
 
@@ -13,16 +14,29 @@ export interface Member {
   readonly responds: boolean;
 }
 
+/** Resolves if replica `id` answers at a client address. */
+export type Probe = (id: number, client: Address) => Promise<void>;
+
 /** A replica may know itself only by the address that it listens on. */
 const reachable = (addresses: readonly (string | undefined)[]): string | null =>
   addresses.find((one) => one !== undefined && !/^(0\.0\.0\.0|\[::\]):/.test(one)) ?? addresses.find(Boolean) ?? null;
 
 /** The members as the leader knows them, or another replica if there is no leader. */
-export const membersOf = async (connection: Connection): Promise<readonly Member[]> => {
+export const membersOf = async (connection: Connection, probe: Probe): Promise<readonly Member[]> => {
   const answers = [...(await connection.status()).values()].filter((report) => report !== null);
   const first = leaderIn(answers) ?? answers[0];
   if (first === undefined) throw usage("no replica responds");
   const reports: readonly ReplicaReport[] = [first, ...answers];
+  // The status leaves out a replica that is only slower than the others.
+  const silent = [...connection.endpoints].filter(([id]) => answers.every(({ member }) => member !== id));
+  const late = await Promise.all(
+    silent.map(([id, address]) =>
+      probe(id, address).then(
+        () => id,
+        () => null,
+      ),
+    ),
+  );
   const { voters, votersOutgoing, learners } = first.configuration;
   return [...new Set([...voters, ...votersOutgoing, ...learners])]
     .sort((one, other) => one - other)
@@ -34,7 +48,7 @@ export const membersOf = async (connection: Connection): Promise<readonly Member
         kind: voters.includes(id) ? "voter" : learners.includes(id) ? "learner" : "leaving",
         peer: reachable(reports.map(({ peers }) => peers?.find((one) => one.id === id)?.peer)),
         client: reachable([...clients, dialed && addressText(dialed)]),
-        responds: answers.some(({ member }) => member === id),
+        responds: answers.some(({ member }) => member === id) || late.includes(id),
       };
     });
 };

@@ -1,4 +1,5 @@
 import type { Command } from "commander";
+import { socketConnector } from "../../../../service/client/connection/socket-connector.ts";
 import { ServiceConnection } from "../../../../service/client/index.ts";
 import { readClusterFile } from "../../../../service/wire/index.ts";
 import { CliError } from "../../../../tools/errors/cli-error.ts";
@@ -9,8 +10,9 @@ import type { Finish } from "../../../options/common-options.ts";
 import { addressOption, secondsOption } from "../../../options/option-values.ts";
 import { loginOf } from "../../../options/passwords.ts";
 import { print, printJson } from "../../../terminal/terminal.ts";
+import { askReplica } from "../ask-replica.ts";
 import { add, lead, move, type Operated, promote, remove, replace } from "./member-changes.ts";
-import { type Connection, memberLine, membersOf } from "./member-list.ts";
+import { type Connection, memberLine, membersOf, type Probe } from "./member-list.ts";
 
 interface MemberFlags extends ClusterFlags {
   readonly timeout?: number;
@@ -25,8 +27,10 @@ const withCluster = async <T>(flags: MemberFlags, use: (cluster: Operated) => Pr
     ...login,
     ...(deadline && { signal: deadline }),
   });
+  const connector = await socketConnector(file.security, file.cluster);
+  const probe: Probe = (id, address) => askReplica(connector, id, address, { kind: "status", id: 1 }, deadline);
   try {
-    return await use({ connection, file, members: await membersOf(connection), deadline });
+    return await use({ connection, file, members: await membersOf(connection, probe), probe, deadline });
   } catch (error) {
     if (deadline?.aborted !== true) throw error;
     throw new CliError(
