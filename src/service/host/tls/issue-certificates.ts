@@ -109,7 +109,9 @@ const readAuthority = async (
   ]);
   if (certificate === null && key === null) return null;
   if (certificate === null || key === null)
-    throw new CertificateError(`${files.certificate} and ${files.key} belong together, but one of them is missing`);
+    throw new CertificateError(
+      `${files.certificate} and ${files.key} belong together, but one of them is missing: name the folder that has both`,
+    );
   try {
     const pem = Buffer.from(certificate);
     const secret = createPrivateKey(Buffer.from(key));

@@ -58,7 +58,7 @@ export const checkReplaceable = async (path: string, isOwn: (header: SnapshotHea
   const header = await headerOf(path);
   if (header !== null && isOwn(header)) return;
   const what = header === null ? "not a readable snapshot" : `a snapshot of cluster ${JSON.stringify(header.cluster)}`;
-  throw usage(`${path} exists, and is ${what}: name another file, or delete this one first`);
+  throw usage(`${path} exists, and is ${what}: name another file, or move this one away`);
 };
 
 export const snapshotJson = (file: string, { header, fileBytes, sha256 }: VerifiedSnapshot): object => ({
