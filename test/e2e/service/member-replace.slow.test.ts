@@ -48,6 +48,7 @@ it("a wrong id or address is refused, and changes nothing", async () => {
     [`move 0 --peer ${peer} --client ${alias}`, "member/1"],
   ])
     expect(await member(local, line!), line).toMatchObject({ status: 64, stderr: expect.stringContaining(cause!) });
+  expect((await member(local, "remove 1")).stderr).toContain("a majority of the voters would not be running");
   expect(readFileSync(local.cluster.clusterFile, "utf8")).toBe(file);
   expect((await member(local, "list")).stdout).toBe(
     `0\tvoter\t${peer0}\t${client0}\n1\tvoter\t${peer1}\t${client1}\n2\tvoter\t${peer2}\t${client2}\tunreachable\n`,
