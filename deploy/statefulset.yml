@@ -1,4 +1,5 @@
 # Three replicas in the namespace quorate. They need the image of the Containerfile, and the Secret quorate-certificates.
+# [::] accepts IPv4 and IPv6, and also works on a node without IPv6.
 # See "Kubernetes" in docs/store/operations.md.
 apiVersion: v1
 kind: ConfigMap
@@ -11,12 +12,12 @@ data:
       "member": 0,
       "directory": "/var/lib/quorate/data",
       "members": [
-        { "id": 0, "peer": "0.0.0.0:7600", "client": "0.0.0.0:7700" },
+        { "id": 0, "peer": "[::]:7600", "client": "[::]:7700" },
         { "id": 1, "peer": "quorate-1.quorate.quorate.svc:7600", "client": "quorate-1.quorate.quorate.svc:7700" },
         { "id": 2, "peer": "quorate-2.quorate.quorate.svc:7600", "client": "quorate-2.quorate.quorate.svc:7700" }
       ],
-      "admin": "0.0.0.0:7800",
-      "etcd": { "address": "0.0.0.0:2379", "url": "https://quorate-0.quorate.quorate.svc:2379" },
+      "admin": "[::]:7800",
+      "etcd": { "address": "[::]:2379", "url": "https://quorate-0.quorate.quorate.svc:2379" },
       "security": {
         "kind": "tls",
         "authority": "../certificates/authority.crt",
@@ -32,11 +33,11 @@ data:
       "directory": "/var/lib/quorate/data",
       "members": [
         { "id": 0, "peer": "quorate-0.quorate.quorate.svc:7600", "client": "quorate-0.quorate.quorate.svc:7700" },
-        { "id": 1, "peer": "0.0.0.0:7600", "client": "0.0.0.0:7700" },
+        { "id": 1, "peer": "[::]:7600", "client": "[::]:7700" },
         { "id": 2, "peer": "quorate-2.quorate.quorate.svc:7600", "client": "quorate-2.quorate.quorate.svc:7700" }
       ],
-      "admin": "0.0.0.0:7800",
-      "etcd": { "address": "0.0.0.0:2379", "url": "https://quorate-1.quorate.quorate.svc:2379" },
+      "admin": "[::]:7800",
+      "etcd": { "address": "[::]:2379", "url": "https://quorate-1.quorate.quorate.svc:2379" },
       "security": {
         "kind": "tls",
         "authority": "../certificates/authority.crt",
@@ -53,10 +54,10 @@ data:
       "members": [
         { "id": 0, "peer": "quorate-0.quorate.quorate.svc:7600", "client": "quorate-0.quorate.quorate.svc:7700" },
         { "id": 1, "peer": "quorate-1.quorate.quorate.svc:7600", "client": "quorate-1.quorate.quorate.svc:7700" },
-        { "id": 2, "peer": "0.0.0.0:7600", "client": "0.0.0.0:7700" }
+        { "id": 2, "peer": "[::]:7600", "client": "[::]:7700" }
       ],
-      "admin": "0.0.0.0:7800",
-      "etcd": { "address": "0.0.0.0:2379", "url": "https://quorate-2.quorate.quorate.svc:2379" },
+      "admin": "[::]:7800",
+      "etcd": { "address": "[::]:2379", "url": "https://quorate-2.quorate.quorate.svc:2379" },
       "security": {
         "kind": "tls",
         "authority": "../certificates/authority.crt",

@@ -65,7 +65,9 @@ it("the pods' arguments and files form a cluster that answers the probes and etc
   mkdirSync(join(folder, mounts["replicas"]), { recursive: true });
   const replicas = pods.map((name, pod) => {
     const text = (data[`${name}.json`] as string)
-      .replace(/([\w.-]+):(\d+)/g, (_, host, port) => addressOf(host === "0.0.0.0" ? pod : hosts.indexOf(host), +port))
+      .replace(/([\w.-]+|\[::\]):(\d+)/g, (_, host, port) =>
+        addressOf(host === "[::]" ? pod : hosts.indexOf(host), +port),
+      )
       .replace(`"${mounts["data"]}/`, `"${join(folder, name)}/`);
     expect(text).toContain(join(folder, name));
     writeFileSync(join(folder, mounts["replicas"], `${name}.json`), text);

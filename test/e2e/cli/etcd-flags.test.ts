@@ -27,7 +27,7 @@ it("prints a configuration that loads for the flags of kubeadm's manifest", asyn
   expect(load()).toMatchObject({
     member: 1,
     voters: [0, 1],
-    directory: resolve("/var/lib/etcd-quorate"),
+    directory: resolve("/var/lib/etcd/quorate"),
     members: [{ peer: { host: "10.0.0.1", port: 2380 } }, { client: { host: "10.0.0.2", port: 7700 } }],
     admin: { port: 2381 },
     security: { certificateFile: join(folder, "member-1.crt") },
@@ -41,6 +41,7 @@ it("prints a configuration that loads for the flags of kubeadm's manifest", asyn
       progressMs: 5_000,
     },
   });
+  expect(stderr).not.toContain("adminNames");
   expect(stderr).toContain("No counterpart: --experimental-initial-corrupt-check.");
   expect(stderr).toContain("No counterpart: --peer-cert-file, --peer-client-cert-auth.");
 });
@@ -66,6 +67,20 @@ it("reads etcd's variables, lets flags override them, and prints no secret", asy
   expect((await translate(`--config=${join(folder, "none.json")}`, variables)).stderr).toContain("cannot be read");
 });
 
+it.each([
+  ["0.0.0.0", "::"],
+  ["[::]", "::"],
+  ["localhost", "127.0.0.1"],
+  ["[::1]", "::1"],
+])("listens where etcd does for the host %s: on %s", async (given, host) => {
+  const flags = ["peer", "client", "metrics"].map((name, at) => `--listen-${name}-urls http://${given}:${2380 + at}`);
+  expect((await translate(flags.join(" "))).load()).toMatchObject({
+    members: [{ peer: { host }, client: { host } }],
+    admin: { host },
+    etcd: { address: { host } },
+  });
+});
+
 it("does not serve native clients in plain text on the network if etcd served its clients only on loopback", async () => {
   expect((await translate("--name a")).load().security.kind).toBe("open");
   expect((await translate("--listen-peer-urls http://10.0.0.1:2380")).load().security.kind).toBe("tls");
@@ -81,6 +96,9 @@ it.each([
   ["--election-timeout 100", "Correct this before use: electionTimeoutMs must be"],
   ["--watch-progress-notify-interval 5", "must be a duration"],
   ["--name a --dta-dir x", "unknown to etcd: --dta-dir."],
+  ["--listen-client-urls http://0.0.0.0:2379", 'a service or of a proxy\'s upstream, to "adminNames"'],
+  ["--data-dir data", `--data-dir is relative, and becomes ${resolve("data")}.`],
+  ["--wal-dir /fast", 'The log is in "directory"'],
   ["--config-file etcd.yml", "The file is not read"],
 ])("explains what is lost or wrong in %s", async (line, text) => {
   expect((await translate(line)).stderr).toContain(text);

@@ -42,6 +42,11 @@ describe("the admin pages", () => {
     },
   );
 
+  it.each(["/metrics?x=1", "/health/ready?x=1", "/health/live?", "/trace?x"])(
+    "serve %s despite its query",
+    async (path) => expect(await statusOf(path, {})).toBe(200),
+  );
+
   it.each<Readonly<Record<string, string>>>([
     { host: "rebound.example:7800" },
     { host: "127.0.0.1.example" },

@@ -2,6 +2,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { type AddressInfo, isIP, type Socket } from "node:net";
 import { descriptorShortage } from "../../host/descriptors.ts";
 import type { Address } from "../../host/index.ts";
+import { listenOptionsOf } from "../../host/listen-options.ts";
 import { listenErrorOf } from "../../host/transport/listen-error.ts";
 
 export interface Page {
@@ -100,8 +101,9 @@ const answer = (
   // Health checks use arbitrary host names, and their result is not secret.
   const refusal = path.startsWith("/health/") ? null : browserRefusalOf(request, isProbe ? null : names);
   if (refusal !== null) return respond(response, 403, "text/plain", refusal);
-  if (probe !== undefined) return void answerProbe(request, response, () => probe(new URLSearchParams(search)));
-  switch (request.url) {
+  const query = new URLSearchParams(search);
+  if (probe !== undefined) return void answerProbe(request, response, () => probe(query));
+  switch (path) {
     // Liveness depends only on this process, because restarting it would not help if other replicas have failed.
     case "/health/live":
       return respond(response, 200, "text/plain", "live\n");
@@ -109,11 +111,9 @@ const answer = (
       return pages.ready()
         ? respond(response, 200, "text/plain", ["ready", ...pages.warnings(), ""].join("\n"))
         : respond(response, 503, "text/plain", `${["not ready", pages.whyNotReady()].filter(Boolean).join(": ")}\n`);
-    case "/metrics":
-      return respond(response, 200, "text/plain; version=0.0.4", pages.metrics());
-    case "/metrics?maxima=reset": {
+    case "/metrics": {
       const text = pages.metrics();
-      pages.resetMaxima();
+      if (query.get("maxima") === "reset") pages.resetMaxima();
       return respond(response, 200, "text/plain; version=0.0.4", text);
     }
     case "/trace":
@@ -150,7 +150,7 @@ export class AdminListener {
     return new Promise((resolve, reject) => {
       // Later errors come from `accept`, and must not end the replica.
       server.on("error", (cause) => reject(listenErrorOf(address, cause)));
-      server.listen(address.port, address.host, () => {
+      server.listen(listenOptionsOf(address), () => {
         const { port } = server.address() as AddressInfo;
         resolve(new AdminListener(server, { host: address.host, port }));
       });

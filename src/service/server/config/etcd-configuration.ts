@@ -37,7 +37,7 @@ const urlLengthMax = 300;
 export const isLoopback = (host: string): boolean =>
   host === "localhost" || host === "::1" || (isIPv4(host) && host.startsWith("127."));
 
-const isWildcard = (host: string): boolean => /^[0:.]+$/.test(host);
+export const isWildcard = (host: string): boolean => /^[0:.]+$/.test(host);
 
 export const etcdAddressesOf = ({ address, moreAddresses = [] }: EtcdConfiguration): readonly Address[] => [
   address,

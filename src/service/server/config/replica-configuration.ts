@@ -128,7 +128,7 @@ const memberAt = (fields: JsonFields): MemberAddresses => {
 /** Whether a listener on the first address would also take the connections to the second. */
 const covers = ({ host, port }: Address, other: Address): boolean => {
   const isSameHost = host === other.host || (host === "localhost" && other.host === "127.0.0.1");
-  return port === other.port && (isSameHost || (host === "0.0.0.0" && isIPv4(other.host)));
+  return port === other.port && (isSameHost || host === "::" || (host === "0.0.0.0" && isIPv4(other.host)));
 };
 
 /**

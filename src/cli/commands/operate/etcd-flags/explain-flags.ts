@@ -15,6 +15,13 @@ const remarks: readonly (readonly [names: RegExp, remark: string])[] = [
   [/^(cipher-suites|tls-m..-version)$/, "The listener accepts TLS 1.2 and later, with Node's ciphers."],
   [/^client-cert-allowed-hostname$/, "Every certificate of the authority is accepted: restrict clients with users."],
   [/^(cert-file|key-file|trusted-ca-file|client-cert-auth|client-crl-file)$/, "No client URL begins with https."],
+  [/^wal-dir$/, 'The log is in "directory", so put that on the fast disk.'],
+  [
+    /^listen-client-http-urls$/,
+    'Each address of "etcd" serves both gRPC and HTTP: add the addresses that clients use.',
+  ],
+  [/^host-whitelist$/, 'List the host names in "adminNames".'],
+  [/^cors$/, "Requests from web pages are always refused."],
   [/^auth-token$/, "JWTs are not supported."],
   [/^discovery/, "List the members with --initial-cluster."],
 ];

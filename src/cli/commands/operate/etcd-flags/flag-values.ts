@@ -1,4 +1,4 @@
-import { resolve } from "node:path";
+import { isAbsolute, resolve } from "node:path";
 import { quoteBack } from "../../../../model/text/nearest.ts";
 import type { Address } from "../../../../service/host/index.ts";
 import { addressOf } from "../../../../service/wire/configuration-fields.ts";
@@ -37,6 +37,10 @@ export class FlagValues {
   /** An absolute path, since paths in a configuration are relative to its file. */
   path(name: string): string | undefined {
     const text = this.text(name);
+    if (text !== undefined && !isAbsolute(text))
+      this.notes.push(
+        `${this.#flags.get(name)!.spelling} is relative, and becomes ${resolve(text)}. Correct that if etcd runs in another directory.`,
+      );
     return text && resolve(text);
   }
 

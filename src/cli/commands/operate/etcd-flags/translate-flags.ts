@@ -1,7 +1,7 @@
 // Makes the content of a replica's configuration file from etcd's flags. Absent flags have etcd's defaults.
-import { resolve } from "node:path";
+import { join, resolve } from "node:path";
 import type { Address } from "../../../../service/host/index.ts";
-import { isLoopback } from "../../../../service/server/config/etcd-configuration.ts";
+import { isLoopback, isWildcard } from "../../../../service/server/config/etcd-configuration.ts";
 import { addressText } from "../../../../service/wire/configuration-fields.ts";
 import type { EtcdUrl, FlagValues } from "./flag-values.ts";
 
@@ -12,6 +12,15 @@ const localUrl = (port: number): EtcdUrl => ({
   text: `http://localhost:${port}`,
   isTls: false,
   address: { host: "localhost", port },
+});
+
+/**
+ * The address on which etcd listens. In Go, `0.0.0.0` includes IPv6, and `localhost` is its IPv4 address, whereas Node
+ * may resolve it to `::1`.
+ */
+const listenedAt = ({ host, port }: Address): Address => ({
+  host: isWildcard(host) ? "::" : host === "localhost" ? "127.0.0.1" : host,
+  port,
 });
 
 const firstOf = (flags: FlagValues, name: string, urls: readonly EtcdUrl[]): EtcdUrl | undefined => {
@@ -41,7 +50,7 @@ const membersOf = (flags: FlagValues, name: string) => {
   const listened = oneUrl(flags, "listen-peer-urls");
   const members = peers.map(([, { address }], id) => {
     const neighbours = peers.slice(0, id).filter(([, other]) => other.address.host === address.host).length;
-    const peer: Address = id === member ? (listened?.address ?? address) : address;
+    const peer: Address = id === member ? listenedAt(listened?.address ?? address) : address;
     return { id, peer: addressText(peer), client: addressText({ ...peer, port: clientPortFirst + neighbours }) };
   });
   flags.notes.push(
@@ -85,8 +94,12 @@ const listenerOf = (flags: FlagValues) => {
   };
   const urls = given.length === 0 ? [localUrl(2379)] : ofOneScheme("listen-client-urls", given);
   const advertised = ofOneScheme("advertise-client-urls", flags.urls("advertise-client-urls"));
-  const addresses = urls.map(({ address }) => addressText(address));
+  const addresses = urls.map(({ address }) => addressText(listenedAt(address)));
   const isExposed = !isTls && urls.some(({ address }) => !isLoopback(address.host));
+  if (!isTls)
+    flags.notes.push(
+      'Without TLS, JSON requests and /metrics must name the replica by an IP address, localhost or the host of "etcd.url". Add other host names, such as that of a service or of a proxy\'s upstream, to "adminNames".',
+    );
   const etcd = {
     address: addresses.length === 1 ? addresses[0] : addresses,
     url: firstOf(flags, "advertise-client-urls", advertised)?.text,
@@ -113,7 +126,16 @@ const adminOf = (flags: FlagValues): string | undefined => {
   if (url?.isTls) flags.notes.push("The admin address has no TLS: let probes and Prometheus use http://.");
   if (url !== undefined && !isLoopback(url.address.host))
     flags.notes.push('If Prometheus scrapes the admin address by a host name, add that name to "adminNames".');
-  return url && addressText(url.address);
+  return url && addressText(listenedAt(url.address));
+};
+
+/** It lies inside etcd's directory, because that is often the mount point of a volume. */
+const directoryOf = (flags: FlagValues, name: string): string => {
+  const ofEtcd = flags.path("data-dir") ?? resolve(`${name}.etcd`);
+  flags.notes.push(
+    `The data directory is a new folder inside etcd's, so that it is on the same volume. Copy etcd's data with \`quorate snapshot from-etcd\`. To remove etcd's files later, delete only ${join(ofEtcd, "member")}.`,
+  );
+  return join(ofEtcd, "quorate");
 };
 
 /** Fields whose value is undefined have their defaults. Adds to the notes of `flags`. @throws CliError. */
@@ -128,13 +150,12 @@ export const translateFlags = (flags: FlagValues): object => {
     flags.notes.push(
       `The replicas need their own certificates. Run \`quorate certs DIR --cluster ${cluster} --members ${members.map(({ id }) => id).join(",")} --clients operator\` once, and copy the three files of "security" beside the configuration file.`,
     );
-  flags.notes.push("The data directory must be new. Copy etcd's data with `quorate snapshot from-etcd`.");
   const quotaBytes = flags.integer("quota-backend-bytes") || undefined;
   return {
     format: 1,
     cluster,
     member,
-    directory: `${flags.path("data-dir") ?? resolve(`${name}.etcd`)}-quorate`,
+    directory: directoryOf(flags, name),
     members,
     admin: adminOf(flags),
     security: isOpen
