@@ -1,4 +1,5 @@
 // Where our server and Node's may react differently, and which section of RFC 9113 allows ours.
+// Where ours follows grpc-go's server instead of that section, the reason says so.
 import { isDeepStrictEqual } from "node:util";
 import { FieldBlocks } from "../../src/service/server/frontends/etcd/http2/field-blocks.ts";
 import { type Frame, uint31At, Violation } from "../../src/service/server/frontends/etcd/http2/frames.ts";
@@ -64,22 +65,22 @@ interface Difference {
   readonly applies: (step: Step) => boolean;
 }
 
-/** A request's fields by name, in the order of their names. Node's own object drops some repeated fields. */
-export const joined = (fields: Fields): Request => {
-  const valuesOf = (name: string): string[] => fields.filter(([other]) => other === name).map(([, value]) => value);
+/** The first value of each field, in the order of their names. Node's own object joins some repeated fields. */
+export const byName = (fields: Fields): Request => {
   const names = fields.map(([name]) => name).sort();
-  return Object.fromEntries(names.map((name) => [name, valuesOf(name).join(name === "cookie" ? "; " : ", ")]));
+  return Object.fromEntries(names.map((name) => fields.find(([other]) => other === name)!));
 };
 
 const isInvalid = ([name, value]: Fields[number]): boolean =>
-  !/^:?[!#$%&'*+.^_`|~\da-z-]+$/.test(name) || /[\0\n\r]|^[ \t]|[ \t]$/.test(value);
-const isDroppedByNode = (field: Fields[number]): boolean => isInvalid(field) || /[^\t -~\x80-\xff]/.test(field[1]);
+  !/^:?[!#$%&'*+.^_`|~\da-z-]+$/.test(name) || /[\0\n\r]/.test(value);
+const isDroppedByNode = (field: Fields[number]): boolean =>
+  isInvalid(field) || /[^\t -~\x80-\xff]|^[ \t]|[ \t]$/.test(field[1]);
 
 const restricted = /^(?:(?:proxy-)?connection|keep-alive|transfer-encoding|upgrade|te|content-length)$/;
 
 /** This keeps a wrong result of our decoder from passing as an invalid field. */
 const hasNodeTheRest = ({ fields, node }: Step): boolean =>
-  node.request === null || isDeepStrictEqual(node.request, joined(fields!.filter((field) => !isDroppedByNode(field))));
+  node.request === null || isDeepStrictEqual(node.request, byName(fields!.filter((field) => !isDroppedByNode(field))));
 
 const isOneOf = ({ kind, error }: Reaction, ...texts: readonly string[]): boolean => texts.includes(`${kind} ${error}`);
 
@@ -126,6 +127,12 @@ export const allowedDifferences: readonly Difference[] = [
       state === "reset by the server" && [2, 8].includes(type) && ours.kind === "served",
   },
   {
+    section: "5.1",
+    why: "as in grpc-go, a reset for an idle stream is ignored, and after the first stream so are data and credit",
+    applies: ({ state, type, ours, node }) =>
+      state === "idle" && [0, 3, 8].includes(type) && ours.kind === "served" && node.kind === "closed",
+  },
+  {
     section: "5.1.1 and 6.1",
     why: "Node ignores HEADERS and DATA for a closed stream",
     applies: ({ state, type, ours, node }) =>
@@ -154,12 +161,12 @@ export const allowedDifferences: readonly Difference[] = [
   },
   {
     section: "8.2.1",
-    why: "Node drops a value with a control character, although only NUL, CR and LF must be refused",
+    why: "Node drops a value with a control character other than NUL, CR and LF, or with white space around it. grpc-go serves the latter",
     applies: (step) =>
       step.ours.kind === "served" &&
       isDeepStrictEqual(step.ours.events, step.node.events) &&
       step.fields?.some(isInvalid) === false &&
-      isDeepStrictEqual(step.ours.request, joined(step.fields)) &&
+      isDeepStrictEqual(step.ours.request, byName(step.fields)) &&
       hasNodeTheRest(step),
   },
   {

@@ -157,7 +157,11 @@ const run = async (draw: Draw): Promise<void> => {
   );
   const errors: unknown[] = [];
   const [near, far] = memorySockets(() => draw.between("split", 1, draw.pick("splits", [9, 500, 65_536])));
-  const server = new Http2Server({ helloMsMax: 2 ** 31 - 1, onError: (error) => errors.push(error) });
+  const server = new Http2Server({
+    helloMsMax: 2 ** 31 - 1,
+    onError: (error) => errors.push(error),
+    onRefusal: (_, why) => errors.push(why),
+  });
   server.accept(
     far.on("error", (error) => errors.push(error)),
     (stream, headers) => serve(stream, headers, calls[Number(headers[":path"]!.slice(1))]!),

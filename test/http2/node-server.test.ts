@@ -3,7 +3,7 @@ import { createServer, type ServerHttp2Stream } from "node:http2";
 import { expect, it } from "vitest";
 import type { Frame } from "../../src/service/server/frontends/etcd/http2/frames.ts";
 import type { Draw } from "../../src/tools/simulator/index.ts";
-import { allowedDifferences, joined, type Reaction, type Step, StepReader } from "./allowed-differences.ts";
+import { allowedDifferences, byName, type Reaction, type Step, StepReader } from "./allowed-differences.ts";
 import { DrawnClient } from "./drawn-frames.ts";
 import { fuzz, iterations } from "./fuzz.ts";
 import { memorySockets } from "./memory-sockets.ts";
@@ -20,7 +20,7 @@ class Application {
 
   onRequest(id: number, fields: Fields): void {
     this.#events.push(`request ${id}`);
-    this.#request = joined(fields);
+    this.#request = byName(fields);
   }
 
   onData(id: number, bytes: Buffer): void {

@@ -32,6 +32,7 @@ export interface SteppedOptions {
 export class SteppedConnection {
   readonly connection: Http2Connection;
   readonly received = new Map<number, Received>();
+  readonly refusals: string[] = [];
 
   constructor({ onStream, census = { streams: 0 }, greets = true }: SteppedOptions = {}) {
     const record: StreamHandler = (stream, headers) => {
@@ -47,7 +48,12 @@ export class SteppedConnection {
       );
       onStream?.(stream, headers);
     };
-    this.connection = new Http2Connection(census, record, () => undefined);
+    this.connection = new Http2Connection(
+      census,
+      record,
+      () => undefined,
+      (why) => this.refusals.push(why),
+    );
     if (greets) this.send(greeting);
   }
 

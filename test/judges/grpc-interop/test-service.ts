@@ -80,7 +80,11 @@ export const startTestService = async () => {
   const options = { admission: new Admission(), isRemoved: () => false };
   const dispatcher = new Dispatcher(service as never, { identify: () => anonymous } as never, {} as never, options);
   const errors: unknown[] = [];
-  const http2 = new Http2Server({ helloMsMax: 10_000, onError: (error) => errors.push(error) });
+  const http2 = new Http2Server({
+    helloMsMax: 10_000,
+    onError: (error) => errors.push(error),
+    onRefusal: (_, why) => errors.push(why),
+  });
   const onStream: StreamHandler = (stream, headers) => {
     const found = routes.get(headers[":path"]!.replace("/grpc.testing.TestService/", ""));
     if (found === undefined) return serveGrpc(dispatcher, stream, headers, null);

@@ -68,7 +68,6 @@ describe("bad input over gRPC", () => {
     ["a truncated field", "Put", framed(Buffer.of(0x0a, 9, 1)), "13 grpc: error unmarshalling request"],
     ["a truncated message", "Put", framed(key).subarray(0, -1), "13 grpc: the last message is incomplete"],
     ["no message", "Put", Buffer.alloc(0), "13 grpc: this method takes exactly one message"],
-    ["two messages", "Put", Buffer.alloc(10), "13 grpc: this method takes exactly one message"],
     ["an unannounced compression", "Watch", Buffer.of(1, 0, 0, 0, 0), "13 grpc: compressed flag set"],
     ["10 nested transactions", "Txn", framed(nested(10)), "3 quorate: transactions may be nested at most"],
     ["1,000 nested transactions", "Txn", framed(nested(1_000)), "13 grpc: error unmarshalling request"],

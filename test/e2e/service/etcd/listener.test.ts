@@ -82,11 +82,12 @@ describe("the etcd listener", () => {
       renegotiating.once("close", () => resolve("closed")).renegotiate({}, (error) => error ?? resolve("renegotiated"));
     });
     expect(await outcome).toBe("closed");
-    expect(log).toContain(
-      "client refused: on the etcd address: its certificate does not name a client of cluster test",
+    expect(log.join()).toContain(
+      "client refused: on the etcd address: its certificate does not name a client of cluster test (from 127.0.0.1:",
     );
+    expect(log.join()).toMatch(/the connection was closed: .*renegotiation.* \(from 127/);
     await expect
-      .poll(() => log)
+      .poll(() => log.join())
       .toContain("client refused: on the etcd address: its certificate was issued by another CA");
   });
 
@@ -148,6 +149,7 @@ describe("the etcd listener", () => {
     writeFileSync(list, await revocationListOf(root, [alice, team]));
     await server.reloadCertificates();
     await closed;
+    expect(log.join()).toMatch(/the connection was closed: the certificate of its CA, .* is revoked in .* \(from 127/);
     expect(await put(url, { ...tlsOf(carol), session })).toBe(false);
     writeFileSync(list, pemOf(root));
     await expect(server.reloadCertificates()).rejects.toThrow("it is not a certificate revocation list");
@@ -165,7 +167,9 @@ describe("the etcd listener", () => {
     await local.startOne(0);
     for (const each of [port, other]) expect(await put(`http://127.0.0.1:${each}`, {})).toBe(true);
     const silent = Array.from({ length: 10 }, (_, at) => connectPlain(at % 2 ? port : other!, "127.0.0.1").resume());
-    await expect.poll(() => log).toContain("client refused: on the etcd address: limit of 8 connections reached");
+    await expect
+      .poll(() => log.join())
+      .toContain("client refused: on the etcd address: limit of 8 connections reached");
     for (const socket of silent) socket.destroy();
   });
 
@@ -176,7 +180,8 @@ describe("the etcd listener", () => {
     await local.startOne(0);
     const silent = Array.from({ length: 9 }, () => connectPlain(port, "127.0.0.1").resume());
     await Promise.all(silent.map((socket) => once(socket, "close")));
-    expect(log).toContain("client refused: on the etcd address: limit of 8 connections reached");
+    expect(log.join()).toContain("client refused: on the etcd address: limit of 8 connections reached");
+    expect(log.join()).toMatch(mode === "tls" ? /handshake timeout/ : /the client sent no request within 1000 ms/);
     using client = EtcdClient.of(local.cluster);
     await client.call("Put", { key: Buffer.from("a") });
   });
@@ -204,7 +209,7 @@ describe("the etcd listener", () => {
     await read({ address });
     expect(etcdUrlIn(local.cluster)).toBe("https://10.0.0.1:2379");
     for (const wrong of [[], ["2379"]]) await expect(read({ address: wrong })).rejects.toThrow("or a list of at least");
-    for (const host of ["10.0.0.1", "localhost", "0.0.0.0"])
+    for (const host of ["10.0.0.1", "localhost", "0.0.0.0", "[::]"])
       await expect(read({ address: [...address, `${host}:2379`] })).rejects.toThrow("twice");
     await expect(read({ progressMs: 99 })).rejects.toThrow("etcd.progressMs must be a whole number from 100");
     await expect(read({ url: "10.0.0.1:2379" })).rejects.toThrow("etcd.url must be a URL");

@@ -6,8 +6,8 @@ import { tooLarge } from "./framing.ts";
 export const acceptedEncodings = "gzip";
 
 /** Whether the messages of a call may be compressed. @throws Status for an unknown `grpc-encoding`. */
-export const allowsCompression = (encoding = "identity"): boolean => {
-  if (encoding === "gzip" || encoding === "identity") return encoding === "gzip";
+export const allowsCompression = (encoding = ""): boolean => {
+  if (encoding === "" || encoding === "identity" || encoding === "gzip") return encoding === "gzip";
   throw new Status(codes.unimplemented, `grpc: Decompressor is not installed for grpc-encoding "${encoding}"`);
 };
 

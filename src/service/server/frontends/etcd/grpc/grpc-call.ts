@@ -26,7 +26,7 @@ const messageLengthMax = 500;
  */
 const deadlineGraceMs = 100;
 
-const notOneMessage = new Status(codes.internal, "grpc: this method takes exactly one message");
+const noMessage = new Status(codes.internal, "grpc: this method takes exactly one message");
 const incomplete = new Status(codes.internal, "grpc: the last message is incomplete");
 
 const lengthOf = (pieces: readonly Buffer[]): number => pieces.reduce((sum, { length }) => sum + length, 0);
@@ -55,7 +55,7 @@ export class GrpcCall {
   /** Aborts the call if its request is too slow. */
   #late: TimeLimit | undefined;
   #output: StreamOutput | undefined;
-  #message: Buffer | null = null;
+  #hasRequest = false;
   #pieces: Buffer[] | null = null;
   #isFinished = false;
   #code: number = codes.canceled;
@@ -74,15 +74,11 @@ export class GrpcCall {
     stream.onOver(() => this.#end());
     this.#dispatcher.setTimeout(this.#call, timeoutMs, deadlineGraceMs);
     if (this.#route.kind === "duplex") return this.#runStreaming(this.#requests(new StreamInput(stream, this.#call)));
-    const onData = (chunk: Buffer): void => {
-      this.#onData(chunk);
-      if (this.#reader.neededBytes > freeUploadBytes && !this.#hasClaimedUpload) void this.#awaitUpload();
-    };
     this.#late = this.#dispatcher.abortAfter(this.#call, idleMsMax, tooSlow);
-    stream.read(onData, () => {
-      this.#late!.lift();
-      if (!this.#isFinished) void this.#onRequest();
-    });
+    stream.read(
+      (chunk) => this.#onData(chunk),
+      () => this.#hasRequest || this.#finish(this.#reader.bytes > 0 ? incomplete : noMessage),
+    );
   }
 
   /** Flow control holds back the rest of a long request until its turn. */
@@ -91,7 +87,7 @@ export class GrpcCall {
     this.#late!.lift();
     this.#stream.pause();
     await this.#dispatcher.awaitUpload(this.#call, this.#reader.neededBytes);
-    if (this.#isFinished || this.#stream.hasRequestEnded) return;
+    if (this.#isFinished || this.#hasRequest) return;
     this.#late = this.#dispatcher.abortAfter(this.#call, idleMsMax, tooSlow);
     this.#stream.resume(this.#reader.neededBytes);
   }
@@ -133,35 +129,30 @@ export class GrpcCall {
     if (this.#reader.bytes > 0) throw incomplete;
   }
 
+  /** As in grpc-go, the call runs once its message is complete, and the rest of the request is ignored. */
   #onData(chunk: Buffer): void {
-    if (this.#isFinished) return;
-    if (this.#message !== null) return this.#finish(notOneMessage);
+    if (this.#isFinished || this.#hasRequest) return;
     this.#reader.add(chunk);
     try {
-      this.#message = this.#next();
+      const message = this.#next();
+      if (message !== null) void this.#onRequest(message);
+      else if (this.#reader.neededBytes > freeUploadBytes && !this.#hasClaimedUpload) void this.#awaitUpload();
     } catch (error) {
       this.#finish(statusOf(error));
     }
   }
 
-  async #onRequest(): Promise<void> {
+  async #onRequest(message: Buffer): Promise<void> {
+    this.#hasRequest = true;
+    this.#late!.lift();
     try {
-      const request = this.#decode(this.#reader.isCompressed ? await this.#inflate(this.#take()) : this.#take());
+      const request = this.#decode(this.#reader.isCompressed ? await this.#inflate(message) : message);
       if (this.#isFinished) return;
       if (this.#route.kind === "stream") return this.#runStreaming(request);
       this.#answer(await this.#dispatcher.unary(this.#head, request, this.#call, (piece) => this.#addPiece(piece)));
     } catch (error) {
       this.#finish(statusOf(error));
     }
-  }
-
-  /** The only message of a complete request. @throws Status. */
-  #take(): Buffer {
-    const message = this.#message;
-    if (message === null) throw this.#reader.bytes > 0 ? incomplete : notOneMessage;
-    if (this.#reader.bytes > 0) throw notOneMessage;
-    this.#message = null;
-    return message;
   }
 
   #runStreaming(input: object): void {

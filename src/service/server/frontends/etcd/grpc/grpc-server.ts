@@ -8,10 +8,7 @@ import { allowsCompression } from "./compression.ts";
 import { GrpcCall, refuseStream } from "./grpc-call.ts";
 import { routes } from "./routes.ts";
 
-const grpcType = /^application\/grpc(?:$|[+;])/;
-
-export const isGrpc = (headers: RequestHeaders): boolean =>
-  headers[":method"] === "POST" && grpcType.test(headers["content-type"] ?? "");
+export { isGrpc } from "../http2/fields.ts";
 
 /** Serves a stream for which `isGrpc` holds. */
 export const serveGrpc = (

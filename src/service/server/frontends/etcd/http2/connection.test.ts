@@ -37,7 +37,7 @@ describe("the start of a connection", () => {
     ["the preface and SETTINGS", greeting, "SETTINGS ack"],
     ["another preface", Buffer.from("PRI * HTTP/1.1"), "GOAWAY 0 protocol"],
     ["a PING frame first", Buffer.concat([greeting.subarray(0, 24), ping()]), "GOAWAY 0 protocol"],
-    ["an acknowledgment first", Buffer.concat([greeting.subarray(0, 24), frame(4, 1, 0)]), "GOAWAY 0 protocol"],
+    ["an acknowledgment first", Buffer.concat([greeting.subarray(0, 24), frame(4, 1, 0), ping()]), "PING 12345678 ack"],
   ])("answers %s (3.4)", (_, bytes, last) =>
     expect(new SteppedConnection({ greets: false }).send(bytes)).toEqual(["SETTINGS", "WINDOW 0 16711681", last]),
   );
@@ -58,9 +58,7 @@ describe("a frame", () => {
     ["that is too long (4.2)", "frameSize", data(3, 16_385)],
     ["with an invalid field block (4.3)", "compression", request(9, hex("80"))],
     ["within a field block (4.3)", "protocol", frame(1, 0, 9), frame(99, 0, 9)],
-    ["DATA for an idle stream (5.1)", "protocol", data(9, 1)],
-    ["RST_STREAM for an idle stream (5.1)", "protocol", reset(9)],
-    ["WINDOW_UPDATE for an idle stream (5.1)", "protocol", credit(2, 1)],
+    ["HEADERS with a lower even identifier (5.1.1)", "protocol", request(2)],
     ["HEADERS with an even identifier (5.1.1)", "protocol", request(8)],
     ["HEADERS with a skipped identifier (5.1.1)", "protocol", request(1)],
     ["HEADERS with a used identifier (5.1.1)", "protocol", request(7)],
@@ -95,6 +93,7 @@ describe("a frame", () => {
     const server = inUse();
     expect(server.send(...frames, ping())).toEqual([`GOAWAY 7 ${error}`]);
     expect([server.connection.isClosed, server.stream(3).isOver]).toEqual([true, true]);
+    expect(server.refusals).toEqual([expect.stringMatching(/^the connection was closed for invalid HTTP.2: ./)]);
   });
 
   it.each([
@@ -131,6 +130,24 @@ describe("a frame", () => {
     ["WINDOW_UPDATE to the largest window (6.9.1)", credit(0, uint31Max - 65_535), credit(3, uint31Max - 65_535)],
   ] as [string, ...Buffer[]][])("%s gets no reply", (_, ...frames) => expect(inUse().send(...frames)).toEqual([]));
 
+  it.each([
+    ["RST_STREAM", reset(11)],
+    ["WINDOW_UPDATE", credit(11, 1)],
+    ["DATA", data(11, 1)],
+  ])("%s for an idle stream is ignored as by grpc-go, and lower streams can still be opened", (_, bytes) => {
+    const server = inUse();
+    expect(server.send(bytes, request(9))).toEqual([]);
+    expect([server.stream(3).isOver, server.received.get(9)?.hasEnded, server.refusals]).toEqual([false, true, []]);
+  });
+
+  it.each([
+    ["RST_STREAM", [], reset(1)],
+    ["WINDOW_UPDATE", ["GOAWAY 0 protocol"], credit(1, 1)],
+    ["DATA", ["GOAWAY 0 protocol"], data(1, 1)],
+  ])("%s before the first stream gets the reply %j", (_, reply, bytes) =>
+    expect(new SteppedConnection().send(bytes)).toEqual(reply),
+  );
+
   it("for a stream that the server has reset is discarded, but updates the table (5.1)", () => {
     const server = inUse();
     server.stream(3).reset("cancel");
@@ -152,7 +169,7 @@ describe("a request", () => {
   const target = ":method=POST|:scheme=http|:path=/";
 
   it.each([
-    ...["A=b", "a b=c", "a:b=c", "=a", "é=a", "a= b", "a=b\t", "a=\0", "a=b\nc", "a=b\rc"],
+    ...["A=b", "a b=c", "a:b=c", "=a", "é=a", "a=\0", "a=b\nc", "a=b\rc"],
     ...["connection=close", "transfer-encoding=chunked", "te=gzip", ":status=200", ":path=/", "a=b|:authority=c"],
     ...["content-length=1", "content-length=-0", "content-length=0|content-length=0"],
   ])("with the field %j is malformed (8.2, 8.3)", (field) =>
@@ -172,12 +189,27 @@ describe("a request", () => {
 
   it.each([
     ["a URL as its authority, like etcdctl 3.4", ":authority=http://[::1]:2379", { ":authority": "http://[::1]:2379" }],
-    ["repeated fields (8.2.3)", "cookie=a|b=c|cookie=d|b=e", { cookie: "a; d", b: "c, e" }],
+    ["repeated fields, of which the first counts", "token=a|b=c|token=d|b=e", { token: "a", b: "c" }],
+    ["white space around values", "a= b|c=d\t|authorization=Bearer ", { a: " b", c: "d\t", authorization: "Bearer " }],
     ["the names of an object's members", "constructor=a|__proto__=b", { constructor: "a", ["__proto__"]: "b" }],
     ["the fields of gRPC", "te=trailers|a=|content-length=0", { te: "trailers", a: "" }],
   ])("with %s is delivered", (_, fields, expected) =>
     expect(Object.entries(deliveryOf(`${target}|${fields}`))).toEqual(expect.arrayContaining(Object.entries(expected))),
   );
+
+  it.each([
+    ...["upgrade=h2c", "keep-alive=1", "proxy-connection=close", "transfer-encoding=chunked", "te=gzip"],
+    ...["content-length=1", "content-length=a", "content-length=0|content-length=0"],
+  ])("with the field %j is delivered only if it is a gRPC call", (field) => {
+    expect(deliveryOf(`${target}|${field}|content-type=application/grpc`)).toMatchObject({ ":path": "/" });
+    expect(deliveryOf(`${target}|${field}|content-type=application/json`)).toBe("RST 1 protocol");
+  });
+
+  it("that is malformed is reported with the name of its field, but not the value", () => {
+    const server = new SteppedConnection();
+    server.send(request(1, postWith(["content-type", "application/grpc"], ["connection", "secret"])));
+    expect(server.refusals).toEqual(['a request was refused: its header field "connection" is not valid in HTTP/2']);
+  });
 });
 
 describe("a response", () => {

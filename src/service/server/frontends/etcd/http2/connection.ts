@@ -15,7 +15,13 @@ import {
   Violation,
   windowBytesDefault,
 } from "./frames.ts";
-import { connectionWindowBytes, outputBytesMax, outputBytesPerStream, stalledTicksMax } from "./limits.ts";
+import {
+  connectionWindowBytes,
+  outputBytesMax,
+  outputBytesPerStream,
+  stalledSecondsMax,
+  stalledTicksMax,
+} from "./limits.ts";
 import { Outbox } from "./outbox.ts";
 import { readSettings, serverSettings, settingBytes } from "./settings.ts";
 import { type Census, type StreamHandler, StreamTable } from "./stream-table.ts";
@@ -38,6 +44,7 @@ export class Http2Connection {
   readonly #blocks = new FieldBlocks();
   readonly #outbox: Outbox;
   readonly #streams: StreamTable;
+  readonly #onRefused: (why: string) => void;
   #hasGreeted = false;
   /** "warned" lasts from the first GOAWAY frame of a planned stop to the second. */
   #phase: "open" | "warned" | "draining" | "closed" = "open";
@@ -47,10 +54,14 @@ export class Http2Connection {
   #frames = 0;
   readonly #ticks = { inFrame: 0, unread: 0, warned: 0 };
 
-  /** `onOutput` is called whenever `takeOutput` may have something new. It must not call the connection. */
-  constructor(census: Census, onStream: StreamHandler, onOutput: () => void) {
+  /**
+   * `onOutput` is called whenever `takeOutput` may have something new. `onRefused` gets the reason whenever a stream or
+   * the connection is ended for an error or a limit. Neither may call the connection.
+   */
+  constructor(census: Census, onStream: StreamHandler, onOutput: () => void, onRefused: (why: string) => void) {
+    this.#onRefused = onRefused;
     this.#outbox = new Outbox(onOutput);
-    this.#streams = new StreamTable(this.#outbox, census, onStream);
+    this.#streams = new StreamTable(this.#outbox, census, onStream, onRefused);
     this.#outbox.add(frameTypes.settings, 0, 0, serverSettings);
     this.#outbox.add(frameTypes.windowUpdate, 0, 0, uint32Of(connectionWindowBytes - windowBytesDefault));
   }
@@ -119,8 +130,13 @@ export class Http2Connection {
     const ticks = this.#ticks;
     if (this.#input.isInFrame || this.#blocks.isInBlock) ticks.inFrame++;
     if (this.#outbox.hasOutput) ticks.unread++;
-    if (ticks.inFrame > stalledTicksMax) this.close("enhanceYourCalm", "a frame or a field block stays incomplete");
-    if (ticks.unread > stalledTicksMax) this.close("enhanceYourCalm", "the client does not read");
+    if (ticks.inFrame > stalledTicksMax)
+      this.close(
+        "enhanceYourCalm",
+        `the client left a frame or its header fields incomplete for ${stalledSecondsMax} s`,
+      );
+    if (ticks.unread > stalledTicksMax)
+      this.close("enhanceYourCalm", `the client read nothing for ${stalledSecondsMax} s`);
     if (this.#phase === "warned" && ++ticks.warned > 1) this.#drain();
     this.#streams.onTick();
   }
@@ -140,12 +156,14 @@ export class Http2Connection {
   close(error: ErrorName, why: string): void {
     if (this.#phase === "closed") return;
     this.#phase = "closed";
+    if (error !== "none")
+      this.#onRefused(`the connection was closed${error === "enhanceYourCalm" ? "" : " for invalid HTTP/2"}: ${why}`);
     this.#streams.closeAll();
     this.#addGoAway(this.#streams.seal(), error, why);
   }
 
   get #hasRoom(): boolean {
-    return this.#outbox.bytes < outputBytesMax + outputBytesPerStream * this.#streams.weight;
+    return this.#outbox.bytes < outputBytesMax + outputBytesPerStream * this.#streams.size;
   }
 
   #drain(): void {
@@ -160,8 +178,7 @@ export class Http2Connection {
 
   #onFrame(frame: Frame): void {
     const { type } = frame;
-    const isGreeting = type === frameTypes.settings && (frame.flags & flags.ack) === 0;
-    demand(this.#hasGreeted || isGreeting, "protocol", "the first frame is not SETTINGS");
+    demand(this.#hasGreeted || type === frameTypes.settings, "protocol", "the first frame is not SETTINGS");
     this.#hasGreeted = true;
     this.#blocks.checkOrder(frame);
     if (type === frameTypes.data) return this.#onData(frame);

@@ -1,6 +1,6 @@
 import type { Field } from "./fields.ts";
 import { demand, type Frame, flags, frameTypes, uint31At, unpadded } from "./frames.ts";
-import { HpackDecoder } from "./hpack-decoder.ts";
+import { fieldsTooLarge, HpackDecoder } from "./hpack-decoder.ts";
 import { fieldBytesMax, fieldBytesPerWeight, fragmentsMax } from "./limits.ts";
 
 export const priorityBytes = 5;
@@ -59,6 +59,7 @@ export class FieldBlocks {
   #keep(fragment: Buffer): void {
     const count = this.#fragments.push(Buffer.from(fragment));
     const bytes = this.#fragments.reduce((sum, { length }) => sum + length, 0);
-    demand(count <= fragmentsMax && bytes <= fieldBytesMax, "enhanceYourCalm", "a field block is too long");
+    demand(count <= fragmentsMax, "enhanceYourCalm", "the header fields of a request come in too many frames");
+    demand(bytes <= fieldBytesMax, "enhanceYourCalm", fieldsTooLarge);
   }
 }

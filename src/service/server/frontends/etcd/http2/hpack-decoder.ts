@@ -9,6 +9,8 @@ export const tableBytesMax = 4_096;
 /** An integer has at most four bytes after its prefix. */
 const shiftMax = 21;
 
+export const fieldsTooLarge: string = `the header fields (metadata) of a request exceed ${fieldBytesMax} bytes`;
+
 const staticTable = staticNames.map((name, at) => fieldOf(name, staticValues[at + 1] ?? ""));
 
 /** Decodes the field blocks of one connection (RFC 7541). It is unusable once it has thrown. */
@@ -29,7 +31,7 @@ export class HpackDecoder {
     for (let bytes = 0; this.#at < block.length; ) {
       const field = this.#field(block[this.#at]!);
       bytes += field.bytes;
-      demand(bytes <= fieldBytesMax, "enhanceYourCalm", "the fields exceed SETTINGS_MAX_HEADER_LIST_SIZE");
+      demand(bytes <= fieldBytesMax, "enhanceYourCalm", fieldsTooLarge);
       fields.push(field);
     }
     this.#block = noBytes;

@@ -30,7 +30,12 @@ const iterations = async (count = 8): Promise<void> => {
 
 const serving = () => {
   const errors: unknown[] = [];
-  const server = new Http2Server({ helloMsMax: 5_000, onError: (error) => errors.push(error) });
+  const refusals: string[] = [];
+  const server = new Http2Server({
+    helloMsMax: 5_000,
+    onError: (error) => errors.push(error),
+    onRefusal: (_, why, count) => refusals.push(`${count}: ${why}`),
+  });
   const connect = (onStream: StreamHandler, ...bytes: readonly Buffer[]) => {
     const [client, socket] = memorySockets();
     const chunks: Buffer[] = [];
@@ -38,7 +43,7 @@ const serving = () => {
     client.on("data", (chunk: Buffer) => chunks.push(chunk)).write(Buffer.concat(bytes));
     return { client, socket, output: () => framesIn(Buffer.concat(chunks)).map(textOf) };
   };
-  return { server, errors, connect };
+  return { server, errors, refusals, connect };
 };
 
 const bug = new Error("a bug in a handler");
@@ -70,12 +75,28 @@ it.each([
 });
 
 it("closes a connection whose client sends no settings, but not an idle one", async () => {
-  const { connect } = serving();
+  const { connect, refusals } = serving();
   const clients = [connect(ignore, greeting.subarray(0, -1)), connect(ignore, greeting)];
   await iterations();
-  vi.advanceTimersByTime(3_600_000);
-  await iterations();
+  for (const ms of [5_000, 3_600_000]) {
+    vi.advanceTimersByTime(ms);
+    await iterations();
+  }
   expect(clients.map(({ socket }) => socket.destroyed)).toEqual([true, false]);
+  expect(refusals).toEqual(["1: the connection was closed: the client sent no HTTP/2 settings within 5000 ms"]);
+});
+
+it("reports the refused streams of one iteration together, and neither a client that leaves nor a planned stop", async () => {
+  const { server, connect, refusals } = serving();
+  const malformed = repeated(500, (id) => request(id, Buffer.concat([post, literals([["A", "b"]])])));
+  const { client } = connect(ignore, greeting, malformed);
+  connect(ignore, greeting, request(1));
+  await iterations();
+  client.destroy();
+  server.goAway();
+  server.close();
+  await iterations();
+  expect(refusals).toEqual(['500: a request was refused: its header field "A" is not valid in HTTP/2']);
 });
 
 it("handles a burst over several iterations of the event loop, and serves another connection in between", async () => {

@@ -20,7 +20,9 @@ export interface Http2ServerOptions {
   /** The time within which a new connection must send its settings. */
   readonly helloMsMax: number;
   /** An exception has ended a connection. */
-  readonly onError: (error: unknown) => void;
+  readonly onError: (error: unknown, socket: Socket) => void;
+  /** The server has ended a connection, or `count` of its streams, for an error or a limit. */
+  readonly onRefusal: (socket: Socket, why: string, count: number) => void;
 }
 
 /** What a connection needs of its server. */
@@ -33,8 +35,9 @@ interface Site extends Http2ServerOptions {
 class Http2Socket {
   readonly #socket: Socket;
   readonly #connection: Http2Connection;
-  readonly #onError: (error: unknown) => void;
-  readonly #onRead: () => void;
+  readonly #site: Site;
+  /** The refusals of this iteration, counted by reason, so that a flood of them makes few reports. */
+  #refusals: Map<string, number> | undefined;
   #framesLeft = framesPerIterationMax;
   #isScheduled = false;
   #deadline: NodeJS.Timeout;
@@ -42,12 +45,11 @@ class Http2Socket {
   #pingTimer: NodeJS.Timeout | undefined;
   #ping: "none" | "delayed" | "due" = "none";
 
-  constructor(socket: Socket, onStream: StreamHandler, { helloMsMax, onError, census, onRead }: Site) {
+  constructor(socket: Socket, onStream: StreamHandler, site: Site) {
     this.#socket = socket;
-    this.#onError = onError;
-    this.#onRead = onRead;
-    this.#connection = new Http2Connection(census, onStream, this.#schedule);
-    this.#deadline = setTimeout(() => this.#connection.hasGreeted || socket.destroy(), helloMsMax).unref();
+    this.#site = site;
+    this.#connection = new Http2Connection(site.census, onStream, this.#schedule, this.#onRefused);
+    this.#deadline = setTimeout(this.#onHelloDue, site.helloMsMax).unref();
     socket.once("close", () => {
       this.run((connection) => connection.close("none", ""));
       clearTimeout(this.#deadline);
@@ -65,10 +67,27 @@ class Http2Socket {
     try {
       work(this.#connection);
     } catch (error) {
-      this.#onError(error);
+      this.#site.onError(error, this.#socket);
       this.#socket.destroy();
     }
   }
+
+  readonly #onHelloDue = (): void => {
+    if (this.#connection.hasGreeted) return;
+    this.#onRefused(`the connection was closed: the client sent no HTTP/2 settings within ${this.#site.helloMsMax} ms`);
+    this.#socket.destroy();
+  };
+
+  readonly #onRefused = (why: string): void => {
+    if (this.#refusals === undefined) atIterationEnd(this.#reportRefusals);
+    this.#refusals ??= new Map();
+    this.#refusals.set(why, (this.#refusals.get(why) ?? 0) + 1);
+  };
+
+  readonly #reportRefusals = (): void => {
+    for (const [why, count] of this.#refusals!) this.#site.onRefusal(this.#socket, why, count);
+    this.#refusals = undefined;
+  };
 
   readonly #onData = (bytes: Buffer): void => {
     this.#connection.receive(bytes);
@@ -78,7 +97,7 @@ class Http2Socket {
   readonly #read = (connection: Http2Connection): void => {
     const frames = connection.process(this.#framesLeft);
     this.#framesLeft -= frames;
-    this.#onRead();
+    this.#site.onRead();
     if (frames > 0) this.#schedule();
     if (connection.hasInput) this.#socket.pause();
     else if (this.#socket.isPaused()) this.#socket.resume();
@@ -177,9 +196,9 @@ export class Http2Server {
     const { census } = this.#site;
     if (census.streams <= sharedStreamsMax) return;
     const ranked = [...this.#sockets].map((socket) => ({ socket, surplus: socket.surplus }));
+    const why = `the replica has more than ${sharedStreamsMax} open streams, counted by the size of their header fields`;
     for (const { socket } of ranked.sort((one, other) => other.surplus - one.surplus))
-      if (census.streams > 0.9 * sharedStreamsMax)
-        socket.run((connection) => connection.close("enhanceYourCalm", "the server has too many streams"));
+      if (census.streams > 0.9 * sharedStreamsMax) socket.run((connection) => connection.close("enhanceYourCalm", why));
   }
 
   #each(work: (connection: Http2Connection) => void): void {

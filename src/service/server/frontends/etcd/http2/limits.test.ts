@@ -47,6 +47,7 @@ describe("the allowance", () => {
     ["resets by the client", (id) => [request(id), reset(id)]],
     ["resets for malformed requests", (id) => request(id, hex("83"))],
     ["resets for data after the request's end", (id) => [request(id), data(id, 1)]],
+    ["resets for idle streams", (id) => reset(id)],
     ["PING frames", () => ping()],
     ["acknowledgments of PING frames", () => ping("12345678", 1)],
     ["SETTINGS frames", () => frame(4, 0, 0)],
@@ -170,6 +171,18 @@ describe("a client that stalls", () => {
     server.send();
     expect([server.tick(stalledTicksMax), server.tick(), server.tick(100)]).toEqual([[], ["RST 1 internal"], []]);
     expect(server.stream(1).unsentBytes).toBe(0);
+    expect(server.refusals).toEqual(["a response was discarded: the client read none of it for 30 s"]);
+  });
+
+  it("one stream loses its response, although the data of another flows", () => {
+    const server = new SteppedConnection();
+    server.send(setting(4, 0), request(1), request(3));
+    for (const id of [1, 3]) answer(server.stream(id), 100);
+    for (let tick = 0; tick <= stalledTicksMax; tick++) {
+      server.send(credit(3, 1));
+      server.tick();
+    }
+    expect([server.stream(1).isOver, server.stream(3).isOver]).toEqual([true, false]);
   });
 });
 
@@ -178,17 +191,18 @@ describe("streams", () => {
     const [server, next] = [new SteppedConnection(), 2 * streamsMax + 1];
     expect(server.send(repeated(streamsMax + 1, headers))).toEqual([`RST ${next} refusedStream`]);
     expect(server.send(data(next, 1), reset(1), headers(next + 2))).toEqual([]);
+    expect(server.refusals).toEqual(["a request was refused: its connection already has 10000 open streams"]);
   });
 
   it.each([
-    [2_048, 400, 400],
-    [2_049, 400, 800],
-    [fieldBytesMax, 313, 313 * 32],
-  ])("count by the size of their fields: with %i bytes, %i of 400 open and count as %i", (bytes, count, weight) => {
+    [2_048, 400],
+    [2_049, 800],
+    [fieldBytesMax, 400 * 32],
+  ])("with fields of %i bytes all open, and 400 of them count as %i towards the shared limit", (bytes, weight) => {
     const census = { streams: 0 };
     const [server, block] = [new SteppedConnection({ census }), blockOf(bytes)];
-    for (let id = 1; id < 800 && server.received.size === (id - 1) / 2; id += 2) server.send(headers(id, block));
-    expect([server.received.size, census.streams]).toEqual([count, weight]);
+    for (let id = 1; id < 800; id += 2) server.send(headers(id, block));
+    expect([server.received.size, census.streams]).toEqual([400, weight]);
     server.connection.close("none", "");
     expect(census.streams).toBe(0);
   });
@@ -245,6 +259,13 @@ describe("an honest client never reaches a limit", () => {
       return acknowledge(1, 16_384);
     });
     expect(server.stream(1).isOver).toBe(true);
+  });
+
+  it("whose responses wait for their turn on a slow link", () => {
+    const server = new SteppedConnection({ onStream: (stream) => answer(stream, 10_000) });
+    const output = server.send(repeated(100, request));
+    for (let tick = 0; tick < 100; tick++) output.push(...server.tick(), ...server.send(credit(0, 10_000)));
+    expect(output.filter((text) => /^HEADERS \d+ end/.test(text))).toHaveLength(100);
   });
 
   it("that uploads in small frames, each split by the network", () => {

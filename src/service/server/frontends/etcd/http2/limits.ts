@@ -11,8 +11,8 @@ export const connectionWindowBytes: number = 16 * 1024 * 1024;
 /** The size of a request's fields, both as they are sent and as they are decoded. */
 export const fieldBytesMax: number = 64 * 1024;
 /**
- * A request's weight is the size of its fields in this unit, rounded up. It counts as that many streams, since the
- * application may keep the fields, and as that many frames, since a short block may expand.
+ * A request's weight is the size of its fields in this unit, rounded up. It counts as that many streams towards
+ * `sharedStreamsMax`, since the application may keep the fields, and as that many frames, since a short block may expand.
  */
 export const fieldBytesPerWeight = 2_048;
 /** The frames of one field block. */
@@ -30,6 +30,7 @@ export const outputBytesPerStream = 64;
 export const tickMs = 1_000;
 /** How long an incomplete frame, unread output or a complete response may make no progress. */
 export const stalledTicksMax = 30;
+export const stalledSecondsMax: number = (stalledTicksMax * tickMs) / 1_000;
 
 /**
  * Each frame that neither opens a stream nor carries data spends one unit of an allowance, and so does each stream

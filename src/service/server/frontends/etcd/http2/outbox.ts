@@ -30,6 +30,8 @@ export interface Sender {
 export class Outbox {
   /** The client's flow-control window for the connection (RFC 9113, section 6.9.1). */
   windowBytes: number = windowBytesDefault;
+  /** Whether the socket has taken data since this was cleared. */
+  hasSentData = false;
   readonly #onOutput: () => void;
   readonly #senders = new Set<Sender>();
   readonly #encoded: Buffer[] = [];
@@ -95,6 +97,7 @@ export class Outbox {
     for (const sender of this.#senders) {
       if (this.#bytes >= outputBytesMax || this.windowBytes <= 0) break;
       this.#senders.delete(sender);
+      this.hasSentData = true;
       if (sender.sendData(Math.min(payloadBytesMax, this.windowBytes))) this.#senders.add(sender);
     }
     if (this.#bytes === 0) return null;

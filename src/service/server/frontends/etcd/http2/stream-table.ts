@@ -1,5 +1,5 @@
 import type { FieldBlock } from "./field-blocks.ts";
-import { areTrailers, type RequestHeaders, requestHeadersOf } from "./fields.ts";
+import { areTrailers, contentLengthOf, type RequestHeaders, requestHeadersOf } from "./fields.ts";
 import { demand, type ErrorName, errorCodes, frameTypes, noBytes, uint32Of, windowBytesDefault } from "./frames.ts";
 import { allowanceMax, allowancePerTick, resetsRememberedMax, streamsMax } from "./limits.ts";
 import type { Outbox } from "./outbox.ts";
@@ -16,6 +16,7 @@ export interface Census {
 /** The streams of a connection, and what a frame means for a stream that is not open (RFC 9113, section 5.1). */
 export class StreamTable implements StreamSite {
   readonly outbox: Outbox;
+  readonly onRefused: (why: string) => void;
   readonly #census: Census;
   readonly #onStream: StreamHandler;
   readonly #streams = new Map<number, Http2Stream>();
@@ -25,19 +26,18 @@ export class StreamTable implements StreamSite {
   #highestId = 0;
   /** Higher streams are ignored, as a GOAWAY frame has promised. */
   #acceptedIdMax = Number.POSITIVE_INFINITY;
-  #weight = 0;
   #initialWindowBytes = windowBytesDefault;
   #allowance = allowanceMax;
 
-  constructor(outbox: Outbox, census: Census, onStream: StreamHandler) {
+  constructor(outbox: Outbox, census: Census, onStream: StreamHandler, onRefused: (why: string) => void) {
     this.#census = census;
     this.outbox = outbox;
     this.#onStream = onStream;
+    this.onRefused = onRefused;
   }
 
-  /** The sum of the streams' weights. */
-  get weight(): number {
-    return this.#weight;
+  get size(): number {
+    return this.#streams.size;
   }
 
   /** The weight beyond one for each stream that the application works on, and can limit by itself. */
@@ -74,7 +74,7 @@ export class StreamTable implements StreamSite {
   /** @throws Violation once the client has sent too much that serves no request. */
   spend(units: number): void {
     this.#allowance -= units;
-    demand(this.#allowance >= 0, "enhanceYourCalm", "too many resets, errors, and frames without data");
+    demand(this.#allowance >= 0, "enhanceYourCalm", "the client sent too many resets, errors, and frames without data");
   }
 
   /** A client may answer each message with a PING and two WINDOW_UPDATE frames, a long one with more, and the end with a reset. */
@@ -84,11 +84,13 @@ export class StreamTable implements StreamSite {
 
   onTick(): void {
     this.#refill(allowancePerTick);
-    for (const stream of this.#streams.values()) stream.onTick();
+    const isDataFlowing = this.outbox.hasSentData;
+    this.outbox.hasSentData = false;
+    for (const stream of this.#streams.values()) stream.onTick(isDataFlowing);
   }
 
   remove(streamId: number, error: ErrorName | null): void {
-    this.#count(-(this.#streams.get(streamId)?.weight ?? 0));
+    this.#census.streams -= this.#streams.get(streamId)?.weight ?? 0;
     this.#streams.delete(streamId);
     if (error === null) return;
     this.outbox.add(frameTypes.reset, 0, streamId, uint32Of(errorCodes[error]));
@@ -109,11 +111,17 @@ export class StreamTable implements StreamSite {
   onData(streamId: number, bytes: Buffer, frameBytes: number, endsStream: boolean): void {
     const stream = this.#find(streamId);
     if (stream === undefined ? bytes.length < 1_024 : bytes.length === 0 && !endsStream) this.spend(1);
-    this.onError(streamId, stream === undefined ? "streamClosed" : stream.onData(bytes, frameBytes, endsStream));
+    if (stream !== undefined) this.onError(streamId, stream.onData(bytes, frameBytes, endsStream));
+    else if (!this.#isIdle(streamId)) this.onError(streamId, "streamClosed");
   }
 
+  /**
+   * Section 5.1 forbids resetting an idle stream. But gRPC's C core and Rust's h2 do so if a call ends before its HEADERS
+   * frame is written, even if it is the connection's first call.
+   */
   onReset(streamId: number): void {
-    this.#find(streamId)?.close(null);
+    demand(streamId > 0, "protocol", "a RST_STREAM frame names no stream");
+    this.#streams.get(streamId)?.close(null);
   }
 
   onCredit(streamId: number, bytes: number): void {
@@ -137,28 +145,41 @@ export class StreamTable implements StreamSite {
     if (this.#isDiscarded(streamId)) return;
     this.spend(1);
     const stream = this.#streams.get(streamId);
-    if (stream === undefined) this.remove(streamId, error);
-    else stream.close(error);
+    if (stream === undefined) return this.remove(streamId, error);
+    this.onRefused(`a request was reset: its frames violate HTTP/2 (error code ${errorCodes[error]})`);
+    stream.close(error);
   }
 
   #open({ streamId, fields, weight, endsStream, dependsOnItself }: FieldBlock): void {
     demand(streamId % 2 === 1, "protocol", "a client's stream has an even identifier");
     this.#highestId = streamId;
     if (streamId > this.#acceptedIdMax) return this.spend(1);
-    const headers = dependsOnItself ? null : requestHeadersOf(fields);
-    const contentLength = Number(headers?.["content-length"]);
-    if (headers === null || (endsStream && contentLength > 0)) return this.onError(streamId, "protocol");
-    if (this.#weight >= streamsMax) return this.onError(streamId, "refusedStream");
+    const headers = dependsOnItself ? "its stream depends on itself" : requestHeadersOf(fields);
+    if (typeof headers === "string") return this.#refuse(streamId, "protocol", headers);
+    const contentLength = contentLengthOf(headers);
+    if (endsStream && contentLength > 0)
+      return this.#refuse(streamId, "protocol", "it lacks the body that it announces");
+    if (this.#streams.size >= streamsMax)
+      return this.#refuse(streamId, "refusedStream", `its connection already has ${streamsMax} open streams`);
     const stream = new Http2Stream(this, streamId, weight, this.#initialWindowBytes, contentLength);
     this.#streams.set(streamId, stream);
-    this.#count(weight);
+    this.#census.streams += weight;
     this.#onStream(stream, headers);
     if (endsStream && this.#streams.has(streamId)) stream.onData(noBytes, 0, true);
   }
 
-  /** Undefined if the stream is closed. @throws Violation if it is idle. */
+  #refuse(streamId: number, error: ErrorName, why: string): void {
+    this.onRefused(`a request was refused: ${why}`);
+    this.onError(streamId, error);
+  }
+
+  /**
+   * Undefined if the stream is closed or idle. As in grpc-go, a frame for an idle stream doesn't end the other calls.
+   *
+   * @throws Violation if the client has opened no stream yet.
+   */
   #find(streamId: number): Http2Stream | undefined {
-    demand(!this.#isIdle(streamId), "protocol", "a frame names a stream that was never opened");
+    demand(streamId > 0 && this.#highestId > 0, "protocol", "a frame names a stream that was never opened");
     return this.#streams.get(streamId);
   }
 
@@ -169,11 +190,6 @@ export class StreamTable implements StreamSite {
   /** The client may have sent frames of such a stream in good faith. */
   #isDiscarded(streamId: number): boolean {
     return streamId > this.#acceptedIdMax || this.#reset.has(streamId);
-  }
-
-  #count(weight: number): void {
-    this.#weight += weight;
-    this.#census.streams += weight;
   }
 
   #refill(units: number): void {

@@ -1,6 +1,6 @@
 import { assert } from "../../../../../model/index.ts";
 import { type ErrorName, flags, frameTypes, noBytes, uint31Max, uint32Of } from "./frames.ts";
-import { stalledTicksMax, streamWindowBytes } from "./limits.ts";
+import { stalledSecondsMax, stalledTicksMax, streamWindowBytes } from "./limits.ts";
 import type { Outbox, Sender } from "./outbox.ts";
 
 /** What a stream needs of its connection. */
@@ -8,6 +8,8 @@ export interface StreamSite {
   readonly outbox: Outbox;
   /** The application has written this many bytes. */
   onWritten(bytes: number): void;
+  /** Reports why the server has refused or reset a request. */
+  onRefused(why: string): void;
   /** Forgets a closed stream, and sends RST_STREAM unless `error` is null. */
   remove(streamId: number, error: ErrorName | null): void;
 }
@@ -88,6 +90,11 @@ export class Http2Stream implements Sender {
     this.connection.outbox.add(frameTypes.windowUpdate, 0, this.id, uint32Of(increment));
   }
 
+  /** Sends an interim response, such as status 100. Call it before `respond`. */
+  inform(fields: Buffer): void {
+    if (!this.isOver) this.connection.outbox.addFields(this.id, fields, false);
+  }
+
   /** Sends the response's headers, unless they were sent. */
   respond(fields: Buffer): void {
     if (!this.isOver && !this.hasResponded) this.connection.outbox.addFields(this.id, fields, false);
@@ -146,13 +153,17 @@ export class Http2Stream implements Sender {
     return this.#sendWindowBytes > uint31Max ? "flowControl" : null;
   }
 
-  /** A client has a tick to end its request after the response, and is then told to stop (section 8.1). */
-  onTick(): void {
+  /** A response that only waits for its turn is not stalled, as long as the connection's data is flowing. */
+  onTick(isDataFlowing: boolean): void {
     if (this.#trailers === undefined) return;
+    if (isDataFlowing && this.#canSend) this.#stalledTicks = 0;
     this.#stalledTicks++;
-    if (this.isOver && this.#stalledTicks > 1) this.close("none");
+    // A client has a tick to end its request after the response, and is then told to stop (section 8.1).
+    if (this.isOver && this.#stalledTicks > 1) return this.close("none");
+    if (this.#stalledTicks <= stalledTicksMax) return;
+    this.connection.onRefused(`a response was discarded: the client read none of it for ${stalledSecondsMax} s`);
     // Clients repeat a write after CANCEL.
-    else if (this.#stalledTicks > stalledTicksMax) this.close("internal");
+    this.close("internal");
   }
 
   sendData(bytesMax: number): boolean {

@@ -22,16 +22,22 @@ export interface Exchange {
   readonly reset: () => void;
 }
 
-export const http2Exchange = (stream: Http2Stream, headers: RequestHeaders): Exchange => ({
-  connection: stream.connection,
-  method: headers[":method"]!,
-  url: headers[":path"] ?? "",
-  headers: { ...headers, host: headers[":authority"] ?? headers["host"] },
-  body: stream,
-  output: stream,
-  respond: (status, more) => stream.respond(encodeFields({ ":status": status, ...more })),
-  reset: () => stream.reset("internal"),
-});
+const goOn = encodeFields({ ":status": 100 });
+
+/** Like Node's server for HTTP/1.1, it tells a client that waits for status 100 to send its body. */
+export const http2Exchange = (stream: Http2Stream, headers: RequestHeaders): Exchange => {
+  if (headers["expect"]?.toLowerCase() === "100-continue") stream.inform(goOn);
+  return {
+    connection: stream.connection,
+    method: headers[":method"]!,
+    url: headers[":path"] ?? "",
+    headers: { ...headers, host: headers[":authority"] ?? headers["host"] },
+    body: stream,
+    output: stream,
+    respond: (status, more) => stream.respond(encodeFields({ ":status": status, ...more })),
+    reset: () => stream.reset("internal"),
+  };
+};
 
 export const jsonType = "application/json";
 export const textType = "text/plain; charset=utf-8";

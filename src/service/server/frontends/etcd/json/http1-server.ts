@@ -1,5 +1,6 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { Socket } from "node:net";
+import { fieldBytesMax } from "../http2/limits.ts";
 import { idleMsMax } from "../timeouts.ts";
 import type { Exchange } from "./exchange.ts";
 
@@ -43,10 +44,13 @@ const exchangeOf = (request: IncomingMessage, response: ServerResponse, keepsAli
 
 /**
  * Turns the requests of HTTP/1.1 connections into exchanges. The requests of one connection are served one at a time.
+ * If a connection is closed for an error or a limit, its socket emits the reason as an error.
  */
 export class Http1Server {
   // Node would close idle connections after 5 s, which is less than the interval of many clients.
-  readonly #server = createServer({ keepAliveTimeout: 0 }, (request, response) => this.#onRequest(request, response));
+  readonly #server = createServer({ keepAliveTimeout: 0, maxHeaderSize: fieldBytesMax }, (request, response) =>
+    this.#onRequest(request, response),
+  );
   readonly #connections = new Map<Socket, Connection>();
   #keepsAlive = true;
 
@@ -78,13 +82,20 @@ export class Http1Server {
   }
 
   #idleTimerOf(socket: Socket, role: Connection["role"]): NodeJS.Timeout {
-    const closeIfIdle = (): unknown => (this.#connections.get(socket)?.requests ?? 0) > 0 || socket.destroy();
+    const closeIfIdle = (): void => {
+      const connection = this.#connections.get(socket);
+      if (connection === undefined || connection.requests > 0) return;
+      const isLate = connection.role === "new" && this.#keepsAlive;
+      socket.destroy(isLate ? new Error(`the client completed no request within ${idleMsMax / 1_000} s`) : undefined);
+    };
     return setTimeout(closeIfIdle, this.#keepsAlive ? idleMsMax : stoppingIdleMsMax[role]);
   }
 
   #onRequest(request: IncomingMessage, response: ServerResponse): void {
     const connection = this.#connections.get(request.socket);
-    if (connection === undefined || connection.requests++ > pipelinedMax) return void request.socket.destroy();
+    if (connection === undefined) return void request.socket.destroy();
+    if (connection.requests++ > pipelinedMax)
+      return void request.socket.destroy(new Error(`the client pipelined more than ${pipelinedMax} requests`));
     if (connection.role !== "caller") connection.role = request.method === "POST" ? "caller" : "prober";
     response.on("error", () => undefined);
     response.once("finish", () => {

@@ -12,7 +12,7 @@ import { EtcdListener, type EtcdListenerOptions } from "./etcd-listener.ts";
 const progressMsDefault = 5_000;
 
 export interface EtcdEndpointOptions
-  extends Omit<EtcdFrontEndOptions, "progressMs" | "helloMsMax" | "onError">,
+  extends Omit<EtcdFrontEndOptions, "progressMs" | "helloMsMax" | "onError" | "onRefusal">,
     Omit<EtcdListenerOptions, "onConnection"> {
   readonly onEvent: (event: HostEvent | ReplicaEvent) => void;
 }
@@ -45,13 +45,12 @@ export class EtcdEndpoint {
         frontEnd.accept(socket, protocol, certificate);
       },
     });
-    const onError = (cause: unknown): void =>
-      options.onRefused(new Error(`on the etcd address: internal error: ${(cause as Error)?.stack}`, { cause }));
     const frontEnd: EtcdFrontEnd = new EtcdFrontEnd({
       ...options,
       progressMs,
       helloMsMax: listener.helloMsMax,
-      onError,
+      onError: (error, socket) => listener.report(socket, `internal error: ${(error as Error)?.stack}`),
+      onRefusal: (socket, why, count) => listener.report(socket, why, count),
     });
     const endpoint: EtcdEndpoint = new EtcdEndpoint(listener, frontEnd, options);
     return endpoint;

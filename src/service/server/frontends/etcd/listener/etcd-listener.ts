@@ -3,6 +3,8 @@ import type { Server, Socket } from "node:net";
 import { setImmediate as nextIteration } from "node:timers/promises";
 import type { TLSSocket } from "node:tls";
 import { timerMs } from "../../../../host/timers/timer-limit.ts";
+import { handshakeFailureText } from "../../../../host/transport/handshake-failure.ts";
+import { addressText } from "../../../../wire/configuration-fields.ts";
 import { etcdAddressesOf } from "../../../config/etcd-configuration.ts";
 import type { ReplicaConfiguration } from "../../../config/replica-configuration.ts";
 import { type ClientLimits, defaultClientLimits } from "../../client-limits.ts";
@@ -16,6 +18,17 @@ const closeMsMax = 500;
 const acceptMsMax = 200;
 /** Idle time after which TCP probes whether the client's machine still exists. */
 const keepAliveMs = 30_000;
+
+/** Whether the client has left, or the network has failed. Other errors of a socket mean that this side has ended it. */
+const isDisconnect = ({ code, syscall }: NodeJS.ErrnoException): boolean =>
+  syscall !== undefined || /^(?:ECONNRESET|EPIPE|HPE_INVALID_EOF_STATE|ERR_STREAM_.*)$/.test(code ?? "");
+
+const reasonOf = (error: NodeJS.ErrnoException): string =>
+  error.code?.startsWith("HPE_") ? `its request is not valid HTTP/1.1: ${error.message}` : handshakeFailureText(error);
+
+/** A socket of both families shows an IPv4 client as `::ffff:10.0.0.1`. */
+const suffixOf = ({ remoteAddress, remotePort: port = 0 }: Socket): string =>
+  remoteAddress === undefined ? "" : ` (from ${addressText({ host: remoteAddress.replace(/^::ffff:/, ""), port })})`;
 
 export interface EtcdListenerOptions {
   readonly configuration: ReplicaConfiguration;
@@ -34,6 +47,8 @@ export class EtcdListener {
   readonly #gates: readonly ConnectionGate[];
   /** The TCP connections, including those in their handshake. */
   readonly #sockets = new Set<Socket>();
+  /** The address of each client, as the end of a report. A closed socket no longer knows it. */
+  readonly #suffixes = new WeakMap<Socket, string>();
   #accepted = 0;
   #stopped: Promise<unknown> | null = null;
 
@@ -85,6 +100,11 @@ export class EtcdListener {
     clearTimeout(late);
   }
 
+  /** Reports that a connection, or `count` of its requests, was ended for an error or a limit. */
+  report(socket: Socket, why: string, count?: number): void {
+    this.#refuse(`${why}${this.#suffixes.get(socket) ?? ""}`, count);
+  }
+
   /** Resolves when all connections have ended. */
   #stopListening(): Promise<unknown> {
     this.#stopped ??= Promise.all(this.#gates.map((gate) => gate.close()));
@@ -107,25 +127,33 @@ export class EtcdListener {
   }
 
   #accept(socket: Socket): void {
+    this.#suffixes.set(socket, suffixOf(socket));
     socket.on("error", () => socket.destroy());
+    socket.once(
+      "error",
+      (error) => isDisconnect(error) || this.report(socket, `the connection was closed: ${reasonOf(error)}`),
+    );
     // Renegotiation could change the certificate, and HTTP/2 forbids it (RFC 9113, section 9.2.1). It is then an error.
     (socket as Partial<TLSSocket>).disableRenegotiation?.();
     const verification = this.#verify(socket);
     if (verification.kind === "refused") {
       socket.destroy();
-      return this.#refuse(verification.why);
+      return this.report(socket, verification.why);
     }
     const { certificate } = verification;
     if ((socket as Partial<TLSSocket>).alpnProtocol === "h2")
       return this.#options.onConnection(socket, "h2", certificate);
-    // Proxies that check the port send nothing, so a silent connection is closed without a report.
-    const late = setTimeout(() => socket.destroy(), this.helloMsMax);
+    const { helloMsMax } = this;
+    const late = setTimeout(
+      () => socket.destroy(new Error(`the client sent no request within ${helloMsMax} ms`)),
+      helloMsMax,
+    );
     socket.once("close", () => clearTimeout(late));
     detectProtocol(socket, (protocol) => {
       clearTimeout(late);
       if (protocol !== "tls") return this.#options.onConnection(socket, protocol, certificate);
       socket.destroy();
-      this.#refuse("it uses TLS, but the listener serves plain text: connect to http://, without certificates");
+      this.report(socket, "it uses TLS, but the listener serves plain text: connect to http://, without certificates");
     });
   }
 

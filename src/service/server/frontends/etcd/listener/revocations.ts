@@ -25,7 +25,7 @@ export class Revocations {
     this.#file = file;
   }
 
-  /** Why a client is refused, or null. If a later list revokes an admitted client, its connection is closed. */
+  /** Why a client is refused, or null. If a later list revokes it, its socket is destroyed with the reason. */
   admit(socket: Socket, certificate: X509Certificate, authorities: readonly X509Certificate[]): string | null {
     // Node shows a server the CAs that a client has sent neither in version 24 nor in a resumed session. So a CA can be
     // checked only if it is in the authority file.
@@ -34,11 +34,8 @@ export class Revocations {
       return `its CA, ${certificate.issuer?.replaceAll("\n", ", ")}, cannot be checked against the revocation list: append that CA's certificate to the authority file`;
     const chain = idsOf([certificate, ...issuers]);
     if (chain === undefined) return "its certificate is not valid DER";
-    const revoked = this.#revokedIn(chain);
-    if (revoked !== undefined) {
-      const whose = revoked === chain[0] ? "its certificate" : "the certificate of its CA";
-      return `${whose}, with the serial number ${revoked.serial.toString(16).toUpperCase()}, is revoked in ${this.#file}`;
-    }
+    const why = this.#whyRevoked(chain);
+    if (why !== null) return why;
     this.#chains.set(socket, chain);
     socket.once("close", () => this.#chains.delete(socket));
     return null;
@@ -57,14 +54,22 @@ export class Revocations {
       const message = `cannot read the revocation list ${this.#file}: ${(cause as Error).message}`;
       throw new CertificateError(message, { cause });
     }
-    for (const [socket, chain] of this.#chains) if (this.#revokedIn(chain) !== undefined) socket.destroy();
+    for (const [socket, chain] of this.#chains) {
+      const why = this.#whyRevoked(chain);
+      if (why !== null) socket.destroy(new Error(why));
+    }
   }
 
   /**
    * As in etcd, the serial number alone revokes a client's own certificate. For a CA, the issuer must match too: with
    * sequential numbers, a CA often has the same number as a certificate that it has revoked.
    */
-  #revokedIn(chain: readonly CertificateId[]): CertificateId | undefined {
-    return chain.find(({ serial, issuer }, at) => this.#revoked.get(serial)?.some((by) => at === 0 || by === issuer));
+  #whyRevoked(chain: readonly CertificateId[]): string | null {
+    const revoked = chain.find(({ serial, issuer }, at) =>
+      this.#revoked.get(serial)?.some((by) => at === 0 || by === issuer),
+    );
+    if (revoked === undefined) return null;
+    const whose = revoked === chain[0] ? "its certificate" : "the certificate of its CA";
+    return `${whose}, with the serial number ${revoked.serial.toString(16).toUpperCase()}, is revoked in ${this.#file}`;
   }
 }
