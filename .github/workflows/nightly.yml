@@ -64,6 +64,15 @@ jobs:
           # Tests clone this clone, and install the package from its git URL.
           fetch-depth: 0
       - uses: ./.github/actions/debian-tools
+      # Debian 12's Rust is too old for tonic.
+      - name: Install Java and Rust for the judges
+        if: matrix.part == 'judges'
+        env:
+          DEBIAN_FRONTEND: noninteractive
+        run: |
+          apt-get install -y -qq --no-install-recommends maven openjdk-17-jdk-headless
+          micromamba create --yes --quiet --override-channels --channel conda-forge --prefix /opt/rust rust=1.95.0
+          ln -s /opt/rust/bin/cargo /opt/rust/bin/rustc /usr/local/bin/
       - run: npm run campaign -- "$PART"
         env:
           PART: ${{ matrix.part }}

@@ -1,9 +1,10 @@
 // The programs of other projects that the judges run. Each is installed below .cache/judges on first use. The versions
-// are pinned here, and in the go.mod, package-lock.json and requirements.txt files beside the drivers.
+// are pinned here, and in the lock files and lists of requirements beside the drivers.
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { outputOf, run } from "./run.ts";
+import type { Command } from "./tolerance/driver.ts";
 
 const kubernetesVersion = "1.34.3";
 const postgresqlVersion = "17.10";
@@ -102,14 +103,45 @@ export const kubernetesStorageTests = (): Promise<string> =>
     ...["-c", "-vet=off", "-gcflags=all=-N -l", "k8s.io/apiserver/pkg/storage/etcd3"],
   );
 
-/** A Python interpreter that has the packages of python/requirements.txt. */
-export const python = async (): Promise<string> => {
-  const requirements = join(judges, "python", "requirements.txt");
-  const folder = await installed("python", readFileSync(requirements, "utf8"), async (into) => {
+const pythonWith = async (name: string, requirements: string): Promise<string> => {
+  const folder = await installed(name, readFileSync(requirements, "utf8"), async (into) => {
     await outputOf("python3", ["-m", "venv", into]);
     await outputOf(join(into, "bin", "pip"), ["install", "--quiet", "--no-deps", "--requirement", requirements]);
   });
   return join(folder, "bin", "python");
+};
+
+/** A Python interpreter that has the packages of python/requirements.txt. */
+export const python = (): Promise<string> => pythonWith("python", join(judges, "python", "requirements.txt"));
+
+export const grpcioDriver = async (release: "older" | "current"): Promise<Command> => {
+  const source = join(judges, "tolerance", "python");
+  const interpreter = release === "current" ? python() : pythonWith("older-grpcio", join(source, "requirements.txt"));
+  return [await interpreter, join(source, "driver.py")];
+};
+
+export const grpcJavaDriver = async (): Promise<Command> => {
+  const [pom, driver] = ["pom.xml", "Driver.java"].map((name) => join(judges, "tolerance", "java", name)) as [
+    string,
+    string,
+  ];
+  const folder = await installed(
+    "grpc-java",
+    readFileSync(pom, "utf8") + readFileSync(driver, "utf8"),
+    async (into) => {
+      const goal = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
+      await outputOf("mvn", ["--batch-mode", "--strict-checksums", "--file", pom, goal, `-DoutputDirectory=${into}`]);
+      await outputOf("javac", ["--class-path", join(into, "*"), "-d", into, driver]);
+    },
+  );
+  return ["java", "--class-path", `${folder}:${join(folder, "*")}`, "Driver"];
+};
+
+/** Cargo's own cache makes a repeated build cheap. */
+export const tonicDriver = async (): Promise<Command> => {
+  const target = join(cache, "rust");
+  await outputOf("cargo", ["build", "--locked", "--target-dir", target], { cwd: join(judges, "tolerance", "rust") });
+  return [join(target, "debug", "tolerance")];
 };
 
 /** The path of etcd3/driver.mjs, in a folder that has the npm package etcd3. */
