@@ -3,6 +3,7 @@ import { createServer, type Server, type Socket } from "node:net";
 import { createServer as createTlsServer, TLSSocket, type Server as TlsServer } from "node:tls";
 import type { Address } from "../address.ts";
 import { HandshakeError } from "../errors.ts";
+import { listenOptionsOf } from "../listen-options.ts";
 import type { Credentials } from "../tls/credentials.ts";
 import type { Handshake, RefusalListener } from "./handshake.ts";
 import { handshakeFailureText } from "./handshake-failure.ts";
@@ -25,7 +26,7 @@ export class PeerListener {
   /** Starts to listen. Returns the address with the actual port. @throws ListenError. */
   async listen(address: Address): Promise<Address> {
     try {
-      this.#server.listen({ host: address.host, port: address.port, exclusive: true });
+      this.#server.listen({ ...listenOptionsOf(address), exclusive: true });
       await once(this.#server, "listening");
     } catch (cause) {
       throw listenErrorOf(address, cause);

@@ -2,6 +2,7 @@ import type { AddressInfo, Server, Socket } from "node:net";
 import type { TLSSocket } from "node:tls";
 import { descriptorShortage } from "../../host/descriptors.ts";
 import type { Address } from "../../host/index.ts";
+import { listenOptionsOf } from "../../host/listen-options.ts";
 import { handshakeFailureText } from "../../host/transport/handshake-failure.ts";
 import { listenErrorOf } from "../../host/transport/listen-error.ts";
 import { remoteAddressOf, withAddress } from "../../host/transport/remote-address.ts";
@@ -64,7 +65,7 @@ export class ConnectionGate {
     server.on("drop", (dropped) => refuse(limitReached, remoteAddressOf(dropped ?? {})));
     return new Promise((resolve, reject) => {
       server.once("error", (cause) => reject(listenErrorOf(address, cause)));
-      server.listen(address.port, address.host, () => {
+      server.listen(listenOptionsOf(address), () => {
         server.on("error", (error) => onRefused(error));
         resolve({ host: address.host, port: (server.address() as AddressInfo).port });
       });

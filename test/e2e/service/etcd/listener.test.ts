@@ -88,7 +88,7 @@ describe("the etcd listener", () => {
     expect(log.join()).toMatch(/the connection was closed: .*renegotiation.* \(from 127/);
     await expect
       .poll(() => log.join())
-      .toContain("client refused: on the etcd address: its certificate was issued by another CA");
+      .toContain("client refused: on the etcd address: its certificate was issued by another CA (from 127.0.0.1:");
   });
 
   it("uses the certificates of another authority, warns of their expiry, and reloads them", async () => {

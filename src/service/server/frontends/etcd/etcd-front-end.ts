@@ -1,13 +1,11 @@
 import type { X509Certificate } from "node:crypto";
 import type { Socket } from "node:net";
-import { browserRefusalOf } from "../../admin/admin-listener.ts";
 import { Backend, type BackendOptions } from "./backend/backend.ts";
 import { rememberAddress } from "./call-log.ts";
 import { Callers } from "./callers.ts";
 import { Dispatcher } from "./dispatcher.ts";
-import { refuseStream } from "./grpc/grpc-call.ts";
-import { isGrpc, serveGrpc } from "./grpc/grpc-server.ts";
-import type { RequestHeaders } from "./http2/fields.ts";
+import { serveGrpc } from "./grpc/grpc-server.ts";
+import { isGrpc, type RequestHeaders } from "./http2/fields.ts";
 import { Http2Server, type Http2ServerOptions } from "./http2/http2-server.ts";
 import type { Http2Stream } from "./http2/stream.ts";
 import { http2Exchange } from "./json/exchange.ts";
@@ -15,7 +13,6 @@ import { Http1Server } from "./json/http1-server.ts";
 import { JsonGateway } from "./json/json-gateway.ts";
 import { allServices } from "./services/index.ts";
 import { Probes } from "./services/probes.ts";
-import { ownStatus } from "./statuses.ts";
 import { Tokens } from "./tokens.ts";
 
 export interface EtcdFrontEndOptions extends BackendOptions, Http2ServerOptions {
@@ -107,9 +104,8 @@ export class EtcdFrontEnd {
   }
 
   #serve(stream: Http2Stream, headers: RequestHeaders, certificate: X509Certificate | null): void {
-    if (!isGrpc(headers)) return this.#json.serve(http2Exchange(stream, headers), certificate);
-    const fromBrowser = browserRefusalOf({ headers }, null);
-    if (fromBrowser === null) serveGrpc(this.#dispatcher, stream, headers, certificate);
-    else refuseStream(stream, ownStatus("permissionDenied", fromBrowser.trim()));
+    // A web page can send gRPC's content type only after a preflight request, which the JSON gateway refuses.
+    if (isGrpc(headers)) serveGrpc(this.#dispatcher, stream, headers, certificate);
+    else this.#json.serve(http2Exchange(stream, headers), certificate);
   }
 }

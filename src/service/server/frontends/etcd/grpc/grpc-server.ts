@@ -8,8 +8,6 @@ import { allowsCompression } from "./compression.ts";
 import { GrpcCall, refuseStream } from "./grpc-call.ts";
 import { routes } from "./routes.ts";
 
-export { isGrpc } from "../http2/fields.ts";
-
 /** Serves a stream for which `isGrpc` holds. */
 export const serveGrpc = (
   dispatcher: Dispatcher,

@@ -4,7 +4,7 @@ import { setImmediate as nextIteration } from "node:timers/promises";
 import type { TLSSocket } from "node:tls";
 import { timerMs } from "../../../../host/timers/timer-limit.ts";
 import { handshakeFailureText } from "../../../../host/transport/handshake-failure.ts";
-import { addressText } from "../../../../wire/configuration-fields.ts";
+import { remoteAddressOf, withAddress } from "../../../../host/transport/remote-address.ts";
 import { etcdAddressesOf } from "../../../config/etcd-configuration.ts";
 import type { ReplicaConfiguration } from "../../../config/replica-configuration.ts";
 import { type ClientLimits, defaultClientLimits } from "../../client-limits.ts";
@@ -26,10 +26,6 @@ const isDisconnect = ({ code, syscall }: NodeJS.ErrnoException): boolean =>
 const reasonOf = (error: NodeJS.ErrnoException): string =>
   error.code?.startsWith("HPE_") ? `its request is not valid HTTP/1.1: ${error.message}` : handshakeFailureText(error);
 
-/** A socket of both families shows an IPv4 client as `::ffff:10.0.0.1`. */
-const suffixOf = ({ remoteAddress, remotePort: port = 0 }: Socket): string =>
-  remoteAddress === undefined ? "" : ` (from ${addressText({ host: remoteAddress.replace(/^::ffff:/, ""), port })})`;
-
 export interface EtcdListenerOptions {
   readonly configuration: ReplicaConfiguration;
   readonly limits: Partial<ClientLimits> | undefined;
@@ -47,8 +43,6 @@ export class EtcdListener {
   readonly #gates: readonly ConnectionGate[];
   /** The TCP connections, including those in their handshake. */
   readonly #sockets = new Set<Socket>();
-  /** The address of each client, as the end of a report. A closed socket no longer knows it. */
-  readonly #suffixes = new WeakMap<Socket, string>();
   #accepted = 0;
   #stopped: Promise<unknown> | null = null;
 
@@ -102,7 +96,7 @@ export class EtcdListener {
 
   /** Reports that a connection, or `count` of its requests, was ended for an error or a limit. */
   report(socket: Socket, why: string, count?: number): void {
-    this.#refuse(`${why}${this.#suffixes.get(socket) ?? ""}`, count);
+    this.#refuse(withAddress(why, remoteAddressOf(socket)), count);
   }
 
   /** Resolves when all connections have ended. */
@@ -127,7 +121,6 @@ export class EtcdListener {
   }
 
   #accept(socket: Socket): void {
-    this.#suffixes.set(socket, suffixOf(socket));
     socket.on("error", () => socket.destroy());
     socket.once(
       "error",
