@@ -9,6 +9,7 @@ import { featureNames, frontEndFeatures } from "../../host/transport/features.ts
 import { type ClientUrls, isEtcdFeature } from "../../replication/client-urls.ts";
 import type { MemberAddress, ReplicaStatus, Restore } from "../../replication/index.ts";
 import type { ReplicaReport } from "../../wire/client-protocol.ts";
+import { addressText } from "../../wire/configuration-fields.ts";
 import { packageVersion } from "../../wire/package-version.ts";
 import { HostSeries } from "../admin/metrics-host.ts";
 import { showsAccessControl } from "../requests/rights-gate.ts";
@@ -241,6 +242,7 @@ export class ReplicaNode {
       syncPendingMs: Math.round(this.#host.metrics().syncPendingMs),
       start,
       endpoints: this.endpoints,
+      peers: [...this.#members.peers.addresses].map(([id, address]) => ({ id, peer: addressText(address) })),
       unlinked: [...refusals].map(([id, why]) => ({ id, why })),
       ...(configuration.etcd && { servesEtcd: true }),
       ...(waitsFor === null ? {} : { waitsFor }),

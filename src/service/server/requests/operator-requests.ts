@@ -84,6 +84,7 @@ export class OperatorRequests {
   readonly #statusRequests: Pending[] = [];
   readonly #operations = new Map<number, PendingOperation>();
   #lastOperation = 0;
+  #backupVerifiedSeconds = 0;
 
   constructor(
     replica: OperatedReplica,
@@ -99,10 +100,16 @@ export class OperatorRequests {
     this.#respond = respond;
   }
 
+  /** When an operator last reported a backup, in seconds since 1970; 0 if none has. */
+  get backupVerifiedSeconds(): number {
+    return this.#backupVerifiedSeconds;
+  }
+
   /** `sender` is for the log. It has a principal even if the state machine has no access control. */
   handle(connection: number, request: OperatorRequest, principal: Principal | undefined, sender: Sender): void {
     const pending = { connection, id: request.id, principal };
     if (request.kind === "status") {
+      if (request.hasBackup === true) void this.#noteBackup(principal);
       this.#statusRequests.push(pending);
       setTimeout(() => this.#statusRequests.includes(pending) && this.#replica.repeatStatus(), statusMsMax).unref();
       return this.#replica.requests.askStatus();
@@ -154,6 +161,15 @@ export class OperatorRequests {
     });
     if (acceptsUnknown) this.#watchDisk(operation);
     this.#replica.requests.operate(operation, action);
+  }
+
+  /** Only a client that may save a snapshot can silence the alert for a missing backup. */
+  async #noteBackup(principal: Principal | undefined): Promise<void> {
+    if (
+      principal === undefined ||
+      (await this.#questions.ask(mayOperate, principal, "serializable"))?.kind === "access"
+    )
+      this.#backupVerifiedSeconds = Math.floor(Date.now() / 1_000);
   }
 
   #watchDisk(operation: number): void {

@@ -107,12 +107,13 @@ export class RequestHandler {
     this.#snapshots = new SnapshotStreams(replica, (connection, response) => this.#respond(connection, response));
   }
 
-  /** The numbers of open connections to this replica, of received client messages, and of snapshot saves. */
-  get counts(): { readonly clients: number; readonly clientMessages: number; readonly snapshotSaves: number } {
+  /** The metrics of this replica's clients. */
+  get counts(): Readonly<Record<"clients" | "clientMessages" | "snapshotSaves" | "backupVerifiedSeconds", number>> {
     return {
       clients: this.#clients.size,
       clientMessages: this.#clientMessages,
       snapshotSaves: this.#snapshots.count,
+      backupVerifiedSeconds: this.#operators.backupVerifiedSeconds,
     };
   }
 
