@@ -186,6 +186,10 @@ export const service = {
       ),
     ],
   },
+  "etcd: what grpc-go tolerates": {
+    works: "test/e2e/service/etcd/tolerance.test.ts: runs a unary call once",
+    refuses: "test/e2e/service/etcd/tolerance.test.ts: refuses the preflight request",
+  },
   "etcd: moving in": {
     works: [
       "test/e2e/cli/etcd-flags.test.ts",
@@ -224,9 +228,11 @@ export const service = {
     works: [
       "test/e2e/cli/options.slow.test.ts: quorate certs",
       "test/e2e/service/renew-certificates.test.ts",
+      "test/e2e/cli/certs.test.ts: only the named certificates",
       ...transcript("certs"),
     ],
     refuses: [
+      "test/e2e/cli/certs.test.ts: another cluster is refused",
       "src/service/host/tls/security.test.ts: expired certificates are refused",
       "test/e2e/service/client-certificates.test.ts: from another CA is refused",
     ],
@@ -245,13 +251,24 @@ export const service = {
     ],
     refuses: ["test/e2e/cli/start-refusals.test.ts", "test/e2e/cli/cluster.test.ts"],
   },
+  "quorate setup and the runbook": {
+    works: ["test/e2e/cli/setup.test.ts: writes a complete folder", "test/deploy/runbook.slow.test.ts"],
+    refuses: "test/e2e/cli/setup.test.ts: before it writes anything",
+  },
+  "the log of a replica": {
+    works: "test/e2e/service/log.slow.test.ts",
+    refuses: "src/service/server/log/replica-log.test.ts: a client's text can't begin a line",
+  },
   "quorate member": {
     works: [
+      "test/e2e/service/member-replace.slow.test.ts: a replacement at the old addresses",
       "test/e2e/processes/members.slow.test.ts",
       "test/e2e/service/moving-members.slow.test.ts: moved members are found",
       ...transcript("member"),
     ],
     refuses: [
+      "src/service/consensus/raft/membership.test.ts",
+      "test/e2e/service/member-replace.slow.test.ts: a wrong id or address",
       "test/e2e/service/moving-members.slow.test.ts: restarted from an older copy",
       "test/e2e/service/leadership-transfer.test.ts: fails, and is not repeated",
     ],
@@ -312,6 +329,10 @@ export const service = {
       "two damaged logs elect no leader",
       "without one file of its superblock",
     ),
+  },
+  "scheduled backups": {
+    works: "test/e2e/service/scheduled-backups.test.ts: --keep deletes only",
+    refuses: "test/e2e/service/scheduled-backups.test.ts: but no other file",
   },
   "quorate snapshot": {
     works: [

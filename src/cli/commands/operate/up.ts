@@ -25,7 +25,7 @@ import { exitUnavailable } from "../../../tools/errors/exit-code.ts";
 import { type Paint, wrapText } from "../../../tools/reports/text/terminal-text.ts";
 import { exitCodes } from "../../options/cluster-options.ts";
 import type { Finish } from "../../options/common-options.ts";
-import { dataDefault } from "../../options/data-default.ts";
+import { clusterVariable, dataDefault } from "../../options/data-default.ts";
 import { checkHasHistory, retentionOption } from "../../options/retention-option.ts";
 import { stopSignals } from "../../process/signals.ts";
 import { StopRequest } from "../../process/stop-request.ts";
@@ -164,7 +164,8 @@ const relativePath = (path: string): string => {
 
 const tryText = (cluster: LocalCluster, paint: Paint): string => {
   const folder = relativePath(cluster.directory);
-  const data = folder === dataDefault ? "" : ` --data ${shellWord(folder)}`;
+  // With the variable, a command without --data would go to another cluster.
+  const data = folder === dataDefault && !process.env[clusterVariable] ? "" : ` --data ${shellWord(folder)}`;
   const lines: readonly string[] = machineOf(cluster)
     ? [`npx quorate status${data}`]
     : [`npx quorate kv put${data} greeting hello`, `npx quorate kv get${data} greeting`, `npx quorate status${data}`];
