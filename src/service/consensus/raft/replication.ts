@@ -46,12 +46,20 @@ const nothing: readonly Entry<unknown>[] = [];
 const sendEntries = (
   s: RaftState,
   io: RaftIO,
+  { repairs }: Settings,
   leading: Leading,
   progress: Progress,
   prevLogIndex: LogIndex,
   prevLogTerm: number,
   entries: readonly Entry<unknown>[],
 ): void => {
+  // A follower that has lost entries may end its doubt at any message that matches its log. It must then have all
+  // entries for which this leader still counts it. A message that ends at index 0 ends no doubt.
+  const lastIndex = prevLogIndex + entries.length;
+  assert(
+    repairs === null || lastIndex === 0 || lastIndex >= progress.matchIndex,
+    "a leader sends nothing that ends below the match index",
+  );
   progress.heartbeatDue = false;
   progress.commitSent = s.commitIndex;
   progress.roundSent = leading.round;
@@ -67,15 +75,16 @@ const sendEntries = (
 };
 
 /** Sends a message without entries: a new commit index, a round, or a heartbeat that is due. */
-const sendHeartbeat = (s: RaftState, io: RaftIO, leading: Leading, progress: Progress): void => {
+const sendHeartbeat = (s: RaftState, io: RaftIO, settings: Settings, leading: Leading, progress: Progress): void => {
   const prevLogIndex = progress.phase === "snapshot" ? 0 : progress.nextIndex - 1;
   const prevLogTerm = termAt(s, io, prevLogIndex);
   // The follower's next entries were discarded, so it needs a snapshot. Stop waiting for replies to messages in flight:
   // if such a message were lost without a rejection or an end of the session, the snapshot would be delayed forever.
   if (prevLogTerm === null && progress.phase === "replicate") probe(progress, progress.matchIndex + 1);
   // Index 0 is in every log: if the follower needs a snapshot, the message only announces the leader.
-  if (prevLogTerm === null || progress.phase === "snapshot") sendEntries(s, io, leading, progress, 0, 0, nothing);
-  else sendEntries(s, io, leading, progress, prevLogIndex, prevLogTerm, nothing);
+  if (prevLogTerm === null || progress.phase === "snapshot")
+    sendEntries(s, io, settings, leading, progress, 0, 0, nothing);
+  else sendEntries(s, io, settings, leading, progress, prevLogIndex, prevLogTerm, nothing);
 };
 
 /** Whether more messages may be in flight to a follower. */
@@ -107,7 +116,7 @@ const sendLog = (
     }
     if (last === null || last.from !== progress.nextIndex) last = pack(io, settings, progress.nextIndex);
     const { entries, bytes } = last;
-    sendEntries(s, io, leading, progress, prevLogIndex, prevLogTerm, entries);
+    sendEntries(s, io, settings, leading, progress, prevLogIndex, prevLogTerm, entries);
     if (progress.phase === "probe") {
       progress.awaits = true;
       break;
@@ -143,7 +152,7 @@ const sendToAll = (s: RaftState, io: RaftIO, settings: Settings, leading: Leadin
     const hasNews = progress.commitSent < s.commitIndex && progress.phase !== "snapshot" && !progress.awaits;
     const owesCommit = hasNews && !awaitsEntries(io, settings, leading);
     if (progress.heartbeatDue || owesCommit || progress.roundSent < leading.round)
-      sendHeartbeat(s, io, leading, progress);
+      sendHeartbeat(s, io, settings, leading, progress);
   }
   if (leading.commitNews === "due") leading.commitNews = "none";
 };

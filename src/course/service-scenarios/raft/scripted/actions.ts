@@ -101,6 +101,9 @@ export const actions: readonly LinePattern<Action>[] = [
   action("S saves a snapshot", (cluster, { s }) => cluster.saveSnapshot(s)),
   action("S crashes", (cluster, { s }) => cluster.crash(s)),
   action("S recovers", (cluster, { s }) => cluster.recover(s)),
+  action("S loses its last N writes", (cluster, { s, n }) => cluster.loseWrites(s, n, "certain")),
+  action("the last write of S is unreadable", (cluster, { s }) => cluster.loseWrites(s, 1, "possible")),
+  action("S has a torn write", (cluster, { s }) => cluster.loseWrites(s, 0, "possible")),
   action("the disks of LIST stall", (cluster, { list }) => {
     for (const node of list) cluster.setStalled(node, true);
   }),

@@ -3,7 +3,7 @@ import type { Entry } from "../../../../service/consensus/raft/messages.ts";
 import type { TermAndVote } from "../../../../service/consensus/raft/raft-state.ts";
 import type { LinePattern, Placeholders } from "./line-patterns.ts";
 import type { ScriptedCluster } from "./scripted-cluster.ts";
-import { membersText, nameOf, roleText } from "./transcript-text.ts";
+import { doubtText, membersText, nameOf, roleText } from "./transcript-text.ts";
 
 /** Describes the cluster's actual state in the words of a script, such as `s2 follows s1 in term 1`. */
 type Describe = (cluster: ScriptedCluster, parts: Placeholders) => string;
@@ -11,6 +11,8 @@ type Describe = (cluster: ScriptedCluster, parts: Placeholders) => string;
 const orNothing = (words: readonly string[]): string => (words.length === 0 ? "nothing" : words.join(" "));
 
 const role: Describe = (cluster, { s }) => `${nameOf(s)} ${roleText(cluster.servers[s]!.state)}`;
+
+const doubt: Describe = (cluster, { s }) => `${nameOf(s)} ${doubtText(cluster.servers[s]!.state.doubt)}`;
 
 /**
  * Formats a server's log as the terms of its entries, such as `1 1 2`. If a snapshot has replaced the entries up to
@@ -48,6 +50,9 @@ export const expectations: readonly LinePattern<Describe>[] = [
   expectation("S is a candidate in term N", role),
   expectation("S voted for TO in term N", voteText),
   expectation("S voted for no server in term N", voteText),
+  expectation("S trusts its log", doubt),
+  expectation("S doubts its log", doubt),
+  expectation("S doubts its last write", doubt),
   expectation("S holds N configurations", (cluster, { s }) => {
     const entries = cluster.servers[s]!.log.entries as readonly Entry<string>[];
     return `${nameOf(s)} holds ${entries.filter(({ kind }) => kind === "configuration").length} configurations`;

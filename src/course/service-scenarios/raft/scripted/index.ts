@@ -1,4 +1,5 @@
 import { elections } from "./elections.ts";
+import { lostWrites } from "./lost-writes.ts";
 import { membership } from "./membership.ts";
 import { reads } from "./reads.ts";
 import { replication } from "./replication.ts";
@@ -16,6 +17,7 @@ export const raftSituations: readonly Situation[] = [
   ...elections,
   ...replication,
   ...storage,
+  ...lostWrites,
   ...snapshots,
   ...membership,
   ...reads,

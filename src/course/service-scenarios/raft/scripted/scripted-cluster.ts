@@ -16,6 +16,7 @@ import {
   traceFormat,
   traceVersion,
 } from "../../../../model/index.ts";
+import type { DiskLoss } from "../../../../model/runtime/disk-loss.ts";
 import type { Configuration } from "../../../../service/consensus/raft/configuration.ts";
 import type { RaftOptions } from "../../../../service/consensus/raft/raft-options.ts";
 import type { Role } from "../../../../service/consensus/raft/replicated-log.ts";
@@ -25,10 +26,11 @@ import { oneVote, raftProperties } from "../../../textbook/consensus/raft/invari
 import { raftInvariants } from "../../../textbook/consensus/raft/invariants/log-safety.properties.ts";
 import type { Fault } from "../faulty-servers.ts";
 import { membershipInvariants } from "../invariants/membership.ts";
+import { keepsAcknowledged } from "../invariants/repair.ts";
 import { changedRaft } from "../scenarios/cluster.ts";
 import { ScriptedServer } from "./scripted-server.ts";
 import { type SessionNotice, scriptedSessions } from "./scripted-sessions.ts";
-import { type Message, membersText, messageText, nameOf, roleText } from "./transcript-text.ts";
+import { doubtText, type Message, membersText, messageText, nameOf, roleText } from "./transcript-text.ts";
 
 /** A message in transit. */
 export interface Flight {
@@ -59,14 +61,18 @@ const model: SystemModel = { network: "fair-loss", nodes: "crash-recovery", timi
 const channel = "raft";
 const roundsMax = 10_000;
 
+/** These invariants assume that no disk loses a durable write. */
+const needWholeDisks: readonly string[] = ["CommittedOnQuorum", "ElectableIsComplete"];
+
 /**
  * The properties that are checked in every script: the five from figure 3 of the Raft paper, "one vote per term", and
  * further invariants of the log and the membership.
  */
-const safety = (): readonly AnyProperty[] => [
+const safety = (repairs: boolean): readonly AnyProperty[] => [
   ...raftProperties(""),
   at("sessions", oneVote("")),
-  ...raftInvariants(""),
+  ...raftInvariants("").filter(({ id }) => !(repairs && needWholeDisks.includes(id))),
+  ...(repairs ? [keepsAcknowledged("")] : []),
   ...membershipInvariants(""),
 ];
 
@@ -92,6 +98,7 @@ export class ScriptedCluster {
   readonly #cut = new Set<string>();
   readonly #seen: Indications[] = [];
   readonly #labels = new Map<number, string>();
+  readonly #repairs: boolean;
   #requests = 0;
   #sessions = 1_000;
   #cause: EventId = 0;
@@ -99,7 +106,12 @@ export class ScriptedCluster {
   constructor(n: number, options: RaftOptions<string>, fault?: Fault) {
     const nodes = Array.from({ length: n }, (_, node) => node);
     const names = nodes.map(nameOf);
-    this.#recorder = new Recorder(safety(), { nodes, model, parameters: {} }, { trace: true, cover: "outside", names });
+    this.#repairs = (options.repairs ?? null) !== null;
+    this.#recorder = new Recorder(
+      safety(this.#repairs),
+      { nodes, model, parameters: {} },
+      { trace: true, cover: "outside", names },
+    );
     const changes = { ...options.rules, ...(fault === undefined ? {} : { fault }) };
     const one = stack(changedRaft<string, readonly string[]>(options, changes), {
       sessions: stack(scriptedSessions<Message>(), { links: network(channel) }),
@@ -251,6 +263,15 @@ export class ScriptedCluster {
     this.#boot(server, "recover");
   }
 
+  /** Makes the disk of a crashed server lose its last durable writes. `loss` is what its next start will know of that. */
+  loseWrites(node: NodeId, count: number, loss: DiskLoss): void {
+    const server = this.servers[node];
+    assert(server?.up === false, `${nameOf(node)} is up or does not exist`);
+    assert(this.#repairs, "a script that loses writes needs the option `repairs`");
+    server.disk.lose(count, loss);
+    this.#record("fault", server, { name: "damaged-disk", data: count });
+  }
+
   /** Stalls or resumes a server's disk. */
   setStalled(node: NodeId, isStalled: boolean): void {
     const server = this.#running(node);
@@ -387,6 +408,8 @@ export class ScriptedCluster {
       seen.applied.push(...(third as readonly string[]));
       this.#addLine(`${server.name}: restores chunk ${second + 1} of snapshot ${first}`);
     } else if (name === "snapshotSaved") this.#addLine(`${server.name}: has saved a snapshot of ${first}`);
+    else if (name === "repairing") this.#addLine(`${server.name}: ${doubtText(server.state.doubt)}`);
+    else if (name === "entriesLost") this.#addLine(`${server.name}: learns that ${nameOf(first)} has lost entries`);
     else if (name === "membersChanged") this.#addLine(`${server.name}: ${label}: done at ${second}`);
   }
 

@@ -15,6 +15,7 @@ import {
   type Program,
   type TimerBox,
 } from "../../../../model/index.ts";
+import { type DiskLoss, lossRecord, worseLoss } from "../../../../model/runtime/disk-loss.ts";
 import type { RaftState } from "../../../../service/consensus/raft/raft-state.ts";
 
 /** An in-memory disk. The script controls when its writes become durable. */
@@ -25,6 +26,8 @@ export class ScriptedDisk {
   isStalled = false;
   #durable: DiskImage = new Map();
   #pending: { readonly frame: Frame; readonly position: number }[] = [];
+  /** The durable writes, oldest first. */
+  readonly #synced: Frame[] = [];
   #position = 0;
 
   /** The sequence number of the last write that is durable. */
@@ -51,6 +54,7 @@ export class ScriptedDisk {
   sync(count: number = this.#pending.length): number {
     for (const { frame, position } of this.#pending.splice(0, count)) {
       applyFrame(this.#durable, frame);
+      this.#synced.push(frame);
       this.#position = position;
     }
     return this.#position;
@@ -60,6 +64,22 @@ export class ScriptedDisk {
   crash(): void {
     this.#pending = [];
     this.seen = copyImage(this.#durable);
+  }
+
+  /**
+   * Undoes the last `count` durable writes of a server that is down. Like a real host, it keeps the latest term and
+   * vote, and records the loss.
+   */
+  lose(count: number, loss: DiskLoss): void {
+    assert(count <= this.#synced.length, `the disk has only ${this.#synced.length} writes`);
+    const records = this.#durable.get("")?.records;
+    const kept = { termAndVote: records?.get("termAndVote"), [lossRecord]: worseLoss(loss, records?.get(lossRecord)) };
+    this.#synced.length -= count;
+    this.#durable = new Map();
+    for (const frame of this.#synced) applyFrame(this.#durable, frame);
+    for (const [name, value] of Object.entries(kept))
+      if (value !== undefined) applyFrame(this.#durable, [{ kind: "set", path: "", name, value }]);
+    this.crash();
   }
 }
 

@@ -62,6 +62,9 @@ describe("a script detects a known bug", () => {
     ["raft/apply-at-append", "async-storage-writes"],
     ["raft/no-up-to-date-check", "probe-and-replicate"],
     ["raft/timer-reset-by-anything", "campaign"],
+    ["raft/truncates-damage", "doubtful-vote"],
+    ["raft/last-write-is-torn", "unreadable-last-write"],
+    ["raft/trusts-match-index", "lost-acknowledged-entries"],
     ["reads/L1", "stale-read"],
     ["reads/L2", "read-of-a-new-leader"],
     ["reads/L4", "read-waits-for-its-state"],
@@ -92,9 +95,13 @@ describe("a script detects a known bug", () => {
     expect(isDetected(situation, { fault: leaseFromAnswer })).toBe(true);
   });
 
-  it("every script passes with a rule change that is harmless", () => {
-    const none = raftMutants.find(({ id }) => id === "raft/next-below-match")!;
-    expect(raftSituations.filter((one) => isDetected(one, none.rules)).map(({ name }) => name)).toEqual([]);
+  it("a retry from below the match index is harmless unless a disk loses writes, and then fails an assertion", () => {
+    const { rules } = raftMutants.find(({ id }) => id === "raft/next-below-match")!;
+    const detecting = raftSituations.filter((one) => isDetected(one, rules));
+    expect(detecting.map(({ name }) => name)).toEqual(["lost-acknowledged-entries"]);
+    expect(() => perform({ ...detecting[0]!, options: { ...detecting[0]!.options, rules } })).toThrow(
+      "a leader sends nothing that ends below the match index",
+    );
   });
 });
 
@@ -129,6 +136,8 @@ describe("perform", () => {
     ["s1 sends heartbeats", "the heartbeat timer of s1 is not running"],
     ["s9 starts an election", "s9 is down or does not exist"],
     ["s1 recovers", "s1 is up"],
+    ["s1 loses its last 1 writes", "s1 is up"],
+    ["(s1 crashes; s1 has a torn write)", "needs the option `repairs`"],
     ["s1 is elected by s2", "s1 is not elected"],
   ])("throws for the line %j", (line, why) => {
     expect(() => played(line, { servers: line.includes("elected") ? 5 : 3 })).toThrow(why);

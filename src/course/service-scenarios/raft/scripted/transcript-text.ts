@@ -1,6 +1,6 @@
 import type { NodeId } from "../../../../model/index.ts";
 import type { Configuration } from "../../../../service/consensus/raft/configuration.ts";
-import type { Entry, RaftMessage } from "../../../../service/consensus/raft/messages.ts";
+import type { Doubt, Entry, RaftMessage } from "../../../../service/consensus/raft/messages.ts";
 import type { RaftState } from "../../../../service/consensus/raft/raft-state.ts";
 
 /** A message between scripted servers. */
@@ -44,7 +44,7 @@ const partsOf = (m: Message): string => {
       return `log ends ${m.lastLogIndex}/${m.lastLogTerm}${m.isTransfer ? ", transfer" : ""}`;
     case "RequestVoteReply":
     case "RequestPreVoteReply":
-      return m.voteGranted ? "granted" : "refused";
+      return m.voteGranted ? `granted${m.doubt === undefined ? "" : ", doubtful"}` : "refused";
     case "AppendEntries":
       return appendText(m);
     case "AppendEntriesReply":
@@ -70,6 +70,12 @@ const partsOf = (m: Message): string => {
 
 /** Formats a message on one line: kind, term and content. Log positions are written as index/term. */
 export const messageText = (m: Message): string => `${m.kind} t${m.term} ${partsOf(m)}`;
+
+/** Formats what a server knows about the completeness of its log. */
+export const doubtText = (doubt: Doubt | undefined): string => {
+  if (doubt === undefined) return "trusts its log";
+  return doubt.isCertain ? "doubts its log" : "doubts its last write";
+};
 
 /** Formats a server's role and term, such as `leads in term 2` or `follows s1 in term 2`. */
 export const roleText = ({ role, currentTerm, leader }: Pick<RaftState, "role" | "currentTerm" | "leader">): string => {
