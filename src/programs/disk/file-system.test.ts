@@ -10,6 +10,7 @@ const newDisk = () => {
   const clock = { nowMs: 1_000_000 };
   const size = 2 * pageBytes;
   const files = new FileSystem({
+    node: 0,
     originals: {
       list: () => [{ name: "original", path: "/real/original", isFolder: false, size }],
       read: () => Buffer.alloc(size, 1),
@@ -54,6 +55,18 @@ const names =
     [...a.entries.keys(), ...b.entries.keys()].sort().join();
 
 describe("a power loss", () => {
+  it("changes the boot id, which takes no space, and exists only once a program has asked for it", () => {
+    const { files } = newDisk();
+    const bootId = (): string => textOf(files.find("/proc/sys/kernel/random/boot_id", true).inode as FileInode);
+    expect(files.find("/proc", true).inode).toBeUndefined();
+    files.fill(1);
+    const first = bootId();
+    expect([first, files.freePages]).toEqual([expect.stringMatching(/^[\da-f-]{36}\n$/), 1]);
+    expect(bootId()).toBe(first);
+    files.losePower(new Random(0));
+    expect(bootId()).not.toBe(first);
+  });
+
   it("keeps or loses each unsynced sector as a whole, and changes no other", () => {
     const found = outcomes(({ files, create, write }) => {
       const file = create("file");

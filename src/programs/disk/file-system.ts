@@ -1,4 +1,5 @@
 // The disk of one host. Data is durable once its file is synced, and a name once its directory is.
+import { Buffer } from "node:buffer";
 import type { Random } from "../process/random.ts";
 import { FileContents } from "./file-contents.ts";
 import type { DeviceInode, DirectoryInode, FileInode, Inode } from "./inode.ts";
@@ -9,6 +10,7 @@ import { Space } from "./space.ts";
 
 /** What a disk needs of its machine. */
 export interface DiskSite {
+  readonly node: number;
   readonly originals: Originals;
   wallMs(): number;
   /** The programs have written more than the simulation keeps in memory. */
@@ -17,6 +19,8 @@ export interface DiskSite {
 
 /** As in Linux, the kernel writes back by itself what has been unsynced for this long. */
 const writeBackMs = 30_000;
+
+const bootIdFolder = "/proc/sys/kernel/random";
 
 const devices = { null: "null", stdin: "null", stdout: "output", stderr: "output" } as const;
 
@@ -29,6 +33,9 @@ export class FileSystem {
   readonly #dirty = new Map<FileInode, number>();
   readonly #mounted = new Set<string>();
   #inodes = 1;
+  #boots = 0;
+  /** The boot whose id is on the disk. */
+  #shownBoot = -1;
 
   constructor(site: DiskSite) {
     this.#site = site;
@@ -127,7 +134,20 @@ export class FileSystem {
 
   /** Walks along an absolute path. Throws unless all of it but the last name exists. */
   find(path: string, followsLast: boolean): Place {
+    if (path === `${bootIdFolder}/boot_id`) this.#provideBootId();
     return walkPath(this.#root, (directory) => this.entriesOf(directory), path, followsLast);
+  }
+
+  /** Linux's boot id. It appears on first use, so that it changes nothing for programs that don't read it. */
+  #provideBootId(): void {
+    if (this.#shownBoot === this.#boots) return;
+    this.#shownBoot = this.#boots;
+    const hex = (value: number, digits: number): string => value.toString(16).padStart(digits, "0");
+    const file = this.newFile(0o444);
+    this.#name([this.provide(bootIdFolder)!, "boot_id", file]);
+    const id = `${hex(this.#site.node, 8)}-0000-4000-8000-${hex(this.#boots, 12)}\n`;
+    this.#space.accountOriginal(file, () => file.contents.write(Buffer.from(id), 0));
+    file.contents.sync();
   }
 
   /** Changes names in one atomic step. */
@@ -185,6 +205,7 @@ export class FileSystem {
 
   /** Loses some of what is unsynced, and says what. */
   losePower(random: Random): readonly string[] {
+    this.#boots++;
     const durableMs = this.#site.wallMs() - writeBackMs;
     const undone = this.#journal.losePower(random, durableMs);
     for (const naming of undone) this.#name(naming);

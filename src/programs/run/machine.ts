@@ -83,6 +83,7 @@ export class Machine implements MachineSite {
 
   #createDisk(): FileSystem {
     const files = new FileSystem({
+      node: this.node,
       originals: {
         list: (folder) => outside(() => originals.list(folder)),
         read: (path) => outside(() => originals.read(path)),
