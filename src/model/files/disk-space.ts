@@ -32,6 +32,11 @@ export interface DiskSpace {
    */
   readonly loggedBytes: number;
   /**
+   * An entry of a log is damaged, and is not in memory. The host can free the damaged space only once a snapshot has
+   * discarded that entry.
+   */
+  readonly needsSnapshot?: boolean;
+  /**
    * Asks for a reserve of this many bytes on top of the base reserve. Until the first call, the reserve keeps its size.
    */
   reserveFor(bytes: number, mayShrink: boolean): void;

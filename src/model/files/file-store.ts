@@ -54,6 +54,8 @@ export interface FileStore {
   remove(name: string): void;
   /** Begins to make all changes so far durable. Returns a number for `synced`. */
   sync(): number;
+  /** Reports that durable bytes are wrong or missing, and that a peer must replace the file. The process continues. */
+  reportDamage?(name: string, offset: number): void;
   /** Ends the process, because durable bytes are wrong or missing. No output of the current step leaves the process. */
   damaged(name: string, offset: number): never;
 }

@@ -82,9 +82,9 @@ export type HostEvent =
   | { readonly kind: "torn tail cut"; readonly file: string; readonly bytes: number }
   /**
    * Synced bytes are wrong or missing. The node repairs them: from a `copy` in its directory, from its `memory`, or from
-   * its `peers`.
+   * its `peers`. A replica reports `none` if it can't repair them, and then fails.
    */
-  | { readonly kind: "disk damaged"; readonly finding: string; readonly source: "copy" | "memory" | "peers" }
+  | { readonly kind: "disk damaged"; readonly finding: string; readonly source: "copy" | "memory" | "peers" | "none" }
   | { readonly kind: "disk stuck"; readonly forMs: number }
   | { readonly kind: "disk recovered" }
   | { readonly kind: "space low"; readonly cause: Error }

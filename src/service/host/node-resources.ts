@@ -5,7 +5,7 @@ import { HostRecords } from "./directory/host-records.ts";
 import { NodeDiskSpace } from "./files/node-disk-space.ts";
 import { NodeFileStore } from "./files/node-file-store.ts";
 import type { NodeHostOptions, StorageOptions } from "./node-host-options.ts";
-import { GuardedDirectory } from "./repair/guarded-directory.ts";
+import { GuardedDirectory, reportDamage } from "./repair/guarded-directory.ts";
 import { repairOptionsOf } from "./repair/repair-options.ts";
 import { type Credentials, readCredentials } from "./tls/credentials.ts";
 import { reserveBytesFor } from "./wal/space-reserver.ts";
@@ -84,6 +84,7 @@ export const acquireResources = async (options: NodeHostOptions, storage: Storag
         files: files as Required<typeof files>,
         damage,
         onDamage,
+        onFinding: (finding) => reportDamage(options, "peers", finding),
         onFailure: (error) => listener?.onFailure(error),
         space,
       }));

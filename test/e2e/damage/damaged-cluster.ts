@@ -3,6 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync }
 import { dirname, join } from "node:path";
 import { expect } from "vitest";
 import { KeyValueClient } from "../../../src/service/client/index.ts";
+import { decodeSuperblock, encodeSynced, superblockNames } from "../../../src/service/host/repair/superblock-format.ts";
 import { withFiles } from "../../../src/service/replication/files/with-files.ts";
 import { replicatedService } from "../../../src/service/replication/index.ts";
 import {
@@ -85,13 +86,51 @@ export const contentOf = async (kv: KeyValueClient): Promise<Map<string, string>
 const text = (bytes: Uint8Array | string): string =>
   typeof bytes === "string" ? bytes : Buffer.from(bytes).toString();
 
-/** Flips a bit where a file of `folder` first has this text. Returns the path of that file. */
-export const flipAt = (folder: string, found: string): string => {
+/** Flips a bit at the first or last place where a file of `folder` has this text. Returns the path of that file. */
+export const flipAt = (folder: string, found: string, place: "first" | "last" = "first"): string => {
   const path = readdirSync(folder)
     .map((name) => join(folder, name))
     .find((file) => readFileSync(file).includes(found))!;
   const bytes = readFileSync(path);
-  const at = bytes.indexOf(found);
+  const at = place === "first" ? bytes.indexOf(found) : bytes.lastIndexOf(found);
   writeFileSync(path, bytes.with(at, bytes[at]! ^ 1), { flag: "r+" });
   return path;
+};
+
+/** Writes enough for a checkpoint that includes the first keys. Returns the content of the store. */
+export const fill = async (replicas: LocalReplicas, from = 10, to = 40): Promise<Map<string, string>> => {
+  await using kv = await connect(replicas);
+  for (let key = from; key < to; key++) await kv.put(`key ${key}`, `value ${key} `.repeat(30));
+  await untilWhole(replicas);
+  await eventually("checkpoints", () => [...replicas.servers.values()].every((one) => one.status().snapshot > 20));
+  return await contentOf(kv);
+};
+
+export const expectContent = async (replicas: LocalReplicas, content: Map<string, string>): Promise<void> => {
+  await using kv = await connect(replicas);
+  expect(await contentOf(kv)).toEqual(content);
+};
+
+export const segmentOf = (replicas: LocalReplicas, id: number): string => {
+  const folder = join(directoryOf(replicas, id), "log");
+  return join(folder, readdirSync(folder).findLast((name) => name.endsWith(".wal"))!);
+};
+
+export const syncedEndOf = (replicas: LocalReplicas, id: number): number =>
+  decodeSuperblock(readFileSync(join(directoryOf(replicas, id), "superblock"))).synced!.end;
+
+export const startAll = (replicas: LocalReplicas, ids = [0, 1, 2]) =>
+  Promise.all(ids.map((id) => replicas.startOne(id)));
+
+/** Adds the beginning of a write to the log of a stopped replica. */
+export const tearWrite = (replicas: LocalReplicas, id: number): void => {
+  const end = syncedEndOf(replicas, id);
+  const path = segmentOf(replicas, id);
+  writeFileSync(path, readFileSync(path).fill(0x5a, end, end + 100));
+};
+
+/** Makes the superblock of a stopped replica look as if the machine had restarted since. */
+export const forgetBoot = (replicas: LocalReplicas, id: number): void => {
+  for (const path of superblockNames.map((name) => join(directoryOf(replicas, id), name)))
+    writeFileSync(path, encodeSynced(decodeSuperblock(readFileSync(path)).synced, "an earlier boot"), { flag: "r+" });
 };

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { restoreAfter } from "../../../src/cli/options/restore-floor.ts";
 import { DiskFullError, nodeFiles } from "../../../src/service/host/index.ts";
-import { decodeSuperblock, superblockNames } from "../../../src/service/host/repair/superblock-format.ts";
+import { superblockNames } from "../../../src/service/host/repair/superblock-format.ts";
 import { segmentHeaderBytes } from "../../../src/service/host/wal/log-format.ts";
 import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
 import { markRestored } from "../../../src/service/server/replica/mark-restored.ts";
@@ -17,47 +17,29 @@ import {
   contentOf,
   directoryOf,
   electionTimeoutMs,
+  expectContent,
+  fill,
   flipAt,
+  forgetBoot,
   imageOf,
   leaderOf,
   putBack,
+  segmentOf,
+  startAll,
   startReplicas,
   stopAll,
+  syncedEndOf,
+  tearWrite,
   untilWhole,
 } from "./damaged-cluster.ts";
 
-/** Writes enough for a checkpoint that includes the first keys. Returns the content of the store. */
-const fill = async (replicas: LocalReplicas, from = 10, to = 40): Promise<Map<string, string>> => {
-  await using kv = await connect(replicas);
-  for (let key = from; key < to; key++) await kv.put(`key ${key}`, `value ${key} `.repeat(30));
-  await untilWhole(replicas);
-  await eventually("checkpoints", () => [...replicas.servers.values()].every((one) => one.status().snapshot > 20));
-  return await contentOf(kv);
-};
-
-const expectContent = async (replicas: LocalReplicas, content: Map<string, string>): Promise<void> => {
-  await using kv = await connect(replicas);
-  expect(await contentOf(kv)).toEqual(content);
-};
-
-const segmentOf = (replicas: LocalReplicas, id: number): string => {
-  const folder = join(directoryOf(replicas, id), "log");
-  return join(folder, readdirSync(folder).findLast((name) => name.endsWith(".wal"))!);
-};
-
 const cutAt = (path: string, text: string): void => truncateSync(path, readFileSync(path).lastIndexOf(text));
-
-const syncedEndOf = (replicas: LocalReplicas, id: number): number =>
-  decodeSuperblock(readFileSync(join(directoryOf(replicas, id), "superblock"))).synced!.end;
 
 /** What a power loss leaves of a write that was not synced. */
 const tear = (replicas: LocalReplicas, id: number): void => {
-  const end = syncedEndOf(replicas, id);
-  const path = segmentOf(replicas, id);
-  writeFileSync(path, readFileSync(path).fill(0x5a, end, end + 100));
+  tearWrite(replicas, id);
+  forgetBoot(replicas, id);
 };
-
-const startAll = (replicas: LocalReplicas, ids = [0, 1, 2]) => Promise.all(ids.map((id) => replicas.startOne(id)));
 
 const hasLeader = ({ servers }: LocalReplicas): boolean =>
   [...servers.values()].some((one) => one.status().leader !== null);

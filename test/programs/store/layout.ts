@@ -19,6 +19,8 @@ export const hostOf = (id: number): string => `replica-${id}`;
 export interface ReplicaSizes {
   readonly segmentBytes: number;
   readonly snapshotEvery: number;
+  /** Whether a kill may tear a batch of the log. */
+  readonly tears?: boolean;
 }
 
 /** What a replica gets as JSON, in the variable `REPLICA`. */

@@ -3,6 +3,7 @@ import { failureOf } from "../../../src/tools/errors/cli-error.ts";
 import { exitUnavailable } from "../../../src/tools/errors/exit-code.ts";
 import { builds } from "./builds.ts";
 import { configurationOf, type ReplicaSettings, startedLine } from "./layout.ts";
+import { tearingFiles } from "./tearing-files.ts";
 
 const settings: ReplicaSettings = JSON.parse(process.env["REPLICA"]!);
 
@@ -12,7 +13,8 @@ const fail = (error: unknown): never => {
   process.exit(exitCode);
 };
 
-const storage = { segmentBytes: settings.segmentBytes };
+const files = settings.tears === true && { files: tearingFiles((await import("quorate/node")).nodeFiles) };
+const storage = { segmentBytes: settings.segmentBytes, ...files };
 const build = builds[settings.build];
 const server = await build.serve({ configuration: configurationOf(settings), storage, onFailure: fail }).catch(fail);
 // This exit code makes the simulator start the replica again, unless the test has stopped it.

@@ -1,7 +1,8 @@
 import type { Command } from "commander";
 import { describe } from "../../../model/index.ts";
 import { encodedIn } from "../../../model/plain/describe.ts";
-import { type LogLine, readLog } from "../../../service/host/index.ts";
+import { type LogLine, nodeFiles, readLog } from "../../../service/host/index.ts";
+import { holdsLogAside } from "../../../service/host/repair/set-aside.ts";
 import { exitCodes } from "../../options/cluster-options.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { print } from "../../terminal/terminal.ts";
@@ -54,7 +55,8 @@ const plainJson = (_key: string, value: unknown): unknown => {
 
 /** `quorate log dump PATH`: prints the log of a replica. Read-only, so the replica may be running. */
 const logDump = async (path: string, { values = false, json }: LogDumpFlags): Promise<number> => {
-  for await (const line of readLog(dataDirectoryOf(path, ["log"]), { values }))
+  const isSetAside = await holdsLogAside(nodeFiles, path).catch(() => false);
+  for await (const line of readLog(isSetAside ? path : dataDirectoryOf(path, ["log"]), { values }))
     print(json === true ? `${JSON.stringify(line, plainJson)}\n` : `${lineText(line)}\n`);
   return 0;
 };
@@ -66,7 +68,7 @@ export const declareLog = (log: Command, finish: Finish): void => {
     .description(
       "Prints segments, batches and writes of a replica's log, oldest first, and reports damage with its position. The log is not changed. Values may be confidential: they are printed only with --values.",
     )
-    .argument("<PATH>", "the data directory of a replica, or its configuration file")
+    .argument("<PATH>", "the data directory of a replica, its configuration file, or its folder damaged/")
     .option("--values", "print records and entries, not only their length")
     .option("--json", "print JSON lines")
     .addHelpText("after", exitCodes())

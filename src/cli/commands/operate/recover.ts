@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Command } from "commander";
+import { returnFilesToOwner } from "../../../service/host/directory/directory-owner.ts";
 import { ReplicaServer, readReplicaConfiguration } from "../../../service/server/index.ts";
 import { markRestored } from "../../../service/server/replica/mark-restored.ts";
 import { CliError, usage } from "../../../tools/errors/cli-error.ts";
@@ -43,6 +44,8 @@ export const recover = async (flags: RecoverFlags): Promise<number> => {
       "a cluster on PBFT cannot continue with one replica, which may lie: recover is only offered for clusters on Raft",
     );
   const service = await loadService(configuration);
+  // This runs last, after the server has closed, and also after a failure.
+  using _owner = { [Symbol.dispose]: () => returnFilesToOwner(configuration.directory) };
   const { floor } = await markRestored(configuration, (after) => restoreAfter(after, flags), { acceptsLoss: true });
   warnOf(floorWarnings(floor, flags, configuration.etcd !== undefined));
   let failure: Error | null = null;
@@ -71,7 +74,7 @@ export const recover = async (flags: RecoverFlags): Promise<number> => {
 export const declareRecover = (command: Command, finish: Finish): void => {
   command
     .description(
-      "For a cluster that has lost the disks of a majority for good. Makes the replica of FILE the only member, with the data on its disk, then exits. Acknowledged writes may be missing, so it raises the revisions and ends all leases and watches. Stop all replicas first, and never start the others again.",
+      "For a cluster that has lost the disks of a majority for good. Makes the replica of FILE the only member, with the data on its disk, then exits. Acknowledged writes may be missing, so it raises the revisions and ends all leases and watches. Stop all replicas first, and never start the others again. If you run it as root, the files still belong to the replica's user afterwards.",
     )
     .requiredOption("--config <FILE>", "the configuration file of the replica with the most data")
     .addOption(revisionOption())

@@ -30,7 +30,7 @@ export const declareDirectory = (directory: Command, finish: Finish): void => {
     .command("verify")
     .summary("check the data directory of a stopped replica for damage")
     .description(
-      "Verifies the checksums of the log and of the last checkpoint's files, compares the JSON files with their copies, and checks that the log reaches as far as it was synced. Changes no data. Exits with 74 if it finds damage.",
+      "Verifies the checksums of the log and of the last checkpoint's files, compares the JSON files with their copies, and checks that the log reaches as far as it was synced. Only reads, so the volume may be read-only. Exits with 74 if it finds damage.",
     )
     .argument("<PATH>", "the data directory of a stopped replica, or its configuration file")
     .option("--json", "print JSON")

@@ -32,6 +32,7 @@ export const findDamage = (s: RaftState, io: RaftIO, { repairs, isSurvivor }: Se
   // A server that has lost entries may have an outdated configuration, so it can't be sure that it is the only voter.
   const isAlone = s.doubt?.isCertain !== true && [...voters, ...votersOutgoing].every((node) => node === io.self);
   if (damage.isRepeated && (isAlone || isSurvivor)) store.damaged(damage.name, damage.offset);
+  for (const { name, offset } of found) store.reportDamage?.(name, offset);
   io.mark("has damaged files");
   s.damage = { file: damage.name, isUsable: !damage.isRepeated };
 };

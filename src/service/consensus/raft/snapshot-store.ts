@@ -117,6 +117,8 @@ const firstKept = (s: RaftState, io: RaftIO, settings: Settings, index: LogIndex
 const forgetEntries = (s: RaftState, io: RaftIO, settings: Settings, index: LogIndex): void => {
   const { entriesKeptInTransfer } = settings;
   const { entries } = io.disk;
+  // Keep no entries if one is damaged: reading it for a follower would end this process.
+  if (io.disk.files.value?.space?.needsSnapshot === true) return forgetBefore(s, io, index + 1);
   let first = firstKept(s, io, settings, index);
   for (const progress of s.leading?.progress ?? []) {
     const needed = progress?.transfer?.snapshot.head.lastIncludedIndex;

@@ -1,4 +1,21 @@
+import { existsSync, statfsSync } from "node:fs";
 import { statfs } from "node:fs/promises";
+import { dirname } from "node:path";
+import { DiskFullError } from "../errors.ts";
+
+/** The disk has free blocks, but can't hold another file. */
+export class InodesExhaustedError extends DiskFullError {}
+
+/** Whether the disk of a file, which need not exist, has free blocks but no free inodes. */
+export const lacksInodes = (path: string): boolean => {
+  try {
+    const { files, ffree, bavail } = statfsSync(existsSync(path) ? path : dirname(path));
+    // File systems without a fixed number of inodes report none at all.
+    return files > 0 && ffree === 0 && bavail > 0;
+  } catch {
+    return false;
+  }
+};
 
 /** The free space on the disk of a directory, updated on request. */
 export class DiskUsage {

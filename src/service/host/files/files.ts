@@ -2,8 +2,8 @@
 export interface LogFile {
   /** Writes all bytes at `offset`. Resolves when they survive a power failure, including the new size of the file. */
   writeDurably(bytes: Uint8Array, offset: number): Promise<void>;
-  /** Overwrites a few bytes synchronously, without a sync. Ignores a failure. */
-  writeNow?(bytes: Uint8Array, offset: number): void;
+  /** Overwrites a few bytes synchronously, without a sync. It doesn't throw, but calls `onFailure` at once. */
+  writeNow?(bytes: Uint8Array, offset: number, onFailure?: (error: Error) => void): void;
   /** Fills a range with zeros, durably, so that later writes there do not change metadata. */
   reserve(offset: number, length: number): Promise<void>;
   /** Reads from `offset` on until `into` is full or the file ends. Resolves with the number of bytes. */

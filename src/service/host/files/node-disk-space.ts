@@ -33,6 +33,7 @@ export interface LogSpace {
   /** The space that a compaction in progress still needs before it can free any. */
   compactionBytes(): number;
   loggedBytes(): number;
+  needsSnapshot(): boolean;
   isWaiting(): boolean;
   /** Starts to free the dead part of the log, if that is worthwhile. */
   compact(isUrgent: boolean): void;
@@ -142,6 +143,10 @@ export class NodeDiskSpace implements DiskSpace {
 
   get loggedBytes(): number {
     return this.log?.loggedBytes() ?? 0;
+  }
+
+  get needsSnapshot(): boolean {
+    return this.log?.needsSnapshot() === true;
   }
 
   /** What the log can write to the spare files. */

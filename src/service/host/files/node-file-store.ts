@@ -30,6 +30,8 @@ export interface FileStoreOptions {
   readonly damage?: FileDamage | undefined;
   /** Receives the damage that ends this incarnation. Called before `onFailure`. */
   readonly onDamage?: ((damage: FileDamage) => void) | undefined;
+  /** Receives damage with which the node continues. */
+  readonly onFinding?: (finding: string) => void;
   /** Must stop the node before it returns. */
   readonly onFailure: (error: Error) => void;
   /** Is notified of a full disk, and lends space from the reserve. Without it, a full disk is a failure. */
@@ -211,6 +213,10 @@ export class NodeFileStore implements FileStore {
     });
     this.#fullDisk.retry();
     return number;
+  }
+
+  reportDamage(name: string, offset: number): void {
+    this.#options.onFinding?.(new LogCorruptError(this.#pathOf(name), offset, wrongBlockText).finding!);
   }
 
   damaged(name: string, offset: number): never {

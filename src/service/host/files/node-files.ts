@@ -6,6 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { descriptorRemedy, lacksDescriptors } from "../descriptors.ts";
 import { DiskFullError, StorageFailedError } from "../errors.ts";
+import { InodesExhaustedError, lacksInodes } from "./disk-usage.ts";
 import { closeNow, lacksSpares, openNow, openReader, readOnce, refillSpares } from "./file-descriptors.ts";
 import type { Files, LogFile } from "./files.ts";
 
@@ -26,6 +27,11 @@ const remedyOf = (code: string): string => {
 export const storageError = (doing: string, path: string, cause: unknown): Error => {
   if (cause instanceof DiskFullError || cause instanceof StorageFailedError) return cause;
   const { code = "", message = String(cause) } = cause as { readonly code?: string; readonly message?: string };
+  if (code === "ENOSPC" && lacksInodes(path))
+    return new InodesExhaustedError(
+      `cannot ${doing} ${path}: no inodes left (${code}). No acknowledged write is lost. Remove other files from the volume, and check it with \`df -i\`.`,
+      { cause },
+    );
   if (spaceCodes.has(code))
     return new DiskFullError(
       `cannot ${doing} ${path}: no space left (${code}). No acknowledged write is lost. Free some space.`,
@@ -157,11 +163,11 @@ class NodeLogFile implements LogFile {
     });
   }
 
-  writeNow(bytes: Uint8Array, offset: number): void {
+  writeNow(bytes: Uint8Array, offset: number, onFailure?: (error: Error) => void): void {
     try {
       if (this.#closed === null) fs.writeSync(this.#plain, bytes, 0, bytes.length, offset);
-    } catch {
-      // Ignore the error: callers of `writeNow` don't rely on the write.
+    } catch (cause) {
+      onFailure?.(storageError("write to", this.#path, cause));
     }
   }
 

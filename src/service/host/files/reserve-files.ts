@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import type { Files, LogFile } from "./files.ts";
+import { fillHoles } from "./fill-holes.ts";
 import { SerialQueue } from "./serial-queue.ts";
 
 const prefix = "spare-";
@@ -37,13 +38,15 @@ export class ReserveFiles {
     this.#directory = directory;
   }
 
-  /** Lists the spare files. The directory is created with the first one. */
+  /** Lists the spare files, and allocates their holes. The directory is created with the first one. */
   static async open(files: Files, directory: string): Promise<ReserveFiles> {
     const reserve = new ReserveFiles(files, directory);
     for (const name of await files.list(directory)) {
       if (!/^spare-\d{1,15}$/.test(name)) continue;
       reserve.#lastNumber = Math.max(reserve.#lastNumber, Number(name.slice(prefix.length)));
-      await reserve.#add(join(directory, name));
+      const path = join(directory, name);
+      await reserve.#using(path, (file) => fillHoles(file, path, 0, 0));
+      await reserve.#add(path);
     }
     return reserve;
   }

@@ -23,6 +23,11 @@ export class CopiedFiles implements SmallFiles {
     this.#superblock = superblock;
   }
 
+  /** False while a file exists only as its copy. */
+  get isComplete(): boolean {
+    return this.#unwritten.size === 0;
+  }
+
   list(path: string): Promise<readonly string[]> {
     return this.#files.list(path);
   }

@@ -17,10 +17,8 @@ export interface DiskScanOptions {
   readonly smallFiles: CopiedFiles;
   readonly log: Pick<WriteAheadLog, "extents" | "rewrite">;
   readonly fileStore: NodeFileStore | undefined;
-  /** A small file or the superblock was damaged, and has been repaired. */
-  readonly onMended: (path: string) => void;
-  /** A segment is damaged. The log has begun to write its live data again, from memory. */
-  readonly onRewriting: (error: LogCorruptError) => void;
+  /** Called in each pass, with the files that were damaged and have been written again from a copy. */
+  readonly onMended: (paths: readonly string[]) => void;
   readonly onFailure: (error: unknown) => void;
 }
 
@@ -33,8 +31,6 @@ export class DiskScan {
   passes = 0;
   readonly #options: DiskScanOptions;
   readonly #stopped = new AbortController();
-  /** The segments up to this sequence number are being rewritten, so the scan skips them. */
-  #rewritten = 0;
   #running: Promise<void> | null = null;
 
   constructor(options: DiskScanOptions) {
@@ -65,8 +61,8 @@ export class DiskScan {
   async #mendSmallFiles(): Promise<void> {
     const { superblock, smallFiles, onMended } = this.#options;
     try {
-      for (const path of await superblock.mend()) onMended(path);
-      for (const path of await smallFiles.mend()) onMended(path);
+      onMended(await superblock.mend());
+      onMended(await smallFiles.mend());
     } catch (error) {
       // The next pass tries again.
       if (!(error instanceof DiskFullError)) throw error;
@@ -74,14 +70,11 @@ export class DiskScan {
   }
 
   async #scanLog(): Promise<void> {
-    const { read, log, onRewriting } = this.#options;
+    const { read, log } = this.#options;
     for (const extent of log.extents) {
-      if (extent.sequence <= this.#rewritten) continue;
       const damage = await this.#damageIn(verifySegment(read, extent));
-      if (damage === null || !log.extents.some(({ sequence }) => sequence === extent.sequence)) continue;
-      this.#rewritten = extent.sequence;
-      await log.rewrite(extent.sequence);
-      onRewriting(damage);
+      if (damage !== null && log.extents.some(({ sequence }) => sequence === extent.sequence))
+        await log.rewrite(extent.sequence, damage);
     }
   }
 

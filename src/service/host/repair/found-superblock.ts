@@ -2,6 +2,7 @@ import { basename, join } from "node:path";
 import { LogCorruptError } from "../errors.ts";
 import type { Files } from "../files/files.ts";
 import type { SyncedEnd } from "../wal/log-options.ts";
+import { pageCacheIdOf } from "./page-cache-id.ts";
 import { fieldsIn, isDamagedFile, readOrNull } from "./small-files.ts";
 import { readSuperblockFile } from "./superblock-file.ts";
 import { isBefore, type SuperblockContent, type SuperblockRead, superblockNames } from "./superblock-format.ts";
@@ -9,6 +10,9 @@ import { isBefore, type SuperblockContent, type SuperblockRead, superblockNames 
 /** The superblock as a start finds it: the newest intact parts of its two files. */
 export interface FoundSuperblock {
   readonly synced: SyncedEnd | null;
+  /** Both files are sealed, so `synced` covers every write that was acknowledged. */
+  readonly isExact: boolean;
+  readonly pageCacheId: string | null;
   readonly content: SuperblockContent | null;
   /** The paths of the intact files. */
   readonly whole: readonly string[];
@@ -16,7 +20,7 @@ export interface FoundSuperblock {
   readonly damaged: readonly string[];
 }
 
-const missing: SuperblockRead = { synced: null, content: null, isWhole: false };
+const missing: SuperblockRead = { synced: null, content: null, isWhole: false, isSealed: false };
 
 /**
  * Whether a superblock file was written in another data directory, so that its content says nothing about this
@@ -34,18 +38,20 @@ const isForeign = (identity: Uint8Array | null, { content }: SuperblockRead): bo
 /** Reads both files of the superblock. It changes nothing, so it needs no lock. */
 export const findSuperblock = async (files: Files, directory: string): Promise<FoundSuperblock> => {
   const identity = await readOrNull(files, join(directory, "replica.json"));
-  let [synced, content] = [missing.synced, missing.content];
+  const pageCacheId = await pageCacheIdOf(directory);
+  let [synced, content, isExact] = [missing.synced, missing.content, true];
   const [whole, damaged]: [string[], string[]] = [[], []];
   for (const path of superblockNames.map((name) => join(directory, name))) {
-    const read = await readSuperblockFile(files, path);
+    const read = await readSuperblockFile(files, path, pageCacheId);
     const own = isForeign(identity, read) ? missing : read;
     if (isBefore(synced, own.synced)) synced = own.synced;
     if ((own.content?.generation ?? -1) > (content?.generation ?? -1)) content = own.content;
+    isExact &&= own.isSealed;
     (own.isWhole ? whole : damaged).push(path);
   }
   const identities = [identity, content?.copies.get("replica.json") ?? null];
   const isExpected = identities.some((bytes) => fieldsIn(bytes)?.["hasSuperblock"] === true);
-  return { synced, content, whole, damaged: isExpected ? damaged : [] };
+  return { synced, isExact, pageCacheId, content, whole, damaged: isExpected ? damaged : [] };
 };
 
 /**

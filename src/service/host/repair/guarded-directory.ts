@@ -1,6 +1,7 @@
 import { keptRecordsOf } from "../../../model/runtime/disk-loss.ts";
 import { type DirectoryIdentity, identify } from "../directory/directory-identity.ts";
 import { NeededFeatures } from "../directory/needed-features.ts";
+import type { LogCorruptError } from "../errors.ts";
 import type { Files } from "../files/files.ts";
 import type { NodeFileStore } from "../files/node-file-store.ts";
 import type { HostEvent, NodeHostOptions } from "../node-host-options.ts";
@@ -14,11 +15,8 @@ import { Superblock } from "./superblock.ts";
 
 type Source = Extract<HostEvent, { readonly kind: "disk damaged" }>["source"];
 
-const report = ({ onEvent }: NodeHostOptions, source: Source, finding: string): void =>
+export const reportDamage = ({ onEvent }: NodeHostOptions, source: Source, finding: string): void =>
   onEvent?.({ kind: "disk damaged", finding, source });
-
-const reportMended = (options: NodeHostOptions, path: string): void =>
-  report(options, "copy", `${path} is damaged or missing`);
 
 /** A locked data directory, together with the parts that detect damage to its files and recover from it. */
 export class GuardedDirectory {
@@ -30,6 +28,9 @@ export class GuardedDirectory {
   readonly #superblock: Superblock;
   readonly #smallFiles: CopiedFiles;
   #scan: DiskScan | undefined;
+  #isLogDamaged = false;
+  /** The superblock or a JSON file was damaged, and may not be written again yet, as on a full disk. */
+  #isCopyDamaged = false;
 
   private constructor(
     options: NodeHostOptions,
@@ -52,7 +53,8 @@ export class GuardedDirectory {
       superblock,
       needed: this.needed,
       kept: keptRecordsOf(stack),
-      onLoss: (error) => report(options, "peers", error.finding!),
+      onLoss: (finding) => reportDamage(options, "peers", finding),
+      onDamage: (error) => this.#onLogDamage(error),
     });
   }
 
@@ -64,10 +66,12 @@ export class GuardedDirectory {
     const superblock = await Superblock.open(files, directory, found);
     try {
       const smallFiles = new CopiedFiles(files, directory, superblock);
-      for (const path of [...found.damaged, ...(await smallFiles.mend())]) reportMended(options, path);
+      const damaged = [...found.damaged, ...(await smallFiles.mend())];
       const identity = await identify(smallFiles, directory, cluster, self);
       repairOptionsOf(options).onLocked?.(smallFiles);
-      return new GuardedDirectory(options, files, superblock, smallFiles, identity);
+      const guarded = new GuardedDirectory(options, files, superblock, smallFiles, identity);
+      guarded.#onMended(damaged);
+      return guarded;
     } catch (error) {
       await superblock.close();
       throw error;
@@ -80,6 +84,8 @@ export class GuardedDirectory {
   }
 
   startScan(log: WriteAheadLog, fileStore: NodeFileStore | undefined, onFailure: (error: unknown) => void): void {
+    // The first write of the log has replaced a damaged file of the superblock.
+    this.#onMended([]);
     const read = this.#files.readPart?.bind(this.#files);
     if (read === undefined) return;
     this.#scan = new DiskScan({
@@ -88,8 +94,7 @@ export class GuardedDirectory {
       smallFiles: this.#smallFiles,
       log,
       fileStore,
-      onMended: (path) => reportMended(this.#options, path),
-      onRewriting: (error) => report(this.#options, "memory", error.finding!),
+      onMended: (paths) => this.#onMended(paths),
       onFailure,
     });
     this.#scan.start();
@@ -101,5 +106,22 @@ export class GuardedDirectory {
     await this.logGuard.settled();
     await this.#smallFiles.close();
     await this.#superblock.close();
+  }
+
+  #onMended(paths: readonly string[]): void {
+    if (paths.length === 0 && !this.#isCopyDamaged) return;
+    for (const path of paths) reportDamage(this.#options, "copy", `${path} is damaged or missing`);
+    this.#isCopyDamaged = !this.#superblock.isComplete || !this.#smallFiles.isComplete;
+    this.#reportRewriting();
+  }
+
+  #onLogDamage(error: LogCorruptError | null): void {
+    if (error !== null) reportDamage(this.#options, "memory", error.finding!);
+    this.#isLogDamaged = error !== null;
+    this.#reportRewriting();
+  }
+
+  #reportRewriting(): void {
+    repairOptionsOf(this.#options).onRewriting?.(this.#isLogDamaged || this.#isCopyDamaged);
   }
 }

@@ -3,7 +3,7 @@ import { applyFrame, type DiskImage, type Frame } from "../../../model/index.ts"
 import { type DiskLoss, type KeptRecords, lossRecord, worseLoss } from "../../../model/runtime/disk-loss.ts";
 import { bootsRecord, hostPath } from "../directory/host-records.ts";
 import type { NeededFeatures } from "../directory/needed-features.ts";
-import { damageIn, type LogCorruptError } from "../errors.ts";
+import { damageIn } from "../errors.ts";
 import type { Files } from "../files/files.ts";
 import type { NodeDiskSpace } from "../files/node-disk-space.ts";
 import { FullDiskWait } from "../wal/full-disk-wait.ts";
@@ -11,7 +11,7 @@ import type { LogTail, WriteAheadLogOptions } from "../wal/log-options.ts";
 import { WriteAheadLog } from "../wal/write-ahead-log.ts";
 import { lossAt } from "./log-loss.ts";
 import type { RepairOptions } from "./repair-options.ts";
-import { bytesAside, removeDataAside, setDataAside } from "./set-aside.ts";
+import { bytesAside, removeDataAside, setAsideName, setDataAside } from "./set-aside.ts";
 import type { Superblock } from "./superblock.ts";
 import type { KeptRecord } from "./superblock-format.ts";
 
@@ -23,7 +23,9 @@ export interface LogGuardOptions extends Pick<RepairOptions, "isAlone"> {
   readonly needed: NeededFeatures;
   readonly kept: KeptRecords;
   /** Called if the node starts although some synced writes are lost. */
-  readonly onLoss: (error: LogCorruptError) => void;
+  readonly onLoss: (finding: string) => void;
+  /** Called for damage that the log finds later, and when all such damage is gone. */
+  readonly onDamage: NonNullable<WriteAheadLogOptions["onDamage"]>;
 }
 
 const bootsIn = (records: readonly KeptRecord[]): number =>
@@ -53,11 +55,12 @@ export class LogGuard {
 
   /** @throws LogCorruptError if the loss can't be repaired. The log is then unchanged. */
   async open(logOptions: Omit<WriteAheadLogOptions, "directory">): Promise<WriteAheadLog> {
-    const { directory, files, superblock } = this.#options;
+    const { directory, files, superblock, onDamage } = this.#options;
     this.#space = logOptions.space;
     const log = await this.#openOrReplace({
       ...logOptions,
       directory: join(directory, "log"),
+      onDamage,
       onFrame: (frame) => this.#inspect(frame),
       before: () => this.#pending,
       onSynced: (synced) => superblock.noteSynced(synced),
@@ -111,7 +114,7 @@ export class LogGuard {
     } catch (error) {
       const damage = damageIn(error, logOptions.directory);
       if (damage === null || !this.#canRepair) throw error;
-      onLoss(damage);
+      onLoss(`${damage.finding}. The log and the files move to ${join(directory, setAsideName)}`);
     }
     // Continue the numbering, so that if the new segments are set aside too, they don't overwrite the old ones.
     const firstSequence = (superblock.synced?.sequence ?? 0) + 1;
@@ -129,13 +132,14 @@ export class LogGuard {
     const logged = this.#keptIn(image);
     const loss = lossAt(join(directory, "log"), tail, {
       synced: superblock.synced,
+      isExact: superblock.wasExact,
       hasStarted: bootsIn(superblock.records) > 0 || needed.names.size > 0,
     });
     if (missesBoots(superblock.records, image)) superblock.replaceRecords(loss?.kind === "certain" ? [] : logged);
     else if (loss === null && this.#loss === null) superblock.replaceRecords(logged);
     if (loss?.kind === "certain") {
       if (!this.#canRepair) throw loss.error;
-      onLoss(loss.error);
+      onLoss(loss.error.finding!);
     }
     if (loss !== null) return this.#recordLoss(loss.kind);
     needed.markRepair(this.#loss === "certain");

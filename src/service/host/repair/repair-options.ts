@@ -10,6 +10,11 @@ export interface RepairOptions {
   readonly damage?: FileDamage | undefined;
   /** Receives the file damage that ends this incarnation. */
   readonly onDamage?: (damage: FileDamage) => void;
+  /**
+   * Whether the host has found damage that it repairs from a copy or from memory, and has not finished. Called after
+   * each such finding, and whenever a repair may have finished.
+   */
+  readonly onRewriting?: (isRewriting: boolean) => void;
   /** The host has failed, and takes no more requests. Unlike `onFailure`, this is called at once. */
   readonly onFailing?: () => void;
   /** Called once the directory is locked. `files` writes a small file together with its copy in the superblock. */

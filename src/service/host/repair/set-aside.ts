@@ -7,7 +7,7 @@ import { rmdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { Files } from "../files/files.ts";
 
-const setAsideName = "damaged";
+export const setAsideName = "damaged";
 
 /**
  * Moves the files and then the log into the folder `damaged`. A crash halfway leaves a log that is still damaged or is
@@ -23,6 +23,10 @@ export const setDataAside = async (files: Files, directory: string): Promise<voi
     if (names.length > 0) await files.remove(join(directory, folder, names[0]!));
   }
 };
+
+/** Whether a folder has the segments of a log that was set aside. */
+export const holdsLogAside = async (files: Pick<Files, "list">, folder: string): Promise<boolean> =>
+  (await files.list(folder)).some((name) => /^log-\d+\.wal$/.test(name));
 
 export const bytesAside = async (files: Files, directory: string): Promise<number> => {
   const aside = join(directory, setAsideName);

@@ -10,8 +10,11 @@ import {
   type SuperblockRead,
 } from "./superblock-format.ts";
 
-export const readSuperblockFile = async (files: Files, path: string): Promise<SuperblockRead> =>
-  decodeSuperblock((await readOrNull(files, path)) ?? new Uint8Array(0));
+export const readSuperblockFile = async (
+  files: Files,
+  path: string,
+  pageCacheId: string | null = null,
+): Promise<SuperblockRead> => decodeSuperblock((await readOrNull(files, path)) ?? new Uint8Array(0), pageCacheId);
 
 /**
  * One of the two files of the superblock. Its owner must run one operation at a time, but may call `noteSynced` at any
@@ -23,6 +26,8 @@ export class SuperblockFile {
   /** Null while the file must be written anew. */
   #open: LogFile | null = null;
   #bytes = 0;
+  /** The argument of the last `noteSynced`. */
+  #noted: Uint8Array | null = null;
 
   constructor(files: Files, path: string) {
     this.#files = files;
@@ -46,8 +51,9 @@ export class SuperblockFile {
   }
 
   /** Writes the synced end of the log to the page cache, without a sync. */
-  noteSynced(encoded: Uint8Array): void {
-    this.#open?.writeNow?.(encoded, 0);
+  noteSynced(encoded: Uint8Array, onFailure?: (error: Error) => void): void {
+    this.#noted = encoded;
+    this.#open?.writeNow?.(encoded, 0, onFailure);
   }
 
   async writeSynced(synced: SyncedEnd | null): Promise<void> {
@@ -67,6 +73,8 @@ export class SuperblockFile {
     await replaceSmall(this.#files, this.path, encodeSuperblock(synced, content));
     await this.close();
     await this.open();
+    // The log may have advanced meanwhile. If this write fails, the new file stays unsealed.
+    if (this.#noted !== null) this.noteSynced(this.#noted);
   }
 
   async remove(): Promise<void> {

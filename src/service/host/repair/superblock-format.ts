@@ -3,9 +3,11 @@
  * they need no space on a full disk.
  *
  *   first page   how far the log is synced: 0 segment (8)   8 end (8)   16 size of its file (8)   24 checksum of bytes 0–23
+ *                28 seal: a checksum of bytes 0–23 and the id of the page cache that received them, or 0
  *   the rest     0 length   4 checksum   8 encoded content
  *
- * Integers are little-endian, and those of 8 bytes are doubles.
+ * Integers are little-endian, and those of 8 bytes are doubles. Release 0.4.0 neither reads nor writes the seal, and
+ * invalidates it by changing the position.
  */
 import { crc32 } from "node:zlib";
 import { decode, encode } from "../../../model/index.ts";
@@ -16,7 +18,7 @@ export const superblockNames: readonly string[] = ["superblock", "superblock.mir
 const pageBytes = 4_096;
 export const contentOffset: number = pageBytes;
 const contentHeaderBytes = 8;
-const syncedBytes = 28;
+const syncedBytes = 32;
 /** The checksums have a seed, so that a run of zeros doesn't pass as valid. */
 const seed = 0x5155_5342;
 
@@ -40,6 +42,8 @@ export interface SuperblockRead {
   readonly synced: SyncedEnd | null;
   readonly content: SuperblockContent | null;
   readonly isWhole: boolean;
+  /** The position was written to the present page cache, so no later write of it has been lost. */
+  readonly isSealed: boolean;
 }
 
 /** Whether a log that ends at `one` is shorter than a log that ends at `other`. Null stands for no log. */
@@ -49,11 +53,13 @@ export const isBefore = (one: Omit<SyncedEnd, "fileBytes"> | null, other: Synced
 
 const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 
+const sealOf = (bytes: Uint8Array, pageCacheId: string): number => crc32(bytes.subarray(0, 24), crc32(pageCacheId));
+
 /**
  * Encodes how far the log is synced. An unknown position is written as the start of the log, so an unreadable position
- * always means damage.
+ * always means damage. With `pageCacheId`, the position is sealed.
  */
-export const encodeSynced = (known: SyncedEnd | null): Uint8Array => {
+export const encodeSynced = (known: SyncedEnd | null, pageCacheId: string | null = null): Uint8Array => {
   const bytes = new Uint8Array(syncedBytes);
   const synced = known ?? { sequence: 0, end: 0, fileBytes: 0 };
   const view = viewOf(bytes);
@@ -61,6 +67,7 @@ export const encodeSynced = (known: SyncedEnd | null): Uint8Array => {
   view.setFloat64(8, synced.end, true);
   view.setFloat64(16, synced.fileBytes, true);
   view.setUint32(24, crc32(bytes.subarray(0, 24), seed), true);
+  if (pageCacheId !== null) view.setUint32(28, sealOf(bytes, pageCacheId), true);
   return bytes;
 };
 
@@ -93,7 +100,10 @@ export const encodeSuperblock = (synced: SyncedEnd | null, content: Uint8Array):
   return bytes;
 };
 
-export const decodeSuperblock = (bytes: Uint8Array): SuperblockRead => {
+export const decodeSuperblock = (bytes: Uint8Array, pageCacheId: string | null = null): SuperblockRead => {
   const [synced, content] = [decodeSynced(bytes), decodeContent(bytes.subarray(contentOffset))];
-  return { synced, content, isWhole: synced !== null && content !== null && bytes.length % pageBytes === 0 };
+  const isWhole = synced !== null && content !== null && bytes.length % pageBytes === 0;
+  const isSealed =
+    synced !== null && pageCacheId !== null && viewOf(bytes).getUint32(28, true) === sealOf(bytes, pageCacheId);
+  return { synced, content, isWhole, isSealed };
 };

@@ -21,6 +21,9 @@ const keyOf = ({ path, name }: KeptRecord): string => `${path}\n${name}`;
  * superblock's two files are written one after the other, so a crash tears at most one.
  */
 export class Superblock {
+  /** Whether the position that the start found covers every write that was acknowledged. */
+  readonly wasExact: boolean;
+  readonly #pageCacheId: string | null;
   #twins: readonly SuperblockFile[];
   readonly #records = new Map<string, KeptRecord>();
   readonly #copies: Map<string, Uint8Array>;
@@ -38,6 +41,8 @@ export class Superblock {
     // If one file is damaged, write it first, so that a crash can't tear the only intact file.
     this.#twins = found.whole.includes(twins[0]!.path) ? twins.toReversed() : twins;
     this.#synced = found.synced;
+    this.wasExact = found.isExact;
+    this.#pageCacheId = found.pageCacheId;
     this.#copies = new Map(found.content?.copies);
     this.#generation = found.content?.generation ?? 0;
     this.#exists = found.synced !== null;
@@ -54,6 +59,11 @@ export class Superblock {
   /** False until a file is written, which a full disk can prevent. */
   get exists(): boolean {
     return this.#exists;
+  }
+
+  /** False while a file is missing or damaged, and has not been written again. */
+  get isComplete(): boolean {
+    return this.#twins.every((file) => file.isOpen);
   }
 
   /** The log was synced at least this far. Null if that is unknown. */
@@ -93,19 +103,24 @@ export class Superblock {
 
   /**
    * Records how far the log is synced. Called after each sync of the log, before the outputs that waited for it leave.
-   * The write reaches only the page cache, which outlives the process. If the write fails or is lost, an earlier
+   * The write reaches only the page cache, which outlives the process. If a power loss undoes the write, an earlier
    * position stays recorded, and the log is synced at least that far.
+   *
+   * @throws if neither file takes the write. Their seals would then vouch for an outdated position, so the outputs must
+   * not leave.
    */
   noteSynced(synced: SyncedEnd): void {
     const isNewSegment = synced.sequence !== this.#synced?.sequence;
     this.#synced = synced;
+    const encoded = encodeSynced(synced, this.#pageCacheId);
+    const failures: Error[] = [];
+    for (const file of this.#twins) file.noteSynced(encoded, (error) => failures.push(error));
     if (!this.#exists || this.#isOver) return;
-    const encoded = encodeSynced(synced);
-    for (const file of this.#twins) file.noteSynced(encoded);
     // A lost last segment would leave no trace in the log. So the superblock must record a new segment durably before
     // any batch goes into it.
     if (isNewSegment) this.#track(this.#writeSynced());
     else this.#timer ??= setTimeout(() => void this.#writeSynced().catch(() => undefined), syncAfterMs).unref();
+    if (failures.length === this.#twins.length) throw failures[0];
   }
 
   /** Erases the recorded position. Call it before the log is truncated or replaced. */
@@ -120,9 +135,7 @@ export class Superblock {
     await this.#writeEach(async (file) => {
       const state = await file.verify(this.#synced);
       if (state === "damaged") damaged.push(file.path);
-      if (state === "whole") return;
-      await file.replace(this.#synced, this.#content());
-      if (this.#synced !== null) this.noteSynced(this.#synced);
+      if (state !== "whole") await file.replace(this.#synced, this.#content());
     });
     return damaged;
   }

@@ -23,15 +23,15 @@ export interface CompactionTerms {
 }
 
 /**
- * Reads an evicted entry back into memory, where it stays until its new copy is durable. Returns false if it is
- * damaged.
+ * Reads an evicted entry back into memory, where it stays until its new copy is durable. Returns the damage if it
+ * can't.
  */
-const reload = (log: LogImage, index: number): boolean => {
+const reload = (log: LogImage, index: number): LogCorruptError | null => {
   try {
     log.entries[index - log.first] = entryAt(log, index);
-    return true;
+    return null;
   } catch (error) {
-    if (error instanceof LogCorruptError) return false;
+    if (error instanceof LogCorruptError) return error;
     throw error;
   }
 };
@@ -45,6 +45,7 @@ export interface CompactorOptions {
   /** Sizes of all segments but the current one, by sequence, oldest first. */
   readonly sizes: Map<number, number>;
   readonly firstNeeded: number;
+  readonly onDamage: (segment: number, error: LogCorruptError) => void;
 }
 
 /**
@@ -55,6 +56,8 @@ export interface CompactorOptions {
 export class Compactor {
   /** The sequence number of the last damaged segment. All segments up to it are freed as soon as possible. */
   damaged = 0;
+  /** The last step met a damaged entry that is not in memory. Its segment stays until a snapshot discards the entry. */
+  isBlocked = false;
   readonly #options: CompactorOptions;
   readonly #sizes: Map<number, number>;
   #firstNeeded: number;
@@ -127,6 +130,7 @@ export class Compactor {
    */
   reclaim(currentSegmentBytes: number, roomBytes: number): boolean {
     const { live, batch, segmentBytes } = this.#options;
+    this.isBlocked = false;
     const oldest = this.#sizes.keys().next().value;
     if (oldest === undefined || this.#trimming > oldest) return false;
     const bytes = this.size.bytes + currentSegmentBytes;
@@ -157,11 +161,10 @@ export class Compactor {
   }
 
   /**
-   * Rewrites some live data of a segment to the tail. Returns false if it meets a damaged entry. A later snapshot may
-   * still make that entry unnecessary.
+   * Rewrites some live data of a segment to the tail. Returns false if it meets a damaged entry.
    */
   #compact(segment: number, bytesMax: number): boolean {
-    const { live, batch, image } = this.#options;
+    const { live, batch, image, onDamage } = this.#options;
     const start = batch.bytes;
     const isFull = (): boolean => batch.bytes - start >= bytesMax;
     for (let item = live.holder(segment); item !== undefined && !isFull(); item = live.holder(segment)) {
@@ -174,8 +177,11 @@ export class Compactor {
       for (let run = runIn(item, segment); run !== undefined && !isFull(); run = runIn(item, segment)) {
         const index = run.from;
         assert(log !== undefined && index >= log.first, `${item.path}.${item.name} has no entry ${index} to keep`);
-        if (!reload(log, index)) {
+        const damage = reload(log, index);
+        if (damage !== null) {
           this.#planned = 0;
+          this.isBlocked = true;
+          onDamage(segment, damage);
           return false;
         }
         batch.append(item, index, log.entries[index - log.first]);

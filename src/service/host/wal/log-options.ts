@@ -1,4 +1,5 @@
 import type { DiskImage, Frame } from "../../../model/index.ts";
+import type { LogCorruptError } from "../errors.ts";
 import type { Files } from "../files/files.ts";
 import type { NodeDiskSpace } from "../files/node-disk-space.ts";
 
@@ -38,7 +39,7 @@ export interface WriteAheadLogOptions {
   readonly onRead?: (tail: LogTail | null, image: DiskImage) => Promise<void>;
   /** A frame is about to be written. */
   readonly onFrame?: (frame: Frame) => void;
-  /** A batch or a new segment is durable. Called before `onDurable`. */
+  /** A batch or a new segment is durable. Called before `onDurable`. If it throws, the write has failed. */
   readonly onSynced?: (synced: SyncedEnd) => void;
   /** Must complete before the pending frames are written; null if there is nothing to wait for. */
   readonly before?: () => Promise<void> | null;
@@ -47,6 +48,8 @@ export interface WriteAheadLogOptions {
    * preallocated.
    */
   readonly space?: NodeDiskSpace | undefined;
+  /** A segment is damaged, and the log has begun to replace it. Called with null once no damaged segment is left. */
+  readonly onDamage?: (error: LogCorruptError | null) => void;
   /** A torn write at the end was truncated. */
   readonly onTornTail?: (file: string, bytes: number) => void;
 }

@@ -4,6 +4,7 @@ import { decode } from "../../../model/index.ts";
 import { LogCorruptError } from "../errors.ts";
 import type { Files } from "../files/files.ts";
 import { nodeFiles } from "../files/node-files.ts";
+import { holdsLogAside } from "../repair/set-aside.ts";
 import type { BatchHeader } from "./log-format.ts";
 import { readSegment, type SegmentEnd, type SegmentSink } from "./segment-reader.ts";
 import { segmentNames } from "./segments.ts";
@@ -136,19 +137,27 @@ const readOne = async (
 
 /**
  * Reads the log of a data directory without changing it. The replica may be running. A segment is read completely
- * before its lines are returned.
+ * before its lines are returned. `directory` may also be the folder `damaged` of a data directory. Its log is known to
+ * be damaged, so the lines of the damaged segment are returned too, as far as they are readable.
  *
  * @throws LogCorruptError at a damaged segment, after the lines of earlier ones.
  */
 export async function* readLog(directory: string, options: ReadLogOptions = {}): AsyncGenerator<LogLine> {
   checkValue("readLog", directory, aDirectory, 'readLog("quorate-data/replica-0")');
   const { values = false, files = nodeFiles } = options;
-  const folder = join(directory, "log");
+  const isSetAside = await holdsLogAside(files, directory);
+  const folder = isSetAside ? directory : join(directory, "log");
   const sink = new LineSink(values);
   let before: SegmentEnd | null = null;
   for (const name of segmentNames(await files.list(folder))) {
     const file = join(folder, name);
-    const end: SegmentEnd | null = await readOne(files, file, before, sink);
+    let end: SegmentEnd | null;
+    try {
+      end = await readOne(files, file, before, sink);
+    } catch (error) {
+      if (isSetAside) yield* sink.take();
+      throw error;
+    }
     if (end === null) {
       // The running replica has deleted it in the meantime, with all earlier segments.
       before = null;

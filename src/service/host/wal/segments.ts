@@ -2,8 +2,15 @@ import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { DiskFullError, LogCorruptError } from "../errors.ts";
 import type { Files, LogFile } from "../files/files.ts";
+import { fillHoles } from "../files/fill-holes.ts";
 import type { NodeDiskSpace } from "../files/node-disk-space.ts";
-import { readSegmentHeader, type SegmentHeader, segmentHeaderBytes, segmentHeaderOf } from "./log-format.ts";
+import {
+  batchHeaderBytes,
+  readSegmentHeader,
+  type SegmentHeader,
+  segmentHeaderBytes,
+  segmentHeaderOf,
+} from "./log-format.ts";
 import type { Replay } from "./replay.ts";
 import { readSegment, type SegmentEnd } from "./segment-reader.ts";
 
@@ -54,7 +61,7 @@ export class Segments {
   }
 
   /**
-   * Reads all segments, oldest first, and changes none.
+   * Reads all segments, oldest first. It needs no write access.
    *
    * @throws LogCorruptError.
    */
@@ -86,8 +93,10 @@ export class Segments {
   async reopen({ header, end, chain, torn }: SegmentEnd): Promise<OpenSegment> {
     const path = this.path(header.sequence);
     const file = await this.#files.open(path);
+    // Keep room for a batch header, or the next start would think that the file was cut off.
+    await fillHoles(file, path, end, end + batchHeaderBytes);
     // Overwrite with zeros instead of truncating, since on a full disk the freed space might not be available again.
-    if (torn > 0) await file.reserve(end, torn);
+    if (torn > 0) await file.reserve(end, Math.min(torn, (await file.size()) - end));
     // The last process may have crashed before its final sync. Its writes are treated as durable from here on, so sync
     // them now.
     await file.sync();
@@ -176,27 +185,14 @@ export class Segments {
   }
 
   async #read(name: string | undefined): Promise<Uint8Array> {
-    if (name === undefined) return new Uint8Array(0);
-    const file = await this.#files.open(join(this.#directory, name));
-    try {
-      const bytes = new Uint8Array(new ArrayBuffer(await file.size()));
-      return bytes.subarray(0, await file.read(bytes, 0));
-    } finally {
-      await file.close();
-    }
+    return (name === undefined ? null : await this.#files.readSmall(join(this.#directory, name))) ?? new Uint8Array(0);
   }
 
   async #header(name: string): Promise<SegmentHeader> {
     const path = join(this.#directory, name);
-    const file = await this.#files.open(path);
-    try {
-      const bytes = new Uint8Array(segmentHeaderBytes);
-      const header = readSegmentHeader(bytes.subarray(0, await file.read(bytes, 0)));
-      if (typeof header === "string") throw new LogCorruptError(path, 0, header);
-      return header;
-    } finally {
-      await file.close();
-    }
+    const header = readSegmentHeader(await (this.#files.readPart?.(path, 0, segmentHeaderBytes) ?? this.#read(name)));
+    if (typeof header === "string") throw new LogCorruptError(path, 0, header);
+    return header;
   }
 
   #checkFirst(sizes: ReadonlyMap<number, number>, { firstNeeded }: Replay): void {

@@ -1,4 +1,5 @@
 import type { DiskImage, Frame, Storage } from "../../../model/index.ts";
+import type { LogCorruptError } from "../errors.ts";
 import type { LogSpace } from "../files/node-disk-space.ts";
 import { storageError } from "../files/node-files.ts";
 import type { SegmentExtent } from "../repair/verify-parts.ts";
@@ -96,7 +97,16 @@ export class WriteAheadLog implements Storage {
     sizes.delete(segment.header.sequence);
     const { live, firstNeeded } = replay;
     const { segmentBytes } = options;
-    this.#compactor = new Compactor({ segments, segmentBytes, live, image, batch: this.#batch, sizes, firstNeeded });
+    this.#compactor = new Compactor({
+      segments,
+      segmentBytes,
+      live,
+      image,
+      batch: this.#batch,
+      sizes,
+      firstNeeded,
+      onDamage: (sequence, error) => this.#noteDamage(sequence, error),
+    });
     this.#loggedBytes = this.size.bytes;
     if (options.space !== undefined) options.space.log = this.#asOwnerOfSpace();
     if (this.#space.isUsedUp(segment.end)) this.#rotateSoon();
@@ -119,9 +129,11 @@ export class WriteAheadLog implements Storage {
     if (last === null) {
       replay.segment(sequence);
       replay.trim(sequence);
-      sizes.set(sequence, await segment.file.size());
     }
+    sizes.set(segment.header.sequence, await segment.file.size());
     const log = new WriteAheadLog(options, segments, sizes, segment, replay, image);
+    // The last process may have been killed between a sync and its note. The next batch must begin at a noted position.
+    await log.#fullDisk.write({ path: segment.path, length: 0, bytes: 0 }, async () => log.#noteSynced());
     await log.#compactor.removeBefore(replay.firstNeeded);
     return log;
   }
@@ -142,18 +154,20 @@ export class WriteAheadLog implements Storage {
     return { bytes: bytes + this.#end, live: this.#live.bytes, segments: segments + 1 };
   }
 
-  /** The synced part of each segment. */
+  /** The synced part of each segment, except for the segments that are being replaced because of damage. */
   get extents(): readonly SegmentExtent[] {
-    return [...this.#segments.ends].map(([sequence, end]) => ({ sequence, end, path: this.#segments.path(sequence) }));
+    return [...this.#segments.ends]
+      .filter(([sequence]) => sequence > this.#compactor.damaged)
+      .map(([sequence, end]) => ({ sequence, end, path: this.#segments.path(sequence) }));
   }
 
   /**
    * Frees the segments up to a damaged one, by rewriting their live data. That data is still in memory, except for old,
-   * large entries.
+   * large entries. If one of those is damaged, the log asks for a snapshot, through `DiskSpace.needsSnapshot`.
    */
-  async rewrite(sequence: number): Promise<void> {
+  async rewrite(sequence: number, damage: LogCorruptError): Promise<void> {
     await this.#options.files.makeDirectory(this.#options.directory);
-    this.#compactor.damaged = Math.max(this.#compactor.damaged, sequence);
+    this.#noteDamage(sequence, damage);
     // The first batch ends the current segment, and the second one begins the next.
     await this.writeDurably([]);
     await this.writeDurably([]);
@@ -252,8 +266,10 @@ export class WriteAheadLog implements Storage {
       this.#space.extendTo(this.#end);
     }
     const shortage = { path: this.#segment.path, length: this.#end, bytes: missingBytes };
-    await this.#fullDisk.write(shortage, () => this.#segment.file.writeDurably(batch.bytes, start));
-    this.#noteSynced();
+    await this.#fullDisk.write(shortage, async () => {
+      await this.#segment.file.writeDurably(batch.bytes, start);
+      this.#noteSynced();
+    });
     this.#syncs++;
     const syncMs = performance.now() - this.#writingSince;
     this.#syncMsMax = Math.max(this.#syncMsMax, syncMs);
@@ -263,7 +279,7 @@ export class WriteAheadLog implements Storage {
     this.#eviction.durable(entries, this.#segment, start);
     this.#options.onDurable(position, syncMs);
     if (trim > this.#compactor.firstNeeded) {
-      this.#removing = this.#compactor.removeBefore(trim);
+      this.#removing = this.#removeBefore(trim);
       await this.#removing;
     }
     if (this.#over) return;
@@ -271,6 +287,20 @@ export class WriteAheadLog implements Storage {
     if (!this.#rotating) this.#space.reserveAhead(this.#segment, this.#end);
     this.#reclaim();
     this.#markWhenIdle();
+  }
+
+  #noteDamage(sequence: number, error: LogCorruptError): void {
+    if (sequence <= this.#compactor.damaged || !this.#segments.ends.has(sequence)) return;
+    this.#compactor.damaged = sequence;
+    this.#options.onDamage?.(error);
+  }
+
+  async #removeBefore(sequence: number): Promise<void> {
+    const compactor = this.#compactor;
+    await compactor.removeBefore(sequence);
+    if (compactor.damaged === 0 || compactor.damaged >= sequence) return;
+    compactor.damaged = 0;
+    this.#options.onDamage?.(null);
   }
 
   /** Writes a batch if that helps to free a segment. */
@@ -292,7 +322,10 @@ export class WriteAheadLog implements Storage {
   /** Frees the dead part of the log, including that of the current segment, which a quiet log would keep for days. */
   #compact(isUrgent: boolean): void {
     const space = this.#options.space!;
-    if (this.#over || (!isUrgent && performance.now() - this.#rotatedAt < busyMs)) return;
+    if (this.#over) return;
+    // The damaged segments go first. They may have waited for space, and a quiet log has no batch that would try again.
+    if (this.#compactor.damaged > 0) return this.#writing === null ? this.#reclaim() : undefined;
+    if (!isUrgent && performance.now() - this.#rotatedAt < busyMs) return;
     const { isLow, freeBytes, spareBytes, floorBytes } = space;
     const nextRoomBytes = isLow && !this.#space.hasNextFile ? -1 : freeBytes + spareBytes;
     this.#lastPlanned = this.#compactor.plan(this.#segment.header.sequence, this.#end, {
@@ -309,6 +342,7 @@ export class WriteAheadLog implements Storage {
       roomBytes: () => this.#space.roomAfter(this.#rotating ? Number.POSITIVE_INFINITY : this.#end) - this.#batch.bytes,
       compactionBytes: () => this.#compactor.neededBytes,
       loggedBytes: () => this.#loggedBytes,
+      needsSnapshot: () => this.#compactor.isBlocked,
       isWaiting: () => this.#fullDisk.isWaiting,
       compact: (isUrgent) => this.#compact(isUrgent),
       hasNextFile: () => this.#space.hasNextFile,

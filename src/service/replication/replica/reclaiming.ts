@@ -2,6 +2,7 @@
  * Decides periodically whether a snapshot is worth taking to free disk space. A snapshot frees the log entries that it
  * covers, and the files that only the previous snapshot still needs. It costs its own size in writes. The replica
  * weighs this gain against this cost. When its disk is full, it decides more often and accepts a smaller gain.
+ * If only a snapshot can replace a damaged part of the log, the replica takes one whatever the gain.
  */
 import type { DiskSpace } from "../../../model/files/disk-space.ts";
 import type { StateMeasure } from "../apply/host-options.ts";
@@ -110,7 +111,10 @@ const decide = (s: Replica, io: ReplicaIO, settings: Settings, measure: StateMea
   // free are held by a transfer, and another snapshot would not free them either.
   const freedBytes = (s.hasUnusedFiles === true ? unusedBytes : 0) + shrunkBytes;
   const isPossible = s.applied > 0 && !space.isRestoring && !lacksState(s) && snapshotFits(s, io, settings);
-  if (space.hurry !== "saving" && isPossible && isWorthwhile(s, io, settings, disk, freedBytes)) {
+  // A snapshot doesn't discard an entry that is not applied yet, so the need may last.
+  const isRepair = disk.needsSnapshot === true && space.checks >= (space.repairsFrom ?? 0);
+  if (space.hurry !== "saving" && isPossible && (isRepair || isWorthwhile(s, io, settings, disk, freedBytes))) {
+    if (isRepair) space.repairsFrom = space.checks + checksPerDecision;
     if (space.hurry === "cleaning") space.hurry = "saving";
     beginSnapshot(s, io, settings, s.applied);
     space.peakBytes = checkpointBytes ?? 0;

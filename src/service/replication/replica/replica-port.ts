@@ -43,8 +43,11 @@ export interface ReplicaStatus {
   readonly watches?: number;
   /** How often the replica has learned of a new leader since its start. Absent with PBFT, and before release 0.4.0. */
   readonly leaderChanges?: number;
-  /** The damage that the replica is repairing. Absent if its disk is undamaged. */
-  readonly repair?: Repair;
+  /**
+   * The damage that the replica is repairing. Absent if its disk is undamaged. `rewrite` means that the replica replaces
+   * a damaged file from a copy or from memory, and needs no other replica for that.
+   */
+  readonly repair?: Repair | "rewrite";
   /** The disk is nearly full. */
   readonly spaceLow?: boolean;
   /** This leader refuses ordinary writes, because its own disk is full or no majority has disk space. */

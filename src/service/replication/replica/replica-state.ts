@@ -109,6 +109,8 @@ export interface Space {
   /** The host's `loggedBytes` at the last snapshot. */
   loggedAt: number;
   checks: number;
+  /** The value of `checks` before which damage to the log causes no further snapshot. */
+  repairsFrom?: number;
   /** The replica's `weight` at the last regular decision about a checkpoint, which comes every `passMs`. */
   weightBefore: number;
   /** The number of checks since the snapshot in progress produced its last chunk. */

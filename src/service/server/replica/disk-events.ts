@@ -1,5 +1,6 @@
 import type { NodeId } from "../../../model/index.ts";
 import type { Repair } from "../../consensus/raft/index.ts";
+import { InodesExhaustedError } from "../../host/files/disk-usage.ts";
 import type { HostEvent } from "../../host/index.ts";
 import { repairText } from "./repair-text.ts";
 
@@ -19,8 +20,14 @@ export type DiskEvent =
 const sourceTexts = {
   copy: "Repairing it from a copy",
   memory: "Writing the log again from memory",
-  peers: "The other replicas will repair it",
+  peers: "The other replicas will repair it if they have the data and can elect a leader",
+  none: "This replica can't repair it, and stops",
 } as const;
+
+const spaceLowText = (cause: Error): string =>
+  cause instanceof InodesExhaustedError
+    ? "the disk has no free inodes. This replica runs on its reserve. If no majority has space, writes are rejected"
+    : "the disk is nearly full. This replica runs on its reserve. If no majority has space, writes are rejected: delete keys and compact, or free the disk";
 
 export const diskEventText = (event: DiskEvent): string => {
   switch (event.kind) {
@@ -37,7 +44,7 @@ export const diskEventText = (event: DiskEvent): string => {
     case "disk stuck":
       return `disk stalled: a write has been pending for ${Math.round(event.forMs)} ms`;
     case "space low":
-      return `the disk is nearly full. This replica runs on its reserve. If no majority has space, writes are rejected: delete keys and compact, or free the disk. The cause: ${event.cause.message}`;
+      return `${spaceLowText(event.cause)}. The cause: ${event.cause.message}`;
     case "space back":
       return "the disk has space again";
   }

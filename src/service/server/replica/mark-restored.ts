@@ -7,6 +7,7 @@ import { nodeFiles } from "../../host/files/node-files.ts";
 import { ReserveFiles } from "../../host/files/reserve-files.ts";
 import { CopiedFiles } from "../../host/repair/copied-files.ts";
 import { assertEndIsKnown, findSuperblock, readingCopies, withCopies } from "../../host/repair/found-superblock.ts";
+import { holdsLogAside, setAsideName } from "../../host/repair/set-aside.ts";
 import { Superblock } from "../../host/repair/superblock.ts";
 import { FullDiskWait } from "../../host/wal/full-disk-wait.ts";
 import { readLog } from "../../host/wal/read-log.ts";
@@ -25,6 +26,15 @@ const lastFloorIn = async (directory: string): Promise<number | null> => {
   for await (const line of readLog(directory, { values: true }))
     if (line.kind === "append") floor = Math.max(floor ?? 0, floorOfStored(line.value));
   return floor;
+};
+
+const noDataError = async (directory: string): Promise<DirectoryRefusedError> => {
+  const aside = join(directory, setAsideName);
+  return new DirectoryRefusedError(
+    (await holdsLogAside(nodeFiles, aside))
+      ? `the log of ${directory} is damaged, and the replica has moved it to ${aside}: use a replica whose log is intact, or restore a snapshot. \`quorate log dump ${aside}\` prints the log up to the damage.`
+      : `${directory} has no data: use a replica whose disk is intact, or copy its backup there first.`,
+  );
 };
 
 /** Runs `work`. If the disk is full, the reserve frees the few blocks that the work needs. */
@@ -71,16 +81,15 @@ export const markRestored = async (
   restoreAfter: (after: number) => Restore,
   { acceptsLoss }: { readonly acceptsLoss: boolean },
 ): Promise<Restore> => {
-  const noData = `${directory} has no data: use a replica whose disk is intact, or copy its backup there first.`;
   await featuresIfWhole(await readingCopies(nodeFiles, directory), directory);
-  if (!existsSync(join(directory, "log"))) throw new DirectoryRefusedError(noData);
+  if (!existsSync(join(directory, "log"))) throw await noDataError(directory);
   const lock = await DirectoryLock.take(directory);
   try {
     const found = await findSuperblock(nodeFiles, directory);
     const identity = await identify({ ...nodeFiles, ...withCopies(nodeFiles, found) }, directory, cluster, member);
     if (!acceptsLoss) assertEndIsKnown(found);
     const after = await lastFloorIn(directory);
-    if (after === null) throw new DirectoryRefusedError(noData);
+    if (after === null) throw await noDataError(directory);
     const restore = restoreAfter(after);
     await withRoom(directory, () => writeMarks(directory, identity, restore, acceptsLoss));
     return restore;

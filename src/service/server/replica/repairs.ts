@@ -2,23 +2,50 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { FileDamage } from "../../../model/files/file-store.ts";
 import { damageIn } from "../../host/errors.ts";
+import type { HostEvent } from "../../host/index.ts";
 import type { RepairOptions } from "../../host/repair/repair-options.ts";
 import { superblockNames } from "../../host/repair/superblock-format.ts";
+import type { ReplicaEvent } from "./replica-event.ts";
 
 /** A disk that causes more restarts than this within a minute needs an operator. */
 const restartsMax = 10;
 const restartWindowMs = 60_000;
 
+/** A finding begins with the path of its file, and then names the byte. */
+const fileOf = (finding: string): string => finding.replace(/, byte \d+: .*/s, "");
+
 /** What a replica remembers of damage across its incarnations within one process. */
 export class Repairs {
   /** The number of findings since the process started. */
   damageFound = 0;
+  /** The replica has reported damage or a repair, but not yet that the repair is complete. */
+  isUnfinished = false;
   readonly #directory: string;
+  /** The files whose damage has caused a restart, until the repair is complete. */
+  readonly #knownFiles = new Set<string>();
   #next: Pick<RepairOptions, "damage"> = {};
   #restartsAtMs: readonly number[] = [];
 
   constructor(directory: string) {
     this.#directory = directory;
+  }
+
+  /**
+   * Takes note of an event, and returns whether to report it. After a restart for a repair, the next incarnation finds
+   * the same damage again, which is not a new finding.
+   */
+  note(event: HostEvent | ReplicaEvent): boolean {
+    if (event.kind === "repairing") {
+      this.isUnfinished = event.repair !== null;
+      if (!this.isUnfinished) this.#knownFiles.clear();
+    }
+    if (event.kind !== "disk damaged" && event.kind !== "restarts for repair") return true;
+    const isKnown = this.#knownFiles.has(fileOf(event.finding));
+    if (!isKnown) this.damageFound++;
+    this.isUnfinished = true;
+    if (event.kind === "disk damaged") return !isKnown || event.source === "none";
+    this.#knownFiles.add(fileOf(event.finding));
+    return true;
   }
 
   /** The options of the next incarnation's host. */

@@ -35,6 +35,8 @@ export interface ReplicaNodeEvents extends ReplicaListener {
 }
 
 const prepareStopMsMax = 2_500;
+/** A start can't repair damage from memory, so a stop waits this long for such a repair. */
+const rewriteMsMax = 10_000;
 /** Writes wait during a handover. If the successor lags, the election that follows the stop is faster. */
 const handOverMsMax = 300;
 
@@ -59,6 +61,8 @@ export class ReplicaNode {
   readonly #linkedPeers = new Set<NodeId>();
   #status: ReplicaStatus | null = null;
   #isSpaceLow = false;
+  /** The host is replacing a damaged file, from a copy or from memory. */
+  #isRewriting = false;
   /** The callers of `freeSpace` that wait. */
   readonly #freeing = new Set<() => void>();
   #isDetached = false;
@@ -176,6 +180,7 @@ export class ReplicaNode {
       ...withRepair(withObserver(withTimerSource(consensus, timers), this.series), {
         ...this.#repairs.takeOptions(),
         isAlone: this.#options.raft?.isSurvivor === true || this.#members.isAlone,
+        onRewriting: (isRewriting) => this.#onRewriting(isRewriting),
         onFailing: () => this.detach(),
         onLocked: (files) => this.#members.saveTo(files),
       }),
@@ -248,10 +253,12 @@ export class ReplicaNode {
   }
 
   /**
-   * Takes a checkpoint if that shortens the next start. The wait is limited, since a full or slow disk must not hold up
-   * the stop.
+   * Finishes a repair from memory, and takes a checkpoint if that shortens the next start. The waits are limited, since
+   * a full or slow disk must not hold up the stop.
    */
   async prepareStop(): Promise<void> {
+    if (this.#isRewriting && !this.#isSpaceLow)
+      await waitUntil(() => !this.#isRewriting || this.#isDetached, rewriteMsMax);
     const { requests } = this;
     if (requests.prepareStop === undefined || this.#isSpaceLow) return;
     let late: NodeJS.Timeout | undefined;
@@ -308,10 +315,6 @@ export class ReplicaNode {
     else if (event.kind === "space low" || event.kind === "space back") {
       this.#isSpaceLow = event.kind === "space low";
       this.requests.takeCommands(!this.#isSpaceLow);
-    } else if (event.kind === "disk damaged") {
-      // The host repairs the log from memory, but old, large entries are not in memory. Only a checkpoint replaces
-      // those.
-      if (event.source === "memory") this.requests.freeSpace?.();
     } else if (event.kind === "session opened") {
       const { peer, features } = event;
       this.#linkedPeers.add(peer);
@@ -324,8 +327,22 @@ export class ReplicaNode {
   }
 
   #onRepairing(repair: Repair | null): void {
-    this.#events.onEvent({ kind: "repairing", repair });
+    if (repair !== null) this.#events.onEvent({ kind: "repairing", repair });
     this.requests.askStatus();
+  }
+
+  #onRewriting(isRewriting: boolean): void {
+    this.#isRewriting = isRewriting;
+    // Ask outside the log's own work, since a request runs a step.
+    setImmediate(() => this.requests.askStatus());
+  }
+
+  /** Reports the end of every kind of repair, once neither the host nor the stack has anything left to repair. */
+  #reportRepaired({ repair }: ReplicaStatus): void {
+    // A stack that has not started can't tell yet whether it has lost data.
+    const isKnown = this.isRunning && this.#host?.waitsFor === null;
+    if (this.#repairs.isUnfinished && isKnown && repair === undefined)
+      this.#events.onEvent({ kind: "repairing", repair: null });
   }
 
   /**
@@ -345,8 +362,10 @@ export class ReplicaNode {
     this.requests.askStatus();
   }
 
-  #onStatus(status: ReplicaStatus): void {
+  #onStatus(ofStack: ReplicaStatus): void {
+    const status: ReplicaStatus = this.#isRewriting ? { repair: "rewrite", ...ofStack } : ofStack;
     this.#status = status;
+    this.#reportRepaired(status);
     this.#firstStatus?.resolve();
     this.#firstStatus = null;
     this.#updateMembers(status);

@@ -1,6 +1,6 @@
 import type { NodeId } from "../../../model/index.ts";
 import { onAbort } from "../../host/abort-actions.ts";
-import type { Address, HostEvent } from "../../host/index.ts";
+import { type Address, type HostEvent, LogCorruptError } from "../../host/index.ts";
 import type { ReplicaStatus } from "../../replication/index.ts";
 import { keyValueMachine } from "../../store/index.ts";
 import { checkReplicaServer } from "../config/check-options.ts";
@@ -40,6 +40,7 @@ export class ReplicaServer implements AsyncDisposable {
   /** Pending while there is no running incarnation. */
   #restarting: Promise<void> | null = null;
   #closing: Promise<void> | null = null;
+  #hasFatalDamage = false;
   #ignoreSignal: () => void = () => undefined;
 
   private constructor(options: ReplicaServerOptions) {
@@ -58,7 +59,10 @@ export class ReplicaServer implements AsyncDisposable {
     checkEtcd(configuration, service.machine.name === keyValueMachine().name);
     signal?.throwIfAborted();
     const server = new ReplicaServer(options);
-    await server.#startIncarnation();
+    await server.#startIncarnation().catch((error: unknown) => {
+      server.#reportFatalDamage(error);
+      throw error;
+    });
     if (signal?.aborted === true) {
       await server.close();
       signal.throwIfAborted();
@@ -120,7 +124,7 @@ export class ReplicaServer implements AsyncDisposable {
       let [isReady, isDamaged] = [false, false];
       const onFailure = (error: Error): void => {
         const finding = this.#closing === null ? this.#repairs.repairableIn(error) : null;
-        if (finding === null) return this.#options.onFailure(error);
+        if (finding === null) return this.#fail(error);
         this.#emit({ kind: "restarts for repair", finding });
         isDamaged = true;
         if (isReady) this.#restart();
@@ -150,11 +154,22 @@ export class ReplicaServer implements AsyncDisposable {
       .close()
       .then(() => this.#startIncarnation())
       // Call `onFailure` outside the promise, since it may throw.
-      .catch((error: Error) => void process.nextTick(() => this.#options.onFailure(error)));
+      .catch((error: Error) => void process.nextTick(() => this.#fail(error)));
+  }
+
+  #fail(error: Error): void {
+    this.#reportFatalDamage(error);
+    this.#options.onFailure(error);
+  }
+
+  #reportFatalDamage(error: unknown): void {
+    // A failure during the start is passed to `onFailure`, and also rejects the start.
+    if (!(error instanceof LogCorruptError) || this.#hasFatalDamage) return;
+    this.#hasFatalDamage = true;
+    this.#emit({ kind: "disk damaged", finding: error.finding!, source: "none" });
   }
 
   #emit(event: HostEvent | ReplicaEvent): void {
-    if (event.kind === "disk damaged" || event.kind === "restarts for repair") this.#repairs.damageFound++;
-    this.#options.onEvent?.(event);
+    if (this.#repairs.note(event)) this.#options.onEvent?.(event);
   }
 }

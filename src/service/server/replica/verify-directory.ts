@@ -5,8 +5,8 @@ import type { DiskImage } from "../../../model/index.ts";
 import { lossRecord } from "../../../model/runtime/disk-loss.ts";
 import type { StoredSnapshot } from "../../consensus/raft/raft-state.ts";
 import { filesOf } from "../../consensus/raft/snapshot-files.ts";
-import { DirectoryLock } from "../../host/directory/directory-lock.ts";
-import { damageIn } from "../../host/errors.ts";
+import { holderOfDirectory } from "../../host/directory/directory-lock.ts";
+import { DirectoryLockedError, damageIn } from "../../host/errors.ts";
 import { blockFormat } from "../../host/files/node-file-store.ts";
 import { nodeFiles as files } from "../../host/files/node-files.ts";
 import { type FoundSuperblock, findSuperblock } from "../../host/repair/found-superblock.ts";
@@ -61,7 +61,7 @@ const verifyLog = async (
   const { tail, image } = await loadLog(segments);
   if (superblock.content !== null && missesBoots(superblock.content.records, image))
     verdict.unverified.push("the end of the log: the last start did not record it, as an older release does not");
-  const loss = lossAt(folder, tail, { synced: superblock.synced, hasStarted: true });
+  const loss = lossAt(folder, tail, { ...superblock, hasStarted: true });
   if (loss?.kind === "certain") throw loss.error;
   if (loss !== null)
     verdict.unverified.push(
@@ -94,23 +94,27 @@ const verifyFiles = async (folder: string, image: DiskImage, verdict: DirectoryV
     );
 };
 
+const refuseIfInUse = async (directory: string): Promise<void> => {
+  const holder = await holderOfDirectory(directory);
+  if (holder !== undefined) throw new DirectoryLockedError(directory, holder);
+};
+
 /**
- * Reads everything that a stopped replica would rely on, and changes none of it.
+ * Reads everything that a stopped replica would rely on. It needs no write access, and so takes no lock, which would be
+ * a file in the directory.
  *
  * @throws DirectoryLockedError, StorageFailedError.
  */
 export const verifyDirectory = async (directory: string): Promise<DirectoryVerdict> => {
-  const lock = await DirectoryLock.take(directory);
-  try {
-    const verdict: DirectoryVerdict = { verifiedBytes: 0, damage: [], unverified: [] };
-    const superblock = await findSuperblock(files, directory);
-    await verifySmallFiles(directory, superblock, verdict);
-    const [log, folder] = [join(directory, "log"), join(directory, "files")];
-    const image = await noting(verdict, log, () => verifyLog(log, superblock, verdict));
-    if (image === null) verdict.unverified.push(`the rest of the log, and ${folder}: the log says what it must hold`);
-    else await verifyFiles(folder, image, verdict);
-    return verdict;
-  } finally {
-    await lock.release();
-  }
+  await refuseIfInUse(directory);
+  const verdict: DirectoryVerdict = { verifiedBytes: 0, damage: [], unverified: [] };
+  const superblock = await findSuperblock(files, directory);
+  await verifySmallFiles(directory, superblock, verdict);
+  const [log, folder] = [join(directory, "log"), join(directory, "files")];
+  const image = await noting(verdict, log, () => verifyLog(log, superblock, verdict));
+  if (image === null) verdict.unverified.push(`the rest of the log, and ${folder}: the log says what it must hold`);
+  else await verifyFiles(folder, image, verdict);
+  // The writes of a replica that has started meanwhile could look like damage.
+  await refuseIfInUse(directory);
+  return verdict;
 };
