@@ -267,6 +267,15 @@ const checkWritable = (path: string): Promise<void> => failing("write to", path,
 
 const isMissing = (error: unknown): boolean => (error as { readonly code?: string }).code === "ENOENT";
 
+/** Creates a folder and its parents. Resolves with the first one that it has created, if any. */
+const makeFolders = (path: string): Promise<string | undefined> =>
+  mkdir(path, { recursive: true, mode: 0o700 }).catch(async (error: unknown) => {
+    if (!isMissing(error)) throw error;
+    // Node's recursive `mkdir` reports a full disk as ENOENT. A plain one reports the real cause.
+    await mkdir(path, { mode: 0o700 });
+    return path;
+  });
+
 /** `moveSpace` moves this much at a time, so that the space is free for only about 50 microseconds. */
 const movedBytesMax = 128 * 1024;
 
@@ -293,7 +302,7 @@ const moveSpace = (from: string, length: number, to: string, toLength: number): 
 export const nodeFiles: Files = {
   makeDirectory: (path) =>
     failing("create", path, async () => {
-      const first = await mkdir(path, { recursive: true, mode: 0o700 });
+      const first = await makeFolders(path);
       if (first === undefined) return checkWritable(path);
       // Each new directory is an entry in its parent.
       const outermost = dirname(resolve(first));
