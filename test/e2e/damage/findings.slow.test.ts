@@ -60,7 +60,7 @@ it("a quiet replica replaces a damaged entry that is not in memory, and shows th
     ...evicting(),
     onEvent: (event) => {
       onEvent(event);
-      if (event.kind === "disk damaged") setImmediate(() => shown.push(replicas.servers.get(0)!.status().repair));
+      if (event.kind === "disk damaged") shown.push(replicas.servers.get(0)!.status().repair);
     },
   });
   const content = await putLongKeys(replicas, 10);

@@ -110,17 +110,18 @@ export class GuardedDirectory {
 
   #onMended(paths: readonly string[]): void {
     if (paths.length === 0 && !this.#isCopyDamaged) return;
-    for (const path of paths) reportDamage(this.#options, "copy", `${path} is damaged or missing`);
     this.#isCopyDamaged = !this.#superblock.isComplete || !this.#smallFiles.isComplete;
     this.#reportRewriting();
+    for (const path of paths) reportDamage(this.#options, "copy", `${path} is damaged or missing`);
   }
 
   #onLogDamage(error: LogCorruptError | null): void {
-    if (error !== null) reportDamage(this.#options, "memory", error.finding!);
     this.#isLogDamaged = error !== null;
     this.#reportRewriting();
+    if (error !== null) reportDamage(this.#options, "memory", error.finding!);
   }
 
+  /** Call it before reporting a finding, since the listener of that event may ask for the status. */
   #reportRewriting(): void {
     repairOptionsOf(this.#options).onRewriting?.(this.#isLogDamaged || this.#isCopyDamaged);
   }

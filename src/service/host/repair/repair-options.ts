@@ -11,7 +11,7 @@ export interface RepairOptions {
   /** Receives the file damage that ends this incarnation. */
   readonly onDamage?: (damage: FileDamage) => void;
   /**
-   * Whether the host has found damage that it repairs from a copy or from memory, and has not finished. Called after
+   * Whether the host has found damage that it repairs from a copy or from memory, and has not finished. Called before
    * each such finding, and whenever a repair may have finished.
    */
   readonly onRewriting?: (isRewriting: boolean) => void;

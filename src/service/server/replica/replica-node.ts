@@ -333,6 +333,8 @@ export class ReplicaNode {
 
   #onRewriting(isRewriting: boolean): void {
     this.#isRewriting = isRewriting;
+    // The stack's next status may wait for the disk.
+    if (isRewriting && this.#status !== null) this.#status = { repair: "rewrite", ...this.#status };
     // Ask outside the log's own work, since a request runs a step.
     setImmediate(() => this.requests.askStatus());
   }
