@@ -6,6 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { descriptorRemedy, lacksDescriptors } from "../descriptors.ts";
 import { DiskFullError, StorageFailedError } from "../errors.ts";
+import { InodesExhaustedError, lacksInodes } from "./disk-usage.ts";
 import { closeNow, lacksSpares, openNow, openReader, readOnce, refillSpares } from "./file-descriptors.ts";
 import type { Files, LogFile } from "./files.ts";
 
@@ -26,6 +27,11 @@ const remedyOf = (code: string): string => {
 export const storageError = (doing: string, path: string, cause: unknown): Error => {
   if (cause instanceof DiskFullError || cause instanceof StorageFailedError) return cause;
   const { code = "", message = String(cause) } = cause as { readonly code?: string; readonly message?: string };
+  if (code === "ENOSPC" && lacksInodes(path))
+    return new InodesExhaustedError(
+      `cannot ${doing} ${path}: no inodes left (${code}). No acknowledged write is lost. Remove other files from the volume, and check it with \`df -i\`.`,
+      { cause },
+    );
   if (spaceCodes.has(code))
     return new DiskFullError(
       `cannot ${doing} ${path}: no space left (${code}). No acknowledged write is lost. Free some space.`,
@@ -157,11 +163,11 @@ class NodeLogFile implements LogFile {
     });
   }
 
-  writeNow(bytes: Uint8Array, offset: number): void {
+  writeNow(bytes: Uint8Array, offset: number, onFailure?: (error: Error) => void): void {
     try {
       if (this.#closed === null) fs.writeSync(this.#plain, bytes, 0, bytes.length, offset);
-    } catch {
-      // Ignore the error: callers of `writeNow` don't rely on the write.
+    } catch (cause) {
+      onFailure?.(storageError("write to", this.#path, cause));
     }
   }
 
@@ -261,6 +267,15 @@ const checkWritable = (path: string): Promise<void> => failing("write to", path,
 
 const isMissing = (error: unknown): boolean => (error as { readonly code?: string }).code === "ENOENT";
 
+/** Creates a folder and its parents. Resolves with the first one that it has created, if any. */
+const makeFolders = (path: string): Promise<string | undefined> =>
+  mkdir(path, { recursive: true, mode: 0o700 }).catch(async (error: unknown) => {
+    if (!isMissing(error)) throw error;
+    // Node's recursive `mkdir` reports a full disk as ENOENT. A plain one reports the real cause.
+    await mkdir(path, { mode: 0o700 });
+    return path;
+  });
+
 /** `moveSpace` moves this much at a time, so that the space is free for only about 50 microseconds. */
 const movedBytesMax = 128 * 1024;
 
@@ -287,7 +302,7 @@ const moveSpace = (from: string, length: number, to: string, toLength: number): 
 export const nodeFiles: Files = {
   makeDirectory: (path) =>
     failing("create", path, async () => {
-      const first = await mkdir(path, { recursive: true, mode: 0o700 });
+      const first = await makeFolders(path);
       if (first === undefined) return checkWritable(path);
       // Each new directory is an entry in its parent.
       const outermost = dirname(resolve(first));
