@@ -1,6 +1,6 @@
 # Three replicas in the namespace quorate. They need the image of the Containerfile, and the Secret quorate-certificates.
 # [::] accepts IPv4 and IPv6, and also works on a node without IPv6.
-# See "Kubernetes" in docs/store/operations.md.
+# See "Kubernetes" in docs/reference/deployment.md.
 apiVersion: v1
 kind: ConfigMap
 metadata: { name: quorate, namespace: quorate }

@@ -139,7 +139,7 @@ it("a scenario's page opens it in the studio", async () => {
 it.each([
   ["Patroni PostgreSQL standby", "CONTRIBUTING.html#judges"],
   ["LeaseLostError", "api/client.html#leaselosterror"],
-  ["how do I replace a replica", "docs/store/operations.html#replace-a-replica-whose-disk-is-lost"],
+  ["how do I replace a replica", "docs/store/operations.html#replace-a-replica"],
   ["quorums", "docs/glossary.html#quorum"],
 ])("the search finds %s, and asks no other site", async (words, found) => {
   const page = await open("about:blank");

@@ -1,7 +1,7 @@
 import { packageRunner } from "./package-runner.ts";
 
 /**
- * Time for a clean stop. After it, another signal kills the process at once. Documented in docs/store/operations.md.
+ * Time for a clean stop. After it, another signal kills the process at once. Documented in docs/reference/deployment.md.
  */
 export const cleanStopMs = 10_000;
 const runnerCheckMs = 500;

@@ -64,7 +64,7 @@ export const moveLeadership: Fault = async (context) => {
   }
 };
 
-/** Adds a replica as a learner and then promotes it, as docs/store/operations.md describes. */
+/** Adds a replica as a learner and then promotes it, as docs/reference/members.md describes. */
 export const addMember = async (context: FaultContext): Promise<Member> => {
   const { cluster, tally } = context;
   const member = await cluster.prepareMember();

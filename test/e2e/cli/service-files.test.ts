@@ -10,7 +10,7 @@ import { scratchFolder } from "./command.ts";
 // Tests the systemd unit and the container file of deploy/. test/deploy has the checks that need other programs.
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
-const page = readFileSync(join(root, "docs", "store", "operations.md"), "utf8");
+const page = readFileSync(join(root, "docs", "reference", "deployment.md"), "utf8");
 const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true }));
 

@@ -32,7 +32,7 @@ it("metrics count revisions, history, leases, files and watches, and each gauge 
   });
   expect(values["quorate_store_history_changes"]).toBeGreaterThan(0);
   expect(values["quorate_files_bytes"]).toBeGreaterThan(400_000);
-  const manual = readFileSync(new URL("../../../docs/store/operations.md", import.meta.url), "utf8");
+  const manual = readFileSync(new URL("../../../docs/reference/monitoring.md", import.meta.url), "utf8");
   const named = Array.from(manual.matchAll(/`((?:quorate|nodejs|process)_\w+)`/g), ([, name]) => name);
   expect(Object.keys(values)).toEqual(expect.arrayContaining(named));
 });

@@ -1,4 +1,4 @@
-// An operator who follows docs/store/operations.md.
+// An operator who follows docs/reference/members.md and backups.md.
 import assert from "node:assert";
 import { writeFileSync } from "node:fs";
 import type { KeyValueClient } from "../../../src/entries/client.ts";

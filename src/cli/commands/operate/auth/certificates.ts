@@ -25,7 +25,7 @@ const serialIn = (argument: string, action: "revoke" | "reinstate"): string => {
   const { serialNumber, subjectAltName, ca } = certificateIn(argument);
   if (ca && action === "revoke")
     throw usage(
-      `${argument} belongs to an authority, and can't be revoked: only a client's own certificate is checked. Replace the authority: see "Certificates" in docs/store/operations.md`,
+      `${argument} belongs to an authority, and can't be revoked: only a client's own certificate is checked. Replace the authority: see "Certificates" in docs/reference/members.md`,
     );
   if (nameIn(subjectAltName)?.kind === "member")
     throw usage(
