@@ -36,7 +36,7 @@ groups:
         for: 30m
         labels: { severity: critical }
         annotations:
-          summary: The replica has a damaged disk, and no other replica has repaired it. Follow "When a replica needs you" in the guide on disks.
+          summary: The replica has a damaged disk, and its repair has not finished. Follow "When a replica needs you" in the guide on disks.
       - alert: QuorateDiskDamaged
         # Not increase(): damage that a start finds is counted before the first scrape.
         expr: quorate_damage_found_total > 0

@@ -316,6 +316,8 @@ export const service = {
   "repair and quorate directory": {
     works: [
       "test/e2e/damage/operator.slow.test.ts: show damage, and then its repair",
+      "test/e2e/damage/findings.slow.test.ts: a quiet replica replaces a damaged entry",
+      "test/e2e/damage/directory.slow.test.ts",
       ...tests(
         "test/e2e/damage/repair.slow.test.ts",
         "the scan finds a damaged value",
@@ -333,6 +335,10 @@ export const service = {
   "scheduled backups": {
     works: "test/e2e/service/scheduled-backups.test.ts: --keep deletes only",
     refuses: "test/e2e/service/scheduled-backups.test.ts: but no other file",
+  },
+  "a kill, or a power loss": {
+    works: "test/e2e/damage/kill.slow.test.ts: two replicas of three elect a leader",
+    refuses: "test/e2e/damage/kill.slow.test.ts: an unreadable last write makes the vote doubtful",
   },
   "quorate snapshot": {
     works: [

@@ -82,7 +82,8 @@ export class GrpcConnection {
   }
 
   #send(type: number, set: number, streamId: number, payload: Buffer): void {
-    if (this.#socket.writable) this.#socket.write(encodeFrames([{ type, flags: set, streamId, payload }]));
+    const frame = { type, flags: set, streamId, pieces: [payload], length: payload.length };
+    if (this.#socket.writable) this.#socket.write(encodeFrames([frame]));
   }
 
   #onBytes(bytes: Buffer): void {

@@ -54,7 +54,7 @@ export const gaugeHelp = {
   commandsWaiting: "Commands that were accepted and are not applied yet.",
   watches: "Watches and other queries that wait for a change.",
   diverged: "1 if another replica had a different state after the same entries, else 0.",
-  repairing: "1 while the replica waits for others to repair its disk, else 0.",
+  repairing: "1 until the replica has repaired the damage that it found, else 0.",
   storeEntries: "Keys in the store, or entries of a custom state machine.",
   storeBytes: "Size of the store, as its quota counts it.",
   storeQuotaBytes: "Size beyond which the store refuses writes.",

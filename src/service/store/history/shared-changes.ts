@@ -1,5 +1,6 @@
 // A cache for many watches of the same keys. The rows "watch fan-out" of `npm run bench -- etcd-api` show its effect.
 import { type Meter, newMeter } from "../../replication/apply/work.ts";
+import { plainBytes } from "../../replication/plain-bytes.ts";
 import type { Disk } from "../backend/stream.ts";
 import { type AnyResult, isEtcd } from "../etcd/dialect.ts";
 import { type KeyValueState, oldestNeeded } from "../kv/key-value-state.ts";
@@ -22,6 +23,17 @@ const isSame = (one: AnyChangesRequest, other: AnyChangesRequest): boolean =>
   one.only === other.only &&
   one.previous === other.previous &&
   isEtcd(one) === isEtcd(other);
+
+const eventBytes = new WeakMap<object, number>();
+const noEvents = { events: [] } as const;
+
+/** The same as `plainBytes`, but events that several results share are measured once. */
+export const resultBytes = (result: AnyResult): number => {
+  if (result.kind !== "changes") return plainBytes(result);
+  const { events } = result;
+  if (!eventBytes.has(events)) eventBytes.set(events, plainBytes(events) - plainBytes(noEvents.events));
+  return eventBytes.get(events)! + plainBytes({ ...result, ...noEvents });
+};
 
 /**
  * Wraps `changesAfter` so that equal requests share one result, which is read once. Each request is still charged the

@@ -1,12 +1,11 @@
 // Validates and answers the queries of the store, in one piece or in parts.
 import { commandWorkMax, type Meter, newMeter, sliceWork } from "../../replication/apply/work.ts";
-import { plainBytes } from "../../replication/plain-bytes.ts";
 import type { Part } from "../../replication/state-machine.ts";
 import type { Disk } from "../backend/stream.ts";
 import { type AnyQuery, type AnyResult, isEtcd, isUpgraded } from "../etcd/dialect.ts";
 import type { EtcdQuery, EtcdRange } from "../etcd/etcd-types.ts";
 import { type HashCursor, hashPart } from "../history/hash-at.ts";
-import type { sharedChanges } from "../history/shared-changes.ts";
+import { resultBytes, type sharedChanges } from "../history/shared-changes.ts";
 import { compactedRevision, queryLeases } from "../leases/coordination.ts";
 import type { CoordinationLimits, CoordinationQuery } from "../leases/coordination-types.ts";
 import { keysRefusal } from "./command-refusal.ts";
@@ -102,7 +101,7 @@ const resultWithin = (
   // Validate the query only for its first part. Existing clients would mistake a refusal in a later part for the end of
   // the range.
   const result = cursor === null ? shortResult(state, query, context, meter) : null;
-  if (result !== null) return { result, next: null, work: meter.spent + plainBytes(result) };
+  if (result !== null) return { result, next: null, work: meter.spent + resultBytes(result) };
   const { disk } = context;
   if ("kind" in query) return hashResult(state, disk, query as HashQuery, cursor as HashCursor | null, meter);
   const { response, next, localWork } = rangePart(state, disk, query, cursor as RangeCursor | null, meter, entriesMax);

@@ -1,6 +1,7 @@
 import { slowBytes } from "../client-limits.ts";
 import type { ResponseBody } from "./bodies.ts";
 import type { Call } from "./call.ts";
+import { lengthOf } from "./http2/frames.ts";
 import type { Output } from "./service.ts";
 import { statusOf } from "./statuses.ts";
 import { chunkOverheadBytes } from "./stream-input.ts";
@@ -15,8 +16,8 @@ const writesMax = 256;
 export interface Encoder {
   /** Encodes and keeps a part of the next response. */
   readonly addPiece: (piece: object) => void;
-  /** Returns null once the stream takes no more responses. */
-  readonly encode: (response: object, shared: object | undefined) => Buffer | null;
+  /** Returns the bytes of a response in pieces, or null once the stream takes no more responses. */
+  readonly encode: (response: object, shared: object | undefined) => readonly Buffer[] | null;
 }
 
 /** Writes the responses of a streaming method, and counts the bytes that the client has not read yet. */
@@ -24,7 +25,7 @@ export class StreamOutput implements Output<object> {
   readonly #stream: ResponseBody;
   readonly #call: Call;
   readonly #encoder: Encoder;
-  #queued: Buffer[] = [];
+  #queued: (readonly Buffer[])[] = [];
   #writes = 0;
   #unsentBytes = 0;
   #drained: { readonly promise: Promise<void>; readonly resolve: () => void } | null = null;
@@ -57,23 +58,25 @@ export class StreamOutput implements Output<object> {
   }
 
   send(response: object, shared?: object): void {
-    const bytes = this.#bytesOf(response, shared);
-    if (bytes === null) return;
-    this.#unsentBytes += bytes.length;
-    this.#queued.push(bytes);
+    const pieces = this.#piecesOf(response, shared);
+    if (pieces === null) return;
+    const length = lengthOf(pieces);
+    this.#unsentBytes += length;
+    this.#queued.push(pieces);
     if (this.#writes < writesMax) this.flush();
-    this.#call.hold(bytes.length + chunkOverheadBytes);
+    this.#call.hold(length + chunkOverheadBytes);
   }
 
   /** Passes all responses to the stream. Call it before you end the stream. */
   flush(): void {
     const count = this.#queued.length;
     if (count === 0 || this.#call.isOver) return;
-    const bytes = count === 1 ? this.#queued[0]! : Buffer.concat(this.#queued);
-    const { length } = bytes;
+    const pieces = count === 1 ? this.#queued[0]! : [Buffer.concat(this.#queued.flat())];
+    const length = lengthOf(pieces);
     this.#queued = [];
     this.#writes++;
-    this.#stream.write(bytes, () => {
+    for (let at = 0; at < pieces.length - 1; at++) this.#stream.write(pieces[at]!);
+    this.#stream.write(pieces.at(-1)!, () => {
       this.#writes--;
       this.#unsentBytes -= length;
       this.#call.hold(-length - count * chunkOverheadBytes);
@@ -86,7 +89,7 @@ export class StreamOutput implements Output<object> {
    * Encodes a response, and aborts the call if that fails. Responses are sent within steps of the replica, where an
    * exception would end the process.
    */
-  #bytesOf(response: object, shared: object | undefined): Buffer | null {
+  #piecesOf(response: object, shared: object | undefined): readonly Buffer[] | null {
     try {
       return this.#encoder.encode(response, shared);
     } catch (error) {

@@ -33,25 +33,37 @@ const written = (write: (writer: protobuf.Writer) => protobuf.Writer): Buffer =>
 export const encodingOf = (codec: protobuf.Type, message: object): Buffer =>
   written((writer) => codec.encode(message, writer));
 
-const encodings = new WeakMap<object, Uint8Array>();
+const encodings = new WeakMap<object, Buffer>();
 
-const encodedOnce = (codec: protobuf.Type, message: object): Uint8Array => {
+const encodedOnce = (codec: protobuf.Type, message: object): Buffer => {
   if (!encodings.has(message)) encodings.set(message, encodingOf(codec, message));
   return encodings.get(message)!;
 };
 
-/**
- * Encodes a message with its prefix. `shared` holds further fields that many messages have in common, and is encoded
- * only once.
- */
-export const frameOf = (codec: protobuf.Type, message: object, shared?: object): Buffer => {
-  const rest = shared && encodedOnce(codec, shared);
+const prefixed = (codec: protobuf.Type, message: object, rest: Buffer, laterBytes: number): Buffer => {
   const frame = written((writer) => {
     codec.encode(message, writer.uint32(0).fixed32(0));
-    return rest === undefined ? writer : writer.raw(rest);
+    return rest.length === 0 ? writer : writer.raw(rest);
   });
-  frame.writeUInt32BE(frame.length - prefixBytes, 1);
+  frame.writeUInt32BE(frame.length + laterBytes - prefixBytes, 1);
   return frame;
+};
+
+/** Encodes a message with its prefix. */
+export const frameOf = (codec: protobuf.Type, message: object): Buffer => prefixed(codec, message, noBytes, 0);
+
+/** Copying fewer bytes than this costs less than a separate piece. */
+const sharedBytesMin = 1_024;
+
+/**
+ * The same as `frameOf`, in pieces. `shared` holds further fields that many messages have in common. They are encoded
+ * once, and their bytes are not copied. The rows "watch fan-out" of `npm run bench -- etcd-api` show the effect.
+ */
+export const piecesOf = (codec: protobuf.Type, message: object, shared: object | undefined): readonly Buffer[] => {
+  const rest = shared === undefined ? noBytes : encodedOnce(codec, shared);
+  return rest.length < sharedBytesMin
+    ? [prefixed(codec, message, rest, 0)]
+    : [prefixed(codec, message, noBytes, rest.length), rest];
 };
 
 export const tooLarge = (bytes: number, bytesMax: number): Status =>

@@ -1,6 +1,7 @@
 import { freeUploadBytes } from "../../admission/admission.ts";
 import { type Call, countedBytesMin, type TimeLimit } from "../call.ts";
 import { type CallHead, type Dispatcher, messageBytesMax } from "../dispatcher.ts";
+import { lengthOf } from "../http2/frames.ts";
 import { encodeFields } from "../http2/hpack-encoder.ts";
 import type { Http2Stream } from "../http2/stream.ts";
 import { decodeRequest } from "../schema/codec.ts";
@@ -9,7 +10,7 @@ import { StreamInput } from "../stream-input.ts";
 import { StreamOutput } from "../stream-output.ts";
 import { idleMsMax, tooSlow } from "../timeouts.ts";
 import { acceptedEncodings, inflate, inflatedBytesOf } from "./compression.ts";
-import { encodingOf, FrameReader, frameOf, prefixOf } from "./framing.ts";
+import { encodingOf, FrameReader, frameOf, piecesOf, prefixOf } from "./framing.ts";
 import type { Route } from "./routes.ts";
 
 const responseHeaders = encodeFields({ ":status": 200, "content-type": "application/grpc" });
@@ -28,8 +29,6 @@ const deadlineGraceMs = 100;
 
 const noMessage = new Status(codes.internal, "grpc: this method takes exactly one message");
 const incomplete = new Status(codes.internal, "grpc: the last message is incomplete");
-
-const lengthOf = (pieces: readonly Buffer[]): number => pieces.reduce((sum, { length }) => sum + length, 0);
 
 const trailersOf = ({ code, message }: Status): Buffer =>
   encodeFields({
@@ -161,11 +160,11 @@ export class GrpcCall {
       encode: (response, shared) => {
         if (this.#isFinished) return null;
         this.#stream.respond(responseHeaders);
-        if (this.#pieces === null) return frameOf(this.#route.response, response, shared);
+        if (this.#pieces === null) return piecesOf(this.#route.response, response, shared);
         const pieces = [...this.#pieces, encodingOf(this.#route.response, { ...response, ...shared })];
         this.#call.hold(-lengthOf(this.#pieces));
         this.#pieces = null;
-        return Buffer.concat([prefixOf(lengthOf(pieces)), ...pieces]);
+        return [prefixOf(lengthOf(pieces)), ...pieces];
       },
     });
     this.#dispatcher.streaming(this.#head, input, this.#output, this.#call).then(

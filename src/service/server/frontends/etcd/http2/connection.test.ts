@@ -224,6 +224,14 @@ describe("a response", () => {
     expect(server.send(credit(0, 5))).toEqual(["DATA 5 5", "HEADERS 5 end"]);
   });
 
+  it("joins consecutive writes of one stream into one frame, up to the largest size of a frame", () => {
+    const server = inUse();
+    const stream = server.stream(5);
+    stream.respond(ok);
+    for (const bytes of [10, 16_374, 1, 2]) stream.write(Buffer.alloc(bytes));
+    expect(server.send()).toEqual(["HEADERS 5", "DATA 5 16384", "DATA 5 3"]);
+  });
+
   it("takes turns with the others, frame by frame", () => {
     const server = inUse();
     for (const id of [3, 5]) answer(server.stream(id), 20_000);

@@ -88,15 +88,26 @@ export const unpadded = ({ flags: set, payload }: Frame, fixedBytes: number): Bu
   return payload.subarray(start, end);
 };
 
-export const encodeFrames = (frames: readonly Frame[]): Buffer => {
-  const bytes = Buffer.allocUnsafe(frames.reduce((sum, { payload }) => sum + frameHeaderBytes + payload.length, 0));
+export const lengthOf = (pieces: readonly Buffer[]): number => pieces.reduce((sum, { length }) => sum + length, 0);
+
+/** A frame whose payload is the concatenation of its pieces, which have `length` bytes. */
+export interface OutgoingFrame extends Omit<Frame, "payload"> {
+  readonly pieces: Buffer[];
+  length: number;
+}
+
+export const encodeFrames = (frames: readonly OutgoingFrame[]): Buffer => {
+  const bytes = Buffer.allocUnsafe(frames.reduce((sum, { length }) => sum + frameHeaderBytes + length, 0));
   let at = 0;
-  for (const { type, flags: set, streamId, payload } of frames) {
-    bytes.writeUInt32BE(payload.length * 256 + type, at);
+  for (const { type, flags: set, streamId, pieces, length } of frames) {
+    bytes.writeUInt32BE(length * 256 + type, at);
     bytes[at + 4] = set;
     bytes.writeUInt32BE(streamId, at + 5);
-    bytes.set(payload, at + frameHeaderBytes);
-    at += frameHeaderBytes + payload.length;
+    at += frameHeaderBytes;
+    for (const piece of pieces) {
+      bytes.set(piece, at);
+      at += piece.length;
+    }
   }
   return bytes;
 };

@@ -1,9 +1,9 @@
 import {
   encodeFrames,
-  type Frame,
   flags,
   frameHeaderBytes,
   frameTypes,
+  type OutgoingFrame,
   payloadBytesMax,
   windowBytesDefault,
 } from "./frames.ts";
@@ -19,7 +19,7 @@ const looseFramesMax = 64;
 
 /** A stream with data that its own window allows. */
 export interface Sender {
-  /** Adds one DATA frame to the outbox. Returns whether it could add another. */
+  /** Adds data for at most one frame to the outbox. Returns whether it could add more. */
   sendData(bytesMax: number): boolean;
 }
 
@@ -35,7 +35,7 @@ export class Outbox {
   readonly #onOutput: () => void;
   readonly #senders = new Set<Sender>();
   readonly #encoded: Buffer[] = [];
-  #frames: Frame[] = [];
+  #frames: OutgoingFrame[] = [];
   #bytes = 0;
   #table: "default" | "to be emptied" | "empty" = "default";
 
@@ -59,10 +59,22 @@ export class Outbox {
 
   add(type: number, set: number, streamId: number, payload: Buffer): void {
     if (this.#frames.length === looseFramesMax) this.#encoded.push(this.#encode());
-    this.#frames.push({ type, flags: set, streamId, payload });
+    this.#frames.push({ type, flags: set, streamId, pieces: [payload], length: payload.length });
     this.#bytes += frameHeaderBytes + payload.length;
     if (type === frameTypes.data) this.windowBytes -= payload.length;
     this.#onOutput();
+  }
+
+  /** Adds data to the last frame if it can, since a client's work depends on the number of frames. */
+  addData(streamId: number, payload: Buffer): void {
+    const last = this.#frames.at(-1);
+    const isOpen = last?.type === frameTypes.data && last.streamId === streamId;
+    if (!isOpen || last.length + payload.length > payloadBytesMax)
+      return this.add(frameTypes.data, 0, streamId, payload);
+    last.pieces.push(payload);
+    last.length += payload.length;
+    this.#bytes += payload.length;
+    this.windowBytes -= payload.length;
   }
 
   /** Section 4.3. */

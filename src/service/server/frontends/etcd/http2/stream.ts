@@ -171,7 +171,7 @@ export class Http2Stream implements Sender {
     const length = Math.min(bytesMax, this.#sendWindowBytes);
     const isWhole = write.bytes.length <= length;
     const payload = isWhole ? write.bytes : write.bytes.subarray(0, length);
-    this.connection.outbox.add(frameTypes.data, 0, this.id, payload);
+    this.connection.outbox.addData(this.id, payload);
     this.#sendWindowBytes -= payload.length;
     this.unsentBytes -= payload.length;
     this.#stalledTicks = 0;

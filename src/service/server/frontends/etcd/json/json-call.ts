@@ -135,12 +135,13 @@ export class JsonCall {
         if (this.#isFinished) return null;
         this.#respond();
         const last = { ...response, ...shared };
-        if (pieces === null) return Buffer.from(`{"result":${toJson(type, last)}}\n`);
+        if (pieces === null) return [Buffer.from(`{"result":${toJson(type, last)}}\n`)];
         pieces.add(last);
         const parts = ['{"result":', ...pieces.parts(), "}\n"];
         this.#call.hold(-heldBytes);
         [pieces, heldBytes] = [null, 0];
-        return Buffer.concat(parts.map((part) => (typeof part === "string" ? Buffer.from(part) : part)));
+        // Some clients parse each HTTP chunk as one response.
+        return [Buffer.concat(parts.map((part) => (typeof part === "string" ? Buffer.from(part) : part)))];
       },
     };
   }

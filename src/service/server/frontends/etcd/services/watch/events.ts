@@ -26,9 +26,21 @@ export const fragmentsOf = (events: readonly EtcdEvent[]): EtcdEvent[][] => {
   return fragments;
 };
 
+/** The store passes the same array to all watches of the same keys, so its size is computed once. */
+const sizes = new WeakMap<object, number>();
+
+export const bytesOfEvents = (events: readonly EtcdEvent[]): number => {
+  let bytes = sizes.get(events);
+  if (bytes === undefined) {
+    bytes = events.reduce((sum, event) => sum + bytesOfEvent(event), 0);
+    sizes.set(events, bytes);
+  }
+  return bytes;
+};
+
 type Body = Encodable<"WatchResponse">;
 
-/** Caches the responses by their array of events. The store passes the same array to all watches of the same keys. */
+/** Caches the responses by their array of events. */
 const bodies = { whole: new WeakMap<object, readonly Body[]>(), split: new WeakMap<object, readonly Body[]>() };
 
 /** The responses for some events, without header and id. */

@@ -1,11 +1,10 @@
 import { setImmediate as nextIteration } from "node:timers/promises";
 import type { EtcdEvent } from "../../../../../store/etcd/etcd-types.ts";
-import { bytesOfEvent } from "../../backend/revision-assembly.ts";
 import type { Call } from "../../call.ts";
 import type { Encodable } from "../../schema/message-types.ts";
 import type { Output } from "../../service.ts";
 import { statusOf } from "../../statuses.ts";
-import { bodiesOf, eventOf, fragmentsOf } from "./events.ts";
+import { bodiesOf, bytesOfEvents, eventOf, fragmentsOf } from "./events.ts";
 
 type Response = Encodable<"WatchResponse">;
 
@@ -14,8 +13,6 @@ type Response = Encodable<"WatchResponse">;
  * store is always smaller.
  */
 const atOnceBytesMax = 8 * 1024 * 1024;
-
-const bytesOf = (events: readonly EtcdEvent[]): number => events.reduce((sum, event) => sum + bytesOfEvent(event), 0);
 
 /** Sends the responses of a watch stream in their order, also while a large one is being encoded. */
 export class WatchOutput {
@@ -44,7 +41,7 @@ export class WatchOutput {
    * Sends events. If they can't be sent at once, returns a promise that resolves when they are sent, and never rejects.
    */
   sendEvents(head: Response, events: readonly EtcdEvent[], allowsFragments: boolean): Promise<void> | undefined {
-    const bytes = bytesOf(events);
+    const bytes = bytesOfEvents(events);
     if (this.#sending === null && bytes <= atOnceBytesMax) {
       for (const body of bodiesOf(events, allowsFragments)) this.#output.send(head, body);
       return undefined;
@@ -63,7 +60,7 @@ export class WatchOutput {
       await nextIteration();
       if (this.#call.isOver) return;
       const piece = pieces.shift()!;
-      this.#call.hold(-bytesOf(piece));
+      this.#call.hold(-bytesOfEvents(piece));
       const [body, isLast] = [{ events: piece.map(eventOf) }, pieces.length === 0];
       if (allowsFragments || isLast) this.#output.send({ ...head, ...body, fragment: !isLast });
       else this.#output.addPiece(body);
