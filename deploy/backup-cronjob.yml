@@ -60,7 +60,8 @@ spec:
           containers:
             - name: backup
               image: registry.example/quorate:0.5.0
-              args: [snapshot, save, /backups, --keep, "14", --timeout, "300", --cluster, /etc/quorate/client/cluster.json]
+              args:
+                [snapshot, save, /backups, --keep, "14", --timeout, "300", --cluster, /etc/quorate/client/cluster.json]
               resources:
                 requests: { cpu: 100m, memory: 256Mi }
               securityContext:

@@ -1,20 +1,10 @@
-import type { NodeId } from "../../../model/index.ts";
-import type { Repair } from "../../consensus/raft/index.ts";
 import { InodesExhaustedError } from "../../host/files/disk-usage.ts";
 import type { HostEvent } from "../../host/index.ts";
 import { repairText } from "./repair-text.ts";
-
-/** An event of the repair of a replica's disk. */
-export type RepairEvent =
-  /** A read or the scan has met damage. The replica starts again within its process. */
-  | { readonly kind: "restarts for repair"; readonly finding: string }
-  /** The replica repairs its disk, or with null, has done so. */
-  | { readonly kind: "repairing"; readonly repair: Repair | null }
-  /** A follower of this leader has lost entries that it had acknowledged. */
-  | { readonly kind: "entries lost"; readonly peer: NodeId };
+import type { ReplicaEvent } from "./replica-event.ts";
 
 export type DiskEvent =
-  | RepairEvent
+  | Extract<ReplicaEvent, { kind: "restarts for repair" | "repairing" | "entries lost" }>
   | Extract<HostEvent, { kind: "torn tail cut" | "disk damaged" | "disk stuck" | "space low" | "space back" }>;
 
 const sourceTexts = {

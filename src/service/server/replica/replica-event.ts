@@ -1,9 +1,8 @@
 import type { NodeId } from "../../../model/index.ts";
-import type { RepairEvent } from "./disk-events.ts";
+import type { Repair } from "../../consensus/raft/index.ts";
 
 /** An event for operators from the replica itself. */
 export type ReplicaEvent =
-  | RepairEvent
   /** A line of the log about an election, a peer, a change or a request. Its words may change with a release. */
   | { readonly kind: "notice"; readonly level: "info" | "warn" | "error"; readonly text: string }
   | { readonly kind: "client refused"; readonly error: Error }
@@ -15,6 +14,12 @@ export type ReplicaEvent =
   | { readonly kind: "quota exceeds memory"; readonly message: string }
   /** Access control is enabled, but any process can pose as a replica. Reported once after each start. */
   | { readonly kind: "access control without tls" }
+  /** A read or the scan has met damage. The replica starts again within its process. */
+  | { readonly kind: "restarts for repair"; readonly finding: string }
+  /** The replica repairs its disk, or with null, has done so. */
+  | { readonly kind: "repairing"; readonly repair: Repair | null }
+  /** A follower of this leader has lost entries that it had acknowledged. */
+  | { readonly kind: "entries lost"; readonly peer: NodeId }
   /** ALARM: another replica has a different state after the same entries. */
   | { readonly kind: "diverged"; readonly index: number; readonly peer: NodeId };
 

@@ -1,6 +1,8 @@
 import { expect, it } from "vitest";
+import { plainBytes } from "../../replication/plain-bytes.ts";
 import type { EtcdQuery } from "../etcd/etcd-types.ts";
 import { HostedStore } from "../test-support/hosted-store.ts";
+import { resultBytes } from "./shared-changes.ts";
 
 const base = {
   dialect: "etcd",
@@ -43,4 +45,9 @@ it.each([
   for (const each of [store, fresh]) each.apply(command);
   expect(eventsOf()).not.toEqual(before);
   expect(store.query(base)).toEqual(fresh.query(base));
+});
+
+it("a result whose events are measured once has the same size as any plain data", () => {
+  const result = filled().query(base);
+  for (const each of [result, { ...result, skip: 1 }]) expect(resultBytes(each as never)).toBe(plainBytes(each));
 });
