@@ -53,7 +53,7 @@ export const isFast = (test) => !test.endsWith(".slow.test.ts") && projectOf(tes
 
 /** These need Wine, etcd, Kubernetes, Prometheus, systemd, or several versions of Node and of package managers. */
 export const needsLargeTools = (test) =>
-  /^test\/(deploy\/(?!workflows)|windows\/|e2e\/etcd\/(differential|real-etcd)\.|repository\/(installing|campaign-examples)\.)/.test(
+  /^test\/(deploy\/(?!workflows|runbook)|windows\/|e2e\/etcd\/(differential|real-etcd)\.|repository\/(installing|campaign-examples)\.)/.test(
     test,
   );
 

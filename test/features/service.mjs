@@ -228,11 +228,11 @@ export const service = {
     works: [
       "test/e2e/cli/options.slow.test.ts: quorate certs",
       "test/e2e/service/renew-certificates.test.ts",
-      "test/e2e/cli/certs.test.ts: only the named certificates",
+      "test/e2e/cli/certs.slow.test.ts",
       ...transcript("certs"),
     ],
     refuses: [
-      "test/e2e/cli/certs.test.ts: another cluster is refused",
+      "test/e2e/cli/certs.slow.test.ts: another cluster is refused",
       "src/service/host/tls/security.test.ts: expired certificates are refused",
       "test/e2e/service/client-certificates.test.ts: from another CA is refused",
     ],
@@ -252,8 +252,8 @@ export const service = {
     refuses: ["test/e2e/cli/start-refusals.test.ts", "test/e2e/cli/cluster.test.ts"],
   },
   "quorate setup and the runbook": {
-    works: ["test/e2e/cli/setup.test.ts: writes a complete folder", "test/deploy/runbook.slow.test.ts"],
-    refuses: "test/e2e/cli/setup.test.ts: before it writes anything",
+    works: ["test/e2e/cli/setup.slow.test.ts", "test/deploy/runbook.slow.test.ts"],
+    refuses: "test/e2e/cli/setup.slow.test.ts: before it writes anything",
   },
   "the log of a replica": {
     works: "test/e2e/service/log.slow.test.ts",
@@ -333,11 +333,14 @@ export const service = {
     ),
   },
   "scheduled backups": {
-    works: "test/e2e/service/scheduled-backups.test.ts: --keep deletes only",
-    refuses: "test/e2e/service/scheduled-backups.test.ts: but no other file",
+    works: "test/e2e/service/scheduled-backups.slow.test.ts",
+    refuses: "test/e2e/service/scheduled-backups.slow.test.ts: but no other file",
   },
   "a kill, or a power loss": {
-    works: "test/e2e/damage/kill.slow.test.ts: two replicas of three elect a leader",
+    works: [
+      "test/e2e/damage/kill.slow.test.ts: two replicas of three elect a leader",
+      "test/programs/store/kills.slow.test.ts: if only processes were killed",
+    ],
     refuses: "test/e2e/damage/kill.slow.test.ts: an unreadable last write makes the vote doubtful",
   },
   "quorate snapshot": {

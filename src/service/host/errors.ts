@@ -10,6 +10,8 @@ export class StorageFailedError extends Error {
 export class DiskFullError extends Error {
   readonly code: string = "DISK_FULL";
   override readonly name: string = "DiskFullError";
+  /** The disk has free blocks, but can't hold another file. */
+  declare readonly lacksInodes?: true;
 }
 
 /** Synced bytes are damaged or missing. A replica that can't repair them from other replicas ends with this error. */

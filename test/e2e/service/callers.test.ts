@@ -20,9 +20,9 @@ const watchHandlers = () => {
   return (kind: string) => handle.mock.calls.filter(([, request]) => request.kind === kind).map(([from]) => from);
 };
 
-/** The callers of these connections, each once, in the order of their first request. */
+/** The callers of these connections without their addresses, each once, in the order of their first request. */
 const callersOf = (connections: readonly { readonly caller: Caller }[]): Caller[] => [
-  ...new Map(connections.map(({ caller }) => [JSON.stringify(caller), caller])).values(),
+  ...new Map(connections.map(({ caller: { address, ...caller } }) => [JSON.stringify(caller), caller])).values(),
 ];
 
 const clientNamed = (client: string, frontEnd: Caller["frontEnd"]): Caller => ({

@@ -112,7 +112,8 @@ const weaknessOf = (leader: NodeId | null, replicas: readonly Row[]): string | n
       ? []
       : [`${missing.length} of ${replicas.length} replicas unreachable: ${missing.join(", ")}.`]),
     ...full.map(
-      (id) => `The disk of replica ${id} is nearly full${behind.includes(id) ? ", and can't follow the leader" : ""}.`,
+      (id) =>
+        `The disk of replica ${id} is nearly full or out of inodes${behind.includes(id) ? ", and can't follow the leader" : ""}.`,
     ),
     ...behind.flatMap((id) => (full.includes(id) ? [] : `Replica ${id} has no disk space for the leader's snapshot.`)),
     ...(refuses ? ["The leader rejects writes: it or a majority lacks disk space."] : []),

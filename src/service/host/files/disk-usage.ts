@@ -1,10 +1,6 @@
 import { existsSync, statfsSync } from "node:fs";
 import { statfs } from "node:fs/promises";
 import { dirname } from "node:path";
-import { DiskFullError } from "../errors.ts";
-
-/** The disk has free blocks, but can't hold another file. */
-export class InodesExhaustedError extends DiskFullError {}
 
 /** Whether the disk of a file, which need not exist, has free blocks but no free inodes. */
 export const lacksInodes = (path: string): boolean => {

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { descriptorRemedy, lacksDescriptors } from "../descriptors.ts";
 import { DiskFullError, StorageFailedError } from "../errors.ts";
-import { InodesExhaustedError, lacksInodes } from "./disk-usage.ts";
+import { lacksInodes } from "./disk-usage.ts";
 import { closeNow, lacksSpares, openNow, openReader, readOnce, refillSpares } from "./file-descriptors.ts";
 import type { Files, LogFile } from "./files.ts";
 
@@ -27,11 +27,10 @@ const remedyOf = (code: string): string => {
 export const storageError = (doing: string, path: string, cause: unknown): Error => {
   if (cause instanceof DiskFullError || cause instanceof StorageFailedError) return cause;
   const { code = "", message = String(cause) } = cause as { readonly code?: string; readonly message?: string };
-  if (code === "ENOSPC" && lacksInodes(path))
-    return new InodesExhaustedError(
-      `cannot ${doing} ${path}: no inodes left (${code}). No acknowledged write is lost. Remove other files from the volume, and check it with \`df -i\`.`,
-      { cause },
-    );
+  if (code === "ENOSPC" && lacksInodes(path)) {
+    const text = `cannot ${doing} ${path}: no inodes left (${code}). No acknowledged write is lost. Remove other files from the volume, and check it with \`df -i\`.`;
+    return Object.assign(new DiskFullError(text, { cause }), { lacksInodes: true });
+  }
   if (spaceCodes.has(code))
     return new DiskFullError(
       `cannot ${doing} ${path}: no space left (${code}). No acknowledged write is lost. Free some space.`,

@@ -1,4 +1,4 @@
-import { InodesExhaustedError } from "../../host/files/disk-usage.ts";
+import { DiskFullError } from "../../host/errors.ts";
 import type { HostEvent } from "../../host/index.ts";
 import { repairText } from "./repair-text.ts";
 import type { ReplicaEvent } from "./replica-event.ts";
@@ -15,7 +15,7 @@ const sourceTexts = {
 } as const;
 
 const spaceLowText = (cause: Error): string =>
-  cause instanceof InodesExhaustedError
+  cause instanceof DiskFullError && cause.lacksInodes === true
     ? "the disk has no free inodes. This replica runs on its reserve. If no majority has space, writes are rejected"
     : "the disk is nearly full. This replica runs on its reserve. If no majority has space, writes are rejected: delete keys and compact, or free the disk";
 
