@@ -279,7 +279,10 @@ export const service = {
       "test/e2e/service/restore.slow.test.ts: recover ends a lock",
       ...transcript("recover"),
     ],
-    refuses: "test/e2e/service/founding.test.ts: replicas that lost their disks stop",
+    refuses: [
+      "test/e2e/service/founding.test.ts: replicas that lost their disks stop",
+      "test/e2e/service/member-replace.slow.test.ts: a recovery is refused",
+    ],
   },
   "PBFT clusters": {
     works: ["test/e2e/service/pbft-adapter.test.ts", "test/e2e/processes/pbft.slow.test.ts"],

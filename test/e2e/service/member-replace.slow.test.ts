@@ -5,6 +5,7 @@ import { issueCertificates } from "../../../src/service/host/index.ts";
 import { freePorts, readReplicaConfiguration } from "../../../src/service/server/index.ts";
 import { addressText, readClusterFile } from "../../../src/service/wire/index.ts";
 import { quorateHere } from "../cli/command.ts";
+import { contentOf } from "../cli/folder-content.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
 const member = ({ cluster }: LocalReplicas, line: string) =>
@@ -53,6 +54,18 @@ it("a wrong id or address is refused, and changes nothing", async () => {
   expect((await member(local, "list")).stdout).toBe(
     `0\tvoter\t${peer0}\t${client0}\n1\tvoter\t${peer1}\t${client1}\n2\tvoter\t${peer2}\t${client2}\tunreachable\n`,
   );
+});
+
+it("a recovery is refused while the other replicas have a leader, and changes nothing", async () => {
+  await using local = await start();
+  await local.stopOne(2);
+  const { directory } = readReplicaConfiguration(local.cluster.replicaFiles.get(2)!);
+  const before = contentOf(directory);
+  expect(await quorateHere(["recover", "--config", local.cluster.replicaFiles.get(2)!])).toMatchObject({
+    status: 64,
+    stderr: expect.stringContaining("still has a leader, replica 0"),
+  });
+  expect(contentOf(directory)).toEqual(before);
 });
 
 it("a replacement at the old addresses keeps the old voter until it has caught up, and can be repeated", async () => {

@@ -1,6 +1,6 @@
 import type { Connector, ReplicaLink } from "../../../service/client/connection/replica-link.ts";
 import type { Address } from "../../../service/host/index.ts";
-import type { OperatorRequest } from "../../../service/wire/client-protocol.ts";
+import type { OperatorAnswer, OperatorRequest } from "../../../service/wire/client-protocol.ts";
 
 const timeoutMs = 3_000;
 
@@ -14,21 +14,23 @@ export const askReplica = async (
   address: Address,
   request: OperatorRequest,
   deadline?: AbortSignal,
-): Promise<void> => {
+): Promise<OperatorAnswer> => {
   deadline?.throwIfAborted();
   const ended = new AbortController();
   let link: ReplicaLink | undefined;
   let late: NodeJS.Timeout | undefined;
   try {
-    await new Promise<void>((resolve, reject) => {
+    const answer = await new Promise<OperatorAnswer>((resolve, reject) => {
       late = setTimeout(() => reject(new Error("no answer in time")), timeoutMs);
       deadline?.addEventListener("abort", () => reject(deadline.reason), { signal: ended.signal });
-      const events = { onOpen: () => link!.send(request), onMessage: () => resolve(), onEnd: reject };
+      const onMessage = (message: unknown): void => resolve(message as OperatorAnswer);
+      const events = { onOpen: () => link!.send(request), onMessage, onEnd: reject };
       connector({ member, address, signal: ended.signal, timeoutMs }, events).then((opened) => {
         link = opened;
       }, reject);
     });
     link!.close();
+    return answer;
   } catch (error) {
     link?.destroy();
     throw error;

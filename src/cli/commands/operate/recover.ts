@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Command } from "commander";
+import { socketConnector } from "../../../service/client/connection/socket-connector.ts";
 import { returnFilesToOwner } from "../../../service/host/directory/directory-owner.ts";
-import { ReplicaServer, readReplicaConfiguration } from "../../../service/server/index.ts";
+import { type ReplicaConfiguration, ReplicaServer, readReplicaConfiguration } from "../../../service/server/index.ts";
 import { markRestored } from "../../../service/server/replica/mark-restored.ts";
 import { CliError, usage } from "../../../tools/errors/cli-error.ts";
 import { exitUnavailable } from "../../../tools/errors/exit-code.ts";
@@ -9,6 +10,7 @@ import { exitCodes } from "../../options/cluster-options.ts";
 import type { Finish } from "../../options/common-options.ts";
 import { type FloorFlags, floorWarnings, restoreAfter, revisionOption, warnOf } from "../../options/restore-floor.ts";
 import { print, printJson } from "../../terminal/terminal.ts";
+import { askReplica } from "./ask-replica.ts";
 import { loadService } from "./load-machine.ts";
 
 /** Options of `quorate recover`. */
@@ -34,6 +36,20 @@ const awaitAlone = async (server: ReplicaServer, member: number, failed: () => E
   throw new CliError(exitUnavailable, `replica ${member} did not become leader within ${leadMsMax / 1_000} s`);
 };
 
+/** @throws CliError if another replica leads. Recovery would then split a working cluster in two. */
+const checkNoLeader = async ({ cluster, member, members, security }: ReplicaConfiguration): Promise<void> => {
+  const connector = await socketConnector(security, cluster);
+  const others = members.filter(({ id }) => id !== member);
+  const answers = await Promise.all(
+    others.map(({ id, client }) => askReplica(connector, id, client, { kind: "status", id: 1 }).catch(() => null)),
+  );
+  for (const answer of answers)
+    if (answer?.kind === "report" && answer.report.leader !== null && answer.report.leader !== member)
+      throw usage(
+        `cluster ${cluster} still has a leader, replica ${answer.report.leader}, so it needs no recovery: start this replica, or replace it with \`quorate member replace\`. To recover anyway, first stop all replicas`,
+      );
+};
+
 /** `quorate recover`: makes the survivor of a lost majority the only member. */
 export const recover = async (flags: RecoverFlags): Promise<number> => {
   const { config, json = false } = flags;
@@ -43,6 +59,7 @@ export const recover = async (flags: RecoverFlags): Promise<number> => {
     throw usage(
       "a cluster on PBFT cannot continue with one replica, which may lie: recover is only offered for clusters on Raft",
     );
+  await checkNoLeader(configuration);
   const service = await loadService(configuration);
   // This runs last, after the server has closed, and also after a failure.
   using _owner = { [Symbol.dispose]: () => returnFilesToOwner(configuration.directory) };

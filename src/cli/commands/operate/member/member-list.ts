@@ -15,7 +15,7 @@ export interface Member {
 }
 
 /** Resolves if replica `id` answers at a client address. */
-export type Probe = (id: number, client: Address) => Promise<void>;
+export type Probe = (id: number, client: Address) => Promise<unknown>;
 
 /** A replica may know itself only by the address that it listens on. */
 const reachable = (addresses: readonly (string | undefined)[]): string | null =>
