@@ -21,6 +21,8 @@ import { outputBytesMax, stalledTicksMax, tickMs } from "./limits.ts";
 import type { Http2Stream } from "./stream.ts";
 import type { StreamHandler } from "./stream-table.ts";
 
+const realSetTimeout = setTimeout;
+
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval"] }));
 afterEach(() => void vi.useRealTimers());
 
@@ -160,10 +162,18 @@ it("stops reading from a client that does not read, and closes its socket", asyn
 });
 
 it("ends a connection after its last response in a planned stop, and leaves no timer", async () => {
+  // Test files share a process, so code that an earlier file has started may set a timer meanwhile.
+  const fakeSetTimeout = setTimeout;
+  using _ownTimers = vi
+    .spyOn(globalThis, "setTimeout")
+    .mockImplementation((action, ms, ...rest) =>
+      (new Error("caller").stack!.includes("http2-server.ts") ? fakeSetTimeout : realSetTimeout)(action, ms, ...rest),
+    );
   const { server, connect } = serving();
   const streams: Http2Stream[] = [];
   const { client, socket, output } = connect((stream) => streams.push(stream), greeting, request(1));
   await iterations();
+  expect(vi.getTimerCount()).toBe(2);
   server.goAway();
   client.write(ping("stopping", 1));
   await iterations();
