@@ -21,7 +21,16 @@ import { outputBytesMax, stalledTicksMax, tickMs } from "./limits.ts";
 import type { Http2Stream } from "./stream.ts";
 import type { StreamHandler } from "./stream-table.ts";
 
-const realSetTimeout = setTimeout;
+const realTimers = { setTimeout, setInterval };
+
+/** Test files share a process, so code that an earlier file has started may set a timer during a test. */
+const fakeOnlyForServer = (name: keyof typeof realTimers) => {
+  const fake = globalThis[name];
+  return vi.spyOn(globalThis, name).mockImplementation(((...args: Parameters<typeof setTimeout>) => {
+    const set = new Error("caller").stack!.includes("http2-server.ts") ? fake : realTimers[name];
+    return (set as typeof setTimeout)(...args);
+  }) as never);
+};
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval"] }));
 afterEach(() => void vi.useRealTimers());
@@ -162,13 +171,8 @@ it("stops reading from a client that does not read, and closes its socket", asyn
 });
 
 it("ends a connection after its last response in a planned stop, and leaves no timer", async () => {
-  // Test files share a process, so code that an earlier file has started may set a timer meanwhile.
-  const fakeSetTimeout = setTimeout;
-  using _ownTimers = vi
-    .spyOn(globalThis, "setTimeout")
-    .mockImplementation((action, ms, ...rest) =>
-      (new Error("caller").stack!.includes("http2-server.ts") ? fakeSetTimeout : realSetTimeout)(action, ms, ...rest),
-    );
+  using _timeouts = fakeOnlyForServer("setTimeout");
+  using _intervals = fakeOnlyForServer("setInterval");
   const { server, connect } = serving();
   const streams: Http2Stream[] = [];
   const { client, socket, output } = connect((stream) => streams.push(stream), greeting, request(1));
