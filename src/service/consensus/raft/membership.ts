@@ -14,7 +14,7 @@ import { append, configurationIndex, configurationOfServer, lastLogIndex } from 
 import { trackMembers } from "./progress.ts";
 import type { Settings } from "./raft-options.ts";
 import type { ConfigurationAt, Leading, OpenChange, RaftIO, RaftState } from "./raft-state.ts";
-import { beginRound, confirmReads } from "./read-index.ts";
+import { beginRound, confirmReads, roundOf } from "./read-index.ts";
 import type { LogIndex, Refusal, RequestId } from "./replicated-log.ts";
 import { becomeFollower } from "./roles.ts";
 
@@ -37,9 +37,6 @@ const admitLearners = (
   before: Configuration,
   newcomers: readonly NodeId[],
 ): void => appendConfiguration(s, io, settings, configurationOf(before.voters, [...before.learners, ...newcomers]));
-
-const roundOf = (io: RaftIO, leading: Leading, node: NodeId): number =>
-  node === io.self ? leading.round : (leading.progress[node]?.roundAcknowledged ?? 0);
 
 /**
  * The next configuration on the way to `after`. A sole voter first adds one other voter, so that it is part of every

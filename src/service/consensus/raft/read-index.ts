@@ -81,13 +81,15 @@ const extendLease = (settings: Settings, leading: Leading, confirmed: number): v
     leading.leaseUntil = Math.max(leading.leaseUntil, roundStarts.shift()!.at + lastsMs);
 };
 
+/** The latest round that a server has answered. The leader itself answers each round at once. */
+export const roundOf = (io: RaftIO, leading: Leading, node: NodeId): number =>
+  node === io.self ? leading.round : (leading.progress[node]?.roundAcknowledged ?? 0);
+
 /** A quorum has answered a round, so this server was the leader when the round started. */
 export const confirmReads = (s: RaftState, io: RaftIO, settings: Settings): void => {
   const { leading } = s;
   if (leading === null || (leading.batches.length === 0 && settings.lease === null)) return;
-  const confirmed = settings.rules.heldByQuorum(configurationOfServer(s), (node) =>
-    node === io.self ? leading.round : (leading.progress[node]?.roundAcknowledged ?? 0),
-  );
+  const confirmed = settings.rules.heldByQuorum(configurationOfServer(s), (node) => roundOf(io, leading, node));
   extendLease(settings, leading, confirmed);
   const { batches } = leading;
   let count = 0;
