@@ -1,4 +1,5 @@
 import { oldPage, separateGets, separatePuts, sharedPuts, uncached } from "./calls.ts";
+import { footprint } from "./footprint.ts";
 import type { Row } from "./row.ts";
 import { large, memory, start } from "./stores.ts";
 import { watches } from "./watches.ts";
@@ -8,6 +9,7 @@ const rows: ReadonlyMap<string, Row> = new Map([
   ["shared-puts", sharedPuts],
   ["separate-gets", separateGets],
   ["uncached", uncached],
+  ["footprint", footprint],
   ["memory", memory],
   ["start", start],
   ["old-page", oldPage],
