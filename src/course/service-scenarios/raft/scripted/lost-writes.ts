@@ -134,4 +134,21 @@ export const lostWrites: readonly Situation[] = [
       then s2 trusts its log
     `,
   },
+  {
+    name: "sole-voter-grows",
+    title: "A sole voter adds one voter first, so the others can't go on without it before that change is safe",
+    like: "a rule of this implementation",
+    servers: 3,
+    options: { ...options, voters: [0], learners: [1, 2], keepsMajority: true },
+    play: `
+      (s1 starts an election; settle)
+      s1 starts the change voters s2 s3
+      (deliver to s2 s3; deliver from s2 s3 to s1)
+      then s1 has members s1 s2, before s1, learners s3
+      (the disks of s1 stall; settle; s1 crashes; disconnect s1)
+      # With all three as voters, s2 and s3 would now elect a leader, and s1 could return as the sole voter.
+      (s2 suspects its leader; s3 suspects its leader; s2 starts an election; settle)
+      then s2 is a pre-candidate in term 1
+    `,
+  },
 ];
