@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { returnFilesToOwner } from "../../../service/host/directory/directory-owner.ts";
+import { keepingOwner } from "../../../service/host/directory/directory-owner.ts";
 import { readReplicaConfiguration } from "../../../service/server/index.ts";
 import { markRestored } from "../../../service/server/replica/mark-restored.ts";
 import { usage } from "../../../tools/errors/cli-error.ts";
@@ -21,7 +21,7 @@ const markRestoredReplicas = async (flags: MarkRestoredFlags): Promise<number> =
   for (const configuration of replicaFilesOf(flags).map((file) => readReplicaConfiguration(file))) {
     if (configuration.pbft !== undefined)
       throw usage("a cluster on PBFT has no leases, tokens or watches: start its replicas without this step");
-    using _owner = { [Symbol.dispose]: () => returnFilesToOwner(configuration.directory) };
+    using _owner = keepingOwner(configuration.directory);
     const { floor } = await markRestored(configuration, (after) => restoreAfter(after, flags), { acceptsLoss: false });
     warnings.push(...floorWarnings(floor, flags, configuration.etcd !== undefined));
     replicas.push({ member: configuration.member, revision: floor });

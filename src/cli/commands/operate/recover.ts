@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Command } from "commander";
 import { socketConnector } from "../../../service/client/connection/socket-connector.ts";
-import { returnFilesToOwner } from "../../../service/host/directory/directory-owner.ts";
+import { keepingOwner } from "../../../service/host/directory/directory-owner.ts";
 import { type ReplicaConfiguration, ReplicaServer, readReplicaConfiguration } from "../../../service/server/index.ts";
 import { markRestored } from "../../../service/server/replica/mark-restored.ts";
 import { CliError, usage } from "../../../tools/errors/cli-error.ts";
@@ -62,7 +62,7 @@ export const recover = async (flags: RecoverFlags): Promise<number> => {
   await checkNoLeader(configuration);
   const service = await loadService(configuration);
   // This runs last, after the server has closed, and also after a failure.
-  using _owner = { [Symbol.dispose]: () => returnFilesToOwner(configuration.directory) };
+  using _owner = keepingOwner(configuration.directory);
   const { floor } = await markRestored(configuration, (after) => restoreAfter(after, flags), { acceptsLoss: true });
   warnOf(floorWarnings(floor, flags, configuration.etcd !== undefined));
   let failure: Error | null = null;

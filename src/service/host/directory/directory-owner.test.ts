@@ -2,7 +2,7 @@ import { lchownSync, lstatSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, wri
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { returnFilesToOwner } from "./directory-owner.ts";
+import { keepingOwner } from "./directory-owner.ts";
 
 it("root gives the replica's files back to the owner of the log, and no other file", () => {
   const directory = mkdtempSync(join(tmpdir(), "quorate-test-"));
@@ -15,7 +15,7 @@ it("root gives the replica's files back to the owner of the log, and no other fi
   for (const name of [...own, ...foreign]) writeFileSync(join(directory, name), "");
   symlinkSync(join(directory, "other"), join(directory, "reserve"), "junction");
   if (owner !== self) lchownSync(join(directory, "log"), owner, owner);
-  returnFilesToOwner(directory);
+  keepingOwner(directory)[Symbol.dispose]();
   const ownersOf = (names: readonly string[]) => new Set(names.map((name) => lstatSync(join(directory, name)).uid));
   expect(ownersOf([...own, "files"])).toEqual(new Set([owner]));
   expect(ownersOf([...foreign, "other", "."])).toEqual(new Set([self]));

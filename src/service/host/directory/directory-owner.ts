@@ -5,11 +5,7 @@ import { superblockNames } from "../repair/superblock-format.ts";
 
 const folderNames: readonly string[] = ["log", "files", "reserve"];
 
-/**
- * If this process runs as root in the data directory of another user, gives that user the replica's files that belong
- * to root. The replica could not open them otherwise.
- */
-export const returnFilesToOwner = (directory: string): void => {
+const returnFilesToOwner = (directory: string): void => {
   if (process.geteuid?.() !== 0) return;
   // The directory itself may be a mount point of root's, but the replica has created the log's folder.
   const owner = [join(directory, "log"), directory]
@@ -24,3 +20,11 @@ export const returnFilesToOwner = (directory: string): void => {
   };
   for (const name of [...folderNames, ...smallFileNames, ...superblockNames]) giveBack(join(directory, name));
 };
+
+/**
+ * For a command that may run as root in the data directories of another user. At its end, that user gets the replicas'
+ * files that belong to root. The replicas could not open them otherwise.
+ */
+export const keepingOwner = (...directories: readonly string[]): Disposable => ({
+  [Symbol.dispose]: () => directories.forEach(returnFilesToOwner),
+});

@@ -3,6 +3,7 @@ import { statSync } from "node:fs";
 import { listed } from "../../../../model/text/lists.ts";
 import { byteSize } from "../../../../model/text/numbers.ts";
 import type { VerifiedSnapshot } from "../../../../service/client/backup/snapshot-reader.ts";
+import { keepingOwner } from "../../../../service/host/directory/directory-owner.ts";
 import type { Restore } from "../../../../service/replication/index.ts";
 import type { StateSize } from "../../../../service/replication/state-machine.ts";
 import {
@@ -85,6 +86,7 @@ const restoreAll = async (
   flags: RestoreFlags,
   id: string,
 ): Promise<{ readonly verified: VerifiedSnapshot; readonly revision: number }> => {
+  using _owner = keepingOwner(...configurations.map(({ directory }) => directory));
   const directories: RestoredDirectory[] = [];
   let verified: VerifiedSnapshot | undefined;
   let revision = 0;
