@@ -3,6 +3,7 @@ import { majorityOf, type NodeId } from "../../../model/index.ts";
 import { byteSize, counted } from "../../../model/text/numbers.ts";
 import { leaderIn, ServiceConnection } from "../../../service/client/index.ts";
 import { readLocalCluster, waitingText } from "../../../service/server/index.ts";
+import { listed } from "../../../service/server/log/phrases.ts";
 import { repairText } from "../../../service/server/replica/repair-text.ts";
 import { addressText, type ReplicaReport, readClusterFile } from "../../../service/wire/index.ts";
 import { exitUnavailable, exitViolated } from "../../../tools/errors/exit-code.ts";
@@ -199,7 +200,7 @@ const versionText = (replicas: readonly Row[]): string | null => {
   for (const { id, pid, version } of replicas)
     if (pid !== null) idsOf.set(version ?? "0.1.0", [...(idsOf.get(version ?? "0.1.0") ?? []), id]);
   const parts = [...idsOf].map(([version, ids]) =>
-    idsOf.size === 1 ? version : `${version} (${ids.length === 1 ? "replica" : "replicas"} ${ids.join(", ")})`,
+    idsOf.size === 1 ? version : `${version} (${listed("replica", ids)})`,
   );
   return parts.length === 0 ? null : `version ${parts.join(", ")}`;
 };

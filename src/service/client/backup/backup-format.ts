@@ -83,7 +83,9 @@ const parsed = (line: string): { readonly [name: string]: unknown } | null => {
 export const readHeader = (line: string, file: string): BackupHeader => {
   const header = parsed(line) as Partial<BackupHeader> | null;
   if (header?.format !== formatName)
-    throw new BackupError(`${file} is not a backup: \`quorate kv export\` creates one`);
+    throw new BackupError(
+      `${file} is not a backup that \`quorate kv export\` has created. For a snapshot, use \`quorate snapshot restore\``,
+    );
   if (header.version !== formatVersion)
     throw new BackupError(`${file} is a backup of version ${header.version}: use the quorate version that created it`);
   return header as BackupHeader;

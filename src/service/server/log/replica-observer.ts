@@ -37,7 +37,10 @@ export class ReplicaObserver {
     const program = `quorate ${packageVersion}, Node ${process.versions.node}, process ${process.pid}`;
     this.log.record("info", `starting: ${program}, cluster ${cluster}, data in ${directory}`);
     if (restore !== null)
-      this.log.record("info", `its data comes from a restore or recovery, which sets the revision to ${restore.floor}`);
+      this.log.record(
+        "info",
+        `its data comes from a restore or recovery, which raises the revision to at least ${restore.floor}`,
+      );
   }
 
   onStarted(incarnation: number): void {

@@ -29,7 +29,8 @@ const noEvents = { events: [] } as const;
 
 /** The same as `plainBytes`, but events that several results share are measured once. */
 export const resultBytes = (result: AnyResult): number => {
-  if (result.kind !== "changes") return plainBytes(result);
+  // Most watches of separate keys get one event at most, which is quicker to measure than to remember.
+  if (result.kind !== "changes" || result.events.length <= 1) return plainBytes(result);
   const { events } = result;
   if (!eventBytes.has(events)) eventBytes.set(events, plainBytes(events) - plainBytes(noEvents.events));
   return eventBytes.get(events)! + plainBytes({ ...result, ...noEvents });

@@ -1,5 +1,7 @@
 import { leaderIn, type ServiceConnection } from "../../../../service/client/index.ts";
 import type { Address } from "../../../../service/host/index.ts";
+import { isWildcard } from "../../../../service/server/config/etcd-configuration.ts";
+import { addressOf } from "../../../../service/wire/configuration-fields.ts";
 import { addressText, type ReplicaReport } from "../../../../service/wire/index.ts";
 import { usage } from "../../../../tools/errors/cli-error.ts";
 
@@ -19,7 +21,9 @@ export type Probe = (id: number, client: Address) => Promise<unknown>;
 
 /** A replica may know itself only by the address that it listens on. */
 const reachable = (addresses: readonly (string | undefined)[]): string | null =>
-  addresses.find((one) => one !== undefined && !/^(0\.0\.0\.0|\[::\]):/.test(one)) ?? addresses.find(Boolean) ?? null;
+  addresses.find((one) => one !== undefined && !isWildcard(addressOf(one)?.host ?? "")) ??
+  addresses.find(Boolean) ??
+  null;
 
 /** The members as the leader knows them, or another replica if there is no leader. */
 export const membersOf = async (connection: Connection, probe: Probe): Promise<readonly Member[]> => {

@@ -16,6 +16,7 @@ import type {
 } from "../../requests/request-handler.ts";
 import type { WriteBudget } from "../admission/write-budget.ts";
 import { type ClientLimits, slowBytes } from "../client-limits.ts";
+import { isDisconnect } from "../disconnect.ts";
 import { BudgetedWrites } from "./budgeted-writes.ts";
 
 const helloBytesMax = 1_024;
@@ -24,11 +25,6 @@ const helloBytesMax = 1_024;
  * in memory.
  */
 const slowMsMax = 10 * 60 * 1_000;
-
-const isDisconnect = (error: Error): boolean =>
-  ["ECONNRESET", "EPIPE", "ETIMEDOUT", "EHOSTUNREACH", "ENETUNREACH"].includes(
-    (error as NodeJS.ErrnoException).code ?? "",
-  );
 
 /** What a replica expects of its native clients. */
 export interface NativeProtocolOptions {

@@ -9,6 +9,7 @@ import { etcdAddressesOf } from "../../../config/etcd-configuration.ts";
 import type { ReplicaConfiguration } from "../../../config/replica-configuration.ts";
 import { type ClientLimits, defaultClientLimits } from "../../client-limits.ts";
 import { ConnectionGate } from "../../connection-gate.ts";
+import { isDisconnect } from "../../disconnect.ts";
 import { detectProtocol, type HttpProtocol } from "./detect-protocol.ts";
 import { type EtcdSocketServer, openEtcdServer } from "./etcd-socket-server.ts";
 
@@ -18,10 +19,6 @@ const closeMsMax = 500;
 const acceptMsMax = 200;
 /** Idle time after which TCP probes whether the client's machine still exists. */
 const keepAliveMs = 30_000;
-
-/** Whether the client has left, or the network has failed. Other errors of a socket mean that this side has ended it. */
-const isDisconnect = ({ code, syscall }: NodeJS.ErrnoException): boolean =>
-  syscall !== undefined || /^(?:ECONNRESET|EPIPE|HPE_INVALID_EOF_STATE|ERR_STREAM_.*)$/.test(code ?? "");
 
 const reasonOf = (error: NodeJS.ErrnoException): string =>
   error.code?.startsWith("HPE_") ? `its request is not valid HTTP/1.1: ${error.message}` : handshakeFailureText(error);
