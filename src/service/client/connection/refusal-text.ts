@@ -21,7 +21,7 @@ const refusalTexts: { readonly [K in OperationRefusal | AccessRefusal]: string }
   unsupported: "a member runs an older release, or was not reached yet: upgrade all replicas, then try again",
   lags: "the replica has not caught up yet; try again later",
   "no majority":
-    "a majority of the voters would not be running afterwards, so the cluster would stop. Check the id, and see in `quorate status` which replicas are down",
+    "a majority of the voters would not be running afterwards, so the cluster would stop. Check the id, and see in `quorate status` which replicas are down or behind",
   "not elected": "another replica was elected",
   "outcome unknown": "it lost its leadership before it knew the outcome",
 };

@@ -52,6 +52,23 @@ it("a leader makes a change exactly if a majority of the new voters runs, even i
   expect(answers).toEqual(new Set(["membersChanged", "no majority"]));
 });
 
+it("a voter that answers, but stores no entries, does not count as running", () => {
+  forSeeds(1, (draw) => {
+    const cluster = clusterOf([0, 1, 2], draw);
+    const [full, healthy] = [0, 1, 2].filter((node) => node !== cluster.leader);
+    const deliver = cluster.deliver.bind(cluster);
+    // As with a full disk, the follower answers heartbeats, but takes no entries.
+    cluster.deliver = (sent) => {
+      const isCut = sent.to === full && sent.message.kind === "AppendEntries" && sent.message.entries.length > 0;
+      if (!isCut) deliver(sent);
+    };
+    cluster.request(cluster.leader, "propose", "a");
+    cluster.run();
+    expect(change(cluster, { removed: [healthy!] }).answer).toBe("no majority");
+    expect(change(cluster, { removed: [full!] }).answer).toBe("membersChanged");
+  });
+});
+
 it.each([
   [{ voters: [1, 2] }, [], ["0", "01", "012"]],
   [{ voters: [1, 2] }, [1], ["0", "02", "012"]],

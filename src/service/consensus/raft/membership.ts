@@ -117,19 +117,22 @@ export const changeMembers = (
 
 /**
  * Whether a majority of the voters after the change has answered since it became ready. Earlier answers prove nothing:
- * the operator may have stopped a replica just before the request.
+ * the operator may have stopped a replica just before the request. These voters must also have the committed entries,
+ * since a follower with a full disk answers, but stores nothing.
  */
 const keepsMajority = (s: RaftState, io: RaftIO, settings: Settings, leading: Leading, open: OpenChange): boolean => {
   const before = configurationOfServer(s);
   const after = changed(before, open.change);
   if (sameNodes(before.voters, after.voters)) return true;
-  if (open.round === undefined) {
+  if (open.proof === undefined) {
     beginRound(io, settings, leading);
-    open.round = leading.round;
+    open.proof = { round: leading.round, index: s.commitIndex };
     io.timers.catchUp.set(settings.electionTimeoutMs);
   }
-  const { round } = open;
-  return hasQuorum(after, (node) => roundOf(io, leading, node) >= round);
+  const { round, index } = open.proof;
+  const follows = (node: NodeId): boolean =>
+    roundOf(io, leading, node) >= round && leading.progress[node]!.matchIndex >= index;
+  return hasQuorum(after, (node) => node === io.self || follows(node));
 };
 
 /** Continues a change once the new voters have nearly the whole log, so that their votes don't delay commits. */
@@ -142,7 +145,7 @@ export const continueChange = (s: RaftState, io: RaftIO, settings: Settings, lea
     const progress = leading.progress[node];
     return progress !== null && progress !== undefined && (progress.matchIndex === 0 || progress.matchIndex < enough);
   };
-  if (change.round === undefined && change.waitsFor.some(lags)) return;
+  if (change.proof === undefined && change.waitsFor.some(lags)) return;
   if (settings.keepsMajority && !keepsMajority(s, io, settings, leading, change)) return;
   io.timers.catchUp.cancel();
   leading.change = { id: change.id, change: change.change, waitsFor: null };
@@ -153,9 +156,9 @@ export const continueChange = (s: RaftState, io: RaftIO, settings: Settings, lea
 export const giveUpChange = (s: RaftState, io: RaftIO): void => {
   const { leading } = s;
   if (leading === null || leading.change === null || leading.change.waitsFor === null) return;
-  const { id, round } = leading.change;
+  const { id, proof } = leading.change;
   leading.change = null;
-  io.up.refused(id, round === undefined ? "lags" : "no majority", io.self);
+  io.up.refused(id, proof === undefined ? "lags" : "no majority", io.self);
 };
 
 /** A leader that was removed from the cluster steps down. */

@@ -113,8 +113,11 @@ export interface OpenChange {
   readonly change: MembershipChange;
   /** The new voters that still have to catch up. Null once the change is in the log. */
   waitsFor: readonly NodeId[] | null;
-  /** With `keepsMajority`, once the new voters have caught up: the round that a majority of them must answer. */
-  round?: number;
+  /**
+   * With `keepsMajority`, once the new voters have caught up: the round that a majority of the voters must answer, and
+   * the index up to which these must have the log.
+   */
+  proof?: { readonly round: number; readonly index: LogIndex };
 }
 
 /** State that only a leader has. */

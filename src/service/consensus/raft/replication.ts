@@ -312,7 +312,7 @@ export const onAppendEntriesReply = (
   if (reply.round <= progress.roundAcknowledged) return;
   progress.roundAcknowledged = reply.round;
   confirmReads(s, io, settings);
-  if (s.leading?.change?.round !== undefined) continueChange(s, io, settings, leading);
+  if (s.leading?.change?.proof !== undefined) continueChange(s, io, settings, leading);
 };
 
 /** Messages of an ended session may be lost. In a new session, the leader restarts from the last known match. */
