@@ -1,5 +1,5 @@
 import { X509Certificate } from "node:crypto";
-import { readFileSync, renameSync, rmSync } from "node:fs";
+import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { readCredentials } from "../../../src/service/host/tls/credentials.ts";
@@ -119,6 +119,17 @@ describe("an existing setup", () => {
     expect(peersOf("db4")).toEqual(["0 db1:7600", "1 db2:7600", "3 [::]:7600"]);
     const own = { member: 3, voters: [], quotaBytes: 1_000, adminNames: ["db4"], etcd: { url: "https://db4:2379" } };
     expect(readReplicaConfiguration(fileOf("db4"))).toMatchObject(own);
+  });
+
+  it("gives a new replica the ports, loopback addresses and names that the operator has chosen", async () => {
+    const chosen = { admin: "127.0.0.1:7801", adminNames: ["db1", "metrics"], etcd: { address: "10.0.0.1:2479" } };
+    writeFileSync(fileOf("db1"), JSON.stringify({ ...JSON.parse(readFileSync(fileOf("db1"), "utf8")), ...chosen }));
+    await setup("add orders db4");
+    expect(JSON.parse(readFileSync(fileOf("db4"), "utf8"))).toMatchObject({
+      admin: "127.0.0.1:7801",
+      adminNames: ["db4", "metrics"],
+      etcd: { address: "[::]:2479", url: "https://db4:2479" },
+    });
   });
 
   it("lets a new replica take over the host of a lost one", async () => {

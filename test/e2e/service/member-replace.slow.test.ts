@@ -46,6 +46,7 @@ it("a wrong id or address is refused, and changes nothing", async () => {
     [`add 3 --peer ${peer} --client 127.0.0.1:77000`, "a port from 1 to 65535"],
     [`move 2 --peer ${peer0} --client ${client}`, "is an address of replica 0, which is running"],
     [`move 1 ${free}`, `replica 1 is running at ${client1}, and does not answer at ${client}`],
+    [`move 1 --peer ${peer} --client ${client1}`, "correct --peer, or stop the replica first"],
     [`move 0 --peer ${peer} --client ${alias}`, "member/1"],
   ])
     expect(await member(local, line!), line).toMatchObject({ status: 64, stderr: expect.stringContaining(cause!) });
@@ -94,4 +95,12 @@ it("a replacement at the old addresses keeps the old voter until it has caught u
   await expect.poll(async () => (await member(local, `${replace} --timeout 60`)).stderr).toBe("");
   expect(await kinds()).toBe("0 voter,1 voter,3 voter");
   expect(readClusterFile(clusterFile).members.map(({ id }) => id)).toEqual([0, 1, 3]);
+
+  // A recovery also asks the members that only the data directory knows.
+  await local.stopOne(0);
+  const own = JSON.parse(readFileSync(replicaFiles.get(0)!, "utf8"));
+  writeFileSync(replicaFiles.get(0)!, JSON.stringify({ ...own, members: own.members.slice(0, 1) }));
+  await expect.poll(async () => (await member(local, "lead 3")).status).toBe(0);
+  const recovered = await quorateHere(["recover", "--config", replicaFiles.get(0)!]);
+  expect(recovered.stderr).toContain("still has a leader, replica 3");
 });

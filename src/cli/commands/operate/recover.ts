@@ -4,6 +4,8 @@ import { socketConnector } from "../../../service/client/connection/socket-conne
 import { keepingOwner } from "../../../service/host/directory/directory-owner.ts";
 import { type ReplicaConfiguration, ReplicaServer, readReplicaConfiguration } from "../../../service/server/index.ts";
 import { markRestored } from "../../../service/server/replica/mark-restored.ts";
+import { MemberRegistry } from "../../../service/server/replica/member-registry.ts";
+import { addressOf } from "../../../service/wire/configuration-fields.ts";
 import { CliError, usage } from "../../../tools/errors/cli-error.ts";
 import { exitUnavailable } from "../../../tools/errors/exit-code.ts";
 import { exitCodes } from "../../options/cluster-options.ts";
@@ -37,11 +39,23 @@ const awaitAlone = async (server: ReplicaServer, member: number, failed: () => E
 };
 
 /** @throws CliError if another replica leads. Recovery would then split a working cluster in two. */
-const checkNoLeader = async ({ cluster, member, members, security }: ReplicaConfiguration): Promise<void> => {
+const checkNoLeader = async ({
+  cluster,
+  member,
+  members,
+  security,
+  directory,
+}: ReplicaConfiguration): Promise<void> => {
   const connector = await socketConnector(security, cluster);
-  const others = members.filter(({ id }) => id !== member);
+  // Members that have joined or moved are not in the configuration file, which may have newer addresses in turn.
+  const known = await MemberRegistry.open(member, directory, members);
+  const logged = [...known.peers.addresses.keys()].map((id) => ({ id, client: addressOf(known.clientOf(id) ?? "") }));
   const answers = await Promise.all(
-    others.map(({ id, client }) => askReplica(connector, id, client, { kind: "status", id: 1 }).catch(() => null)),
+    [...members, ...logged].map(({ id, client }) =>
+      id === member || client === undefined
+        ? null
+        : askReplica(connector, id, client, { kind: "status", id: 1 }).catch(() => null),
+    ),
   );
   for (const answer of answers)
     if (answer?.kind === "report" && answer.report.leader !== null && answer.report.leader !== member)

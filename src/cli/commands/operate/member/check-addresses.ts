@@ -40,3 +40,21 @@ export const checkAddresses = async (
       `replica ${id} is running at ${running.client}, and does not answer at ${client}: correct the id or the address, or stop the replica first`,
     );
 };
+
+/**
+ * Checks the new peer address of a member that runs. Its open connections would hide a wrong one until its next restart.
+ * The operator's machine need not reach that address, so this compares only the port with the one that it listens on.
+ *
+ * @throws CliError.
+ */
+export const checkPeerPort = async (probe: Probe, member: Member, { peer, client }: MemberAddress): Promise<void> => {
+  if (!member.responds) return;
+  const answer = await probe(member.id, addressOf(client)!).catch(() => null);
+  const own = answer?.kind === "report" ? answer.report.peers?.find(({ id }) => id === member.id) : undefined;
+  const [ownPort, oldPort, newPort] = [own?.peer, member.peer, peer].map((text) => addressOf(text ?? "")?.port);
+  // If the old port differs too, the network may translate ports.
+  if (ownPort !== undefined && oldPort === ownPort && newPort !== ownPort)
+    throw usage(
+      `replica ${member.id} is running, and its peers connect to port ${ownPort}, not ${newPort}: correct --peer, or stop the replica first`,
+    );
+};

@@ -4,7 +4,7 @@ import { type ClusterFile, setClusterMember } from "../../../../service/wire/ind
 import { CliError, usage } from "../../../../tools/errors/cli-error.ts";
 import { exitUnavailable } from "../../../../tools/errors/exit-code.ts";
 import { complain } from "../../../terminal/terminal.ts";
-import { checkAddresses } from "./check-addresses.ts";
+import { checkAddresses, checkPeerPort } from "./check-addresses.ts";
 import { type Connection, type Member, memberAt, type Probe } from "./member-list.ts";
 
 /** A cluster at the start of a command. Each change below returns the sentence that reports its success. */
@@ -42,8 +42,9 @@ export const add = async (cluster: Operated, id: number, { peer, client }: Membe
 
 export const move = async (cluster: Operated, id: number, { peer, client }: MemberAddress): Promise<string> => {
   const { connection, file, members } = cluster;
-  memberAt(members, id);
+  const member = memberAt(members, id);
   await checkAddresses(cluster.probe, members, id, { peer, client });
+  await checkPeerPort(cluster.probe, member, { peer, client });
   await connection.setAddress(id, { peer, client });
   tellClients(file, id, client);
   return `replica ${id} is now at ${peer}, for clients at ${client}; change its configuration file too`;

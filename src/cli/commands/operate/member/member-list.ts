@@ -1,6 +1,7 @@
 import { leaderIn, type ServiceConnection } from "../../../../service/client/index.ts";
 import type { Address } from "../../../../service/host/index.ts";
 import { isWildcard } from "../../../../service/server/config/etcd-configuration.ts";
+import type { OperatorAnswer } from "../../../../service/wire/client-protocol.ts";
 import { addressOf } from "../../../../service/wire/configuration-fields.ts";
 import { addressText, type ReplicaReport } from "../../../../service/wire/index.ts";
 import { usage } from "../../../../tools/errors/cli-error.ts";
@@ -17,7 +18,7 @@ export interface Member {
 }
 
 /** Resolves if replica `id` answers at a client address. */
-export type Probe = (id: number, client: Address) => Promise<unknown>;
+export type Probe = (id: number, client: Address) => Promise<OperatorAnswer>;
 
 /** A replica may know itself only by the address that it listens on. */
 const reachable = (addresses: readonly (string | undefined)[]): string | null =>

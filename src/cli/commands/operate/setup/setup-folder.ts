@@ -10,6 +10,7 @@ import { addressText, readClusterFile } from "../../../../service/wire/index.ts"
 import { readJsonFile } from "../../../../service/wire/json-file.ts";
 import { usage } from "../../../../tools/errors/cli-error.ts";
 import { manifestUrl } from "../../../../tools/package/built-files.ts";
+import type { HostFields } from "./host-fields.ts";
 import { addressAt, folderNameOf } from "./hosts.ts";
 
 /** An entry of `members` in a configuration file. */
@@ -25,10 +26,9 @@ export interface HostedMember extends MemberEntry {
 }
 
 /** The content of a configuration file. Fields that the operator has added are kept. */
-export interface ReplicaFields {
+export interface ReplicaFields extends HostFields {
   readonly member: number;
   readonly members: readonly MemberEntry[];
-  readonly etcd?: object;
   readonly [field: string]: unknown;
 }
 

@@ -1,5 +1,4 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
-import { isIP } from "node:net";
 import { basename, resolve } from "node:path";
 import { issueCertificates } from "../../../../service/host/index.ts";
 import { readCertificateFolder } from "../../../../service/host/tls/certificate-folder.ts";
@@ -9,6 +8,7 @@ import { certificatesFolder } from "../../../../service/server/local-cluster/loc
 import { memberMax } from "../../../../service/wire/configuration-fields.ts";
 import { usage } from "../../../../tools/errors/cli-error.ts";
 import { complain } from "../../../terminal/terminal.ts";
+import { defaultHostFields, movedHostFields } from "./host-fields.ts";
 import { addressAt, checkHosts, hostOf, listenHostOf } from "./hosts.ts";
 import {
   certificatesOf,
@@ -53,11 +53,11 @@ const memberOn = (host: string, id: number): HostedMember => ({
 const entriesOf = (members: readonly MemberEntry[], own: MemberEntry): readonly MemberEntry[] =>
   members.map((member) => (member.id === own.id ? own : member)).map(({ id, peer, client }) => ({ id, peer, client }));
 
-/** Issues the certificate of a new replica, and writes its folder. `shared` has the fields that all replicas share. */
+/** Issues the certificate of a new replica, and writes its folder. `fields` are its other settings. */
 const writeHost = async (
   { directory, cluster, members }: Setup,
   member: HostedMember,
-  { etcd, ...shared }: Partial<ReplicaFields>,
+  fields: Partial<ReplicaFields>,
 ): Promise<WrittenHost> => {
   const { id, host } = member;
   const listenHost = listenHostOf(host);
@@ -66,14 +66,9 @@ const writeHost = async (
   await writeHostFolder(directory, folder, {
     format: 1,
     cluster,
-    ...shared,
+    ...fields,
     member: id,
     members: entriesOf(members, memberOn(listenHost, id)),
-    admin: addressAt(listenHost, "admin"),
-    adminNames: isIP(host) === 0 ? [host] : undefined,
-    ...(etcd && {
-      etcd: { ...etcd, address: addressAt(listenHost, "etcd"), url: `https://${addressAt(host, "etcd")}` },
-    }),
     security: securityOf(`member-${id}`),
   });
   return { ...member, folder };
@@ -110,12 +105,10 @@ export const createSetup = async (
   });
   // Replicas on loopback share a machine. Elsewhere, a restore must be able to move the directory away, which fails for
   // a mount point.
-  const shared = {
-    directory: hosts.every(isLoopback) ? "data" : "/var/lib/quorate/data",
-    ...(servesEtcd && { etcd: {} }),
-  };
+  const data = hosts.every(isLoopback) ? "data" : "/var/lib/quorate/data";
   const written: WrittenHost[] = [];
-  for (const member of setup.members) written.push(await writeHost(setup, member, shared));
+  for (const member of setup.members)
+    written.push(await writeHost(setup, member, { directory: data, ...defaultHostFields(member.host, servesEtcd) }));
   const clients = await writeClientFolders(setup);
   // Written last: this file marks the folder as complete.
   await writeClusterFile(directory, setup, securityOf(`client-${operatorName}`, `${certificatesFolder}/`));
@@ -152,7 +145,9 @@ export const addHost = async (directory: string, given: string): Promise<Written
   if (model === undefined)
     throw usage(`${directory} has no folder of another member, whose settings the new replica needs: put one back`);
   const member = memberOn(host, await unusedIdOf(setup));
-  const written = await writeHost({ ...setup, members: [...others, member] }, member, { ...model, joins: true });
+  const modelHost = others.find(({ id }) => id === model.member)!.host;
+  const fields = { ...model, ...movedHostFields(model, modelHost, host), joins: true };
+  const written = await writeHost({ ...setup, members: [...others, member] }, member, fields);
   const replaced = setup.members.find((one) => one.host === host)?.id;
   return { cluster: setup.cluster, hosts: [written], clients: [], ...(replaced !== undefined && { replaced }) };
 };
