@@ -44,6 +44,16 @@ it("a replica lists the URL that 0.4.0 has logged for a member that is down", as
   await expect.poll(() => urlsAt(client)).toEqual(expected);
 });
 
+it("beside a leader of 0.4.0, a removal that would stop the cluster is still refused", async () => {
+  await using mixed = await MixedCluster.of("0.4.0", "key-value");
+  await configureEtcd(mixed.cluster, "plain");
+  await Promise.all([mixed.start(0, "current"), mixed.start(1, "released")]);
+  await mixed.json("current", "member", "lead", "1");
+  using client = new EtcdClient(etcdUrlIn(mixed.cluster));
+  const { ID } = (await client.call("MemberList", {})).members[0]!;
+  await expect(client.call("MemberRemove", { ID })).rejects.toThrow("not enough started members");
+});
+
 it.each([
   ["0.3.0", "with a warning that it has no users", true],
   ["0.4.0", "without that warning", false],

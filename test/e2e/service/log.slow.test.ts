@@ -44,10 +44,10 @@ it("the log tells of a handover, a lost majority, its return, and changes of mem
   await operator.setAddress(3, { peer: "127.0.0.1:1", client: "127.0.0.1:2" });
   await has(`set the addresses of replica 3 to "127.0.0.1:1" for peers`);
   await operator.changeMembers({ learners: [3] });
-  await has("an anonymous client asked to make replica 3 a learner: done (from HOST)");
+  await has("an unidentified client asked to make replica 3 a learner: done (from HOST)");
   await has("the members are now voters 0, 1, 2 and learner 3");
   await expect(operator.transferLeadership(3)).rejects.toThrow();
-  await has("an anonymous client asked to make replica 3 the leader: refused: ");
+  await has("an unidentified client asked to make replica 3 the leader: refused: ");
 
   const leaderOf = (): number => [...replicas.servers].find(([, server]) => server.status().role === "leader")![0];
   const first = leaderOf();
@@ -90,13 +90,13 @@ it("the log tells of access control without secrets, and a restart does not repe
   }
   const aboutAccess = (): string[] => [...new Set(lines.filter((line) => /"root"|access|login|Auth/.test(line)))];
   expect(aboutAccess()).toEqual([
-    'an anonymous client added user "root"',
-    'an anonymous client granted role "root" to user "root"',
-    "an anonymous client enabled access control",
-    "etcd call AuthEnable of an anonymous client ended with OK (from HOST)",
+    'an unidentified client added user "root"',
+    'an unidentified client granted role "root" to user "root"',
+    "an unidentified client enabled access control",
+    "etcd call AuthEnable of an unidentified client ended with OK (from HOST)",
     'login failed (etcd): wrong password for user "root" (from HOST)',
     "login failed (etcd): no such user has a password (from HOST)",
-    "refused a change of access control (delete user) by an anonymous client: no user",
+    "refused a change of access control (delete user) by an unidentified client: no user",
     'login failed (native): wrong password for user "root" (from HOST)',
   ]);
   expect(lines.join()).not.toContain("secret");
@@ -135,7 +135,7 @@ it("a stalled disk makes slow requests in every front end, but a watch and a loc
   ]);
   await Promise.all([watched, locked]);
   const kinds = lines.flatMap(
-    (line) => /^slow request: (.*) of an anonymous client took .*\(from HOST\)/.exec(line)?.[1] ?? [],
+    (line) => /^slow request: (.*) of an unidentified client took .*\(from HOST\)/.exec(line)?.[1] ?? [],
   );
   expect(kinds).toEqual(
     expect.arrayContaining([expect.stringMatching(/^native (open|command)/), "etcd Unlock", "http PUT"]),

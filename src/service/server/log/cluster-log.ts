@@ -14,6 +14,8 @@ export const tickMs = 1_000;
 const pauseMsMin = 1_000;
 /** After this many ticks, a missing leader is an outage, and a member that never connected is reported. */
 const outageTicks = 5;
+/** The connection to a frozen or unreachable peer stays open for up to 8 s, so only then does it prove anything. */
+const connectedTicksMin = 10;
 
 const membersText = ({ voters, learners }: Configuration): string =>
   listed("voter", voters) + (learners.length === 0 ? "" : ` and ${listed("learner", learners)}`);
@@ -29,7 +31,8 @@ export class ClusterLog {
   readonly #lostAtMs = new Map<NodeId, number>();
   /** Null while there is a leader, and before the first one. */
   #leaderLostAtMs: number | null = null;
-  #leaderlessTicks = 0;
+  #outage = { ticks: 0, connectedTicks: 0, cause: "" };
+  #jointTicks = 0;
   #ticks = 0;
   #tickedAtMs: number | null = null;
   #isRemoved = false;
@@ -61,11 +64,12 @@ export class ClusterLog {
     if (view === null) return;
     // Members are logged by ticks, since a replica that catches up passes through old configurations.
     this.#logMembers();
+    this.#countJoint(view.configuration);
     const members = membersOf(view.configuration);
     for (const peer of this.#lostAtMs.keys()) if (!members.includes(peer)) this.#lostAtMs.delete(peer);
     if (this.#isRemoved || !members.includes(this.#self)) return;
     if (++this.#ticks === outageTicks) this.#logUnseen(members);
-    if (view.leader === null && ++this.#leaderlessTicks === outageTicks) this.#logOutage(view.configuration);
+    if (view.leader === null) this.#countOutage(view.configuration);
   }
 
   /** The replicas of a new cluster end their sessions on purpose, to greet each other again. */
@@ -98,7 +102,7 @@ export class ClusterLog {
     const text = leader === this.#self ? "is the leader" : `follows replica ${leader}, the leader`;
     this.#log.note("cluster", "info", `${text} in term ${term}${gap}`, "leader");
     this.#leaderLostAtMs = null;
-    this.#leaderlessTicks = 0;
+    this.#outage = { ticks: 0, connectedTicks: 0, cause: "" };
     this.#isRemoved = false;
   }
 
@@ -142,12 +146,33 @@ export class ClusterLog {
     if (unseen.length > 0) this.#log.note("cluster", "warn", `has not reached ${listed("replica", unseen)} yet`);
   }
 
-  #logOutage(configuration: Configuration): void {
+  #countJoint(configuration: Configuration): void {
+    this.#jointTicks = isJoint(configuration) ? this.#jointTicks + 1 : 0;
+    if (this.#jointTicks !== outageTicks) return;
+    const [from, to] = [listed("voter", configuration.votersOutgoing), listed("voter", configuration.voters)];
+    const text = `the change from ${from} to ${to} is unfinished: writes need a majority of both`;
+    this.#log.note("cluster", "warn", text, "members");
+  }
+
+  /** Logs an outage, and again whenever its cause changes. */
+  #countOutage(configuration: Configuration): void {
+    const outage = this.#outage;
+    const isConnected = hasQuorum(configuration, (voter) => this.#reaches(voter));
+    outage.ticks++;
+    outage.connectedTicks = isConnected ? outage.connectedTicks + 1 : 0;
+    if (isConnected ? outage.connectedTicks < connectedTicksMin : outage.ticks < outageTicks) return;
     const missing = configuration.voters.filter((voter) => !this.#reaches(voter));
-    const why = hasQuorum(configuration, (voter) => this.#reaches(voter))
+    const cause = isConnected
       ? "although it is connected to a majority"
       : `and no majority: it is not connected to ${listed("voter", missing)}`;
-    this.#log.note("cluster", "error", `has had no leader for ${(outageTicks * tickMs) / 1_000} s, ${why}`, "leader");
+    if (cause === outage.cause) return;
+    outage.cause = cause;
+    this.#log.note(
+      "cluster",
+      "error",
+      `has had no leader for ${(outage.ticks * tickMs) / 1_000} s, ${cause}`,
+      "leader",
+    );
   }
 
   #reaches(member: NodeId): boolean {

@@ -18,5 +18,5 @@ export const listed = (noun: string, ids: readonly NodeId[]): string =>
 /** Names only the user: the rest of a principal identifies its password. */
 export const userText = (principal: Principal | undefined): string => {
   const { user } = credentialsOf(principal);
-  return user === "" ? "an anonymous client" : `user ${quoted(user)}`;
+  return user === "" ? "an unidentified client" : `user ${quoted(user)}`;
 };

@@ -81,7 +81,9 @@ export class RaftObserver {
     const configuration = configurationOfServer(s);
     if (said === this.#seen?.said && configuration === this.#seen.configuration) return;
     this.#seen = { said, configuration };
-    queueMicrotask(() => this.#onView({ term: said.term, leader: said.leader, configuration }));
+    // After a restart, the server has said nothing yet.
+    const term = said.leader === null ? s.currentTerm : said.term;
+    queueMicrotask(() => this.#onView({ term, leader: said.leader, configuration }));
   }
 
   #reportTransfers({ leading, currentTerm }: RaftState): void {

@@ -48,6 +48,29 @@ it("an hour without a majority takes a few lines, which say who was missing and 
   ]);
 });
 
+it("an outage is blamed on missing voters once their silent connections end, and otherwise after 10 s", () => {
+  const { lines, cluster, connect, run } = following();
+  cluster.onView({ term: 1, leader: null, configuration });
+  run(7_000);
+  for (const peer of [1, 2]) cluster.onEvent({ kind: "session ended", peer, session: 1, silentMs: 8_000 });
+  run(3_000);
+  connect(1);
+  run(60_000);
+  expect(lines.filter((line) => line.startsWith("error"))).toEqual([
+    "error has had no leader for 8 s, and no majority: it is not connected to voters 1, 2",
+    "error has had no leader for 20 s, although it is connected to a majority",
+  ]);
+});
+
+it("a change of voters that can't finish is logged once", () => {
+  const { lines, cluster, run } = following();
+  cluster.onView({ term: 1, leader: 1, configuration: { voters: [0, 2], votersOutgoing: [0, 1, 2], learners: [] } });
+  run(60_000);
+  expect(lines).toEqual([
+    "warn the change from voters 0, 1, 2 to voters 0, 2 is unfinished: writes need a majority of both",
+  ]);
+});
+
 it("a process that was suspended says so once, before the consequences", () => {
   const { lines, cluster, run } = following();
   vi.advanceTimersByTime(20_000);

@@ -10,6 +10,7 @@ import { keyValueMachine } from "../../store/index.ts";
 import { etcdUrlOf } from "../config/etcd-configuration.ts";
 import type { ReplicaObserver } from "../log/replica-observer.ts";
 import type { StoredAccess } from "../requests/rights-gate.ts";
+import { LeaseClock } from "./lease-clock.ts";
 import { memoryForState, memoryLimits } from "./quota-memory.ts";
 import type { AnyService, ReplicaServerOptions, ServedService } from "./replica-options.ts";
 import type { DirectoryMarks } from "./restore-marker.ts";
@@ -57,7 +58,8 @@ const ownService = (
   { log, store }: ReplicaObserver,
 ): AnyService => {
   const onError = (error: unknown): void => log.emit({ kind: "machine failed", error, untold: 0 });
-  const watched = watchedMachine(machine, onError, machine.name === keyValueMachine().name ? store : undefined);
+  const isStore = machine.name === keyValueMachine().name;
+  const watched = watchedMachine(machine, onError, isStore ? { answers: store, leases: new LeaseClock() } : undefined);
   return replicatedService(watched, { ...options, replica: { ...options.replica, ...replica } });
 };
 

@@ -1,6 +1,7 @@
 import { PlainDataError, refusalOf } from "../../../model/index.ts";
 import { LogCorruptError } from "../../host/errors.ts";
 import { type Principal, type StateMachine, type Turn, wrappedMachine } from "../../replication/index.ts";
+import type { LeaseClock } from "./lease-clock.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: a state machine of any types.
 type AnyMachine = StateMachine<any, any, any, any, any>;
@@ -10,6 +11,12 @@ export interface AnswerListener {
   onAnswer(answer: unknown, index: number): void;
   /** Access control has answered a command itself. */
   onAccessAnswer(command: unknown, answer: unknown, principal: Principal | undefined, index: number): void;
+}
+
+/** What a replica adds to the key-value store, outside the replicated state. */
+export interface StoreWatchers {
+  readonly answers: AnswerListener;
+  readonly leases: LeaseClock;
 }
 
 type Access = NonNullable<AnyMachine["access"]>;
@@ -30,7 +37,7 @@ const watchedAccess = (access: Access, answers: AnswerListener): Access => ({
 export const watchedMachine = (
   machine: AnyMachine,
   report: (error: unknown) => void,
-  answers?: AnswerListener,
+  store?: StoreWatchers,
 ): AnyMachine => {
   const watched = <T>(answer: () => T): T => {
     try {
@@ -55,13 +62,19 @@ export const watchedMachine = (
           ...(own.checkpointBytes && { checkpointBytes: own.checkpointBytes.bind(own) }),
           ...(own.proceed && { proceed: own.proceed.bind(own) }),
         };
-        return { ...watchedMachine(own, report, answers), hash: own.hash.bind(own), slicing, checkpointing, ...upkeep };
+        return { ...watchedMachine(own, report, store), hash: own.hash.bind(own), slicing, checkpointing, ...upkeep };
       },
     }),
-    ...(access && answers && { access: watchedAccess(access, answers) }),
+    ...(access && store && { access: watchedAccess(access, store.answers) }),
+    ...(store && {
+      passTime(state, timeMs) {
+        store.leases.onEntry();
+        machine.passTime?.(state, timeMs);
+      },
+    }),
     apply(state, command, turn) {
       const answer = watched(() => machine.apply(state, command, turn));
-      answers?.onAnswer(answer, turn.index);
+      store?.answers.onAnswer(answer, turn.index);
       return answer;
     },
     query: (state, query) => watched(() => machine.query(state, query)),
@@ -69,7 +82,12 @@ export const watchedMachine = (
       ? {}
       : {
           parts: {
-            part: (view, query, cursor) => watched(() => parts.part(view, query, cursor)),
+            part(view, query, cursor) {
+              const part = watched(() => parts.part(view, query, cursor));
+              return store && part.result.kind === "lease"
+                ? { ...part, result: store.leases.current(part.result) }
+                : part;
+            },
             join: (all) => parts.join(all),
           },
         }),

@@ -8,7 +8,7 @@ import { type MethodName, methodNames, methods } from "./schema/methods.ts";
 import { codes } from "./statuses.ts";
 
 /** Streams, locks and elections wait for other clients, and hashing a password is slow on purpose. */
-const waitingMethods: readonly MethodName[] = ["Lock", "Campaign", "Authenticate"];
+const waitingMethods: readonly MethodName[] = ["Lock", "Campaign", "Authenticate", "UserAdd", "UserChangePassword"];
 const timedMethods: ReadonlySet<MethodName> = new Set(
   methodNames.filter((method) => methods[method][1] === "unary" && !waitingMethods.includes(method)),
 );

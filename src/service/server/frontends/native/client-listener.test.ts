@@ -70,6 +70,7 @@ afterEach(async () => {
 
 const listening = async () => {
   const seen = { messages: [] as { readonly kind: string }[], left: 0, refused: [] as string[] };
+  const silent: string[] = [];
   const pace: (readonly [client: number, keepsUp: boolean])[] = [];
   const server = createServer();
   const responders = new Map<number, (response: ReplicaResponse) => void>();
@@ -94,6 +95,7 @@ const listening = async () => {
       handler,
       writes: new WriteBudget(),
       onRefused: ({ message }) => seen.refused.push(message),
+      onSilent: (text) => silent.push(text),
     },
   );
   opened.push(listener);
@@ -105,7 +107,7 @@ const listening = async () => {
     for (const frame of frames) if (!socket.isDestroyed) socket.emit("data", Buffer.from(frame));
     return socket;
   };
-  return { responders, seen, pace, say, server };
+  return { responders, seen, silent, pace, say, server };
 };
 
 describe("ClientListener", () => {
@@ -113,6 +115,12 @@ describe("ClientListener", () => {
     const { seen, say } = await listening();
     expect(say(hello, joined(requests.map(framed))).isDestroyed).toBe(false);
     expect(seen).toEqual({ messages: requests, left: 0, refused: [] });
+  });
+
+  it("a client that misses its heartbeats is reported as silent, not as refused", async () => {
+    const { seen, silent, say } = await listening();
+    say(hello).emit("error", Object.assign(new Error("no data for 6 s"), { code: "ETIMEDOUT" }));
+    expect([seen.refused, silent]).toEqual([[], ["closed the connection of a silent client: no data for 6 s"]]);
   });
 
   it("ignores unknown fields from a newer client, but refuses them in values that would be written to the log", async () => {

@@ -8,7 +8,10 @@ import { type Backend, probe, type StoreConnection } from "../backend/backend.ts
 import type { Call } from "../call.ts";
 import { etcdStatus, noLeader, outcomeUnknown, ownStatus, type Status, statusOfRefusal } from "../statuses.ts";
 
-const tooFewStarted = etcdStatus("failedPrecondition", "re-configuration failed due to not enough started members");
+export const tooFewStarted: Status = etcdStatus(
+  "failedPrecondition",
+  "re-configuration failed due to not enough started members",
+);
 
 const statusOfOperation = ({ why, happened, message }: OperatorError, lags: Status | undefined): Status => {
   if (happened !== "no") return outcomeUnknown;

@@ -1,0 +1,25 @@
+import { lostShareMax } from "../../replication/replica/service-time.ts";
+
+interface LeaseTimes {
+  readonly ttlMs: number;
+  readonly remainingMs: number;
+}
+
+/**
+ * Keeps the remaining time of a lease current. The state has the time of the last log entry, and an idle cluster with
+ * long leases logs the time only every few seconds.
+ */
+export class LeaseClock {
+  #entryAtMs = performance.now();
+
+  onEntry(): void {
+    this.#entryAtMs = performance.now();
+  }
+
+  /** Subtracts the time since the last entry. */
+  current<Result extends LeaseTimes>(result: Result): Result {
+    // A longer gap between entries is an outage or a pause, during which leases don't age.
+    const ageMs = Math.floor(Math.min(performance.now() - this.#entryAtMs, lostShareMax * result.ttlMs));
+    return { ...result, remainingMs: Math.max(0, result.remainingMs - ageMs) };
+  }
+}
