@@ -39,7 +39,9 @@ systemctl() {
   [[ $unit == *.* ]] || unit=$unit.service
   [[ -f $MACHINE/etc/systemd/system/$unit ]] || return
   if [[ $1 == stop ]]; then
-    pid=$(cat "$MACHINE/pid") && kill "$pid" || return
+    pid=$(cat "$MACHINE/pid") || return
+    # A replica with an empty directory exits by itself once the survivor refuses it.
+    kill "$pid" 2>/dev/null || :
     # The process is not a child of this shell, and may stay a zombie.
     while grep -qs '^State:.[^Z]' "/proc/$pid/status"; do sleep 0.05; done
     rm "$MACHINE/pid"

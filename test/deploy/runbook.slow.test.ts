@@ -51,6 +51,7 @@ const bash = (commands: string): Promise<string> => {
     BASH_ENV: resolve("test/deploy/runbook-programs.bash"),
     MACHINES: join(folder, "machines"),
     NODE: process.execPath,
+    QUORATE_PASSWORD: "unused without access control",
     PACKAGE: resolve("."),
   };
   return outputOf("bash", ["-e", "-o", "pipefail", "-c", script], { cwd: folder, env });
@@ -127,6 +128,13 @@ it("the runbook's commands set up a cluster, and take it through every procedure
   expect(readdirSync(onMachine("backup1", "var", "lib", "quorate-backup"))).toHaveLength(2);
 
   await asClient("kv put order mistake");
+  await expect(bash("restore_cluster etcd.snapshot --revison 5")).rejects.toThrow("unknown option");
+  expect(await bash("quorate status --strict --cluster orders/cluster.json")).toContain("leads");
+  // A backup that is kept under another name is not the newest.
+  copyFileSync(
+    join(folder, "etcd.snapshot"),
+    onMachine("backup1", "var", "lib", "quorate-backup", "pre-move.snapshot"),
+  );
   await execute("Restore a backup");
   expect([await asClient("kv get order"), await etcdctlGet("db4", "order")]).toEqual(["saved", "saved"]);
 

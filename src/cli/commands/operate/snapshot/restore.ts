@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { statSync } from "node:fs";
+import { resolve } from "node:path";
 import { listed } from "../../../../model/text/lists.ts";
 import { byteSize } from "../../../../model/text/numbers.ts";
 import type { VerifiedSnapshot } from "../../../../service/client/backup/snapshot-reader.ts";
@@ -23,6 +24,7 @@ import { readingSnapshot, snapshotJson, snapshotText } from "./snapshot-file.ts"
 
 /** Options of `quorate snapshot restore`. */
 export interface RestoreFlags extends FloorFlags, ReplicaFlags {
+  readonly directory?: string;
   readonly machine?: string;
   readonly id?: string;
   readonly json?: boolean;
@@ -130,7 +132,8 @@ const restoreAll = async (
 
 /** `quorate snapshot restore FILE`. */
 export const restore = async (path: string, flags: RestoreFlags): Promise<number> => {
-  const configurations = replicaFilesOf(flags).map((file) => readReplicaConfiguration(file));
+  const place = flags.directory === undefined ? {} : { directory: resolve(flags.directory) };
+  const configurations = replicaFilesOf(flags).map((file) => ({ ...readReplicaConfiguration(file), ...place }));
   configurations.forEach(checkConfiguration);
   if (configurations.length > 1 && statSync(path, { throwIfNoEntry: false })?.isFIFO() === true)
     throw usage(`${path} is a pipe, but --data reads it once for each replica: give a file`);

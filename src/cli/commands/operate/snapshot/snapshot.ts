@@ -82,6 +82,9 @@ export const declareSnapshot = (command: Command, finish: Finish): void => {
       "Fills the empty data directory of a stopped replica. Run it for every replica, with the same file, and with the id that the first one prints. The members in their configuration files then form a new cluster, which raises its revisions and ends all leases and watches, so that clients can keep running. If it is interrupted, repeat it.",
     ),
   )
+    .addOption(
+      new Option("--directory <DIR>", "fill this directory instead, while the replica still runs").conflicts("data"),
+    )
     .option("--machine <FILE>", "the module of a custom state machine, if the configuration names none")
     .option("--id <ID>", "the id that the restore of the first replica has printed")
     .addOption(revisionOption())
