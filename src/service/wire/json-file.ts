@@ -92,7 +92,9 @@ export const readJsonFile = (file: string): unknown => {
   try {
     bytes = readFileSync(file);
   } catch (error) {
-    throw new ConfigurationError(`${file} cannot be read: ${(error as Error).message}.`, { cause: error });
+    const { code, message } = error as NodeJS.ErrnoException;
+    const why = code === "EISDIR" ? "it is a directory. Name the JSON file in it" : message;
+    throw new ConfigurationError(`${file} cannot be read: ${why}.`, { cause: error });
   }
   return parseJsonFile(file, bytes);
 };

@@ -41,16 +41,17 @@ it("a wrong id or address is refused, and changes nothing", async () => {
     [`replace 2 2 ${free}`, "both ids are 2"],
     [`replace 2 1 ${free}`, "replica 1 is already a voter"],
     [`replace 2 3 --peer ${peer1} --client ${client}`, "is an address of replica 1, which is running"],
+    [`replace 2 3 ${free} --timeout 2`, `replica 3 does not answer at ${client}`],
+    ["remove 1", "a majority of the voters would not be running"],
     [`add 3 --peer ${peer} --client ${client0}`, "is an address of replica 0, which is running"],
     [`add 3 --peer ${peer} --client ${peer}`, "a port for each"],
     [`add 3 --peer ${peer} --client 127.0.0.1:77000`, "a port from 1 to 65535"],
     [`move 2 --peer ${peer0} --client ${client}`, "is an address of replica 0, which is running"],
     [`move 1 ${free}`, `replica 1 is running at ${client1}, and does not answer at ${client}`],
-    [`move 1 --peer ${peer} --client ${client1}`, "correct --peer, or stop the replica first"],
+    [`move 1 --peer ${peer} --client ${client1}`, "listens for peers on port"],
     [`move 0 --peer ${peer} --client ${alias}`, "member/1"],
   ])
     expect(await member(local, line!), line).toMatchObject({ status: 64, stderr: expect.stringContaining(cause!) });
-  expect((await member(local, "remove 1")).stderr).toContain("a majority of the voters would not be running");
   expect(readFileSync(local.cluster.clusterFile, "utf8")).toBe(file);
   expect((await member(local, "list")).stdout).toBe(
     `0\tvoter\t${peer0}\t${client0}\n1\tvoter\t${peer1}\t${client1}\n2\tvoter\t${peer2}\t${client2}\tunreachable\n`,
@@ -81,6 +82,7 @@ it("a replacement at the old addresses keeps the old voter until it has caught u
       .join()
       .replaceAll("\t", " ");
   const late = (cause: string) => ({ status: 75, stderr: expect.stringContaining(cause) });
+  await member(local, `add 3 --peer ${peer} --client ${client}`);
   expect(await member(local, replace)).toMatchObject(late("replica 3 has not caught up in time"));
   expect(await member(local, `${replace} --timeout 2`)).toMatchObject(late("did not finish within 2 s"));
   expect(await kinds()).toBe("0 voter,1 voter,2 voter,3 learner");
@@ -91,9 +93,15 @@ it("a replacement at the old addresses keeps the old voter until it has caught u
   await issueCertificates({ directory: join(directory, "certificates"), cluster: "test", members: [3] });
   const text = readFileSync(replicaFiles.get(2)!, "utf8").replace(/(member-|replica-|"id": |"member": )2/g, "$13");
   writeFileSync(replicaFiles.get(2)!, JSON.stringify({ ...JSON.parse(text), joins: true }));
+  await member(local, `move 3 --peer 127.0.0.1:${(await freePorts(1))[0]} --client ${client}`);
   await local.startOne(2);
+  const status = async () => (await quorateHere(["status", "--cluster", clusterFile])).stdout;
+  await expect.poll(status).toMatch(/^3 .* learner /m);
+  expect((await member(local, "promote 3 --timeout 60")).stderr).toContain("the leader has not reached it at");
+  await member(local, `move 3 --peer ${peer} --client ${client}`);
   await expect.poll(async () => (await member(local, `${replace} --timeout 60`)).stderr).toBe("");
   expect(await kinds()).toBe("0 voter,1 voter,3 voter");
+  expect(await member(local, replace)).toMatchObject({ status: 0, stdout: expect.stringContaining("nothing to do") });
   expect(readClusterFile(clusterFile).members.map(({ id }) => id)).toEqual([0, 1, 3]);
 
   // A recovery also asks the members that only the data directory knows.

@@ -57,14 +57,15 @@ export const status = async (flags: StatusFlags): Promise<number> => {
     ...(await loginOf(flags)),
   });
   const reports = await look(connection);
-  const leader = leaderIn([...reports.values()])?.member ?? null;
+  const leading = leaderIn([...reports.values()]);
+  const leader = leading?.member ?? null;
   const { endpoints } = connection;
   const starts = startsOf(flags);
   const replicas = [...reports].map(([id, report]) =>
     rowOf(id, addressText(endpoints.get(id)!), report, starts.get(id) ?? null),
   );
   if (flags.json === true) printJson({ cluster: file.cluster, leader, replicas });
-  else printTable(file.cluster, leader, replicas);
+  else printTable(file.cluster, leading, replicas);
   const unlike = unlikeAt(replicas);
   if (unlike !== null)
     complain(
@@ -176,9 +177,10 @@ type Row = ReturnType<typeof rowOf>;
 
 /** A replica whose disk is stalled this long cannot report its current role. */
 const diskMsMax = 1_000;
-const roleText = ({ role, syncPendingMs, repair }: Row): string => {
+const roleText = ({ id, role, syncPendingMs, repair }: Row, learners: readonly NodeId[]): string => {
   if ((syncPendingMs ?? 0) > diskMsMax) return "waits for disk";
-  return repair === null || role === "leader" ? String(role) : "repairing";
+  if (repair !== null && role !== "leader") return "repairing";
+  return learners.includes(id) ? "learner" : String(role);
 };
 
 /** The size of the state at the leader, or else at the replica that has applied the most. */
@@ -205,13 +207,16 @@ const versionText = (replicas: readonly Row[]): string | null => {
   return parts.length === 0 ? null : `version ${parts.join(", ")}`;
 };
 
-const printTable = (cluster: string, leader: number | null, replicas: readonly Row[]): void => {
+const printTable = (cluster: string, leading: ReplicaReport | null, replicas: readonly Row[]): void => {
+  const [leader, learners] = [leading?.member ?? null, leading?.configuration.learners ?? []];
   const { paint, width } = terminalOf();
   const head = ["id", "endpoint", "pid", "role", "term", "applied", "state hash"];
   const rows = replicas.map((row) =>
     row.pid === null
       ? [String(row.id), row.endpoint, "-", "unreachable", "-", "-", "-"]
-      : [row.id, row.endpoint, row.pid, roleText(row), row.term, row.applied, row.stateHash ?? "-"].map(String),
+      : [row.id, row.endpoint, row.pid, roleText(row, learners), row.term, row.applied, row.stateHash ?? "-"].map(
+          String,
+        ),
   );
   const widths = head.map((name, at) => Math.max(name.length, ...rows.map((row) => row[at]!.length)));
   const lineOf = (cells: readonly string[]): string =>

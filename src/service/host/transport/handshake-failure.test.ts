@@ -54,7 +54,7 @@ describe("the text for a handshake that failed", () => {
   it("the side that rejects a certificate names the foreign CA in its error", async () => {
     expect(await textsFor("foreign", "own")).toEqual(["its certificate was issued by another CA", null]);
     expect(await textsFor("own", "foreign")).toEqual([
-      "the peer closed the connection during the handshake: it may reject this certificate",
+      "the peer closed the connection during the handshake: it may reject this certificate, or the network has failed",
       "its certificate was issued by another CA",
     ]);
   });
@@ -84,7 +84,7 @@ describe("the reason for a failed connection", () => {
       "HOSTNAME_MISMATCH",
     ]);
     expect(handshakeFailureText(error, { authorizationError: null })).toBe(
-      "the peer closed the connection during the handshake: it may reject this certificate",
+      "the peer closed the connection during the handshake: it may reject this certificate, or the network has failed",
     );
   });
 });

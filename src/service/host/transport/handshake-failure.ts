@@ -45,7 +45,7 @@ export const handshakeFailureText = (error: Error, socket?: Refused): string => 
   if (fault !== undefined) return fault;
   if (typeof reason === "string") return reason;
   return error.message === "socket hang up"
-    ? "the peer closed the connection during the handshake: it may reject this certificate"
+    ? "the peer closed the connection during the handshake: it may reject this certificate, or the network has failed"
     : error.message.trim();
 };
 

@@ -39,7 +39,7 @@ export class ReplicaObserver {
     if (restore !== null)
       this.log.record(
         "info",
-        `its data comes from a restore or recovery, which raises the revision to at least ${restore.floor}`,
+        `its data comes from a restore or recovery, which proposes the revision ${restore.floor}`,
       );
   }
 

@@ -1,5 +1,7 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { CertificateError } from "../../../../service/host/errors.ts";
 import type { MemberAddress } from "../../../../service/replication/index.ts";
+import type { ReplicaReport } from "../../../../service/wire/client-protocol.ts";
 import { addressOf } from "../../../../service/wire/configuration-fields.ts";
 import { usage } from "../../../../tools/errors/cli-error.ts";
 import type { Member, Probe } from "./member-list.ts";
@@ -41,20 +43,43 @@ export const checkAddresses = async (
     );
 };
 
+const portOf = (address: string | null | undefined): number | undefined => addressOf(address ?? "")?.port;
+
+const reportAt = async (probe: Probe, id: number, client: string): Promise<ReplicaReport | null> => {
+  const answer = await probe(id, addressOf(client)!).catch(() => null);
+  return answer?.kind === "report" ? answer.report : null;
+};
+
 /**
- * Checks the new peer address of a member that runs. Its open connections would hide a wrong one until its next restart.
- * The operator's machine need not reach that address, so this compares only the port with the one that it listens on.
+ * The open connections of a running member would hide a wrong peer address until its next restart. The operator's machine
+ * need not reach that address, so only its port is checked.
  *
  * @throws CliError.
  */
-export const checkPeerPort = async (probe: Probe, member: Member, { peer, client }: MemberAddress): Promise<void> => {
-  if (!member.responds) return;
-  const answer = await probe(member.id, addressOf(client)!).catch(() => null);
-  const own = answer?.kind === "report" ? answer.report.peers?.find(({ id }) => id === member.id) : undefined;
-  const [ownPort, oldPort, newPort] = [own?.peer, member.peer, peer].map((text) => addressOf(text ?? "")?.port);
-  // If the old port differs too, the network may translate ports.
-  if (ownPort !== undefined && oldPort === ownPort && newPort !== ownPort)
-    throw usage(
-      `replica ${member.id} is running, and its peers connect to port ${ownPort}, not ${newPort}: correct --peer, or stop the replica first`,
-    );
+export const checkMovedPeer = async (probe: Probe, member: Member, { peer, client }: MemberAddress): Promise<void> => {
+  const report = member.responds ? await reportAt(probe, member.id, client) : null;
+  const port = portOf(report?.peers?.find(({ id }) => id === member.id)?.peer);
+  // If the old port differs from its own too, the network translates ports.
+  if (port !== undefined && port === portOf(member.peer) && port !== portOf(peer))
+    throw usage(`replica ${member.id} listens for peers on port ${port}, not ${portOf(peer)}: correct --peer`);
+};
+
+/** Time for a replica that was started just now. */
+const startMsMax = 15_000;
+const retryMs = 200;
+
+/** Waits until a new replica answers at its client address. @throws CliError if it doesn't. */
+export const checkStarted = async (
+  probe: Probe,
+  id: number,
+  client: string,
+  deadline: AbortSignal | undefined,
+): Promise<void> => {
+  for (const untilMs = performance.now() + startMsMax; performance.now() < untilMs; await sleep(retryMs)) {
+    if (deadline?.aborted === true) break;
+    if ((await reportAt(probe, id, client)) !== null) return;
+  }
+  throw usage(
+    `replica ${id} does not answer at ${client}: start it, or correct the id or --client. Nothing was changed`,
+  );
 };

@@ -4,7 +4,7 @@ import { type ClusterFile, setClusterMember } from "../../../../service/wire/ind
 import { CliError, usage } from "../../../../tools/errors/cli-error.ts";
 import { exitUnavailable } from "../../../../tools/errors/exit-code.ts";
 import { complain } from "../../../terminal/terminal.ts";
-import { checkAddresses, checkPeerPort } from "./check-addresses.ts";
+import { checkAddresses, checkMovedPeer, checkStarted } from "./check-addresses.ts";
 import { type Connection, type Member, memberAt, type Probe } from "./member-list.ts";
 
 /** A cluster at the start of a command. Each change below returns the sentence that reports its success. */
@@ -27,16 +27,24 @@ const tellClients = ({ file }: ClusterFile, id: number, client: string | null): 
   }
 };
 
-/** Adds a learner, which receives the log but has no vote. */
-export const add = async (cluster: Operated, id: number, { peer, client }: MemberAddress): Promise<string> => {
-  const { connection, file, members } = cluster;
-  // Refuse an existing member: adding it again would change its address, and demote a voter to a learner.
-  if (members.some((member) => member.id === id))
-    throw usage(`replica ${id} is already a member: give a new replica an id that was never used`);
-  await checkAddresses(cluster.probe, members, id, { peer, client });
+const addLearner = async (
+  { connection, file }: Operated,
+  id: number,
+  { peer, client }: MemberAddress,
+): Promise<void> => {
   await connection.setAddress(id, { peer, client });
   await connection.changeMembers({ learners: [id] });
   tellClients(file, id, client);
+};
+
+/** Adds a learner, which receives the log but has no vote. */
+export const add = async (cluster: Operated, id: number, address: MemberAddress): Promise<string> => {
+  const { members } = cluster;
+  // Refuse an existing member: adding it again would change its address, and demote a voter to a learner.
+  if (members.some((member) => member.id === id))
+    throw usage(`replica ${id} is already a member: give a new replica an id that was never used`);
+  await checkAddresses(cluster.probe, members, id, address);
+  await addLearner(cluster, id, address);
   return `replica ${id} is a learner; promote it when it has caught up`;
 };
 
@@ -44,7 +52,7 @@ export const move = async (cluster: Operated, id: number, { peer, client }: Memb
   const { connection, file, members } = cluster;
   const member = memberAt(members, id);
   await checkAddresses(cluster.probe, members, id, { peer, client });
-  await checkPeerPort(cluster.probe, member, { peer, client });
+  await checkMovedPeer(cluster.probe, member, { peer, client });
   await connection.setAddress(id, { peer, client });
   tellClients(file, id, client);
   return `replica ${id} is now at ${peer}, for clients at ${client}; change its configuration file too`;
@@ -59,9 +67,14 @@ const obstacleOf = async (connection: Connection, id: number): Promise<CliError 
     );
   const leader = leaderIn([...reports.values()]);
   const refused = leader?.unlinked?.find((one) => one.id === id);
-  if (refused === undefined) return null;
+  if (refused !== undefined)
+    return usage(
+      `replica ${id} cannot catch up: it has no connection to the leader, replica ${leader!.member}: ${refused.why}. If its disk is new, remove it and add it with an id that was never used`,
+    );
+  const peer = leader?.peers?.find((one) => one.id === id)?.peer;
+  if (peer === undefined || reports.get(id)?.term !== 0) return null;
   return usage(
-    `replica ${id} cannot catch up: it has no connection to the leader, replica ${leader!.member}: ${refused.why}. If its disk is new, remove it and add it with an id that was never used`,
+    `replica ${id} is running, but the leader has not reached it at ${peer}, so it stays a learner. Open that port, or correct the address with \`quorate member move ${id}\`, and repeat the command`,
   );
 };
 
@@ -123,15 +136,20 @@ const checkResumable = ({ members }: Operated, old: number, added: Member, { pee
 export const replace = async (cluster: Operated, old: number, id: number, address: MemberAddress): Promise<string> => {
   const { members } = cluster;
   if (old === id) throw usage(`both ids are ${id}: give the new replica an id that was never used`);
+  const added = members.find((member) => member.id === id);
+  if (added?.kind === "voter" && [...members, ...cluster.file.members].every((member) => member.id !== old))
+    return `nothing to do: replica ${id} is a voter, and replica ${old} is not a member`;
   checkRemovable(cluster, old);
   if (members.some((member) => member.id === old && member.responds)) {
     const down = members.filter(({ responds }) => !responds).map((member) => member.id);
     const hint = down.length === 0 ? "" : ` Unreachable: replica ${down.join(", ")}.`;
     throw usage(`replica ${old} is running: correct the id, or stop that replica first.${hint}`);
   }
-  const added = members.find((member) => member.id === id);
-  if (added === undefined) await add(cluster, id, address);
-  else checkResumable(cluster, old, added, address);
+  if (added === undefined) {
+    await checkAddresses(cluster.probe, members, id, address);
+    await checkStarted(cluster.probe, id, address.client, cluster.deadline);
+    await addLearner(cluster, id, address);
+  } else checkResumable(cluster, old, added, address);
   await changeVoters(cluster, id, [old]);
   await forget(cluster, old);
   return `replica ${id} is a voter; replica ${old} was removed: never start it again`;

@@ -1,8 +1,8 @@
 import type { Command } from "commander";
 import { socketConnector } from "../../../../service/client/connection/socket-connector.ts";
-import { ServiceConnection } from "../../../../service/client/index.ts";
+import { OperatorError, ServiceConnection } from "../../../../service/client/index.ts";
 import { readClusterFile } from "../../../../service/wire/index.ts";
-import { CliError } from "../../../../tools/errors/cli-error.ts";
+import { CliError, usage } from "../../../../tools/errors/cli-error.ts";
 import { exitUnavailable } from "../../../../tools/errors/exit-code.ts";
 import { type ClusterFlags, clusterFileOf } from "../../../options/cluster-flags.ts";
 import { addClusterOptions, exitCodes, idOption } from "../../../options/cluster-options.ts";
@@ -32,7 +32,9 @@ const withCluster = async <T>(flags: MemberFlags, use: (cluster: Operated) => Pr
   try {
     return await use({ connection, file, members: await membersOf(connection, probe), probe, deadline });
   } catch (error) {
-    if (deadline?.aborted !== true) throw error;
+    // Not a temporary failure: a script that retried would make the wrong change once the missing voter is back.
+    if (error instanceof OperatorError && error.why === "no majority") throw usage(error.message);
+    if (deadline?.aborted !== true || error instanceof CliError) throw error;
     throw new CliError(
       exitUnavailable,
       `the command did not finish within ${flags.timeout} s, and any change that it has requested may still take effect: check with \`quorate status\` that the replicas run, and repeat it`,
