@@ -58,6 +58,12 @@ function countsOf({ ended, fileCount, passed, failures }) {
   return `${files} ${fileCount === 1 ? "file" : "files"}, ${count(passed)} passed, ${count(failures.length)} failed`;
 }
 
+/** Names the only file that is left, in case it hangs. */
+function lastFileText(files, { ended }) {
+  if (files.length === 1 || files.length - ended.length !== 1) return "";
+  return `; waiting for ${files.find(({ file }) => !ended.some((one) => one.file === file))?.file}`;
+}
+
 function failureLines(failures) {
   const byFile = new Map();
   for (const { file, failure } of failures) {
@@ -102,7 +108,9 @@ export async function runTests({ picks, options = {}, variables = {}, onFile = (
     onFile(message);
   };
   const startMs = performance.now();
-  const progress = showProgress(() => `${Math.round((performance.now() - startMs) / 1000)} s: ${countsOf(results)}`);
+  const progress = showProgress(
+    () => `${Math.round((performance.now() - startMs) / 1000)} s: ${countsOf(results)}${lastFileText(files, results)}`,
+  );
   const outcomes = [];
   for (const lanes of rounds) {
     const runs = lanes
