@@ -23,13 +23,17 @@ import type { StreamHandler } from "./stream-table.ts";
 
 const realTimers = { setTimeout, setInterval };
 
-/** Test files share a process, so code that an earlier file has started may set a timer during a test. */
+/**
+ * Test files share a process, so code that an earlier file has started may set a timer during a test. This is no spy,
+ * because `restoreAllMocks` in a later file would put the fake timer back.
+ */
 const fakeOnlyForServer = (name: keyof typeof realTimers) => {
   const fake = globalThis[name];
-  return vi.spyOn(globalThis, name).mockImplementation(((...args: Parameters<typeof setTimeout>) => {
+  globalThis[name] = ((...args: Parameters<typeof setTimeout>) => {
     const set = new Error("caller").stack!.includes("http2-server.ts") ? fake : realTimers[name];
     return (set as typeof setTimeout)(...args);
-  }) as never);
+  }) as never;
+  return { [Symbol.dispose]: () => void Object.assign(globalThis, { [name]: fake }) };
 };
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval"] }));
