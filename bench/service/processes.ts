@@ -18,6 +18,14 @@ export const cpuSeconds = (pids: readonly number[]): number =>
     return sum + (Number(fields[11]) + Number(fields[12])) / ticksPerSecond;
   }, 0);
 
+/** The CPU use of each process while `work` runs, in percent of a core. */
+export const cpuPercents = async (pids: readonly number[], work: () => Promise<void>): Promise<readonly number[]> => {
+  const [startedMs, before] = [performance.now(), pids.map((pid) => cpuSeconds([pid]))];
+  await work();
+  const seconds = (performance.now() - startedMs) / 1_000;
+  return pids.map((pid, at) => (100 * (cpuSeconds([pid]) - before[at]!)) / seconds);
+};
+
 /** A field of a process's status, in bytes. 0 if the process has ended. */
 const statusBytes = (pid: number, field: "VmRSS" | "RssAnon"): number => {
   const file = `/proc/${pid}/status`;

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { anonymousBytes, cpuSeconds, residentBytes } from "../processes.ts";
+import { anonymousBytes, cpuPercents, residentBytes } from "../processes.ts";
 import type { System } from "../system.ts";
 import type { Figure, Row } from "./row.ts";
 
@@ -9,12 +9,10 @@ const settleMs = 5_000;
 /** The means of a replica: its CPU use while `work` runs, and its memory afterwards. */
 const footprintOf = async (system: System, state: string, work: () => Promise<void>): Promise<readonly Figure[]> => {
   const pids = system.pids();
-  const [startedMs, cpuBefore] = [performance.now(), cpuSeconds(pids)];
-  await work();
-  const cores = (1_000 * (cpuSeconds(pids) - cpuBefore)) / (performance.now() - startedMs);
+  const percent = (await cpuPercents(pids, work)).reduce((sum, one) => sum + one, 0);
   const ownBytes = pids.reduce((sum, pid) => sum + anonymousBytes(pid), 0);
   return [
-    { what: `${state}: CPU, % of a core`, value: (100 * cores) / pids.length },
+    { what: `${state}: CPU, % of a core`, value: percent / pids.length },
     { what: `${state}: resident memory, MB`, value: residentBytes(pids) / pids.length / 1e6 },
     { what: `${state}: the same without mapped files, MB`, value: ownBytes / pids.length / 1e6 },
   ];

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { cpuSeconds } from "../processes.ts";
+import { cpuPercents } from "../processes.ts";
 import { sharedClient, type Workload } from "../workload.ts";
 import { medianRound, type Row } from "./row.ts";
 
@@ -10,9 +10,7 @@ const settleMs = 2_000;
 /** The CPU use of each process while no call is made, in percent of a core. */
 const idlePercents = async (pids: readonly number[], seconds: number): Promise<readonly number[]> => {
   await sleep(settleMs);
-  const before = pids.map((pid) => cpuSeconds([pid]));
-  await sleep(seconds * 1_000);
-  return pids.map((pid, at) => (100 * (cpuSeconds([pid]) - before[at]!)) / seconds);
+  return cpuPercents(pids, () => sleep(seconds * 1_000));
 };
 
 export const watches: Row = {
