@@ -5,7 +5,7 @@ import { keepingOwner } from "../../../service/host/directory/directory-owner.ts
 import { type ReplicaConfiguration, ReplicaServer, readReplicaConfiguration } from "../../../service/server/index.ts";
 import { markRestored } from "../../../service/server/replica/mark-restored.ts";
 import { MemberRegistry } from "../../../service/server/replica/member-registry.ts";
-import { addressOf } from "../../../service/wire/configuration-fields.ts";
+import { addressOf, addressText } from "../../../service/wire/configuration-fields.ts";
 import { CliError, usage } from "../../../tools/errors/cli-error.ts";
 import { exitUnavailable } from "../../../tools/errors/exit-code.ts";
 import { exitCodes } from "../../options/cluster-options.ts";
@@ -50,8 +50,11 @@ const checkNoLeader = async ({
   // Members that have joined or moved are not in the configuration file, which may have newer addresses in turn.
   const known = await MemberRegistry.open(member, directory, members);
   const logged = [...known.peers.addresses.keys()].map((id) => ({ id, client: addressOf(known.clientOf(id) ?? "") }));
+  const asked = new Map(
+    [...members, ...logged].map((one) => [`${one.id} ${one.client && addressText(one.client)}`, one]),
+  );
   const answers = await Promise.all(
-    [...members, ...logged].map(({ id, client }) =>
+    [...asked.values()].map(({ id, client }) =>
       id === member || client === undefined
         ? null
         : askReplica(connector, id, client, { kind: "status", id: 1 }).catch(() => null),

@@ -6,13 +6,17 @@ import { addressOf } from "../../../../service/wire/configuration-fields.ts";
 import { usage } from "../../../../tools/errors/cli-error.ts";
 import type { Member, Probe } from "./member-list.ts";
 
-/** @throws CliError if another replica answers, which reveals a wrong id, or another name for that replica's address. */
-const answersAt = async (probe: Probe, id: number, client: string): Promise<boolean> => {
+/**
+ * The report of replica `id` at this client address, or null if it doesn't answer there.
+ *
+ * @throws CliError if another replica answers, which reveals a wrong id, or another name for that replica's address.
+ */
+const reportAt = async (probe: Probe, id: number, client: string): Promise<ReplicaReport | null> => {
   try {
-    await probe(id, addressOf(client)!);
-    return true;
+    const answer = await probe(id, addressOf(client)!);
+    return answer.kind === "report" ? answer.report : null;
   } catch (error) {
-    if (!(error instanceof CertificateError)) return false;
+    if (!(error instanceof CertificateError)) return null;
     throw usage(`another replica answers at ${client}: ${error.message}. Correct the id or the address`);
   }
 };
@@ -21,6 +25,7 @@ const answersAt = async (probe: Probe, id: number, client: string): Promise<bool
  * Checks the new addresses of replica `id`. A replacement may take over the addresses of a member that is down, and a
  * replica that is down may be started at its new addresses later.
  *
+ * @returns Its report, if it answers there.
  * @throws CliError if they can't be this replica's.
  */
 export const checkAddresses = async (
@@ -28,7 +33,7 @@ export const checkAddresses = async (
   members: readonly Member[],
   id: number,
   { peer, client }: MemberAddress,
-): Promise<void> => {
+): Promise<ReplicaReport | null> => {
   if (peer === client) throw usage(`--peer and --client are both ${peer}: a replica needs a port for each`);
   for (const address of [peer, client]) {
     if (!addressOf(address)?.port) throw usage(`${address} is not a valid address: give a port from 1 to 65535`);
@@ -37,18 +42,15 @@ export const checkAddresses = async (
       throw usage(`${address} is an address of replica ${owner.id}, which is running: give those of replica ${id}`);
   }
   const running = members.find((one) => one.id === id && one.responds);
-  if (!(await answersAt(probe, id, client)) && running !== undefined && running.client !== client)
+  const report = await reportAt(probe, id, client);
+  if (report === null && running !== undefined && running.client !== client)
     throw usage(
       `replica ${id} is running at ${running.client}, and does not answer at ${client}: correct the id or the address, or stop the replica first`,
     );
+  return report;
 };
 
 const portOf = (address: string | null | undefined): number | undefined => addressOf(address ?? "")?.port;
-
-const reportAt = async (probe: Probe, id: number, client: string): Promise<ReplicaReport | null> => {
-  const answer = await probe(id, addressOf(client)!).catch(() => null);
-  return answer?.kind === "report" ? answer.report : null;
-};
 
 /**
  * The open connections of a running member would hide a wrong peer address until its next restart. The operator's machine
@@ -56,11 +58,10 @@ const reportAt = async (probe: Probe, id: number, client: string): Promise<Repli
  *
  * @throws CliError.
  */
-export const checkMovedPeer = async (probe: Probe, member: Member, { peer, client }: MemberAddress): Promise<void> => {
-  const report = member.responds ? await reportAt(probe, member.id, client) : null;
+export const checkMovedPeer = (member: Member, report: ReplicaReport | null, peer: string): void => {
   const port = portOf(report?.peers?.find(({ id }) => id === member.id)?.peer);
   // If the old port differs from its own too, the network translates ports.
-  if (port !== undefined && port === portOf(member.peer) && port !== portOf(peer))
+  if (member.responds && port !== undefined && port === portOf(member.peer) && port !== portOf(peer))
     throw usage(`replica ${member.id} listens for peers on port ${port}, not ${portOf(peer)}: correct --peer`);
 };
 

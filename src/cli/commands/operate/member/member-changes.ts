@@ -51,8 +51,7 @@ export const add = async (cluster: Operated, id: number, address: MemberAddress)
 export const move = async (cluster: Operated, id: number, { peer, client }: MemberAddress): Promise<string> => {
   const { connection, file, members } = cluster;
   const member = memberAt(members, id);
-  await checkAddresses(cluster.probe, members, id, { peer, client });
-  await checkMovedPeer(cluster.probe, member, { peer, client });
+  checkMovedPeer(member, await checkAddresses(cluster.probe, members, id, { peer, client }), peer);
   await connection.setAddress(id, { peer, client });
   tellClients(file, id, client);
   return `replica ${id} is now at ${peer}, for clients at ${client}; change its configuration file too`;
@@ -146,8 +145,8 @@ export const replace = async (cluster: Operated, old: number, id: number, addres
     throw usage(`replica ${old} is running: correct the id, or stop that replica first.${hint}`);
   }
   if (added === undefined) {
-    await checkAddresses(cluster.probe, members, id, address);
-    await checkStarted(cluster.probe, id, address.client, cluster.deadline);
+    const report = await checkAddresses(cluster.probe, members, id, address);
+    if (report === null) await checkStarted(cluster.probe, id, address.client, cluster.deadline);
     await addLearner(cluster, id, address);
   } else checkResumable(cluster, old, added, address);
   await changeVoters(cluster, id, [old]);

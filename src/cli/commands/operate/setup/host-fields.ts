@@ -10,7 +10,11 @@ export interface HostFields {
   readonly etcd?: { readonly address: string | readonly string[]; readonly url?: string | undefined } | undefined;
 }
 
-const namesOf = (host: string): readonly string[] => (isIP(host) === 0 ? [host] : []);
+/** The names by which the admin port may be addressed. An IP address needs no entry. */
+const adminNamesOf = (host: string, others: readonly string[] = []): readonly string[] | undefined => {
+  const names = isIP(host) === 0 ? [host, ...others] : others;
+  return names.length > 0 ? names : undefined;
+};
 
 const etcdUrlAt = (host: string, listens: string): string =>
   `https://${addressText({ host, port: addressOf(listens)?.port ?? 0 })}`;
@@ -19,7 +23,7 @@ export const defaultHostFields = (host: string, servesEtcd: boolean): HostFields
   const address = addressAt(listenHostOf(host), "etcd");
   return {
     admin: addressAt(listenHostOf(host), "admin"),
-    adminNames: isIP(host) === 0 ? [host] : undefined,
+    adminNames: adminNamesOf(host),
     etcd: servesEtcd ? { address, url: etcdUrlAt(host, address) } : undefined,
   };
 };
@@ -32,11 +36,13 @@ export const movedHostFields = ({ admin, adminNames = [], etcd }: HostFields, fr
     const isOnEveryHost = address.host !== listenHostOf(from) && (isLoopback(address.host) || isWildcard(address.host));
     return isOnEveryHost ? text : addressText({ ...address, host: listenHostOf(to) });
   };
-  const names = [...namesOf(to), ...adminNames.filter((name) => name !== from)];
   const addresses = [etcd?.address ?? []].flat().map(moved);
   return {
     admin: admin && moved(admin),
-    adminNames: names.length > 0 ? names : undefined,
+    adminNames: adminNamesOf(
+      to,
+      adminNames.filter((name) => name !== from),
+    ),
     etcd: etcd && {
       ...etcd,
       address: addresses.length === 1 ? addresses[0]! : addresses,
