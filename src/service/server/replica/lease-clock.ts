@@ -1,9 +1,12 @@
 import { lostShareMax } from "../../replication/replica/service-time.ts";
 
-interface LeaseTimes {
+interface LeaseResult {
+  readonly kind: "lease";
   readonly ttlMs: number;
   readonly remainingMs: number;
 }
+
+const isLease = (result: unknown): result is LeaseResult => Object(result).kind === "lease";
 
 /**
  * Keeps the remaining time of a lease current. The state has the time of the last log entry, and an idle cluster with
@@ -16,8 +19,9 @@ export class LeaseClock {
     this.#entryAtMs = performance.now();
   }
 
-  /** Subtracts the time since the last entry. */
-  current<Result extends LeaseTimes>(result: Result): Result {
+  /** Subtracts the time since the last entry from a lease. Any other result of a query stays as it is. */
+  current<Result>(result: Result): Result {
+    if (!isLease(result)) return result;
     // A longer gap between entries is an outage or a pause, during which leases don't age.
     const ageMs = Math.floor(Math.min(performance.now() - this.#entryAtMs, lostShareMax * result.ttlMs));
     return { ...result, remainingMs: Math.max(0, result.remainingMs - ageMs) };

@@ -84,9 +84,8 @@ export const watchedMachine = (
           parts: {
             part(view, query, cursor) {
               const part = watched(() => parts.part(view, query, cursor));
-              return store && part.result.kind === "lease"
-                ? { ...part, result: store.leases.current(part.result) }
-                : part;
+              const result = store?.leases.current(part.result) ?? part.result;
+              return result === part.result ? part : { ...part, result };
             },
             join: (all) => parts.join(all),
           },

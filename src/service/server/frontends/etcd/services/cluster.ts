@@ -1,7 +1,7 @@
 import type Long from "long";
 import type { NodeId } from "../../../../../model/index.ts";
 import { leaderIn } from "../../../../client/index.ts";
-import type { Configuration } from "../../../../consensus/raft/index.ts";
+import { type Configuration, configurationOf, hasQuorum } from "../../../../consensus/raft/configuration.ts";
 import type { ReplicaReport } from "../../../../wire/client-protocol.ts";
 import { addressOf, addressText } from "../../../../wire/configuration-fields.ts";
 import { membersIn } from "../../../replica/member-registry.ts";
@@ -62,8 +62,8 @@ const checkForOldLeader = (
   removed: NodeId,
 ): void => {
   if (leaderIn([...reports.values()])?.peers !== undefined) return;
-  const remaining = voters.filter((voter) => voter !== removed);
-  if (2 * remaining.filter((voter) => reports.get(voter)).length <= remaining.length) throw tooFewStarted;
+  const remaining = configurationOf(voters.filter((voter) => voter !== removed));
+  if (!hasQuorum(remaining, (voter) => Boolean(reports.get(voter)))) throw tooFewStarted;
 };
 
 const remove =
