@@ -351,6 +351,7 @@ export const service = {
       ...tests(
         "test/e2e/service/snapshot.slow.test.ts",
         "comes back after all disks are lost",
+        "is restored into another directory",
         "is saved while the first member hangs",
       ),
       ...transcript("snapshot"),

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { Readable } from "node:stream";
@@ -107,6 +107,20 @@ describe("the store", () => {
     expect(await textAt(kv, "k")).toBe("older");
     await eventually("it is refused", async () => (await kv.connection.status()).get(2)?.unlinked?.length === 2);
     expect(cluster.local.servers.get(2)!.status().leader).toBeNull();
+  });
+
+  it("is restored into another directory beside the running replica, which serves it after a swap", async () => {
+    const cluster = await start({ replicas: 1 });
+    const kv = await cluster.connect();
+    await kv.put("k", "saved");
+    await cluster.run("save");
+    const { directory } = cluster.configurationOf(0);
+    expect(await cluster.restoreOne(0, cluster.file, ["--directory", `${directory}.new`])).toMatchObject(done);
+    await kv.put("k", "lost");
+    await cluster.loseDisks();
+    renameSync(`${directory}.new`, directory);
+    await cluster.restart();
+    expect(await textAt(kv, "k")).toBe("saved");
   });
 
   it("is saved while the first member hangs, and without a majority only if a stale state will do", async () => {

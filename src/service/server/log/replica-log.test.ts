@@ -62,6 +62,17 @@ it("an outage is blamed on missing voters once their silent connections end, and
   ]);
 });
 
+it.each([
+  ["a restarted replica logs", 3, ["connected to replica 1"]],
+  ["a replica of a new cluster leaves out", 0, []],
+])("%s the connections that precede its first leader", (_, term, expected) => {
+  const lines: string[] = [];
+  const cluster = new ClusterLog(0, new ReplicaLog((event) => lines.push(`${logText(event)}`)));
+  cluster.onView({ term, leader: null, configuration });
+  cluster.onEvent({ kind: "session opened", peer: 1, session: 1, features: [] });
+  expect(lines.filter((line) => line.startsWith("connected"))).toEqual(expected);
+});
+
 it("a change of voters that can't finish is logged once", () => {
   const { lines, cluster, run } = following();
   cluster.onView({ term: 1, leader: 1, configuration: { voters: [0, 2], votersOutgoing: [0, 1, 2], learners: [] } });
