@@ -29,6 +29,8 @@ export interface Before {
   /** The match index of each follower that is in the phase `replicate`. */
   readonly matchIndexes: readonly (number | undefined)[];
   readonly commitTimerMs: number | undefined;
+  /** The id of a change of members that only waits for a majority to answer. */
+  readonly readyChange: unknown;
   readonly lastIndex: number;
   readonly firstEntry: number;
   readonly snapshotIndex: number;
@@ -40,6 +42,7 @@ export const beforeStep = ({ node, s, io }: Server): Before => ({
   requestedSuccessor: s.leading?.transfer?.to,
   matchIndexes: s.leading?.progress.map((one) => (one?.phase === "replicate" ? one.matchIndex : undefined)) ?? [],
   commitTimerMs: node.timerNamed("commit")?.dueMs,
+  readyChange: s.leading?.change?.proof && s.leading.change.id,
   lastIndex: lastLogIndex(io),
   firstEntry: io.disk.entries.first,
   snapshotIndex: s.lastIncludedIndex,
@@ -152,7 +155,14 @@ export const checkDisk = (server: Server, before: Before, sizes: ReadonlyMap<num
   ensureEqual(entries.first, isInstalled ? s.lastIncludedIndex + 1 : firstKept(server, before, sizes), "kept entries");
 };
 
-const checkNewConfiguration = ({ s, settings }: Server, before: Before, { progress }: Leading): void => {
+/** New voters catch up before their change is ready. The log may grow while the leader then waits for a majority. */
+const checkNewConfiguration = ({ s, settings }: Server, before: Before, { progress, change }: Leading): void => {
+  const checkCaughtUp = (voters: readonly number[], lastIndex: number): void => {
+    if (change !== null && change.id === before.readyChange) return;
+    const enough = Math.max(1, lastIndex - settings.catchUpEntries);
+    for (const voter of voters) ensure(progress[voter]!.matchIndex >= enough, "a new voter has caught up");
+  };
+  if (change?.proof !== undefined) checkCaughtUp(change.waitsFor!, before.lastIndex);
   const { index, configuration } = s.configurations.at(-1)!;
   if (index <= before.lastIndex) return;
   const previous = s.configurations.at(-2)!;
@@ -161,10 +171,8 @@ const checkNewConfiguration = ({ s, settings }: Server, before: Before, { progre
   ensure(isJoint(configuration) !== keepsVoters, "a configuration is joint if it changes the voters");
   ensure(!configuration.learners.some((learner) => configuration.voters.includes(learner)), "no voter is a learner");
   if (keepsVoters) return;
-  const enough = Math.max(1, index - 1 - settings.catchUpEntries);
-  for (const voter of configuration.voters)
-    if (!configuration.votersOutgoing.includes(voter))
-      ensure(progress[voter]!.matchIndex >= enough, "a new voter has caught up");
+  const added = configuration.voters.filter((voter) => !configuration.votersOutgoing.includes(voter));
+  checkCaughtUp(added, index - 1);
 };
 
 const leaderTimers = ["heartbeat", "commit", "quorum", "transfer", "catchUp", "disk"];
