@@ -8,6 +8,7 @@ import { makeIO } from "./instance-io.ts";
 import type { MachineContext } from "./machine-context.ts";
 import { childPath, type Program, sharedAt } from "./program.ts";
 import { rawLinks } from "./raw-links.ts";
+import { refusePromise } from "./refuse-promise.ts";
 import type { Handler } from "./step-queue.ts";
 import type { VolatileImage } from "./volatile-image.ts";
 
@@ -126,13 +127,15 @@ export class InstanceTree {
     assert(blueprint.kind === "module", "many(…) cannot be the top of a stack: put it below a module");
     const { module, below } = blueprint;
     const site: Site = { self: this.#machine.self, nodes };
+    const state = module.init(site);
+    refusePromise(state, module.init, module.name);
     const instance: Instance = {
       path,
       keys: scope.keys,
       module,
       whenever: module.whenever,
       nodes,
-      state: module.init(site),
+      state,
       io: {},
       requests: {},
       users: [],

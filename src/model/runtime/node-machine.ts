@@ -23,7 +23,7 @@ export class NodeMachine {
   readonly disk: DiskImage;
   readonly host: NodeHost;
   readonly gate: OutputGate;
-  readonly queue: StepQueue = new StepQueue();
+  readonly queue: StepQueue;
   readonly freeze: boolean;
   /** The only user that receives indications of a shared module while its `joined` runs, or null. */
   joining: User | null = null;
@@ -43,6 +43,7 @@ export class NodeMachine {
     this.#settling = new Settling(host);
     this.gate = options.gate;
     this.freeze = options.freeze;
+    this.queue = new StepQueue(options.freeze);
     this.#keep = keepOf(options);
     this.#effects = new StepEffects(host, options.gate);
     this.#tree = new InstanceTree(this, program, options.nodes);

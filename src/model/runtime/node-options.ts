@@ -11,7 +11,10 @@ export interface NodeOptions {
   /** The content of the disk. The runtime applies every write to it immediately, durable or not. */
   readonly disk: DiskImage;
   readonly gate: OutputGate;
-  /** Freeze every message, indication and written value, so that a later mutation throws at the faulty line. */
+  /**
+   * Freeze every message, indication and written value, so that a later mutation throws at the faulty line. A handler
+   * that returns a promise then throws too.
+   */
   readonly freeze: boolean;
   /** Copy these values instead, so that a later mutation has no effect. For hosts that must not stop because of it. */
   readonly copy?: boolean;

@@ -1,4 +1,5 @@
 import type { Instance } from "./instance.ts";
+import { refusePromise } from "./refuse-promise.ts";
 
 /** A handler without its types. */
 export type Handler = (s: object, io: object, a?: unknown, b?: unknown, c?: unknown, d?: unknown, e?: unknown) => void;
@@ -32,6 +33,11 @@ export class StepQueue {
   #tail: Entry | null = null;
   /** The module for which the running handler sends early, or null. */
   early: Instance | null = null;
+  readonly #refusesPromises: boolean;
+
+  constructor(refusesPromises: boolean) {
+    this.#refusesPromises = refusesPromises;
+  }
 
   push(
     handler: Handler,
@@ -57,7 +63,7 @@ export class StepQueue {
     }
     try {
       instance.touched = true;
-      handler(instance.state, instance.io, a, b, c, d, e);
+      this.#check(handler(instance.state, instance.io, a, b, c, d, e), handler, instance);
       this.#follow(instance);
       this.#runAll();
     } finally {
@@ -88,7 +94,7 @@ export class StepQueue {
       if (instance.dropped) continue;
       instance.touched = true;
       this.early = entry.early;
-      handler(instance.state, instance.io, entry.a, entry.b, entry.c, entry.d, entry.e);
+      this.#check(handler(instance.state, instance.io, entry.a, entry.b, entry.c, entry.d, entry.e), handler, instance);
       this.#follow(instance);
     }
   }
@@ -96,6 +102,10 @@ export class StepQueue {
   #follow(instance: Instance): void {
     if (instance.whenever === undefined) return;
     this.early = null;
-    instance.whenever(instance.state, instance.io);
+    this.#check(instance.whenever(instance.state, instance.io), instance.whenever, instance);
+  }
+
+  #check(result: unknown, handler: { readonly name: string }, instance: Instance): void {
+    if (result !== undefined && this.#refusesPromises) refusePromise(result, handler, instance.module.name);
   }
 }
