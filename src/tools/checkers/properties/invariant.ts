@@ -2,9 +2,9 @@ import type { NodeId } from "../../../model/index.ts";
 import { type AnyProperty, property } from "./property.ts";
 
 /**
- * A state invariant, checked after every step. `holds` gets the state of the module at `path` (default: the top of the
- * stack) in each process that is up and not Byzantine, and the ids of these processes in the same order. If no process
- * has such a module, the verdict is unknown, and lists the paths that exist.
+ * A state invariant, checked after every step and crash. `holds` gets the state of the module at `path` (default: the top
+ * of the stack) in each process that is up and not Byzantine, and the ids of these processes in the same order. If no
+ * process has such a module, the verdict is unknown, and lists the paths that exist.
  */
 export const invariant = <State>(
   id: string,

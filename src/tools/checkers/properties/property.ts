@@ -83,8 +83,8 @@ export interface Inspection {
     path: string,
     name: string,
   ): { readonly first: number; readonly entries: readonly unknown[] } | undefined;
-  /** The node that took the last step, if any. All other nodes are unchanged. */
-  readonly node?: NodeId;
+  /** The node that took the last step. All other nodes are unchanged. Undefined after a crash, and in the explorer. */
+  readonly node?: NodeId | undefined;
   /** The latest event. */
   readonly event: EventId;
   readonly at: number;
@@ -141,7 +141,7 @@ export interface Property<S = unknown> {
    * equivalent if they lead to the same verdict for all future events.
    */
   canonical?(s: S): S;
-  /** Called after every step, to check an invariant over the nodes' states. */
+  /** Called after every step and crash, to check an invariant over the nodes' states. */
   inspect?(s: S, look: Inspection, report: Report): void;
   /**
    * A variant of `inspect` for the exhaustive search. It observes one process at a time, so the search can cache the

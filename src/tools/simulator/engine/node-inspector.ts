@@ -2,6 +2,8 @@ import type { DiskImage, Instance, LogImage, NodeId } from "../../../model/index
 import type { Inspection } from "../../checkers/index.ts";
 import { noSuchProcess } from "../../checkers/properties/property.ts";
 import type { Machine, SimulatedNode } from "./simulated-node.ts";
+import { microseconds } from "./virtual-time.ts";
+import type { World } from "./world.ts";
 
 /** The module and the log of a node that were looked up last. */
 interface LookupCache {
@@ -20,7 +22,7 @@ interface LookupCache {
  * one inspector and caches its lookups, because many properties read the same module after every step.
  */
 export class NodeInspector implements Inspection {
-  node: NodeId = 0;
+  node: NodeId | undefined = 0;
   event = 0;
   at = 0;
   readonly #nodes: readonly SimulatedNode[];
@@ -28,6 +30,15 @@ export class NodeInspector implements Inspection {
 
   constructor(nodes: readonly SimulatedNode[]) {
     this.#nodes = nodes;
+  }
+
+  /** Checks the invariants after a step of `node`, or without a node after a crash. */
+  check({ recorder, agenda }: Pick<World, "recorder" | "agenda">, node?: NodeId): void {
+    if (!recorder.watchesState) return;
+    this.node = node;
+    this.event = Math.max(0, recorder.events - 1);
+    this.at = agenda.now / microseconds;
+    recorder.inspect(this);
   }
 
   state(node: NodeId, path: string): unknown {

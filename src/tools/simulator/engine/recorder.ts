@@ -305,7 +305,7 @@ export class Recorder {
     return monitors;
   }
 
-  /** Checks the state invariants after a step. */
+  /** Checks the state invariants after a step or a crash. */
   inspect(look: Inspection): void {
     for (const monitor of this.#inspecting) {
       if (monitor.isViolated) continue;

@@ -6,7 +6,6 @@ import { AgendaFullError } from "./ordered-agenda.ts";
 import type { OutputRouter } from "./output-router.ts";
 import { PropertyError } from "./recorder.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
-import { microseconds } from "./virtual-time.ts";
 import type { World } from "./world.ts";
 
 /** Passes one input to a node's protocol stack. The input is a parameter so that a step allocates no closure. */
@@ -44,7 +43,7 @@ export class StepRunner {
     this.#outputs.endBatch(node, "step");
     if (!node.up) return;
     if (recorder.full) this.#hashState(node);
-    if (recorder.watchesState && node.behaviour === null) this.#checkInvariants(node);
+    if (node.behaviour === null) this.#inspector.check(world, node.id);
   }
 
   #traceChanges(node: SimulatedNode, event: number, before: unknown): void {
@@ -60,15 +59,6 @@ export class StepRunner {
     } catch (thrown) {
       this.#reportException(node, thrown);
     }
-  }
-
-  #checkInvariants(node: SimulatedNode): void {
-    const { recorder, agenda } = this.#world;
-    const inspector = this.#inspector;
-    inspector.node = node.id;
-    inspector.event = Math.max(0, recorder.events - 1);
-    inspector.at = agenda.now / microseconds;
-    recorder.inspect(inspector);
   }
 
   /** An exception from a correct node's protocol, or a state that is not plain data, is reported as a violation. */

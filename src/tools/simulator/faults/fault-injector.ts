@@ -1,4 +1,5 @@
 import { copyImage, type DiskImage, type NodeId } from "../../../model/index.ts";
+import { NodeInspector } from "../engine/node-inspector.ts";
 import type { FilesImage } from "../engine/simulated-files.ts";
 import type { SimulatedNode } from "../engine/simulated-node.ts";
 import { microseconds } from "../engine/virtual-time.ts";
@@ -218,6 +219,8 @@ export class FaultInjector {
     const event = reporter.event("crash", node, name, lost);
     reporter.observe("crash", event, node, "", "", []);
     workload.crashed(node.id);
+    // A crash can break an invariant by itself, and no step need follow it.
+    new NodeInspector(this.#world.nodes).check(this.#world);
   }
 
   /**
