@@ -213,6 +213,9 @@ export const tools = {
     works: ["src/tools/checkers/properties/verdict.test.ts", "src/tools/checkers/properties/availability.test.ts"],
     refuses: [
       "src/tools/checkers/properties/invariant.test.ts: a violated invariant quotes its text",
+      "src/tools/simulator/engine/invariant-checks.test.ts",
+      "src/tools/explorer/states/initial-states.test.ts",
+      "src/model/runtime/refuse-promise.test.ts",
       "src/tools/checkers/properties/convergence.test.ts: is violated if a replica changes state",
     ],
   },

@@ -288,6 +288,21 @@ describe("a search gives no verdict for", () => {
     ]);
   });
 
+  it("gives no verdict for a protocol that draws a random id, and doesn't try its values", () => {
+    let runs = 0;
+    const drawing: ReturnType<typeof clock> = {
+      ...clock(),
+      start(_s, io) {
+        runs++;
+        io.up.tick(io.random("id", 1e9));
+      },
+    };
+    expect(clauses(prepared([stack(drawing, {})], [sequence("ANY", "tick", () => true)]))).toEqual([
+      "unknown: one step has more than 100000 outcomes by its draws",
+    ]);
+    expect(runs).toBeLessThan(10);
+  });
+
   it("gives no verdict for a property that reads the time or, by default, for a liveness property", () => {
     expect(clauses(prepared([count(), count()], [late, allArrive], go))).toEqual([
       "unknown: the property reads the time, but exhaustive search has no clock",

@@ -39,6 +39,25 @@ const runTo = (
   return counterexampleOf(exploration, origins[start]!, [...steps, [event, choice]], { property, kind, code });
 };
 
+/** Records the violations of the initial states. Returns true if they end the search. */
+const stopsAtStart = (
+  exploration: Exploration,
+  origins: readonly InitialState[],
+  findings: Findings,
+  code = "unknown",
+): boolean => {
+  let stops = false;
+  for (const origin of origins)
+    for (const violation of origin.violations) {
+      const [property] = findings.idsOf([violation]);
+      if (property === undefined || findings.early.has(property)) continue;
+      findings.announce([violation], null);
+      findings.early.set(property, counterexampleOf(exploration, origin, [], { property, kind: "safety", code }));
+      stops = findings.stopsAt(violation.property) || stops;
+    }
+  return stops;
+};
+
 const wantsReduction = ({ reduction = false }: ExploreOptions): boolean => reduction !== false;
 
 interface FinishedSearch {
@@ -68,9 +87,15 @@ const searchOf = (exploration: Exploration, options: ExploreOptions, findings: F
           runTo({ exploration, origins, search, code: options.code }, id, { parent, event, choice }),
         );
   };
-  const reduced = wantsReduction(options)
-    ? reducedSearch(exploration, options, origins, make, { keep, announce: (...found) => findings.announce(...found) })
-    : "not requested";
+  const isOver = stopsAtStart(exploration, origins, findings, options.code);
+  const reduced = isOver
+    ? "an initial state has a violation"
+    : wantsReduction(options)
+      ? reducedSearch(exploration, options, origins, make, {
+          keep,
+          announce: (...found) => findings.announce(...found),
+        })
+      : "not requested";
   if (typeof reduced !== "string") {
     if (!reduced.isRun) reduced.search.run();
     return { search: reduced.search, origins, reduction: reduced.reduction };
@@ -78,6 +103,7 @@ const searchOf = (exploration: Exploration, options: ExploreOptions, findings: F
   if (wantsReduction(options)) resetMonitor(exploration);
   const search = new Search(make(null));
   addInitialStates(search, exploration, origins, null);
+  if (isOver) search.stop("violation");
   search.run();
   return { search, origins, reduction: reduced };
 };

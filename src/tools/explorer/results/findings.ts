@@ -17,7 +17,8 @@ export interface Finding {
 export class Findings {
   readonly firstViolations: Map<string, Finding> = new Map();
   /**
-   * Violations found while preparing the reduction. They are reported if the main search stops before it finds them.
+   * Violations in an initial state, or found while preparing the reduction. They are reported unless the main search
+   * finds them too.
    */
   readonly early: Map<string, ExploredRun> = new Map();
   readonly #announced = new Set<string>();
@@ -63,7 +64,14 @@ export class Findings {
       return false;
     }
     if (!this.firstViolations.has(id)) this.firstViolations.set(id, firstViolations);
-    if (this.#options.goesOn === true) return false;
+    return this.stopsAt(property);
+  }
+
+  /** Stops checking a violated property. Returns true if the search should stop. */
+  stopsAt(property: number): boolean {
+    const { monitor } = this.#exploration;
+    const [id] = this.idsOf([{ property }]);
+    if (id === undefined || this.#options.goesOn === true) return false;
     if (property >= 0) monitor.stop(property);
     const { first } = this.#options;
     return property < 0 || (first === undefined ? monitor.isOver : first === true || id === first);

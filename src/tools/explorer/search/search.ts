@@ -136,6 +136,11 @@ export class Search {
     return data.subarray(at, at + head + data[at + head - 1]!);
   }
 
+  /** Ends the search before it runs. */
+  stop(cut: Cut): void {
+    this.#status.stop(cut);
+  }
+
   /** Searches until the frontier is empty or `cut` is set. */
   run(): void {
     const status = this.#status;
@@ -170,9 +175,10 @@ export class Search {
   /** Reports progress, and returns true if the search must stop. */
   #checkLimits(): boolean {
     const status = this.#status;
-    const { statesMax, bytesMax, expired, progress, edges } = this.#in;
+    const { statesMax, bytesMax, expired, progress, edges, local } = this.#in;
     progress?.(this.distinct, status.generated, this.open);
-    if (this.distinct >= statesMax) status.cut = "states";
+    if (local.hasTooManyDraws) status.cut = "refusal";
+    else if (this.distinct >= statesMax) status.cut = "states";
     else if (Math.max(this.bytes, edges?.bytes ?? 0) >= bytesMax || this.#store.visited.full) status.cut = "memory";
     else if (expired()) status.cut = "time";
     return status.cut !== null;

@@ -1,6 +1,7 @@
 import type { NodeId } from "../../../model/index.ts";
 import type { Script } from "../../simulator/index.ts";
 import type { Exploration } from "../exploration.ts";
+import type { Violation } from "../properties/monitor.ts";
 import type { NodeEvent, NodeImage } from "./node-image.ts";
 
 /** An initial state, with the information needed to replay the boots that led to it. */
@@ -14,6 +15,8 @@ export interface InitialState {
   readonly locals: readonly number[];
   readonly monitor: number;
   readonly messages: readonly number[];
+  /** What the boots have violated or thrown. No step of a search reports these. */
+  readonly violations: readonly Violation[];
 }
 
 const boot: NodeEvent = { kind: "boot" };
@@ -66,7 +69,7 @@ export const initialStates = (exploration: Exploration): readonly InitialState[]
       symmetry?.identify(unborn.map((image) => local.stateOf(image)));
       const absent = steps.nodes.filter((node) => traitors.includes(node) || steps.memberships[node]!.joins);
       const start = { unborn, traitors, boots: [], locals: [], monitor: monitor.initial(absent), messages: [] };
-      bootFrom(exploration, start, origins);
+      bootFrom(exploration, { ...start, violations: [] }, origins);
     }
     firstScript += scripts.length;
   }
@@ -80,8 +83,18 @@ const deduplicate = (origins: readonly InitialState[]): readonly InitialState[] 
   const keyOf = ({ locals, monitor, messages, traitors }: InitialState): string =>
     [locals, [monitor], messages.toSorted((a, b) => a - b), traitors].map((atoms) => atoms.join()).join("/");
   const byKey = new Map<string, InitialState>();
-  for (const origin of origins) if (!byKey.has(keyOf(origin))) byKey.set(keyOf(origin), origin);
+  for (const origin of origins) {
+    const known = byKey.get(keyOf(origin));
+    if (known === undefined || known.violations.length < origin.violations.length) byKey.set(keyOf(origin), origin);
+  }
   return [...byKey.values()];
+};
+
+const brokenInvariants = (exploration: Exploration, { locals, monitor: state }: InitialState): readonly Violation[] => {
+  const { atoms, monitor } = exploration;
+  if (!monitor.inspects) return [];
+  const images = locals.map((local) => atoms.valueOf(local) as NodeImage);
+  return monitor.inspect(state, locals.join(), exploration.inspect(images)).violations;
 };
 
 /** Boots the remaining processes recursively, and appends every resulting state to `origins`. */
@@ -90,7 +103,7 @@ const bootFrom = (exploration: Exploration, before: InitialState, origins: Initi
   const { unborn, locals } = before;
   const node = locals.length;
   if (node === unborn.length) {
-    origins.push(before);
+    origins.push({ ...before, violations: [...before.violations, ...brokenInvariants(exploration, before)] });
     return;
   }
   const state = local.stateOf(unborn[node]!);
@@ -110,7 +123,8 @@ const booted = (
   at: number,
   outcome: number,
 ): InitialState => {
-  const { unborn, traitors, boots, locals, monitor: monitorState, messages } = before;
+  const { unborn, traitors, boots, locals, monitor: monitorState, messages, violations } = before;
+  const error = local.errors[local.thrown.at(at) - 1];
   const sendsAt = local.sendsAt.at(at);
   const sends = local.sends.data.subarray(sendsAt, sendsAt + local.sendsCount.at(at));
   const observed = local.observed.at(at);
@@ -123,5 +137,10 @@ const booted = (
     locals: [...locals, local.to.at(at)],
     monitor: fold < 0 ? monitorState : monitor.to(fold),
     messages: [...messages, ...sends],
+    violations: [
+      ...violations,
+      ...(error === undefined ? [] : [{ property: -1, clause: error }]),
+      ...(fold < 0 ? [] : monitor.violations(fold)),
+    ],
   };
 };

@@ -1,4 +1,4 @@
-import { type NodeId, Odometer } from "../../../model/index.ts";
+import { type Choices, type NodeId, Odometer, observing } from "../../../model/index.ts";
 import { thrownText } from "../../simulator/index.ts";
 import { spendCrash, spendTimeout } from "../faults/budgets.ts";
 import type { Observed } from "../properties/monitor.ts";
@@ -122,6 +122,8 @@ export class LocalTransitions {
   anyStopped = false;
   /** Set if the protocol does something that a search does not support, such as reading a clock. */
   refusal: string | null = null;
+  /** Set if a step has too many draws to enumerate. The search then stops, since each such step is expensive. */
+  hasTooManyDraws = false;
   /** How often the protocol's own code ran. */
   calls = 0;
   /** By local state: 0 if it accepts messages, else `isDown` or `isBusy`. */
@@ -292,13 +294,18 @@ export class LocalTransitions {
     if (isMessage && this.#acceptance.at(state) === isBusy) return [];
     const found = new Map<string, Outcome>();
     const odometer = new Odometer();
-    let runs = 0;
+    let [runs, alternativesMax] = [0, 0];
+    const choices = observing(odometer, ({ alternatives }) => {
+      alternativesMax = Math.max(alternativesMax, alternatives);
+    });
     do {
-      if (++runs > drawsMax) {
+      const outcome = this.#outcome(state, happening, choices, odometer);
+      // One large draw, such as a random id, shows in the first run.
+      if (Math.max(++runs, alternativesMax) > drawsMax) {
         this.refusal = `one step has more than ${drawsMax} outcomes by its draws`;
-        break;
+        this.hasTooManyDraws = true;
+        return [];
       }
-      const outcome = this.#outcome(state, happening, odometer);
       if (outcome === null) return [];
       if (outcome === "beyond") continue;
       const key = `${outcome.to}/${outcome.observed}/${outcome.thrown}/${outcome.sends.join()}`;
@@ -307,9 +314,9 @@ export class LocalTransitions {
     return [...found.values()];
   }
 
-  #outcome(state: number, event: NodeEvent, odometer: Odometer): Outcome | "beyond" | null {
+  #outcome(state: number, event: NodeEvent, choices: Choices, odometer: Odometer): Outcome | "beyond" | null {
     const before = this.atoms.valueOf(state) as NodeImage;
-    const step = new NodeStep(this.#options, before, odometer);
+    const step = new NodeStep(this.#options, before, choices);
     this.calls++;
     try {
       const viewsBefore = this.#viewsOf(state);
