@@ -50,6 +50,7 @@ it.each([
   [["check", "absent.ts"], "there is no file absent.ts"],
   [["check", "package.json", "--exercise", "raft", "--test", "figure8"], "choose one of basic, concurrent"],
   [["check", "package.json", "--exercise", "absent.ts"], "absent.ts cannot be loaded"],
+  [["check", "package.json", "--excel"], "add --csv FILE"],
   [["check", "--csv", "ann.ts", "bob.ts"], "would overwrite the source file ann.ts"],
 ])("refuses %j with a sentence", async (args, text) => {
   const finished = await quorateHere(["exercise", ...args]);
@@ -85,6 +86,18 @@ it("grades each file of a class alone, and keeps names as text", () => {
   ]);
   const xml = readFileSync(join(cwd, "grades.xml"), "utf8");
   expect(xml).toContain('<testsuite name="Doe, Jane &amp; co.ts" tests="5" failures="1" errors="4">');
+});
+
+it("begins the CSV file with a byte order mark only for Excel", () => {
+  const cwd = join(folder, "excel");
+  writeHandIn(cwd, "Zoë Müller.ts", "export default 1;\n");
+  const csvWith = (...flags: string[]): string => {
+    quorate(["exercise", "check", "Zoë Müller.ts", "--exercise", "vector-clocks", "--csv", "a.csv", ...flags], { cwd });
+    return readFileSync(join(cwd, "a.csv"), "utf8");
+  };
+  const plain = csvWith();
+  expect(plain).toMatch(/^"file".*\r\n"Zoë Müller\.ts"/);
+  expect(csvWith("--excel")).toBe(`\ufeff${plain}`);
 });
 
 it("grades a folder for each student on unseen runs, and writes a page for each", () => {

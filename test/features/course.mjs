@@ -125,6 +125,7 @@ export const course = {
     works: tests(
       "test/exercises/command.slow.test.ts",
       "grades each file of a class alone",
+      "begins the CSV file with a byte order mark",
       "grades a folder for each student",
     ),
     refuses: [

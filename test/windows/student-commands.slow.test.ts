@@ -58,7 +58,7 @@ it("run --processes leaves the pauses out, and says so", async () => {
 
 it("exercise start writes a skeleton that loads, and fails", async () => {
   await ends(0, /vector-clocks\.ts/, "exercise", "start", "vector-clocks");
-  await ends(1, /0 of 5 stages/, "exercise", "check", "vector-clocks.ts");
+  await ends(1, /Score: 0 of 100 points/, "exercise", "check", "vector-clocks.ts");
 });
 
 it("a right hand-in passes all stages, without pauses on real processes", async () => {

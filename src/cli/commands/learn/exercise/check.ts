@@ -31,6 +31,7 @@ export interface CheckFlags {
   readonly seed: number;
   readonly feedback?: string;
   readonly csv?: string;
+  readonly excel?: boolean;
   readonly junit?: string;
   readonly json?: boolean;
   readonly workers?: number;
@@ -41,7 +42,8 @@ export interface CheckFlags {
 /** A feedback page draws this many counterexamples. Further failed tests get a sentence and their commands. */
 const counterexamplesOfPage = 3;
 
-const checkArguments = (files: readonly string[], { csv, junit }: CheckFlags): void => {
+const checkArguments = (files: readonly string[], { csv, excel, junit }: CheckFlags): void => {
+  if (excel === true && csv === undefined) throw usage("--excel changes only the CSV file: add --csv FILE.");
   if (files.length === 0)
     throw usage("the values of --exercise and --feedback are not graded: give the path of a hand-in too.");
   for (const path of [csv, junit]) {
@@ -147,7 +149,9 @@ export const check = async (patterns: readonly string[], flags: CheckFlags): Pro
   if (!isSingle) say(classText(grades, grading));
   const caution = cautionText(grades, grading, terminal);
   if (caution !== "") say(caution);
-  if (flags.csv !== undefined) writeOutputFile(flags.csv, gradesCsv(grades, flags.seed, wanted));
+  // Without a byte order mark, Excel reads the file in the system's code page.
+  const mark = flags.excel === true ? "\ufeff" : "";
+  if (flags.csv !== undefined) writeOutputFile(flags.csv, mark + gradesCsv(grades, flags.seed, wanted));
   if (flags.junit !== undefined) writeJunit(flags.junit, gradeCases(grades));
   for (const [at, page] of pages.entries()) writeOutputFile(page, feedbackPage(grades[at]!, grading));
   if (pages.length > 0) say(`Wrote ${counted(pages.length, "feedback page")} to ${flags.feedback}.`);

@@ -45,6 +45,7 @@ export const declareExercise = (command: Command, finish: Finish): void => {
     )
     .option("--feedback <DIR>", "write a web page with counterexamples for each hand-in")
     .option("--csv <FILE>", "write one row for each hand-in")
+    .option("--excel", "write the CSV file so that Excel shows all names")
     .addOption(junitOption())
     .option("--json", "print JSON")
     .addOption(Object.assign(workersOption(), { description: "files graded at once (default: one per core)" }))

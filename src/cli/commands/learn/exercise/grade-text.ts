@@ -1,4 +1,3 @@
-import { stages } from "../../../../course/textbook/exercise.setup.ts";
 import { counted } from "../../../../model/text/numbers.ts";
 import { violationText } from "../../../../tools/reports/text/report-text.ts";
 import { escapeControls, type Terminal, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
@@ -11,7 +10,6 @@ import {
   resultWords,
   scoreMaxOf,
   scoreOf,
-  stagesPassed,
   type TestGrade,
   uncheckedProperties,
   undecidedResult,
@@ -55,8 +53,6 @@ export const blockedText = ({ tests }: Grade): string => {
 
 export const scoreText = (grade: Grade): string => `${scoreOf(grade)} of ${counted(scoreMaxOf(grade), "point")}`;
 
-const stagesText = (grade: Grade): string => `${stagesPassed(grade)} of ${stages.length} stages passed`;
-
 const checkCommand = ({ file }: Grade, { exercise, seed }: Omit<Grading, "file">): string =>
   [
     "npx quorate exercise check",
@@ -72,7 +68,6 @@ export const closingText = (grade: Grade, grading: Omit<Grading, "file">, termin
   const { test, counterexample, summary = "", violation, advice = "" } = deciding ?? {};
   const words = handInWords({ file: grade.source ?? grade.file, exercise: grading.exercise });
   const another = grade.tests.filter(({ result }) => result?.outcome === "violated")[1]?.test.name;
-  const total = grading.test === undefined ? ` ${stagesText(grade)}.` : "";
   const parts = [
     test === undefined
       ? ""
@@ -83,7 +78,7 @@ export const closingText = (grade: Grade, grading: Omit<Grading, "file">, termin
       ? ""
       : `See another test's counterexample:\n${checkCommand(grade, grading)} --test ${another}`,
     wrapText(blockedText(grade), width),
-    paint(wrapText(`Score: ${scoreText(grade)}.${total}`, width), "bold"),
+    paint(wrapText(`Score: ${scoreText(grade)}.`, width), "bold"),
   ];
   const rows = notRun.map((at) => `${testText(grade.tests, at, terminal)}\n`).join("");
   return `${rows}\n${parts.filter((part) => part !== "").join("\n\n")}`;
@@ -100,7 +95,7 @@ export const reasonText = (grade: Grade): string => {
 export const fileText = (grade: Grade, { test: only }: Pick<Grading, "test">, terminal: Terminal): string => {
   const { paint, width } = terminal;
   const name = paint(escapeControls(grade.file).replaceAll("\n", "\\n"), "bold");
-  const scope = only === undefined ? `, ${stagesText(grade)}` : ` in the test ${only}`;
+  const scope = only === undefined ? "" : ` in the test ${only}`;
   const head = `  ${markOf(outcomeOfGrade(grade), terminal)} ${name}: ${scoreText(grade)}${scope}`;
   const deciding = decidingResult(grade);
   if (deciding === undefined) return head;
