@@ -88,14 +88,10 @@ const searchOf = (exploration: Exploration, options: ExploreOptions, findings: F
         );
   };
   const isOver = stopsAtStart(exploration, origins, findings, options.code);
-  const reduced = isOver
-    ? "an initial state has a violation"
-    : wantsReduction(options)
-      ? reducedSearch(exploration, options, origins, make, {
-          keep,
-          announce: (...found) => findings.announce(...found),
-        })
-      : "not requested";
+  const early: EarlyViolations = { keep, announce: (...found) => findings.announce(...found) };
+  const whyUnreduced = isOver ? "an initial state has a violation" : "not requested";
+  const reduced =
+    wantsReduction(options) && !isOver ? reducedSearch(exploration, options, origins, make, early) : whyUnreduced;
   if (typeof reduced !== "string") {
     if (!reduced.isRun) reduced.search.run();
     return { search: reduced.search, origins, reduction: reduced.reduction };

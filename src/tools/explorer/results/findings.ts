@@ -56,11 +56,10 @@ export class Findings {
 
   /** Records a violation. Returns true if the search should stop. */
   add(property: number, firstViolations: Finding): boolean {
-    const { prepared, monitor } = this.#exploration;
-    const id = property < 0 ? thrownId : safetyOf(prepared.setup.properties)[property]!.id;
+    const [id] = this.idsOf([{ property }]);
     // A search has no clock, so a property that reads the time gets no verdict.
-    if (property >= 0 && monitor.readsTime(property)) {
-      monitor.stop(property);
+    if (id === undefined) {
+      this.#exploration.monitor.stop(property);
       return false;
     }
     if (!this.firstViolations.has(id)) this.firstViolations.set(id, firstViolations);
