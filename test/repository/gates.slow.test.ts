@@ -180,7 +180,8 @@ describe("folder dependencies", () => {
       writeFileSync(join(sources, "imports.ts"), lines.join("\n"));
       if (pure.includes(project)) cpSync(join(gates, "rooms", "impure.ts"), join(sources, "impure.ts"));
     }
-    ({ output } = run(folder, join(root, "node_modules/@typescript/native/bin/tsc"), "-b"));
+    // A project also writes the declarations of what it wrongly imports. Another builder could read one half written.
+    ({ output } = run(folder, join(root, "node_modules/@typescript/native/bin/tsc"), "-b", "--builders", "1"));
   });
 
   const linesWithErrors = (project: string, file: string): readonly number[] => {
