@@ -195,14 +195,19 @@ export class Connection {
 
   /** Ends this direction. */
   shutDown(): void {
-    if (this.state === "open" && !this.#hasSentEnd) this.send({ kind: "fin" });
+    if (this.state === "open" && !this.#hasSentEnd) {
+      this.conversation?.ended(this.side, "closed");
+      this.send({ kind: "fin" });
+    }
     this.#hasSentEnd = true;
   }
 
   /** As in Linux, closing with unread data resets the connection. */
   close(resets: boolean = this.#inbox.length > 0 || this.state === "connecting"): void {
-    if (this.isLive && resets) this.send({ kind: "reset" });
-    else this.shutDown();
+    if (this.isLive && resets) {
+      this.conversation?.ended(this.side, "reset");
+      this.send({ kind: "reset" });
+    } else this.shutDown();
     if (this.state !== "forgotten") this.state = "closed";
     this.#release();
   }

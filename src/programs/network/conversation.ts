@@ -54,6 +54,9 @@ export class Conversation {
     this.#inFlight[side].push({ end: this.#written[side], send, ...told });
   }
 
+  /** The program at `side` will write no more. */
+  ended(_side: 0 | 1, _how: "closed" | "reset"): void {}
+
   /** The first `count` bytes that `side` wrote have arrived. */
   arrived(side: 0 | 1, count: number): void {
     const inFlight = this.#inFlight[side];
