@@ -22,7 +22,6 @@ export {
   type Prospect,
   processNames,
   properties,
-  property,
   type Report,
   type RunSite,
   TooHardError,
@@ -30,6 +29,7 @@ export {
   type ViewingProperty,
   viewing,
 } from "../tools/checkers/index.ts";
+export { ownProperty as property } from "../tools/checkers/properties/own-property.ts";
 
 // Histories of operations, and specifications of the objects that they use.
 

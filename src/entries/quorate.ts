@@ -97,12 +97,12 @@ export {
   type Prospect,
   processNames,
   properties,
-  property,
   type Report,
   TooHardError,
   type ViewingProperty,
   viewing,
 } from "../tools/checkers/index.ts";
+export { ownProperty as property } from "../tools/checkers/properties/own-property.ts";
 
 // Histories of operations, and the objects that they have to behave like.
 

@@ -59,6 +59,7 @@ const testFields: Fields<ExerciseTest> = {
   needs: optional(listOf(aName, 0)),
   runs: optional(wholeNumber(1, 1_000_000)),
   faults: optional(listOf(among(testFaults), 1)),
+  skewsClocks: optional({ words: "true or false", accepts: (value) => typeof value === "boolean" }),
   bounds: optional(anObject),
   messagesMax: optional(wholeNumber(0)),
   setup: optional(aFunction),
@@ -76,6 +77,7 @@ const boundsFields: Fields<NonNullable<ExerciseTest["bounds"]>> = {
 const stagesOfField: { readonly [Name in keyof ExerciseTest]?: readonly Stage[] } = {
   runs: ["no-faults", "faults", "processes"],
   faults: ["faults"],
+  skewsClocks: ["faults"],
   bounds: ["exhaustive"],
   messagesMax: ["budget"],
 };

@@ -54,8 +54,9 @@ export const restartsTest: TestOfSize = faultTest("restarts", "crashes", "Proces
 
 export const allFaultsTest = (size: Size): ExerciseTest => ({
   name: "all-faults",
-  text: "All faults together, aimed at what your protocol does.",
+  text: "All faults together, aimed at what your protocol does. Wall clocks differ and jump.",
   stage: "faults",
+  skewsClocks: true,
   ...size,
 });
 

@@ -43,6 +43,8 @@ export interface ExerciseTest<Role extends string = string> {
    * includes duplication. Default: all faults of the model, also in harsh runs.
    */
   readonly faults?: readonly ("loss" | "partitions" | "crashes")[];
+  /** In the stage `faults`: the wall clocks differ, and jump forwards and backwards. */
+  readonly skewsClocks?: boolean;
   /** Required in the stage `exhaustive`: the limits of the search, as in `ExploreOptions`. */
   readonly bounds?: {
     readonly crashesMax: number;

@@ -17,6 +17,7 @@ import type { Parameters, Verdict } from "../../tools/checkers/index.ts";
 import { CliError } from "../../tools/errors/cli-error.ts";
 import { exitUsage } from "../../tools/errors/exit-code.ts";
 import { codeVersion } from "../../tools/package/code-version.ts";
+import { audited } from "../../tools/reports/audit/audit.ts";
 import { searchAndReport } from "../../tools/reports/campaign-report.ts";
 import { outcomeOf } from "../../tools/reports/outcome.ts";
 import type { RunReport } from "../../tools/reports/reports.ts";
@@ -114,7 +115,8 @@ const assertScenario = (scenario: AnyScenario, options: AssertHoldsOptions): rea
     throw new UsageError(`the scenario ${id} states no property: add one to the \`properties\` of its setup`);
   const startMs = performance.now();
   const task = { drawing, code: codeVersion(), exhaustive: false };
-  const found = searchAndReport(prepared, { runs, seed, shrinkRunsMax, code: task.code }, task).report;
+  const { report } = searchAndReport(prepared, { runs, seed, shrinkRunsMax, code: task.code }, task);
+  const found = audited(report, prepared, { seed, runs });
   return verdictsIfHeld({ ...found, scenario: id, title, seconds: (performance.now() - startMs) / 1_000 }, file);
 };
 

@@ -8,7 +8,7 @@ import { makeIO } from "./instance-io.ts";
 import type { MachineContext } from "./machine-context.ts";
 import { childPath, type Program, sharedAt } from "./program.ts";
 import { rawLinks } from "./raw-links.ts";
-import { refusePromise } from "./refuse-promise.ts";
+import { refusePromiseOf } from "./refuse-promise.ts";
 import type { Handler } from "./step-queue.ts";
 import type { VolatileImage } from "./volatile-image.ts";
 
@@ -128,7 +128,7 @@ export class InstanceTree {
     const { module, below } = blueprint;
     const site: Site = { self: this.#machine.self, nodes };
     const state = module.init(site);
-    refusePromise(state, module.init, module.name);
+    refusePromiseOf(state, module.init, module.name);
     const instance: Instance = {
       path,
       keys: scope.keys,

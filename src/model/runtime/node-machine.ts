@@ -2,6 +2,7 @@ import { AssertionError } from "../assert.ts";
 import type { Incarnation, NodeId } from "../contract/ids.ts";
 import { type Append, applyWrite, type DiskImage, type LogImage, type Write } from "./disk-image.ts";
 import type { Scope } from "./family.ts";
+import type { WitnessedHost } from "./handler-witness.ts";
 import type { Instance, TimerBox, User } from "./instance.ts";
 import { forgottenBelowRecord, InstanceTree } from "./instance-tree.ts";
 import type { NodeHost } from "./node-host.ts";
@@ -43,7 +44,7 @@ export class NodeMachine {
     this.#settling = new Settling(host);
     this.gate = options.gate;
     this.freeze = options.freeze;
-    this.queue = new StepQueue(options.freeze);
+    this.queue = new StepQueue(options.freeze, (host as WitnessedHost).witness);
     this.#keep = keepOf(options);
     this.#effects = new StepEffects(host, options.gate);
     this.#tree = new InstanceTree(this, program, options.nodes);

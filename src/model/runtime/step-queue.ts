@@ -1,5 +1,6 @@
+import type { HandlerWitness } from "./handler-witness.ts";
 import type { Instance } from "./instance.ts";
-import { refusePromise } from "./refuse-promise.ts";
+import { refusePromiseOf } from "./refuse-promise.ts";
 
 /** A handler without its types. */
 export type Handler = (s: object, io: object, a?: unknown, b?: unknown, c?: unknown, d?: unknown, e?: unknown) => void;
@@ -34,8 +35,10 @@ export class StepQueue {
   /** The module for which the running handler sends early, or null. */
   early: Instance | null = null;
   readonly #refusesPromises: boolean;
+  readonly #witness: HandlerWitness | undefined;
 
-  constructor(refusesPromises: boolean) {
+  constructor(refusesPromises: boolean, witness: HandlerWitness | undefined) {
+    this.#witness = witness;
     this.#refusesPromises = refusesPromises;
   }
 
@@ -63,7 +66,7 @@ export class StepQueue {
     }
     try {
       instance.touched = true;
-      this.#check(handler(instance.state, instance.io, a, b, c, d, e), handler, instance);
+      this.#check(handler(instance.state, instance.io, a, b, c, d, e), handler, instance, a, b, c);
       this.#follow(instance);
       this.#runAll();
     } finally {
@@ -88,13 +91,13 @@ export class StepQueue {
         throw new Error(
           `one step ran ${handlersPerStepMax} handlers and has more: modules send each other requests in an endless loop`,
         );
-      const { handler, instance } = entry;
+      const { handler, instance, a, b, c } = entry;
       // Skip an instance that was dropped earlier in this step. If its handler wrote a record, that record would
       // restore the family member at the next boot.
       if (instance.dropped) continue;
       instance.touched = true;
       this.early = entry.early;
-      this.#check(handler(instance.state, instance.io, entry.a, entry.b, entry.c, entry.d, entry.e), handler, instance);
+      this.#check(handler(instance.state, instance.io, a, b, c, entry.d, entry.e), handler, instance, a, b, c);
       this.#follow(instance);
     }
   }
@@ -105,7 +108,8 @@ export class StepQueue {
     this.#check(instance.whenever(instance.state, instance.io), instance.whenever, instance);
   }
 
-  #check(result: unknown, handler: { readonly name: string }, instance: Instance): void {
-    if (result !== undefined && this.#refusesPromises) refusePromise(result, handler, instance.module.name);
+  #check(result: unknown, handler: Handler, instance: Instance, a?: unknown, b?: unknown, c?: unknown): void {
+    if (result !== undefined && this.#refusesPromises) refusePromiseOf(result, handler, instance.module.name);
+    this.#witness?.ran(handler, instance, result, a, b, c);
   }
 }

@@ -80,6 +80,7 @@ export const createExploration = (
     recovers: resolved.recovers,
     looksInside: monitor.looksInside,
     narrates: false,
+    witness: monitor.witness,
   };
   const tears = setup.faults?.writes === "separate";
   const candidates = new Set(setup.faults?.candidates ?? nodes);

@@ -1,5 +1,7 @@
 import type { Verdict } from "../checkers/index.ts";
 import type { Prepared } from "../simulator/index.ts";
+import { expectedIn } from "../simulator/occurrences/expected.ts";
+import { sumOf } from "../simulator/occurrences/occurrences.ts";
 import { createExploration, type Exploration, safetyOf } from "./exploration.ts";
 import type { ExploreOptions } from "./explore-options.ts";
 import { decideLiveness, fairnessText } from "./liveness/liveness.ts";
@@ -172,6 +174,7 @@ export const explore = (prepared: Prepared, options: ExploreOptions = {}): Explo
     calls: exploration.local.calls,
     localSteps: exploration.local.size,
     bytes: search.bytes,
+    ...(complete && { occurrences: sumOf([[...expectedIn(prepared.setup)], exploration.monitor.witness.occurrences]) }),
   };
 };
 

@@ -9,6 +9,7 @@ import {
   mapChildren,
   placesOf,
   rootOf,
+  signedTypoIn,
 } from "../simulator/faults/traitors/message-parts.ts";
 import { type Prepared, type Process, type Setup, UsageError } from "../simulator/index.ts";
 import { impossibleMove } from "./input-steps.ts";
@@ -67,6 +68,8 @@ export const withLiars = (prepared: Prepared, all: readonly Lie[]): Prepared => 
 
 /** Every receiver would reject such a signature, so the run would pass without playing its attack. */
 const refuseUnknownSigners = (message: unknown, names: readonly string[]): void => {
+  const typo = signedTypoIn(message);
+  if (typo !== undefined) throw new UsageError(`a signed part of the lie ${typo}`);
   for (const { value } of placesOf(message).flat()) {
     if (!isUnsigned(value)) continue;
     const { signer } = value;

@@ -1,4 +1,5 @@
 import type { Verdict } from "../checkers/index.ts";
+import type { InternalCampaignResult } from "../simulator/campaign/campaign.ts";
 import { blackBoxesOf } from "../simulator/engine/black-box.ts";
 import type { CampaignResult, Counterexample, Prepared } from "../simulator/index.ts";
 import {
@@ -84,7 +85,7 @@ const againstAdversary = (prepared: Prepared, task: Task, beat: () => void): Adv
 /** What a report says about the runs of a campaign. */
 const runsReport = (
   prepared: Prepared,
-  result: CampaignResult,
+  result: InternalCampaignResult,
   { exhaustive }: Task,
 ): Omit<ReportedSearch["report"], "verdicts" | "violations"> => ({
   model: result.model,
@@ -95,6 +96,7 @@ const runsReport = (
   exhaustive,
   hash: hashText(result.hash),
   struck: [...result.struck],
+  occurrences: result.occurrences,
   neverFaulty: neverFaultyIn(prepared, result),
   windowMs: exhaustive || blackBoxesOf(prepared.setup) ? undefined : result.windowMs,
 });

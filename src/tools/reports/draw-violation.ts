@@ -1,6 +1,7 @@
 import type { EventId, Trace, TraceEvent } from "../../model/index.ts";
 import { isError } from "../../model/plain/realm.ts";
 import type { PropertyKind } from "../checkers/index.ts";
+import type { Predicate } from "../checkers/properties/invariant.ts";
 import type { Scenario } from "../simulator/index.ts";
 import { focusOn, LABEL_WIDTH, type TraceView, traceKinds, viewOf } from "../trace/index.ts";
 import { drawAnnotated } from "../trace/text/diagram.ts";
@@ -12,7 +13,7 @@ import { drawStory } from "./draw-story.ts";
 import type { DrawnOptions } from "./drawn-options.ts";
 import { type Choice, chooseSteps, type Focus } from "./explain/choose-steps.ts";
 import { comparisonOf } from "./explain/compare-states.ts";
-import { finalDiskLines, finalStateLines } from "./explain/final-state.ts";
+import { finalDiskLines, finalStateLines, invariantLines } from "./explain/final-state.ts";
 import { linksOf } from "./explain/link-layers.ts";
 import { marksOf, wantedIn } from "./explain/marks.ts";
 import { type Named, namedIn } from "./explain/named.ts";
@@ -47,6 +48,8 @@ export interface RunToDraw {
   readonly pending?: EventId | undefined;
   /** The port that the property observes. */
   readonly port?: string | undefined;
+  /** The predicate, if the property is an invariant. */
+  readonly invariant?: Predicate | undefined;
   /** The last event to draw. Default: the last of the trace. */
   readonly last?: EventId;
   /** Further rows of text, placed by their ids. */
@@ -97,7 +100,7 @@ const withOneTurn = (steps: readonly Step[], focus: Focus, { kind, loop }: RunTo
 
 /** The scenario's views of the final state, or else the variables that have changed. */
 const endingOf = (
-  { trace, events, states, views, port = "" }: RunToDraw,
+  { trace, events, states, views, invariant, port = "" }: RunToDraw,
   named: Named,
   { width, ascii, showsAllChanges = false }: Drawing,
 ): string[] => {
@@ -107,13 +110,16 @@ const endingOf = (
   const snapshot = states.snapshot(events);
   const context = { ...trace.header, wall: snapshot.events.at(-1)?.wall };
   const ending = { log: states, snapshot, named, port, context, width, transliterate, showsAllChanges };
+  const read = invariantLines(ending, invariant);
   try {
     const declared = (views?.(snapshot) ?? []).flatMap((view) => viewLines(view, width, transliterate));
-    return declared.length > 0 ? [...declared, ...finalDiskLines(ending)] : [...finalStateLines(ending)];
+    return declared.length > 0
+      ? [...read, ...declared, ...finalDiskLines(ending)]
+      : [...read, ...finalStateLines(ending)];
   } catch (thrown) {
     // The counterexample matters more than the view, and a view may not expect the states of a faulty protocol.
     const why = `The scenario's views threw: ${isError(thrown) ? thrown.message : String(thrown)}`;
-    return [...finalStateLines(ending), wrapText(why, width)];
+    return [...read, ...finalStateLines(ending), wrapText(why, width)];
   }
 };
 

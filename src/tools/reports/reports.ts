@@ -1,6 +1,7 @@
 import type { SystemModel } from "../../model/index.ts";
 import type { Outcome, Parameters, Strength, Verdict } from "../checkers/index.ts";
 import type { Cut, Growth, ReachResult } from "../explorer/index.ts";
+import type { Occurrences } from "../simulator/occurrences/occurrences.ts";
 import type { AdversaryReport } from "./adversary-search.ts";
 import type { DrawnViolation } from "./draw-violation.ts";
 import type { BugReport } from "./known-bug.ts";
@@ -25,6 +26,8 @@ export interface RunReport {
   readonly violations: readonly DrawnViolation[];
   /** How often each fault was injected. */
   readonly struck: readonly (readonly [string, number])[];
+  /** What the runs of a protocol did and never did. */
+  readonly occurrences?: Occurrences | undefined;
   /** The processes that the scenario spares from crashes, pauses and lies. */
   readonly neverFaulty?: readonly string[];
   /** The earliest and the latest end of the faults in a random run, in virtual milliseconds. */
@@ -110,6 +113,8 @@ export interface ExploreReport {
   readonly reduction?: string | undefined;
   readonly verdicts: readonly Verdict[];
   readonly violations: readonly DrawnViolation[];
+  /** What a complete search never came across. Its other counts mean nothing. */
+  readonly occurrences?: Occurrences | undefined;
   /** The result of a search for goals. */
   readonly reach?:
     | Pick<ReachResult, "outcome" | "clause" | "notTried" | "stages" | "prunes" | "start" | "frontier">

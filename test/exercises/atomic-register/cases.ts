@@ -49,6 +49,13 @@ export const cases: Cases = {
       property: "NNAR1",
     },
     {
+      name: "orders writes by the wall clock",
+      of: "two-phases.ts",
+      replaces: [["s.best.time + 1", 'io.clock("wall")']],
+      test: "all-faults",
+      property: "LIN",
+    },
+    {
       name: "does not break ties between writers",
       of: "two-phases.ts",
       replaces: [["b.writer > a.writer", "false"]],

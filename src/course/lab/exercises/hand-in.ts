@@ -46,6 +46,12 @@ const forBudget = (setup: Setup): Setup => ({
   dials: { ...setup.dials, delays: "uniform", delayMsMin: 1, delayMsMax: 10 },
 });
 
+const withSkewedClocks = (setup: Setup): Setup => ({
+  ...setup,
+  faults: { clockSteps: 1, ...setup.faults },
+  dials: { clockOffsetMsMax: 200, ...setup.dials },
+});
+
 const setupOf = (exercise: Exercise, stacks: { readonly [role: string]: AnyBound }, test: ExerciseTest): Setup => {
   const usual = exercise.setup(stacks, test);
   const setup = test.setup?.(usual, stacks) ?? usual;
@@ -53,7 +59,8 @@ const setupOf = (exercise: Exercise, stacks: { readonly [role: string]: AnyBound
   // A batch that may wait forever collects ever more duplicates, and would use up the search.
   if (test.stage === "exhaustive") return { ...setup, bounds: { settles: "at once", ...setup.bounds } };
   if (test.stage === "budget") return forBudget(withOnly(setup, []));
-  return test.faults === undefined ? setup : withOnly(setup, test.faults);
+  const faulty = test.faults === undefined ? setup : withOnly(setup, test.faults);
+  return test.skewsClocks === true ? withSkewedClocks(faulty) : faulty;
 };
 
 const byStage = "by stage";

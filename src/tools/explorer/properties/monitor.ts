@@ -10,6 +10,7 @@ import type {
   ViewChange,
 } from "../../checkers/index.ts";
 import { propertyErrorOf } from "../../simulator/engine/recorder.ts";
+import { Witness } from "../../simulator/occurrences/witness.ts";
 import type { Atoms } from "../states/atoms.ts";
 import { PairTable } from "../states/pair-table.ts";
 import { rankAt, ranked } from "./event-ranks.ts";
@@ -86,6 +87,7 @@ const changeOf = ({ node, args }: Observed, event: number): ViewChange<unknown> 
 export class Monitor {
   /** Whether an undecided property inspects all nodes at once. */
   inspects: boolean;
+  readonly witness: Witness;
   readonly #monitored: readonly Monitored[];
   readonly #site: RunSite;
   readonly #atoms: Atoms;
@@ -98,6 +100,7 @@ export class Monitor {
   readonly #clauses = new Map<string, string | null>();
 
   constructor(properties: readonly AnyProperty[], site: RunSite, atoms: Atoms) {
+    this.witness = new Witness(properties, site.nodes);
     this.#site = site;
     this.#atoms = atoms;
     this.#monitored = properties.map((each) => {
@@ -235,13 +238,15 @@ export class Monitor {
     const whole = `${monitor}/${key}`;
     let found = this.#inspections.get(whole);
     if (found === undefined) {
+      this.witness.looked(inspection);
       const violations: Violation[] = [];
       const image = this.#imageOf(monitor);
       const states = image.states.map((state, at) => {
         const { property, over } = this.#monitored[at]!;
         if (over || !inspectsAll(property)) return state;
         const value = this.#atoms.valueOf(state);
-        this.#guard(at, () => property.inspect!(value, inspection, this.#report(at, violations)));
+        const report = this.#report(at, violations);
+        this.#guard(at, () => this.witness.returned(property, "inspect", property.inspect!(value, inspection, report)));
         return this.#intern(property, value);
       });
       found = { to: this.#atoms.idOf("watch", { states, down: image.down } satisfies MonitorState), violations };
@@ -305,12 +310,10 @@ export class Monitor {
         const number = rankAt(count + index);
         const { kind } = event;
         if (kind === "view") property.view?.changed(value, changeOf(event, number), report);
-        else
-          property.on?.(
-            value,
-            cached(events, `${observed}/${index}/${count}`, () => this.#eventOf(at, event, kind, number)),
-            report,
-          );
+        else {
+          const seen = cached(events, `${observed}/${index}/${count}`, () => this.#eventOf(at, event, kind, number));
+          this.witness.returned(property, "on", property.on?.(value, seen, report));
+        }
       }
     });
     // A run may end after any step, so the `end` check runs now.
@@ -319,7 +322,8 @@ export class Monitor {
     if (property.end === undefined || isBroken()) return after;
     // Many transitions lead to the same property state, so run the `end` check only once per state.
     if (down.length === 0 && this.#passed.get(after, at) !== 0) return after;
-    this.#guard(at, () => property.end!(value, this.#prospect(at, down, false), report));
+    const prospect = this.#prospect(at, down, false);
+    this.#guard(at, () => this.witness.returned(property, "end", property.end!(value, prospect, report)));
     if (down.length === 0 && !isBroken()) this.#passed.set(after, at, 1);
     return after;
   }

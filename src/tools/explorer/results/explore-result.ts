@@ -1,5 +1,6 @@
 import type { SystemModel } from "../../../model/index.ts";
 import type { Parameters, Verdict } from "../../checkers/index.ts";
+import type { Occurrences } from "../../simulator/occurrences/occurrences.ts";
 import type { ReductionReport } from "../reductions/reduction.ts";
 import type { Cut } from "../search/search-status.ts";
 import type { ExploredRun } from "./counterexample.ts";
@@ -51,4 +52,9 @@ export interface ExploreResult {
   readonly localSteps: number;
   /** Memory used by the tables, in bytes. */
   readonly bytes: number;
+}
+
+/** A result with the field that is not public. It is optional, so every `ExploreResult` is one. */
+export interface InternalExploreResult extends ExploreResult {
+  readonly occurrences?: Occurrences;
 }

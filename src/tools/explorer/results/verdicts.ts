@@ -1,5 +1,6 @@
 import type { AnyProperty, PropertyKind, Verdict } from "../../checkers/index.ts";
 import { thrownId } from "../../checkers/properties/thrown-id.ts";
+import { unlessUnchanged } from "../../simulator/occurrences/state-changes.ts";
 import { neverCheckedClause } from "../../simulator/scenario/never-checked.ts";
 import { type Exploration, safetyOf } from "../exploration.ts";
 import type { Omissions } from "../faults/vocabulary-coverage.ts";
@@ -62,5 +63,6 @@ const verdictOn = (
   if (omissions.clause !== undefined) return unknown(omissions.clause);
   const strength = { by: "exhaustive", states } as const;
   if (exercised === 0) return { ...unknown(neverCheckedClause(prepared, id)), strength };
-  return qualified({ property: id, kind, text, verdict: "holds", strength, exercised }, omissions);
+  const holds: Verdict = { property: id, kind, text, verdict: "holds", strength, exercised };
+  return unlessUnchanged(qualified(holds, omissions), monitor.witness.occurrences);
 };

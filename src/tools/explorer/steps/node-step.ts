@@ -12,13 +12,13 @@ import {
   type Frame,
   freeze,
   type Message,
-  type NodeHost,
   NodeMachine,
   type Output,
   type Program,
   type TimerBox,
   timerBox,
 } from "../../../model/index.ts";
+import type { HandlerWitness, WitnessedHost } from "../../../model/runtime/handler-witness.ts";
 import { type Script, signSymbolically, verifySymbolically } from "../../simulator/index.ts";
 import type { ArmedTimer, CarriedMessage, ClientImage, Effect, NodeEvent, NodeImage } from "../states/node-image.ts";
 import { StepGate } from "./step-gate.ts";
@@ -57,6 +57,7 @@ export interface StepOptions {
   readonly looksInside: boolean;
   /** Whether to report notes and disk writes, for a trace. */
   readonly narrates: boolean;
+  readonly witness: HandlerWitness;
 }
 
 /** Thrown when a module reads a clock, which a search does not have. */
@@ -336,10 +337,11 @@ export class NodeStep {
     this.#timers.set(key, { path, name: box.name, args: box.args, from: orders ? from : 0, to: orders ? to : 0 });
   }
 
-  #host(): NodeHost {
+  #host(): WitnessedHost {
     const { node } = this.#before;
-    const { looksInside, narrates } = this.#options;
+    const { looksInside, narrates, witness } = this.#options;
     return {
+      witness,
       write: (frame, position) => this.#write(frame, position),
       arm: (box, delay) => this.#arm(box, delay),
       disarm: (box) => {

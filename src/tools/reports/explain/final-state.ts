@@ -1,13 +1,15 @@
 // The variables and the disks at the end of a counterexample.
 
-import type { NodeId } from "../../../model/index.ts";
+import { describe, type NodeId } from "../../../model/index.ts";
 import { counted } from "../../../model/text/numbers.ts";
+import type { Predicate } from "../../checkers/properties/invariant.ts";
 import type { Snapshot } from "../../simulator/index.ts";
 import { type PackedItem, packed, truncateNames } from "../../trace/text/text-line.ts";
 import { oneLine } from "../../trace/view/event-text.ts";
 import type { LabelContext } from "../../trace/view/message-text.ts";
 import { isCopyOf } from "./change-text.ts";
 import { diskTexts, variableText, variableWidth } from "./disk-text.ts";
+import { readsOf } from "./invariant-reads.ts";
 import { depthOf } from "./link-layers.ts";
 import { isContent, mentions, type Named } from "./named.ts";
 import { keyOf, labelOf } from "./process-image.ts";
@@ -16,6 +18,7 @@ import type { StateLog } from "./state-log.ts";
 
 const processesMax = 7;
 const linesMax = 4;
+const readLengthMax = 600;
 
 /** What the lines about the end of a run depend on. */
 export interface Ending {
@@ -83,6 +86,7 @@ const linesOf = (
   ending: Ending,
   title: string,
   itemsOf: (node: NodeId) => readonly PackedItem[],
+  shownMax = processesMax,
 ): readonly string[] => {
   const { log, snapshot, named, width, transliterate } = ending;
   const names = snapshot.names.map((name) => transliterate(oneLine(name)));
@@ -95,7 +99,7 @@ const linesOf = (
   const shown = states
     .filter(({ texts }) => texts.length > 0)
     .sort((one, other) => isNamed(other) - isNamed(one))
-    .slice(0, processesMax)
+    .slice(0, shownMax)
     .sort((one, other) => one.node - other.node);
   const indent = 4 + Math.max(0, ...shown.map(({ head }) => head.length));
   const lines = shown.flatMap(({ head, texts }) =>
@@ -117,6 +121,23 @@ export const finalStateLines = (ending: Ending): readonly string[] => {
     const fields = fieldTexts(ending, node, changed).map((text) => ({ text, isKept: ending.showsAllChanges }));
     return [...fields, ...(showsDisks ? diskItems(ending, node) : [])];
   });
+};
+
+/** All fields that a violated invariant has read, whether they have changed or not. */
+export const invariantLines = (ending: Ending, holds: Predicate | undefined): readonly string[] => {
+  if (holds === undefined) return [];
+  const { log, snapshot, port, context } = ending;
+  const reads = readsOf(holds, port, snapshot, (node) => log.knows(node));
+  const textOf = (node: NodeId, name: string): string => {
+    const variable = log.variablesOf(node).find((one) => keyOf(one) === keyOf({ kind: "field", module: port, name }));
+    const value = snapshot.state<{ readonly [name: string]: unknown }>(node, port)[name];
+    const text = variable === undefined ? describe(value) : variableText(variable, context);
+    // The cause may be in the part that a label leaves out.
+    return `${oneLine(name)} = ${/…|\d more/.test(text) ? describe(value, readLengthMax) : text}`;
+  };
+  const itemsOf = (node: NodeId): readonly PackedItem[] =>
+    [...(reads.get(node) ?? [])].map((name) => ({ text: textOf(node, name), isKept: true }));
+  return linesOf(ending, "The invariant read:", itemsOf, Number.POSITIVE_INFINITY);
 };
 
 /** The disks, to follow the views of a run with a recovery. Views don't tell what is durable. */

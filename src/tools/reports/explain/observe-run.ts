@@ -2,6 +2,7 @@
 
 import type { EventId, Trace } from "../../../model/index.ts";
 import type { Property } from "../../checkers/index.ts";
+import { predicateOf } from "../../checkers/properties/invariant.ts";
 import type { ExploredRun } from "../../explorer/index.ts";
 import { blackBoxesOf } from "../../simulator/engine/black-box.ts";
 import type { Violation } from "../../simulator/engine/recorder.ts";
@@ -67,6 +68,7 @@ export const observeRepeated = (
     events,
     kind,
     port,
+    invariant: predicateOf(property ?? {}),
     last,
     pending: kind === "liveness" ? pendingRequest(property!, trace, clause, beat) : undefined,
     beat,
@@ -112,7 +114,8 @@ export const drawCounterexample = (
 /** A run that an exhaustive search found. */
 export const observeExplored = (prepared: Prepared, run: ExploredRun): RunToDraw => {
   const { trace, slice, clause, faulty, loop } = run;
-  const { port } = propertyOf(prepared, run.property) ?? {};
+  const property = propertyOf(prepared, run.property);
+  const port = property?.port;
   const states = new StateLog(trace, linksOf(trace, port), Number.POSITIVE_INFINITY, faulty, prepared.scenario.views);
   const shown = withoutGrader(prepared.setup);
   for (const step of run.states ?? []) states.record(step.event, step.node, shown(step.node, step));
@@ -120,5 +123,5 @@ export const observeExplored = (prepared: Prepared, run: ExploredRun): RunToDraw
   // An exhaustive search has no clock, so it can't tell how far a timer has run.
   const views: RunToDraw["views"] =
     declared && ((snapshot) => declared(snapshot).filter(({ kind }) => kind !== "bars"));
-  return { trace, slice, clause, events: faulty, loop, port, states, views };
+  return { trace, slice, clause, events: faulty, loop, port, invariant: predicateOf(property ?? {}), states, views };
 };

@@ -1,6 +1,7 @@
 import { hashWord } from "../../../model/index.ts";
 import type { Verdict } from "../../checkers/index.ts";
 import { runsToCover } from "../../simulator/campaign/fault-coverage.ts";
+import { sumOf } from "../../simulator/occurrences/occurrences.ts";
 import { afterThrowing } from "../after-throwing.ts";
 import { hashText } from "../campaign-report.ts";
 import type { RunReport } from "../reports.ts";
@@ -61,6 +62,7 @@ export const mergeRuns = (reports: readonly RunReport[]): RunReport => {
     ...(reports.some(({ wasShrinkingCut }) => wasShrinkingCut) && { wasShrinkingCut: true }),
     ...(reports.some(({ wereShrinkStepsSpent }) => wereShrinkStepsSpent) && { wereShrinkStepsSpent: true }),
     struck: [...struck],
+    occurrences: reports[0]!.occurrences && sumOf(reports.map(({ occurrences }) => occurrences)),
     windowMs: mergeWindows(reports.flatMap(({ windowMs }) => windowMs ?? [])),
     seconds: sum(reports.map(({ seconds }) => seconds)),
     story: undefined,

@@ -5,6 +5,7 @@ import { type DrawnViolation, isOfUpgrade } from "../draw-violation.ts";
 import { missesBug } from "../outcome.ts";
 import { hashUnknown, type RunReport } from "../reports.ts";
 import { bugText, missedBugText } from "./bug-text.ts";
+import { occurrenceLines, occurrencesJson } from "./occurrences-text.ts";
 import { processesCaveats, processesEffort } from "./processes-text.ts";
 import { violationTitle } from "./property-title.ts";
 import { type QuotedWords, replayText, studioText } from "./replay-text.ts";
@@ -153,11 +154,12 @@ export const reportText = (report: RunReport, terminal: Terminal, file: QuotedWo
   const shownMax = report.bug !== undefined || isOfUpgrade(violations[0]?.property ?? "") ? 1 : violationsShownMax;
   const caveats = report.processes === undefined ? [] : processesCaveats(report.processes);
   const parts = [
-    `${headOf(report, terminal)}\n${effortOf(report, terminal)}`,
+    headOf(report, terminal),
     ...(report.bug === undefined ? [] : [bugText(report.bug, terminal)]),
     missesBug(report)
       ? missedBugText("Search longer with --runs or --seconds.", terminal)
-      : verdictLines(verdictsShown(report), terminal, wasShrunk(report)),
+      : verdictLines(verdictsShown(report), terminal, wasShrunk(report), occurrenceLines(report, true)),
+    effortOf(report, terminal),
     ...(caveats.length === 0 ? [] : [caveats.map((text) => wrapText(text, terminal.width)).join("\n")]),
     ...timeLimitText(report).map((text) => wrapText(text, terminal.width)),
     ...violations.slice(0, shownMax).map((violation) => reportedText(violation, report, terminal, file)),
@@ -203,6 +205,7 @@ export const reportJson = ({
   wasShrinkingCut,
   wereShrinkStepsSpent,
   processes,
+  occurrences,
 }: RunReport): object => ({
   scenario,
   model,
@@ -214,6 +217,7 @@ export const reportJson = ({
   ...(wasShrinkingCut === undefined ? {} : { wasShrinkingCut }),
   ...(wereShrinkStepsSpent === undefined ? {} : { wereShrinkStepsSpent }),
   ...(processes === undefined ? {} : { processes }),
+  ...(occurrences === undefined ? {} : { occurrences: occurrencesJson(occurrences, true) }),
   ...(bug === undefined ? {} : { bug }),
   ...(story === undefined ? {} : { story }),
   ...(adversary === undefined

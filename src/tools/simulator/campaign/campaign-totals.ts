@@ -1,6 +1,7 @@
 import { hashWord, type NodeId } from "../../../model/index.ts";
 import type { BoxCaveats, InternalRunResult, RunSource } from "../engine/run-input.ts";
 import type { Fault } from "../faults/fault.ts";
+import { addTo, type Counts } from "../occurrences/occurrences.ts";
 
 /** A run that violated a property, before shrinking. */
 export interface ViolatingRun {
@@ -26,6 +27,7 @@ export class CampaignTotals {
   /** The nodes that some run planned a fault for. */
   readonly faulty: Set<NodeId> = new Set();
   readonly marks: Map<string, number> = new Map();
+  readonly occurrences: Counts;
   runs = 0;
   /** Number of runs that were cut short by the event limit. */
   truncatedRuns = 0;
@@ -45,7 +47,9 @@ export class CampaignTotals {
   readonly unjudged: Set<string> = new Set();
   readonly #liveness: ReadonlySet<string>;
 
-  constructor(liveness: readonly string[]) {
+  /** @param expected What could occur, each with the count 0. */
+  constructor(liveness: readonly string[], expected: Counts = new Map()) {
+    this.occurrences = expected;
     this.#liveness = new Set(liveness);
   }
 
@@ -73,6 +77,7 @@ export class CampaignTotals {
       this.exercised.set(id, (this.exercised.get(id) ?? 0) + (counts ? count : 0));
       if (!counts && count > 0) this.unjudged.add(id);
     }
+    addTo(this.occurrences, result.occurrences);
     for (const [mark, count] of result.marks) this.marks.set(mark, (this.marks.get(mark) ?? 0) + count);
     for (const [fault, count] of result.struck) this.faultCounts.set(fault, (this.faultCounts.get(fault) ?? 0) + count);
     for (const node of result.plan.flatMap(nodesOf)) this.faulty.add(node);

@@ -5,6 +5,9 @@ import { blackBoxesOf } from "../engine/black-box.ts";
 import { runOnce } from "../engine/run.ts";
 import type { RunResult, RunSource } from "../engine/run-input.ts";
 import { searchesByRound } from "../faults/rounds/round-runs.ts";
+import { expectedIn } from "../occurrences/expected.ts";
+import type { Occurrences } from "../occurrences/occurrences.ts";
+import { unlessUnchanged } from "../occurrences/state-changes.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import { type CampaignOptions, knownOptions } from "./campaign-options.ts";
 import { CampaignTotals } from "./campaign-totals.ts";
@@ -41,6 +44,12 @@ export interface CampaignResult {
   readonly windowMs?: { readonly min: number; readonly max: number };
   readonly events: number;
   readonly deliveries: number;
+}
+
+/** A result with the field that is not public. It is optional, so every `CampaignResult` is one. */
+export interface InternalCampaignResult extends CampaignResult {
+  /** Absent for black boxes. */
+  readonly occurrences?: Occurrences;
 }
 
 const runsDefault = 1_000;
@@ -115,6 +124,7 @@ export const runCampaignUntil = (
   warnOfUnknownOptions("runCampaign", options, knownOptions);
   const totals = new CampaignTotals(
     prepared.setup.properties.flatMap(({ id, kind }) => (kind === "liveness" ? [id] : [])),
+    expectedIn(prepared.setup),
   );
   const exhaustive = options.exhaustive ?? false;
   const runOptions: CampaignOptions = {
@@ -150,6 +160,7 @@ const resultOf = (
     ...prepared.setup.properties,
     ...implicitProperties(totals),
   ];
+  const occurrences = [...totals.occurrences];
   return {
     scenario: prepared.scenario.id,
     model: prepared.model,
@@ -165,6 +176,7 @@ const resultOf = (
           code: options.code ?? "unknown",
         }),
       )
+      .map((verdict) => unlessUnchanged(verdict, occurrences))
       .map((verdict) => withKnownCounterexample(prepared, verdict))
       .map((verdict) => blackBoxesOf(prepared.setup)?.weaken(verdict, totals.caveats) ?? verdict),
     counterexamples,
@@ -175,5 +187,6 @@ const resultOf = (
     windowMs: totals.windowMs,
     events: totals.events,
     deliveries: totals.deliveries,
+    ...(blackBoxesOf(prepared.setup) === undefined && { occurrences }),
   };
 };

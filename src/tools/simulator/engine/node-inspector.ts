@@ -1,9 +1,10 @@
 import type { DiskImage, Instance, LogImage, NodeId } from "../../../model/index.ts";
 import type { Inspection } from "../../checkers/index.ts";
 import { noSuchProcess } from "../../checkers/properties/property.ts";
+import type { Agenda } from "./agenda.ts";
+import type { Recorder } from "./recorder.ts";
 import type { Machine, SimulatedNode } from "./simulated-node.ts";
 import { microseconds } from "./virtual-time.ts";
-import type { World } from "./world.ts";
 
 /** The module and the log of a node that were looked up last. */
 interface LookupCache {
@@ -26,18 +27,23 @@ export class NodeInspector implements Inspection {
   event = 0;
   at = 0;
   readonly #nodes: readonly SimulatedNode[];
+  readonly #recorder: Recorder;
+  readonly #agenda: Agenda;
   readonly #caches: LookupCache[] = [];
 
-  constructor(nodes: readonly SimulatedNode[]) {
+  constructor(nodes: readonly SimulatedNode[], recorder: Recorder, agenda: Agenda) {
+    this.#recorder = recorder;
+    this.#agenda = agenda;
     this.#nodes = nodes;
   }
 
   /** Checks the invariants after a step of `node`, or without a node after a crash. */
-  check({ recorder, agenda }: Pick<World, "recorder" | "agenda">, node?: NodeId): void {
+  check(node?: NodeId): void {
+    const recorder = this.#recorder;
     if (!recorder.watchesState) return;
     this.node = node;
     this.event = Math.max(0, recorder.events - 1);
-    this.at = agenda.now / microseconds;
+    this.at = this.#agenda.now / microseconds;
     recorder.inspect(this);
   }
 

@@ -19,6 +19,8 @@ import {
   withNames,
 } from "../../checkers/index.ts";
 import { thrownId } from "../../checkers/properties/thrown-id.ts";
+import { Witness } from "../occurrences/witness.ts";
+import type { Goal } from "../scenario/scenario.ts";
 import { BodyHash } from "./body-hash.ts";
 import { messageWithLine } from "./exception-text.ts";
 
@@ -95,6 +97,7 @@ export class Recorder {
   readonly marks: Map<string, number> = new Map();
   /** The events so far; null unless a trace was requested. */
   readonly trace: TraceEvent[] | null;
+  readonly witness: Witness;
   readonly #full: boolean;
   readonly #names: readonly string[];
   readonly #topMonitors: readonly Monitor[];
@@ -116,9 +119,15 @@ export class Recorder {
   constructor(
     properties: readonly AnyProperty[],
     site: RunSite,
-    options: { readonly trace: boolean; readonly cover: HashCover; readonly names?: readonly string[] },
+    options: {
+      readonly trace: boolean;
+      readonly cover: HashCover;
+      readonly names?: readonly string[];
+      readonly goals?: readonly Goal[] | undefined;
+    },
   ) {
     this.trace = options.trace ? [] : null;
+    this.witness = new Witness(properties, site.nodes, options.goals);
     this.#full = options.cover === "full";
     this.#names = options.names ?? [];
     this.#monitors = properties.map((property) => ({
@@ -174,9 +183,9 @@ export class Recorder {
     return this.trace !== null || this.#full || this.#innerMonitors.size > 0;
   }
 
-  /** Whether any property inspects node states. */
+  /** Whether any property or goal inspects node states. */
   get watchesState(): boolean {
-    return this.#inspecting.length > 0;
+    return this.#inspecting.length > 0 || this.witness.looks;
   }
 
   /** Whether states and calls between modules are currently hashed. */
@@ -307,11 +316,16 @@ export class Recorder {
 
   /** Checks the state invariants after a step or a crash. */
   inspect(look: Inspection): void {
+    this.witness.looked(look);
     for (const monitor of this.#inspecting) {
       if (monitor.isViolated) continue;
       this.#current = monitor;
       try {
-        monitor.property.inspect?.(monitor.state, look, this.#report);
+        this.witness.returned(
+          monitor.property,
+          "inspect",
+          monitor.property.inspect?.(monitor.state, look, this.#report),
+        );
       } catch (thrown) {
         throw propertyErrorOf(monitor.property, thrown);
       } finally {
@@ -347,7 +361,9 @@ export class Recorder {
   #runFinalCheck(monitor: Monitor, prospect: Prospect): void {
     const { property, state } = monitor;
     try {
-      this.#withMonitor(monitor, () => property.end?.(state, prospect, this.#report));
+      this.#withMonitor(monitor, () =>
+        this.witness.returned(property, "end", property.end?.(state, prospect, this.#report)),
+      );
     } catch (thrown) {
       const { cause } = thrown as PropertyError;
       if (!(cause instanceof TooHardError)) throw thrown;
@@ -405,7 +421,7 @@ export class Recorder {
     // Inlines `#withMonitor` to avoid allocating a closure for every event.
     this.#current = monitor;
     try {
-      monitor.property.on(monitor.state, event, this.#report);
+      this.witness.returned(monitor.property, "on", monitor.property.on(monitor.state, event, this.#report));
     } catch (thrown) {
       throw propertyErrorOf(monitor.property, thrown);
     } finally {

@@ -14,6 +14,7 @@ import {
 import type { Parameters } from "../../checkers/index.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Timescale } from "../harsh/timescale.ts";
+import type { Occurrences } from "../occurrences/occurrences.ts";
 import type { Setup } from "../scenario/scenario.ts";
 import type { Dials } from "../scenario/settings.ts";
 import type { Agenda } from "./agenda.ts";
@@ -134,6 +135,8 @@ export interface BoxCaveats {
 export interface InternalRunResult extends RunResult {
   /** True if the run reached the event limit because its messages keep each other going. */
   readonly isStorm?: boolean;
+  /** What has occurred in a run of a protocol. */
+  readonly occurrences?: Occurrences;
   /** For a run of ordinary programs: what limits its verdicts. */
   readonly caveats?: BoxCaveats;
 }

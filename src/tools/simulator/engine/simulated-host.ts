@@ -1,4 +1,5 @@
-import { type Delay, type Frame, markName, type NodeHost, type TimerBox } from "../../../model/index.ts";
+import { type Delay, type Frame, markName, type TimerBox } from "../../../model/index.ts";
+import type { WitnessedHost } from "../../../model/runtime/handler-witness.ts";
 import { thrownId } from "../../checkers/properties/thrown-id.ts";
 import { signSymbolically, verifySymbolically } from "../faults/adversary.ts";
 import { SimulatedFiles } from "./simulated-files.ts";
@@ -7,9 +8,10 @@ import { microseconds } from "./virtual-time.ts";
 import type { World } from "./world.ts";
 
 /** The host of a simulated node: its timers, clocks, disk, randomness and signatures. */
-export const simulatedHost = (world: World, getNode: () => SimulatedNode): NodeHost => {
+export const simulatedHost = (world: World, getNode: () => SimulatedNode): WitnessedHost => {
   const { recorder, reporter, agenda } = world;
   return {
+    witness: recorder.witness,
     write: (frame, position) => write(world, getNode(), frame, position),
     arm: (box, delay) => arm(world, getNode(), box, delay),
     disarm: (box) => {

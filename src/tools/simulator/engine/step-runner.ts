@@ -1,7 +1,6 @@
 import { activities, activity, clone, diffPlain, hashPlain } from "../../../model/index.ts";
 import { thrownId } from "../../checkers/properties/thrown-id.ts";
 import { thrownText } from "./exception-text.ts";
-import { NodeInspector } from "./node-inspector.ts";
 import { AgendaFullError } from "./ordered-agenda.ts";
 import type { OutputRouter } from "./output-router.ts";
 import { PropertyError } from "./recorder.ts";
@@ -15,12 +14,10 @@ export type Handler<I> = (node: SimulatedNode, input: I, world: World) => void;
 export class StepRunner {
   readonly #world: World;
   readonly #outputs: OutputRouter;
-  readonly #inspector: NodeInspector;
 
   constructor(world: World, outputs: OutputRouter) {
     this.#world = world;
     this.#outputs = outputs;
-    this.#inspector = new NodeInspector(world.nodes);
   }
 
   /** Runs the step that handles the event with the id `event`. */
@@ -43,7 +40,7 @@ export class StepRunner {
     this.#outputs.endBatch(node, "step");
     if (!node.up) return;
     if (recorder.full) this.#hashState(node);
-    if (node.behaviour === null) this.#inspector.check(world, node.id);
+    if (node.behaviour === null) world.inspector.check(node.id);
   }
 
   #traceChanges(node: SimulatedNode, event: number, before: unknown): void {

@@ -6,6 +6,7 @@ import { type ClientState, drawFrom, Workload } from "../scenario/workload.ts";
 import type { Agenda } from "./agenda.ts";
 import { agendaOf } from "./create-agenda.ts";
 import { EventReporter } from "./event-reporter.ts";
+import { NodeInspector } from "./node-inspector.ts";
 import { Recorder } from "./recorder.ts";
 import type { RunInput } from "./run-input.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
@@ -27,6 +28,7 @@ export interface World {
   readonly agenda: Agenda;
   readonly nodes: readonly SimulatedNode[];
   readonly recorder: Recorder;
+  readonly inspector: NodeInspector;
   readonly reporter: EventReporter;
   readonly workload: Workload;
   readonly channels: ChannelTable;
@@ -53,7 +55,7 @@ export const createWorld = (input: RunInput, nodes: readonly SimulatedNode[]): W
   const recorder = new Recorder(
     setup.properties,
     { nodes: setup.processes.map((_, id) => id), model, parameters },
-    { trace: input.trace, cover: input.cover, names: setup.processes.map(({ name }) => name) },
+    { trace: input.trace, cover: input.cover, names: setup.processes.map(({ name }) => name), goals: setup.goals },
   );
   const channels = new ChannelTable();
   return {
@@ -61,6 +63,7 @@ export const createWorld = (input: RunInput, nodes: readonly SimulatedNode[]): W
     agenda,
     nodes,
     recorder,
+    inspector: new NodeInspector(nodes, recorder, agenda),
     reporter: new EventReporter(recorder, agenda, channels, setup.roundOf),
     workload: new Workload(scripts, choices),
     channels,

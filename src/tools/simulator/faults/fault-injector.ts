@@ -1,5 +1,4 @@
 import { copyImage, type DiskImage, type NodeId } from "../../../model/index.ts";
-import { NodeInspector } from "../engine/node-inspector.ts";
 import type { FilesImage } from "../engine/simulated-files.ts";
 import type { SimulatedNode } from "../engine/simulated-node.ts";
 import { microseconds } from "../engine/virtual-time.ts";
@@ -220,7 +219,7 @@ export class FaultInjector {
     reporter.observe("crash", event, node, "", "", []);
     workload.crashed(node.id);
     // A crash can break an invariant by itself, and no step need follow it.
-    new NodeInspector(this.#world.nodes).check(this.#world);
+    this.#world.inspector.check();
   }
 
   /**

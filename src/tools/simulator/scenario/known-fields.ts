@@ -1,7 +1,7 @@
 import type { KnownOptions, Remedies } from "../../../model/arguments/unknown-options.ts";
-import type { SystemModel } from "../../../model/index.ts";
+import type { ErasedModule, SystemModel } from "../../../model/index.ts";
 import type { AnyProperty } from "../../checkers/index.ts";
-import type { ScenarioDefinition, Setup } from "./scenario.ts";
+import type { Call, Goal, Process, ScenarioDefinition, Script, Setup } from "./scenario.ts";
 import { dialNames } from "./settings.ts";
 
 // Users' files are loaded without a type check. These lists detect misspelt fields, which would silently weaken a
@@ -79,3 +79,34 @@ export const propertyFields: { readonly [Name in keyof AnyProperty]-?: "string" 
     refutedBy: "string",
     end: "function",
   };
+
+export const processFields: KnownOptions<Process> = {
+  name: true,
+  stack: true,
+  startsAtMs: true,
+  leavesAtMs: true,
+  knows: true,
+  nameInSteps1: true,
+};
+
+export const moduleFields: KnownOptions<ErasedModule> = {
+  name: true,
+  source: true,
+  marks: true,
+  disk: true,
+  keptTwice: true,
+  init: true,
+  start: true,
+  joined: true,
+  settled: true,
+  idle: true,
+  whenever: true,
+  passesOn: true,
+  upon: true,
+};
+
+export const scriptFields: KnownOptions<Script> = { node: true, calls: true, resumes: true };
+
+export const callFields: KnownOptions<Call> = { request: true, args: true, afterMs: true, until: true };
+
+export const goalFields: KnownOptions<Goal> = { id: true, text: true, reached: true, avoids: true };

@@ -1,6 +1,7 @@
 import { warnOfUnknownOptions } from "../../../model/arguments/unknown-options.ts";
 import type { SystemModel } from "../../../model/index.ts";
 import { networkModels, nodeModels, timingModels } from "../../../model/index.ts";
+import { misspeltField } from "../../../model/text/typo.ts";
 import type { Parameters } from "../../checkers/index.ts";
 import { templateError } from "../../trace/index.ts";
 import { livenessTimeoutMsDefault } from "../engine/liveness.ts";
@@ -107,6 +108,8 @@ export const prepare = (
 ): Prepared => {
   const definition = scenario as unknown as Scenario;
   const { rules = {}, mutant } = options;
+  const typo = misspeltField(definition, scenarioFields);
+  if (typo !== undefined) throw new UsageError(`scenario ${definition.id} ${typo}`);
   warnOfUnknownOptions("scenario", definition, scenarioFields, "", belongsInSetup);
   warnOfUnknownOptions("prepare", change, modelFields, "model.");
   warnOfUnknownOptions("prepare", options, { rules: true, mutant: true });

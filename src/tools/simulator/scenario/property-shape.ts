@@ -1,5 +1,6 @@
 import { isObject } from "../../../model/arguments/check-argument.ts";
-import { editDistance } from "../../../model/index.ts";
+import { misspeltField } from "../../../model/text/typo.ts";
+import type { AnyProperty } from "../../checkers/index.ts";
 import { propertyFields } from "./known-fields.ts";
 
 /*
@@ -9,27 +10,12 @@ import { propertyFields } from "./known-fields.ts";
 
 type Fields = { readonly [name: string]: unknown };
 
-const lettersOf = (word: string): string => [...new Set(word)].sort().join("");
-
-/** One edit turns a short name into another word, such as `end` into `send`, so its typos must keep its letters. */
-const isTypoOf = (written: string, field: string): boolean => {
-  const [a, b] = [written.toLowerCase(), field.toLowerCase()];
-  const distance = editDistance(a, b);
-  if (lettersOf(a) === lettersOf(b)) return distance <= 2;
-  return b.length > 4 && a[0] === b[0] && distance === 1;
-};
-
 const customFieldsOf = (property: Fields): readonly string[] =>
   Object.keys(property).filter((name) => !Object.hasOwn(propertyFields, name));
 
 /** Finds a custom field that has nearly the name, and also the type, of a field that is absent. */
-const typoError = (property: Fields): string | undefined => {
-  for (const written of customFieldsOf(property))
-    for (const [field, type] of Object.entries(propertyFields))
-      if (property[field] === undefined && typeof property[written] === type && isTypoOf(written, field))
-        return `has no field "${written}"; write "${field}"`;
-  return undefined;
-};
+const typoError = (property: Fields): string | undefined =>
+  misspeltField(property, propertyFields, (value, name) => typeof value === propertyFields[name as keyof AnyProperty]);
 
 const checkError = (property: Fields): string | undefined => {
   const { kind, on, inspect, view, pending, end } = property;

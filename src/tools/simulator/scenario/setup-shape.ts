@@ -1,4 +1,7 @@
 import { isObject } from "../../../model/arguments/check-argument.ts";
+import { misspeltField } from "../../../model/text/typo.ts";
+import { scriptFieldErrors } from "./field-errors.ts";
+import { setupFields } from "./known-fields.ts";
 import { propertyErrors } from "./property-shape.ts";
 import type { Script, Setup } from "./scenario.ts";
 
@@ -78,6 +81,8 @@ export const shapeErrors = (setup: Setup | undefined): readonly string[] => {
   const fields: unknown = setup;
   if (!isObject(fields) || fields instanceof Promise)
     return ["setup must return { processes, workload, properties } synchronously"];
+  const typo = misspeltField(fields, setupFields);
+  if (typo !== undefined) return [`its setup ${typo}`];
   const parts = [
     ...processErrors(fields["processes"]),
     ...errorIf(
@@ -103,7 +108,9 @@ export const shapeErrors = (setup: Setup | undefined): readonly string[] => {
 export const clientErrors = (scripts: readonly Script[], processes: number): readonly string[] => {
   if (!Array.isArray(scripts)) return ["a workload must return a list of { node, calls }"];
   return (scripts as readonly Partial<Script>[]).flatMap(({ node, calls }, at) => [
-    ...errorIf(!Array.isArray(calls), `client ${at} of its workload needs a list of calls`),
+    ...(Array.isArray(calls)
+      ? scriptFieldErrors(scripts[at]!)
+      : [`client ${at} of its workload needs a list of calls`]),
     ...errorIf(
       !Number.isInteger(node) || node! < 0 || node! >= processes,
       `a client calls process ${String(node)}, but the highest id is ${processes - 1}`,

@@ -1,6 +1,7 @@
 import type { NodeId } from "../../../model/index.ts";
 import type { Fault, FaultBudget } from "../faults/fault.ts";
 import { allBehaviours, allPartitionForms, faultKinds } from "../faults/fault-plan.ts";
+import { setupFieldErrors } from "./field-errors.ts";
 import type { ParameterDefinition, Setup } from "./scenario.ts";
 import { dialDefinitions } from "./settings.ts";
 import { shapeErrors } from "./setup-shape.ts";
@@ -86,6 +87,7 @@ export const setupErrors = (setup: Setup): readonly string[] => {
   const named = [...(faults?.candidates ?? []), ...(plan ?? []).flatMap(nodesOf)];
   const ids = properties.map(({ id }) => id);
   return [
+    ...setupFieldErrors(setup),
     ...(processes.length === 0 ? ["it has no processes"] : []),
     ...processes
       .filter(({ startsAtMs = 0 }) => !(startsAtMs >= 0 && startsAtMs < Number.POSITIVE_INFINITY))

@@ -1,5 +1,5 @@
 import { ChannelTable, describe, programOf } from "../../../model/index.ts";
-import { isUnsigned, placesOf } from "../faults/traitors/message-parts.ts";
+import { isUnsigned, placesOf, signedTypoIn } from "../faults/traitors/message-parts.ts";
 import type { Setup } from "./scenario.ts";
 
 const channelsOf = ({ processes }: Setup): readonly string[] => {
@@ -20,6 +20,7 @@ export const vocabularyErrors = (setup: Setup): readonly string[] => {
     ...(channel === undefined || channels.includes(channel)
       ? []
       : [`item ${at} of \`vocabulary\` has the unknown channel ${describe(channel)}; the stacks have ${known}`]),
+    ...[signedTypoIn(body) ?? []].flat().map((typo) => `a signed part in item ${at} of \`vocabulary\` ${typo}`),
     ...signersIn(body)
       // A protocol may have plain fields of these names, so only the name of a process is certainly a mistake.
       .filter((signer) => processes.some(({ name }) => name === signer))

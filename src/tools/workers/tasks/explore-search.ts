@@ -11,7 +11,9 @@ import {
   type ReachResult,
   reach,
 } from "../../explorer/index.ts";
+import type { InternalExploreResult } from "../../explorer/results/explore-result.ts";
 import { afterThrowing } from "../../reports/after-throwing.ts";
+import { audited } from "../../reports/audit/audit.ts";
 import { findChangedMessage } from "../../reports/changed-messages.ts";
 import type { DrawnViolation } from "../../reports/draw-violation.ts";
 import { drawViolation } from "../../reports/draw-violation.ts";
@@ -208,7 +210,7 @@ const searchPrepared = (
 ): ExploreReport => {
   const options = optionsOf(task, clock, pulse, recommended);
   if (task.goal !== undefined || task.stages.length > 0) return searchPictures(loaded, prepared, task, options, clock);
-  let result: ExploreResult;
+  let result: InternalExploreResult;
   try {
     result = explore(makingWorkloads(prepared, clock), options);
   } catch (thrown) {
@@ -220,7 +222,7 @@ const searchPrepared = (
   const isBroken = verdicts.some(({ property }) => property === thrownId);
   const changed =
     loaded.file === undefined || isBroken ? undefined : findChangedMessage(prepared, task.code, task.drawing);
-  return {
+  const report: ExploreReport = {
     scenario: loaded.scenario.id,
     title: loaded.scenario.title,
     model,
@@ -244,7 +246,9 @@ const searchPrepared = (
     bytes,
     seconds: clock.seconds,
     trace: task.trace ? traceOf(result) : undefined,
+    occurrences: result.occurrences,
   };
+  return loaded.file === undefined ? report : audited(report, prepared, { beat: () => clock.beat() });
 };
 
 const reductionText = ({ reduction, irreducible }: ExploreResult): string | undefined => {

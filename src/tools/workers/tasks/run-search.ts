@@ -1,3 +1,4 @@
+import { audited } from "../../reports/audit/audit.ts";
 import { interimReport, ordered, searchAndReport } from "../../reports/campaign-report.ts";
 import { drawStory } from "../../reports/draw-story.ts";
 import { rowsShownOfOne } from "../../reports/draw-violation.ts";
@@ -186,14 +187,13 @@ export const searchRuns = (
   const noted = { ...options, ...notingViolations(options, prepared, known, remember) };
   if (task.grading?.explains === false)
     return { ...head, ...interimReport(prepared, randomSearch(prepared, noted), task, bug), seconds: clock.seconds };
-  const {
-    result,
-    report,
-    adversary: found,
-  } = searchAndReport(prepared, noted, task, { bug, beat: () => clock.beat() });
+  const beat = (): void => clock.beat();
+  const { result, report: plain, adversary: found } = searchAndReport(prepared, noted, task, { bug, beat });
+  const isAudited = loaded.file !== undefined && task.grading === undefined;
+  const report = isAudited ? audited(plain, prepared, { seed: result.seed, runs: result.runs, beat }) : plain;
   const adversary = found?.report;
   const { tellsStory = false } = task;
-  const tells = tellsStory !== false && result.verdicts.every(({ verdict }) => verdict === "holds");
+  const tells = tellsStory !== false && report.verdicts.every(({ verdict }) => verdict === "holds");
   const storyName = tellsStory === true ? undefined : tellsStory || undefined;
   const { seconds } = clock;
   const story = tells ? storyOf(loaded, task, storyName) : undefined;

@@ -3,6 +3,7 @@ import { shellWord } from "../../../../service/host/shell-word.ts";
 import { fairnessText } from "../../../../tools/explorer/liveness/liveness.ts";
 import type { ExploreReport } from "../../../../tools/reports/reports.ts";
 import { bugText, missedBugText } from "../../../../tools/reports/text/bug-text.ts";
+import { occurrenceLines, occurrencesJson } from "../../../../tools/reports/text/occurrences-text.ts";
 import { headOf } from "../../../../tools/reports/text/report-head.ts";
 import { violationText } from "../../../../tools/reports/text/report-text.ts";
 import { type Terminal, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
@@ -112,7 +113,7 @@ export const exploreText = (report: ExploreReport, terminal: Terminal, file?: st
   if (report.bug !== undefined) parts.push(bugText(report.bug, terminal));
   if (reach !== undefined) parts.push(reachOf(reach, terminal));
   const shown = report.wasBugMissed === true ? verdicts.filter(({ verdict }) => verdict !== "holds") : verdicts;
-  if (shown.length > 0) parts.push(verdictLines(shown, terminal));
+  if (shown.length > 0) parts.push(verdictLines(shown, terminal, true, occurrenceLines(report, false)));
   if (report.wasBugMissed === true)
     parts.push(missedBugText("Raise the bounds or --seconds, or try `quorate run`.", terminal));
   if (growing.length > 0) parts.push(growthOf(report, terminal));
@@ -156,6 +157,7 @@ export const exploreJson = (report: ExploreReport): object => {
     ...(lastLevel === undefined ? {} : { lastLevel }),
     ...(growing.length === 0 ? {} : { growing }),
     bounds,
+    ...(report.occurrences && { occurrences: occurrencesJson(report.occurrences, false) }),
     ...(reach === undefined
       ? {}
       : {

@@ -1,6 +1,7 @@
 import { isObject } from "../../../../model/arguments/check-argument.ts";
 import { equal, type NodeId, type Signed } from "../../../../model/index.ts";
 import { isMap, isSet, isUint8Array } from "../../../../model/plain/realm.ts";
+import { misspeltField } from "../../../../model/text/typo.ts";
 
 /* Treats a message as a tree of parts. Arrays, sets and maps all count as lists; the items of a map are its entries. */
 
@@ -27,6 +28,15 @@ export const isSigned = (value: unknown): value is Signed<unknown> & Fields =>
 /** Whether a value is a signed part as a user writes it: `{ signer, body }`, without a proof. */
 export const isUnsigned = (value: unknown): value is Fields =>
   isRecord(value) && Object.keys(value).sort().join() === "body,signer";
+
+/** Names a misspelt field of a signed part as a user writes it. Every receiver would drop such a message. */
+export const signedTypoIn = (message: unknown): string | undefined =>
+  placesOf(message)
+    .flat()
+    .flatMap(({ value }) => {
+      const isHalfRight = isRecord(value) && Object.keys(value).length === 2 && ("signer" in value || "body" in value);
+      return (isHalfRight ? misspeltField(value, { signer: true, body: true }) : undefined) ?? [];
+    })[0];
 
 /** A list of the same type as `list`, with other items. */
 export const withItems = (list: Iterable<unknown>, items: readonly unknown[]): unknown => {

@@ -1,0 +1,85 @@
+// Users' files run without a type check, so a property that reads a misspelt field gets `undefined`, and may always
+// hold. Watching every read is slow, so the audit repeats a few runs of a search, beside that search.
+
+import type { Verdict } from "../../checkers/index.ts";
+import { predicateOf } from "../../checkers/properties/invariant.ts";
+import { isOwn } from "../../checkers/properties/own-property.ts";
+import { type Prepared, runOnce } from "../../simulator/index.ts";
+import { type Counts, changeKey, type Occurrences, sumOf } from "../../simulator/occurrences/occurrences.ts";
+import { PropertyAudit } from "./property-audit.ts";
+import { genuineWordsIn, vocabularyDoubts } from "./vocabulary-audit.ts";
+
+const runsMax = 20;
+const eventsMax = 20_000;
+
+/** What a search has found. */
+export interface Findings {
+  readonly verdicts: readonly Verdict[];
+  readonly occurrences?: Occurrences | undefined;
+}
+
+/** The seeds that an audit may use. */
+interface Sample {
+  readonly seed?: number;
+  readonly runs?: number;
+  /** Is called after each run. */
+  readonly beat?: () => void;
+}
+
+/** Returns the words that correct processes have sent, if the setup has a vocabulary. */
+const runSample = (prepared: Prepared, audits: readonly PropertyAudit[], sample: Sample): ReadonlySet<string> => {
+  const { seed = 1, runs = runsMax, beat } = sample;
+  const watched = { ...prepared, setup: { ...prepared.setup, properties: audits.map(({ standIn }) => standIn) } };
+  const options = { eventsMax, cover: "outside", trace: (prepared.setup.vocabulary ?? []).length > 0 } as const;
+  const words = new Set<string>();
+  for (let at = 0, events = 0; at < Math.min(runs, runsMax) && events < eventsMax; at++) {
+    if (!options.trace && audits.every(({ isOver }) => isOver)) break;
+    const result = runOnce(watched, { kind: "seed", seed: seed + at, edits: [] }, options);
+    for (const word of result.trace === null ? [] : genuineWordsIn(result.trace)) words.add(word);
+    events += result.events;
+    beat?.();
+  }
+  return words;
+};
+
+const listed = (items: readonly string[]): string => `${items.slice(0, 3).join(", ")}${items.length > 3 ? ", …" : ""}`;
+
+const doubtsOf = (id: string, { missingFields, absentStrings, neverWaits }: PropertyAudit): readonly string[] => {
+  const missing = missingFields.map(({ path }) => path);
+  const absent = absentStrings.map((text) => `"${text}"`);
+  return [
+    ...(missing.length > 0 ? [`${id} reads ${listed(missing)}, which no sampled run had.`] : []),
+    ...(absent.length > 0 ? [`${id} compares with ${listed(absent)}, which no sampled run had.`] : []),
+    ...(neverWaits ? [`${id} was never pending in a sampled run, not even for a moment.`] : []),
+  ];
+};
+
+const typoClause = ({ missingFields }: PropertyAudit): string | undefined => {
+  const typo = missingFields.find(({ meant }) => meant !== undefined);
+  return typo && `it reads ${typo.path}, which doesn't exist: write ${typo.meant}`;
+};
+
+/** Adds what the user's properties that hold have read in vain. One that reads a misspelt field becomes undecided. */
+export const audited = <F extends Findings>(findings: F, prepared: Prepared, sample: Sample): F => {
+  const holding = new Set(findings.verdicts.flatMap(({ property, verdict }) => (verdict === "holds" ? property : [])));
+  const properties = prepared.setup.properties.filter((one) => isOwn(one) && holding.has(one.id));
+  if (holding.size === 0) return findings;
+  const audits = new Map(properties.map((property) => [property, new PropertyAudit(property)]));
+  const doubts = [...vocabularyDoubts(prepared.setup, runSample(prepared, [...audits.values()], sample))];
+  const more: Counts = new Map();
+  const clauses = new Map<string, string>();
+  for (const [property, audit] of audits) {
+    if (audit.hasFailed) continue;
+    const clause = typoClause(audit);
+    if (clause === undefined) doubts.push(...doubtsOf(property.id, audit));
+    else clauses.set(property.id, clause);
+    if (predicateOf(property)) for (const field of audit.stateFields) more.set(changeKey(field, property.id), 0);
+  }
+  for (const doubt of doubts) more.set(`doubt ${doubt}`, 1);
+  const verdicts = findings.verdicts.map((verdict): Verdict => {
+    const { notTried: _, ...rest } = verdict;
+    const clause = clauses.get(verdict.property);
+    return clause === undefined ? verdict : { ...rest, verdict: "unknown", clause };
+  });
+  return { ...findings, verdicts, occurrences: sumOf([findings.occurrences, [...more]]) };
+};

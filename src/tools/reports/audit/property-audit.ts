@@ -1,0 +1,116 @@
+import { isTypoOf } from "../../../model/text/typo.ts";
+import type { AnyProperty, Property, Report, RunSite } from "../../checkers/index.ts";
+import { predicateOf } from "../../checkers/properties/invariant.ts";
+import { pathTo, ReadWatch } from "./read-watch.ts";
+
+/** The audit of a property ends once it has copied this many objects. */
+const copiesMax = 50_000;
+
+const silent: Report = { premise: () => undefined, violated: () => undefined };
+
+const comparison = /(?:[!=]==?|\bcase)\s*["']([^"'\n]+)["']/g;
+/** Results of `typeof`, and kinds of events that a scenario need not have. */
+const usualStrings = /^(?:string|number|boolean|bigint|object|function|undefined|crash|recover|boot|end-of-script)$/;
+
+/** A field that was read, but never existed. */
+export interface MissingField {
+  readonly path: string;
+  /** The existing field of which it is a typo. */
+  readonly meant: string | undefined;
+}
+
+/** Runs a property on watched copies of its events and states, to learn what it reads. It decides nothing. */
+export class PropertyAudit {
+  /** The property couldn't work with the copies, so the audit knows nothing. */
+  hasFailed = false;
+  /** The fields of the modules' states that it has read. */
+  readonly stateFields: Set<string> = new Set();
+  readonly #property: Property;
+  readonly #watch = new ReadWatch((path, name, owner) => this.#read(path, name, owner));
+  readonly #found = new Set<string>();
+  readonly #missed = new Map<string, MissingField>();
+  #wasPending = false;
+
+  constructor(property: AnyProperty) {
+    this.#property = property as unknown as Property;
+  }
+
+  get isOver(): boolean {
+    return this.hasFailed || this.#watch.copies >= copiesMax;
+  }
+
+  /** A stand-in for the property, which is never violated and never pending. */
+  get standIn(): AnyProperty {
+    const property = this.#property;
+    const { id, kind, text, port = "" } = property;
+    const watch = this.#watch;
+    const standIn: Property<{ readonly own: unknown; readonly site: RunSite }> = {
+      id,
+      kind,
+      text,
+      port,
+      init: (site) => ({ own: property.init(site), site }),
+      on: ({ own, site }, event) =>
+        this.#attempt(() => {
+          property.on?.(own, watch.copy(event, "event"), silent);
+          this.#ask(own, site, event.at);
+        }),
+      inspect: ({ own, site }, look) =>
+        this.#attempt(() => {
+          const watched = Object.create(look, {
+            state: { value: (node: number, path: string) => watch.copy(look.state(node, path), "state") },
+            ...Object.fromEntries(
+              (["record", "log", "durableLog"] as const).map((name) => [name, { value: look[name]?.bind(look) }]),
+            ),
+          });
+          property.inspect?.(own, watched, silent);
+          this.#ask(own, site, look.at);
+        }),
+      end: ({ own }, prospect) => this.#attempt(() => property.end?.(own, prospect, silent)),
+    };
+    return standIn as unknown as AnyProperty;
+  }
+
+  #attempt(action: () => void): void {
+    try {
+      if (!this.isOver) action();
+    } catch {
+      this.hasFailed = true;
+    }
+  }
+
+  /** A search asks for obligations only after the faults, when most are met. */
+  #ask(state: unknown, { nodes }: RunSite, at: number): void {
+    this.#wasPending ||= (this.#property.pending?.(state, { correct: nodes, at, healed: true }) ?? null) !== null;
+  }
+
+  #read(path: string, name: string, owner: object): void {
+    const whole = pathTo(path, name);
+    if (name in owner) {
+      this.#found.add(whole);
+      if (path === "state" && !Array.isArray(owner) && Object.hasOwn(owner, name)) this.stateFields.add(name);
+    } else if (!this.#missed.has(whole)) {
+      const meant = Array.isArray(owner) ? undefined : Object.keys(owner).find((one) => isTypoOf(name, one));
+      this.#missed.set(whole, { path: whole, meant });
+    }
+  }
+
+  get missingFields(): readonly MissingField[] {
+    return [...this.#missed.values()].filter(({ path }) => !this.#found.has(path));
+  }
+
+  /** The strings that its code compares with, and that neither that code nor anything that it saw contains. */
+  get absentStrings(): readonly string[] {
+    const { init, on, inspect, pending, end } = this.#property;
+    const code = [init, on, predicateOf(this.#property) ?? inspect, pending, end].join(";");
+    const rest = code.replace(comparison, "");
+    const compared = new Set([...code.matchAll(comparison)].map(([, text]) => text!));
+    const isOwn = (text: string): boolean => rest.includes(`"${text}"`) || rest.includes(`'${text}'`);
+    return [...compared].filter((text) => !usualStrings.test(text) && !isOwn(text) && !this.#watch.strings.has(text));
+  }
+
+  /** Whether it is a liveness property that had nothing to wait for, even right after an event. */
+  get neverWaits(): boolean {
+    return this.#property.kind === "liveness" && this.#property.end === undefined && !this.#wasPending;
+  }
+}

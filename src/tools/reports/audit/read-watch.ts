@@ -1,0 +1,61 @@
+import { isMap, isSet, prototypeOf } from "../../../model/plain/realm.ts";
+
+/** Is told of each read of a field. `path` leads to its owner, such as `state.log[]`. */
+export type OnRead = (path: string, name: string, owner: object) => void;
+
+/** Tools ask every object for these. */
+const probes: ReadonlySet<string> = new Set(["toJSON", "then"]);
+
+const isIndex = (name: string): boolean => /^\d+$/.test(name);
+
+/** The items of a list are alike, but the arguments of an event are not. */
+export const pathTo = (path: string, name: string): string =>
+  isIndex(name) ? `${path}[${path === "event.args" ? name : ""}]` : `${path}.${name}`;
+
+/** Makes copies of plain data that report which of their fields are read. */
+export class ReadWatch {
+  /** The number of objects that were copied. */
+  copies = 0;
+  /** The strings in them. */
+  readonly strings: Set<string> = new Set();
+  readonly #onRead: OnRead;
+
+  constructor(onRead: OnRead) {
+    this.#onRead = onRead;
+  }
+
+  copy<T>(value: T, path: string): T {
+    if (typeof value === "string") this.strings.add(value);
+    if (typeof value !== "object" || value === null) return value;
+    this.copies++;
+    const [key, item] = [`${path}.keys()[]`, `${path}.values()[]`];
+    if (isSet(value)) return this.#collection(new Set([...value].map((one) => this.copy(one, item))), path) as T;
+    if (isMap(value)) {
+      const entries = [...value].map(([one, other]) => [this.copy(one, key), this.copy(other, item)] as const);
+      return this.#collection(new Map(entries), path) as T;
+    }
+    const child = (one: unknown, name: string): unknown => this.copy(one, pathTo(path, name));
+    if (Array.isArray(value))
+      return this.#watched(
+        value.map((one, at) => child(one, `${at}`)),
+        path,
+      ) as T;
+    if (prototypeOf(value) !== Object.prototype) return value;
+    const fields = Object.entries(value).map(([name, one]) => [name, child(one, name)]);
+    return this.#watched(Object.fromEntries(fields), path) as T;
+  }
+
+  #watched(owner: object, path: string): object {
+    return new Proxy(owner, {
+      get: (target, name, receiver) => {
+        if (typeof name === "string" && !probes.has(name)) this.#onRead(path, name, target);
+        return Reflect.get(target, name, receiver);
+      },
+    });
+  }
+
+  /** The methods of a Map or a Set don't work on a proxy, so the proxy is its prototype. */
+  #collection(collection: object, path: string): object {
+    return Object.setPrototypeOf(collection, this.#watched(Object.create(Object.getPrototypeOf(collection)), path));
+  }
+}

@@ -1,0 +1,257 @@
+import { describe, expect, it } from "vitest";
+import { network, stack } from "../../../model/index.ts";
+import { at, invariant } from "../../checkers/index.ts";
+import { ownProperty as property } from "../../checkers/properties/own-property.ts";
+import { explore } from "../../explorer/index.ts";
+import { prepare, scenario } from "../../simulator/index.ts";
+import { searchAndReport } from "../campaign-report.ts";
+import { mergeRuns } from "../shards/merge-runs.ts";
+import { reportJson, reportText } from "../text/report-text.ts";
+import { painter } from "../text/terminal-text.ts";
+import { audited } from "./audit.ts";
+
+// biome-ignore lint/suspicious/noExplicitAny: these slips are what a type check would refuse.
+type Any = any;
+
+/** Whoever gets one vote is the leader, so two leaders are elected in the first runs. */
+const deliver = (s: Any, io: Any, from: number, message: Any): unknown => {
+  if (message.kind === "vote") {
+    s.isLeader = true;
+    s.role = "leader";
+    return io.up.elected({ term: 1 });
+  }
+  s.votedFor ??= from;
+  return s.votedFor === from ? io.links.send(from, { kind: "vote" }) : undefined;
+};
+
+const election = (more: Any = {}, handler: Any = deliver): Any => ({
+  name: "election",
+  source: "own",
+  init: () => ({ votedFor: null, isLeader: false, role: "follower", votes: new Set() }),
+  upon: {
+    request: {
+      start(_s: Any, io: Any) {
+        for (const node of io.nodes) io.links.send(node, { kind: "ask" });
+      },
+    },
+    links: { deliver: handler },
+    ...more,
+  },
+});
+
+const atMostOne = (isLeader: (s: Any) => unknown) =>
+  invariant("I", "At most one leader.", (all) => all.filter(isLeader).length <= 1);
+
+const onElection = (check: (seen: Any, event: Any, report: Any) => unknown, more: Any = {}) =>
+  property<Any>({
+    id: "P",
+    kind: "safety",
+    text: "At most one is elected.",
+    init: () => ({}),
+    on(seen, event, report) {
+      if (event.kind !== "indication") return undefined;
+      report.premise();
+      return check(seen, event, report);
+    },
+    ...more,
+  });
+
+const prepared = ({ module = election(), call = {}, process = {}, ...setup }: Any = {}, nodes = "crash-stop") =>
+  prepare(
+    scenario({
+      id: "mine/election",
+      title: "mine/election",
+      parameters: {},
+      model: { network: "reliable", nodes, timing: "asynchronous" } as Any,
+      setup: () => ({
+        processes: ["a", "b"].map((name) => ({ name, stack: stack(module, { links: network() }), ...process })),
+        workload: () => [0, 1].map((node) => ({ node, calls: [{ request: "start", args: [], ...call }] })),
+        properties: [atMostOne((s) => s.isLeader)],
+        ...setup,
+      }),
+    }),
+  );
+
+const drawing = { width: 80, colour: false, ascii: false };
+
+const reportOf = (setup: Any, nodes?: string, seed = 1) => {
+  const ready = prepared(setup, nodes);
+  const task = { drawing, code: "test", exhaustive: false };
+  const { report } = searchAndReport(ready, { runs: 10, seed, shrinkRunsMax: 20 }, task);
+  return { ...audited(report, ready, { runs: 10 }), scenario: "mine/election", title: "mine/election", seconds: 0 };
+};
+
+const textOf = (report: ReturnType<typeof reportOf>) => reportText(report, { ...drawing, paint: painter(false) });
+
+/** The verdict, and the first ten lines as one. */
+const outcomeOf = (setup: Any, nodes?: string) => {
+  const report = reportOf(setup, nodes);
+  return [report.verdicts[0]!.verdict, textOf(report).split("\n").slice(0, 10).join(" ").replace(/\s+/g, " ")];
+};
+
+const ignoring = election({}, (s: Any, _io: Any, _from: number, message: Any) => {
+  if (message.type === "vote") s.isLeader = true;
+});
+
+it("without a slip, the election is refuted, and the counterexample has all that the invariant read", () => {
+  const report = reportOf({ properties: [atMostOne((s) => s.votes.size === 0 && s.isLeader)] });
+  expect(report.verdicts[0]!.verdict).toBe("violated");
+  expect(textOf(report)).toMatch(/The invariant read:\n {2}a +votes = \S+; isLeader = true\n {2}b +votes = /);
+  expect(textOf(report)).not.toContain("Handled:");
+});
+
+it("a counterexample shows the process that never changed, if the invariant fails because of it", () => {
+  const module = { ...election(), init: ({ self }: Any) => ({ successor: 1 - self }), upon: { links: { deliver } } };
+  const linked = invariant<Any>("I", "", (all, up) => all.every((s) => up.includes(s.successor)));
+  const plan = [{ kind: "crash", at: 5, node: 0 }];
+  const report = reportOf({ module, workload: () => [], plan, f: 1, properties: [linked] });
+  expect(textOf(report)).toMatch(/The invariant read:\n {2}\w +successor = /);
+});
+
+describe("the first ten lines reveal", () => {
+  it.each<[string, Any, string, string]>([
+    ["a state that never changes", { module: ignoring }, "unknown", "no state of its module ever changed"],
+    [
+      "a misspelt field",
+      { properties: [atMostOne((s) => s.isleader)] },
+      "unknown",
+      "it reads state.isleader, which doesn't exist: write isLeader",
+    ],
+    ["a field that doesn't exist", { properties: [atMostOne((s) => s.boss)] }, "holds", "I reads state.boss, which no"],
+    [
+      "the length of a set",
+      { properties: [atMostOne((s) => s.votes.length === 0)] },
+      "holds",
+      "I reads state.votes.length",
+    ],
+    [
+      "a field that never changes",
+      { properties: [atMostOne((s) => s.votes.size > 0)] },
+      "holds",
+      "Never changed: votes (read by I).",
+    ],
+    [
+      "a string that never occurs",
+      { properties: [invariant<Any>("I", "", (all) => all.filter((s) => s.role === "Leader").length <= 1)] },
+      "holds",
+      'I compares with "Leader", which no sampled run had.',
+    ],
+    [
+      "a property that returns false",
+      { properties: [onElection((_, { node }) => node === 0)] },
+      "holds",
+      "The function on of P returned false, but only report.violated is a violation.",
+    ],
+    [
+      "a field that events don't have",
+      { properties: [onElection((_, { from, args }) => void (from + args[1] + args[0].view))] },
+      "holds",
+      "P reads event.from, event.args[1], event.args[0].view, which",
+    ],
+    [
+      "a liveness property that never waits",
+      { properties: [onElection(() => undefined, { kind: "liveness", pending: () => undefined })] },
+      "holds",
+      "P was never pending",
+    ],
+    [
+      "a handler that returns its new state",
+      { module: election({}, (s: Any) => ({ ...s, isLeader: true })) },
+      "unknown",
+      "Nobody reads the object that a handler of election returns",
+    ],
+    [
+      "a timer that is never set",
+      { module: election({ timer: { retry() {} } }), properties: [atMostOne(() => false)] },
+      "holds",
+      "Never ran: timer.retry of election.",
+    ],
+    [
+      "a message that is never sent",
+      {
+        module: election({}, (s: Any, io: Any, from: number, message: Any) => {
+          s.votedFor = from;
+          if (message.kind === "Ask") io.links.send(from, { kind: "vote" });
+        }),
+      },
+      "holds",
+      "Never received: vote. Handled: ask ×40, request.start ×20. Indicated: nothing.",
+    ],
+    [
+      "a goal that is never reached",
+      {
+        properties: [atMostOne(() => false)],
+        goals: ["leader", "king"].map((id) => ({
+          id,
+          text: id,
+          reached: (look: Any) => look.state(0, "")?.role === id,
+        })),
+      },
+      "holds",
+      "Never reached: king.",
+    ],
+    [
+      "an invariant that `at` has moved to no module",
+      { properties: [at("lnks", atMostOne(() => false) as Any)] },
+      "unknown",
+      'no process has a module at the path "lnks"',
+    ],
+  ])("%s", (_, setup, verdict, sentence) => {
+    expect(outcomeOf(setup)).toEqual([verdict, expect.stringContaining(sentence)]);
+  });
+
+  it("a misspelt vocabulary", () => {
+    const setup = { vocabulary: [{ body: { kind: "Vote" } }], properties: [atMostOne(() => false)] };
+    expect(outcomeOf(setup)[1]).toContain('The vocabulary has "Vote", but correct processes send "vote".');
+  });
+});
+
+describe("it refuses", () => {
+  it.each<[string, Any, string]>([
+    ["a setup", { fault: {} }, 'its setup has no field "fault"; write "faults"'],
+    ["a process", { process: { startAtMs: 5 } }, 'a process has no field "startAtMs"; write "startsAtMs"'],
+    ["a module", { module: { ...election(), whenEver() {} } }, 'election has no field "whenEver"; write "whenever"'],
+    ["a call", { call: { after: 5 } }, 'a call of its workload has no field "after"; write "afterMs"'],
+    ["a signed part", { vocabulary: [{ body: { signr: 0, body: 1 } }] }, 'has no field "signr"; write "signer"'],
+  ])("a field of %s whose name is nearly right", (_, setup, error) => {
+    expect(() => reportOf(setup)).toThrow(error);
+  });
+
+  it("a promise from a property, in both searches", () => {
+    const setup = { properties: [onElection(async () => undefined)] };
+    expect(() => reportOf(setup)).toThrow("property P throws: its function on returns a promise");
+    expect(() => explore(prepared(setup))).toThrow("property P throws: its function on returns a promise");
+  });
+});
+
+it("`bad && report.violated(…)` keeps its verdicts", () => {
+  const electing = (bad: number) => ({
+    properties: [onElection((_, { node }, report) => node === bad && report.violated("elected"))],
+  });
+  expect([7, 1].map((bad) => outcomeOf(electing(bad))[0])).toEqual(["holds", "violated"]);
+});
+
+it("a right property gets no line beside what was handled", () => {
+  const report = reportOf({
+    properties: [invariant<Any>("I", "", (all) => all.every((s) => s.role !== "leader" || s.isLeader))],
+  });
+  expect(reportJson(report)).toMatchObject({
+    occurrences: {
+      doubts: [],
+      never: { changed: [], received: [], ran: [], reached: [] },
+      handled: { "request.start": 20 },
+    },
+  });
+});
+
+it("the explorer leaves an invariant undecided if no state changes", () => {
+  expect(explore(prepared({ module: ignoring })).verdicts[0]).toMatchObject({
+    verdict: "unknown",
+    clause: expect.stringContaining("no state of its module ever changed"),
+  });
+});
+
+it("shards add their counts", () => {
+  const shards = [1, 11].map((seed) => reportOf({ properties: [atMostOne(() => false)] }, undefined, seed));
+  expect(textOf(mergeRuns(JSON.parse(JSON.stringify(shards))) as Any)).toContain("request.start ×40");
+});

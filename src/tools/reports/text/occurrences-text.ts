@@ -1,0 +1,62 @@
+import { grouped } from "../../../model/text/numbers.ts";
+import { countsOf, type Occurrences, type Subject } from "../../simulator/occurrences/occurrences.ts";
+import type { Findings } from "../audit/audit.ts";
+
+const namesMax = 6;
+const doubtsMax = 4;
+
+const listed = (items: readonly string[]): string =>
+  items.slice(0, namesMax).join(", ") + (items.length > namesMax ? ` and ${items.length - namesMax} more` : "");
+
+const neverLabels = {
+  change: "Never changed",
+  message: "Never received",
+  handler: "Never ran",
+  goal: "Never reached",
+} as const;
+
+const neverOf = (occurrences: Occurrences, subject: Subject): readonly string[] =>
+  countsOf(occurrences, subject).flatMap(([name, times]) => (times === 0 ? name : []));
+
+const tallyOf = (occurrences: Occurrences, subject: Subject): string =>
+  listed(
+    countsOf(occurrences, subject)
+      .toSorted(([one, a], [other, b]) => b - a || (one < other ? -1 : 1))
+      .map(([name, times]) => `${name} ×${grouped(times)}`),
+  ) || "nothing";
+
+/** The sentences about code in doubt, and about what never occurred. */
+const neverLines = (occurrences: Occurrences): readonly string[] => [
+  ...countsOf(occurrences, "doubt")
+    .slice(0, doubtsMax)
+    .map(([sentence]) => sentence),
+  ...Object.entries(neverLabels).flatMap(([subject, label]) => {
+    const names = neverOf(occurrences, subject as Subject);
+    return names.length === 0 ? [] : `${label}: ${listed(names)}.`;
+  }),
+];
+
+/** What the top modules have handled and indicated. */
+const trafficLine = (occurrences: Occurrences): string =>
+  `Handled: ${tallyOf(occurrences, "input")}. Indicated: ${tallyOf(occurrences, "indication")}.`;
+
+/** A counterexample says more than these lines. An exhaustive search computes each step only once, so it has no counts. */
+export const occurrenceLines = ({ verdicts, occurrences }: Findings, hasCounts: boolean): readonly string[] =>
+  occurrences === undefined || verdicts.some(({ verdict }) => verdict === "violated")
+    ? []
+    : [...neverLines(occurrences), ...(hasCounts ? [trafficLine(occurrences)] : [])];
+
+/** The same as JSON, without a limit. */
+export const occurrencesJson = (occurrences: Occurrences, hasCounts: boolean): object => ({
+  doubts: countsOf(occurrences, "doubt").map(([sentence]) => sentence),
+  never: {
+    changed: neverOf(occurrences, "change"),
+    received: neverOf(occurrences, "message"),
+    ran: neverOf(occurrences, "handler"),
+    reached: neverOf(occurrences, "goal"),
+  },
+  ...(hasCounts && {
+    handled: Object.fromEntries(countsOf(occurrences, "input")),
+    indicated: Object.fromEntries(countsOf(occurrences, "indication")),
+  }),
+});

@@ -1,0 +1,54 @@
+import { isObject } from "../../../model/arguments/check-argument.ts";
+import { clone, equal, type NodeId } from "../../../model/index.ts";
+import { prototypeOf } from "../../../model/plain/realm.ts";
+import type { Inspection, Verdict } from "../../checkers/index.ts";
+import { type Counts, changeKey, count, type Occurrences } from "./occurrences.ts";
+
+type Fields = { readonly [name: string]: unknown };
+
+const fieldsOf = (state: unknown): Fields =>
+  isObject(state) && prototypeOf(state) === Object.prototype ? state : { "its state": state };
+
+/** Finds the fields of an invariant's module that change after their process has started. */
+export class StateChanges {
+  readonly #property: string;
+  readonly #path: string;
+  readonly #first = new Map<NodeId, Fields>();
+  readonly #changed = new Set<string>();
+
+  constructor(property: string, path: string) {
+    this.#property = property;
+    this.#path = path;
+  }
+
+  see(look: Inspection, node: NodeId): void {
+    const state = look.state(node, this.#path);
+    if (state === undefined) return;
+    try {
+      this.#compare(node, fieldsOf(state));
+    } catch {
+      // The run itself reports a state that is not plain data.
+      this.#changed.add("its state");
+    }
+  }
+
+  #compare(node: NodeId, now: Fields): void {
+    const first = this.#first.get(node);
+    if (first === undefined) return void this.#first.set(node, clone(now));
+    for (const name in now) if (!this.#changed.has(name) && !equal(first[name], now[name])) this.#changed.add(name);
+    for (const name in first) if (!(name in now)) this.#changed.add(name);
+  }
+
+  addTo(counts: Counts): void {
+    count(counts, `state ${this.#property}`, Math.min(1, this.#changed.size));
+    for (const field of this.#changed) count(counts, changeKey(field, this.#property), 1);
+  }
+}
+
+/** An invariant over states that never change has checked only how they start. */
+export const unlessUnchanged = (verdict: Verdict, occurrences: Occurrences): Verdict => {
+  const isUnchanged = occurrences.some(([key, times]) => times === 0 && key === `state ${verdict.property}`);
+  if (verdict.verdict !== "holds" || !isUnchanged) return verdict;
+  const { notTried: _, ...rest } = verdict;
+  return { ...rest, verdict: "unknown", clause: "no state of its module ever changed, so it had nothing to check" };
+};
