@@ -11,6 +11,10 @@ export const tools = {
       "src/tools/reports/explained-bugs.slow.test.ts",
     ],
   },
+  "simulator: what happened in the runs": {
+    works: "src/tools/reports/audit/slips.test.ts: the first ten lines reveal",
+    refuses: "src/tools/reports/audit/slips.test.ts: whose name is nearly right",
+  },
   "simulator: faults and traitors": {
     works: [
       "src/tools/simulator/faults/fault-injector.test.ts",

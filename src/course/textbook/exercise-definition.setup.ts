@@ -1,4 +1,5 @@
 import {
+  aBoolean,
   aFunction,
   anObject,
   aText,
@@ -59,7 +60,7 @@ const testFields: Fields<ExerciseTest> = {
   needs: optional(listOf(aName, 0)),
   runs: optional(wholeNumber(1, 1_000_000)),
   faults: optional(listOf(among(testFaults), 1)),
-  skewsClocks: optional({ words: "true or false", accepts: (value) => typeof value === "boolean" }),
+  skewsClocks: optional(aBoolean),
   bounds: optional(anObject),
   messagesMax: optional(wholeNumber(0)),
   setup: optional(aFunction),

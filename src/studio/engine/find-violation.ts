@@ -1,5 +1,7 @@
 import type { Verdict } from "../../tools/checkers/index.ts";
+import { audited } from "../../tools/reports/audit/audit.ts";
 import { randomSearch } from "../../tools/reports/random-search.ts";
+import { occurrenceLines } from "../../tools/reports/text/occurrences-text.ts";
 import { type Prepared, shrink } from "../../tools/simulator/index.ts";
 import { type RunRequest, sourceOf, withSource } from "./run-request.ts";
 
@@ -13,6 +15,8 @@ export interface Search {
   readonly found: RunRequest | null;
   readonly runs: number;
   readonly verdicts: readonly Verdict[];
+  /** Sentences on what happened in the runs, and what never did. */
+  readonly happened: readonly string[];
 }
 
 /** Looks for a run that violates the property of the request (any if it names none) and shortens it. */
@@ -24,7 +28,7 @@ export const findViolation = (
   runsMax: number = runsDefault,
 ): Search => {
   const { violates, seed } = request;
-  const { counterexamples, verdicts, runs } = randomSearch(prepared, {
+  const plain = randomSearch(prepared, {
     seed,
     runs: runsMax,
     shrinkRunsMax,
@@ -33,10 +37,12 @@ export const findViolation = (
     expired: isOver,
     shrinkExpired,
   });
+  const result = audited(plain, prepared, { seed, runs: plain.runs });
+  const { counterexamples, verdicts, runs } = result;
   const all = [...counterexamples];
   const best = all.find(([property]) => property === violates) ?? all[0];
   const found = best === undefined ? null : withSource({ ...request, violates: best[0] }, best[1].source);
-  return { found, runs, verdicts };
+  return { found, runs, verdicts, happened: occurrenceLines(result, true) };
 };
 
 /** Shrinks a run that violates the property named in its request. */

@@ -46,6 +46,11 @@ export const PropertyList = ({ store }: StoreProps): JSX.Element => {
             </li>
           ))}
       </ul>
+      {search?.happened.map((sentence) => (
+        <p key={sentence}>
+          <small>{sentence}</small>
+        </p>
+      ))}
       <small>
         {origin === "trace"
           ? "Nothing was checked here: a trace only names the violation for which it was saved."

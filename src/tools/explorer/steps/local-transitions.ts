@@ -299,7 +299,7 @@ export class LocalTransitions {
       alternativesMax = Math.max(alternativesMax, alternatives);
     });
     do {
-      const outcome = this.#outcome(state, happening, choices, odometer);
+      const outcome = this.#outcome(state, happening, choices);
       // One large draw, such as a random id, shows in the first run.
       if (Math.max(++runs, alternativesMax) > drawsMax) {
         this.refusal = `one step has more than ${drawsMax} outcomes by its draws`;
@@ -309,12 +309,12 @@ export class LocalTransitions {
       if (outcome === null) return [];
       if (outcome === "beyond") continue;
       const key = `${outcome.to}/${outcome.observed}/${outcome.thrown}/${outcome.sends.join()}`;
-      if (!found.has(key)) found.set(key, outcome);
+      if (!found.has(key)) found.set(key, { ...outcome, draws: odometer.path() });
     } while (odometer.next());
     return [...found.values()];
   }
 
-  #outcome(state: number, event: NodeEvent, choices: Choices, odometer: Odometer): Outcome | "beyond" | null {
+  #outcome(state: number, event: NodeEvent, choices: Choices): Omit<Outcome, "draws"> | "beyond" | null {
     const before = this.atoms.valueOf(state) as NodeImage;
     const step = new NodeStep(this.#options, before, choices);
     this.calls++;
@@ -332,7 +332,6 @@ export class LocalTransitions {
         sends,
         observed: seen.length === 0 ? 0 : this.atoms.idOf("observed", seen),
         thrown: 0,
-        draws: odometer.path(),
         topActed: step.topActed,
       };
     } catch (thrown) {
@@ -340,13 +339,7 @@ export class LocalTransitions {
         this.refusal = thrown.text;
         return null;
       }
-      return {
-        to: state,
-        sends: [],
-        observed: 0,
-        thrown: this.errors.push(thrownText(thrown)),
-        draws: odometer.path(),
-      };
+      return { to: state, sends: [], observed: 0, thrown: this.errors.push(thrownText(thrown)) };
     }
   }
 
