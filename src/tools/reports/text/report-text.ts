@@ -153,11 +153,12 @@ export const reportText = (report: RunReport, terminal: Terminal, file: QuotedWo
   const shownMax = report.bug !== undefined || isOfUpgrade(violations[0]?.property ?? "") ? 1 : violationsShownMax;
   const caveats = report.processes === undefined ? [] : processesCaveats(report.processes);
   const parts = [
-    `${headOf(report, terminal)}\n${effortOf(report, terminal)}`,
+    headOf(report, terminal),
     ...(report.bug === undefined ? [] : [bugText(report.bug, terminal)]),
     missesBug(report)
       ? missedBugText("Search longer with --runs or --seconds.", terminal)
       : verdictLines(verdictsShown(report), terminal, wasShrunk(report)),
+    effortOf(report, terminal),
     ...(caveats.length === 0 ? [] : [caveats.map((text) => wrapText(text, terminal.width)).join("\n")]),
     ...timeLimitText(report).map((text) => wrapText(text, terminal.width)),
     ...violations.slice(0, shownMax).map((violation) => reportedText(violation, report, terminal, file)),

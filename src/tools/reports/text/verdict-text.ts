@@ -72,13 +72,26 @@ const commonlyUntried = (verdicts: readonly Verdict[]): ReadonlySet<string> => {
   return new Set(all.filter((text, at) => all.indexOf(text) !== at));
 };
 
-/** A paragraph for each property. */
-export const verdictLines = (verdicts: readonly Verdict[], terminal: Terminal, areMinimal = true): string => {
+/** Wraps a sentence on what happened in the runs. It is not dim, because it may show that a "holds" means little. */
+const happenedText = (text: string, { width, ascii }: Terminal): string =>
+  `  ${wrapText(ascii ? text.replaceAll("×", "x") : text, width, " ".repeat(indent)).trimStart()}`;
+
+/** A paragraph for each property, and right under them the sentences of `happened`. */
+export const verdictLines = (
+  verdicts: readonly Verdict[],
+  terminal: Terminal,
+  areMinimal = true,
+  happened: readonly string[] = [],
+): string => {
   const common = commonlyUntried(verdicts);
   const notes = [...common].map((text) => {
     const without = verdicts.filter(({ notTried }) => notTried === text).map(({ property }) => property);
     const of = without.length === verdicts.length ? "" : ` (${without.join(", ")})`;
     return terminal.paint(wrapText(`Not tried${of}: ${text}`, terminal.width, "    "), "dim");
   });
-  return [...verdicts.map((verdict) => verdictText(verdict, terminal, common, areMinimal)), ...notes].join("\n");
+  return [
+    ...verdicts.map((verdict) => verdictText(verdict, terminal, common, areMinimal)),
+    ...happened.map((text) => happenedText(text, terminal)),
+    ...notes,
+  ].join("\n");
 };
