@@ -66,6 +66,12 @@ const formsWithin = (whole: string, most: number): readonly string[] => {
   return [...(first !== undefined && first.length <= most ? [first] : []), abridged(forms.at(-1)!, 56)];
 };
 
+/** The messages of programs have no arguments to leave out, so their labels are cut. */
+const cutForms = (whole: string, most: number): readonly string[] =>
+  [80, 56, 36, 18]
+    .filter((length) => length <= most)
+    .map((length) => (whole.length <= length ? whole : `${whole.slice(0, length - 1)}…`));
+
 const labelMessage = (
   pen: Pen,
   picture: Picture,
@@ -73,13 +79,16 @@ const labelMessage = (
   [fromX, fromY, toX, toY]: Segment,
   room: number,
 ): void => {
-  const { messages, labels } = picture.scene;
+  const { messages, labels, isOfPrograms } = picture.scene;
   const whole = labels[messages.label[row]!]!;
-  const trait = traitText(messages.traits[row]!);
+  // Protocols lose messages all the time. Between programs, a loss is rare, and often the cause.
+  const isLost = isOfPrograms && messages.outcome[row] === outcomes.dropped;
+  const trait = isLost ? "lost" : traitText(messages.traits[row]!);
   const arrives = messages.outcome[row] === outcomes.delivered;
   const hasRoomForContent = room >= roomForContent * (arrives ? 1 : 3);
-  const isLie = isFalse(messages.traits[row]!);
-  const texts = formsWithin(whole, isLie || (arrives && room >= roomForWhole) ? 80 : hasRoomForContent ? 56 : 18);
+  const standsOut = isLost || isFalse(messages.traits[row]!);
+  const most = standsOut || (arrives && room >= roomForWhole) ? 80 : hasRoomForContent ? 56 : 18;
+  const texts = isOfPrograms ? cutForms(whole, most) : formsWithin(whole, most);
   const shares =
     Math.abs(toY - fromY) > 130
       ? [0.75, 0.25, 0.66, 0.34, 0.84, 0.16, 0.58, 0.42]
@@ -92,12 +101,12 @@ const labelMessage = (
       texts[0]!,
       shares.map((share) => [fromX + (toX - fromX) * share, fromY + (toY - fromY) * share]),
     ),
-    colour: isLie
+    colour: standsOut
       ? pen.palette.violation
       : arrives
         ? (colourOfKind(picture.scene, pen.palette, row) ?? pen.palette.text)
         : pen.palette.faint,
-    rank: room === Number.POSITIVE_INFINITY ? 1 : isLie ? 2 : arrives ? 4 : 6,
+    rank: room === Number.POSITIVE_INFINITY ? 1 : standsOut ? 2 : arrives ? 4 : 6,
   });
 };
 
@@ -149,6 +158,7 @@ const corners = {
   timer: [0, -5.5, 5.5, 0, 0, 5.5, -5.5, 0],
   call: [-4.5, -4.5, 4.5, -4.5, 4.5, 4.5, -4.5, 4.5],
   recover: [0, -8, 7, 5, -7, 5],
+  exit: [0, 8, 7, -5, -7, -5],
   pause: [-1.5, -8, 1.5, -8, 1.5, 8, -1.5, 8],
   fault: [3, -10, -6, 2, -1, 2, -3, 10, 6, -2, 1, -2],
   note: [-0.5, -9, 0.5, -9, 0.5, 0, -0.5, 0],
@@ -159,6 +169,7 @@ const ranks = {
   answer: 2,
   crash: 2,
   recover: 2,
+  exit: 2,
   fault: 3,
   note: 5,
   deliver: 5,
@@ -184,7 +195,7 @@ const drawPoint = (pen: Pen, picture: Picture, row: number, room: number): void 
   else pen.shape(x, y, corners[symbol]);
   if (selection?.id === event) pen.ink(palette.text, 2).circle(x, y, 10, "stroke");
   const whole = `${symbol === "send" ? "to itself: " : ""}${labels[points.label[row]!]}`;
-  const label = { texts: formsWithin(whole, 56), places: around(x, y), rank };
+  const label = { texts: (scene.isOfPrograms ? cutForms : formsWithin)(whole, 56), places: around(x, y), rank };
   if (marked.has(event) && !inHistory.has(event))
     pen.label({ ...label, colour: palette.violation, rank: 0, style: "badge" });
   if (opacity === dimmed) return;

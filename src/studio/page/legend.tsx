@@ -22,6 +22,7 @@ export const Legend = ({
     [has("answer"), "●", "result"],
     [has("timer"), "◆", "timeout", "unknown"],
     [has("crash"), "✖", "crash", "violated"],
+    [has("exit"), "▼", "clean exit"],
     [has("recover"), "▲", "recovery"],
     [operations.length > 0, "▬", "operation", "past"],
     [linearization.length > 0, "●", "linearization point", "holds"],

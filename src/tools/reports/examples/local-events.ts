@@ -1,8 +1,12 @@
 import type { TraceEvent } from "../../../model/index.ts";
+import { storyFactsOf } from "../../simulator/engine/black-box.ts";
 import { isForgery, type TraceView } from "../../trace/index.ts";
 import { isTreason } from "../../trace/view/lies.ts";
 
-/** Local events that have a symbol. A message of a process to itself is a `deliver`, or a `send` if it has not arrived. */
+/**
+ * Local events that have a symbol. A message of a process to itself is a `deliver`, or a `send` if it has not arrived.
+ * A program that ends with code 0 has an `exit`, and no `crash`.
+ */
 export const symbols = [
   "timer",
   "call",
@@ -14,10 +18,12 @@ export const symbols = [
   "note",
   "deliver",
   "send",
+  "exit",
 ] as const;
 
 /** The index of an event's symbol; -1 if it has none. */
-export const symbolOf = ({ kind }: TraceEvent): number => (symbols as readonly string[]).indexOf(kind);
+export const symbolOf = (event: TraceEvent): number =>
+  (symbols as readonly string[]).indexOf(storyFactsOf(event).exitCode === 0 ? "exit" : event.kind);
 
 /** The events that a diagram draws on a lane. With `showsOwn`, they include the messages of a process to itself. */
 export const localEventsOf = (view: TraceView, showsOwn: boolean): readonly TraceEvent[] => {
