@@ -1,34 +1,51 @@
 import { Buffer } from "node:buffer";
 import type { EventId, NodeId } from "../../model/index.ts";
-import type { BoxEngine, StoryFacts } from "../../tools/simulator/engine/black-box.ts";
+import { counted } from "../../model/text/numbers.ts";
+import type { Piece, StoryDetails } from "../../tools/reports/story-details.ts";
+import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
 import { shortened } from "../shortened.ts";
+import { dataText, frameIn } from "./data-text.ts";
 import { greeting } from "./greeting.ts";
+import { HttpMessage, requestLine, statusLine } from "./http-message.ts";
 
-/** How the story shows a write. */
-interface Told {
+type Side = 0 | 1;
+
+/** A part of a write that the story shows, while it is in flight. */
+interface Said {
   readonly text: string;
-  readonly data: StoryFacts;
-}
-
-/** A write that the story shows, while it is in flight. */
-interface Said extends Told {
-  /** The number of bytes in its direction, up to its end. */
+  readonly data: StoryDetails;
+  /** The number of bytes in its direction, up to its start and up to its end. */
+  readonly start: number;
   readonly end: number;
   readonly send: EventId;
 }
 
-const headBytes = 400;
-const requestLine = /^([A-Z]+ \S+) HTTP\/1\.[01]\r\n/;
-const statusLine = /^HTTP\/1\.[01] (\d{3})/;
+/** An HTTP message that has begun. */
+interface Message {
+  readonly reader: HttpMessage;
+  readonly facts: StoryDetails & { readonly head: string; readonly request: string };
+  /** The send of its first piece. */
+  first?: EventId;
+}
 
-const toldPlainly = (head: string, length: number): Told =>
-  /^[\t\n\r -~]*$/.test(head)
-    ? { text: JSON.stringify(shortened(head)), data: {} }
-    : { text: `${length} bytes`, data: { isBinary: true } };
+const bodyLengthMax = 48;
+/** These make a request that is sent again differ from the first one, or not. */
+const shownHeaders = ["range", "last-event-id", "idempotency-key"];
+
+const bodyText = (body: string): string =>
+  body === "" ? "" : (dataText(body, bodyLengthMax) ?? `(${counted(body.length, "byte")})`);
+
+const headersText = ({ headers }: HttpMessage): string =>
+  shownHeaders.map((name) => (headers.has(name) ? ` [${name}: ${shortened(headers.get(name)!, 20)}]` : "")).join("");
+
+const pieceText = ({ reader, facts }: Message, { first, isLast, body }: Piece): string => {
+  if (first === undefined) return `${facts.head}${headersText(reader)} ${body}`.trimEnd();
+  return `${isLast ? "end" : "more"} of ${facts.request} ${body}`.trimEnd();
+};
 
 /**
- * Tells the story of one connection: a message for each write, or with HTTP for each request and response. Handshakes,
- * acknowledgements and the pieces of a write don't appear.
+ * Tells the story of one connection: a message for each write, with HTTP for each piece of a request or a response, and
+ * with WebSocket for each frame. Handshakes, acknowledgements and the segments of a write don't appear.
  */
 export class Conversation {
   readonly #engine: BoxEngine;
@@ -36,30 +53,50 @@ export class Conversation {
   readonly #nodes: readonly [NodeId, NodeId];
   readonly #inFlight: readonly [Said[], Said[]] = [[], []];
   readonly #written: [number, number] = [0, 0];
+  readonly #arrived: [number, number] = [0, 0];
+  readonly #unfinished: [Message | undefined, Message | undefined] = [undefined, undefined];
+  /** The requests whose response has not begun. */
   readonly #requests: string[] = [];
-  #isHttp = false;
+  /** With WebSocket, the start of a frame whose rest is not written yet. */
+  #frames: [string, string] | undefined;
+  /** Only the first end is told. The other side's end follows from it. */
+  #hasEnded = false;
 
   constructor(engine: BoxEngine, client: NodeId, server: NodeId) {
     this.#engine = engine;
     this.#nodes = [client, server];
   }
 
-  wrote(side: 0 | 1, bytes: Uint8Array): void {
-    this.#written[side] += bytes.length;
-    const head = Buffer.from(bytes.subarray(0, headBytes)).toString("latin1").replace(greeting, "");
-    const told = head === "" ? undefined : this.#told(side, head, bytes.length);
-    if (told === undefined) return;
-    const { text, data } = told;
-    const send = this.#engine.tell("send", this.#nodes[side], text, { peer: this.#nodes[1 - side]!, data });
-    this.#inFlight[side].push({ end: this.#written[side], send, ...told });
+  wrote(side: Side, bytes: Uint8Array): void {
+    const end = this.#written[side] + bytes.length;
+    const all = Buffer.from(bytes).toString("latin1");
+    let rest = all.startsWith(greeting) ? all.slice(greeting.length) : all;
+    while (rest !== "") {
+      this.#written[side] = end - rest.length;
+      rest = this.#frames === undefined ? this.#readHttp(side, rest) : this.#readFrame(side, rest, this.#frames);
+    }
+    this.#written[side] = end;
   }
 
   /** The program at `side` will write no more. */
-  ended(_side: 0 | 1, _how: "closed" | "reset"): void {}
+  ended(side: Side, how: "closed" | "reset"): void {
+    if (this.#hasEnded) return;
+    this.#hasEnded = true;
+    const own = this.#unfinished[side];
+    if (how === "closed" && own?.reader.endsWithClose === true) {
+      this.#sayPiece(side, own, "", 0, true);
+      return this.arrived(side, this.#arrived[side]);
+    }
+    const what = this.#cutText(side);
+    const data: StoryDetails = { isClose: true };
+    const verb = how === "closed" ? "closes" : "resets";
+    if (what !== undefined) this.#engine.tell("note", this.#nodes[side], `${verb} the connection ${what}`, { data });
+  }
 
   /** The first `count` bytes that `side` wrote have arrived. */
-  arrived(side: 0 | 1, count: number): void {
+  arrived(side: Side, count: number): void {
     const inFlight = this.#inFlight[side];
+    this.#arrived[side] = count;
     while (inFlight.length > 0 && inFlight[0]!.end <= count) {
       const { send, text, data } = inFlight.shift()!;
       this.#engine.tell("deliver", this.#nodes[1 - side]!, text, { peer: this.#nodes[side], cause: send, data });
@@ -67,28 +104,96 @@ export class Conversation {
   }
 
   /** What `side` wrote will never arrive. Returns whether the story had any of it. */
-  lost(side: 0 | 1, connection: "closed" | "reset"): boolean {
+  lost(side: Side, connection: "closed" | "reset"): boolean {
     const lost = this.#inFlight[side].splice(0);
-    for (const { send, text, data } of lost)
-      this.#engine.tell("drop", this.#nodes[1 - side]!, `lost, connection ${connection}: ${text}`, {
+    for (const { send, text, data, start, end } of lost) {
+      const count = this.#arrived[side] - start;
+      const after = count > 0 ? ` after ${count} of ${end - start} bytes` : "";
+      this.#engine.tell("drop", this.#nodes[1 - side]!, `lost, connection ${connection}${after}: ${text}`, {
         peer: this.#nodes[side],
         cause: send,
         data: { ...data, isReset: connection === "reset" },
       });
+    }
     return lost.length > 0;
   }
 
-  #told(side: 0 | 1, head: string, length: number): Told | undefined {
-    const [, found] = (side === 0 ? requestLine : statusLine).exec(head) ?? [];
-    if (found === undefined) return this.#isHttp ? undefined : toldPlainly(head, length);
-    if (side === 0) {
-      this.#isHttp = true;
-      this.#requests.push(shortened(found));
-      return { text: shortened(found), data: { request: shortened(found) } };
+  /** What an end at `side` leaves unfinished, if anything. */
+  #cutText(side: Side): string | undefined {
+    const cut = this.#unfinished[side] ?? this.#unfinished[1 - side];
+    if (cut !== undefined) {
+      const { missingBytes } = cut.reader;
+      return `${missingBytes > 0 ? `${counted(missingBytes, "byte")} ` : ""}before the end of ${cut.facts.head}`;
     }
+    if (this.#frames !== undefined) return "without a close frame";
+    // The server doesn't know of a request that is in flight, and the client doesn't know of such a response.
+    const waiting = side === 0 ? (this.#inFlight[1][0]?.data.request ?? this.#requests[0]) : this.#requests[0];
+    if (waiting === undefined || (side === 1 && this.#inFlight[0].length > 0)) return undefined;
+    return side === 0 ? `while it waits for ${waiting}` : `without a reply to ${waiting}`;
+  }
+
+  /** Tells the next `length` bytes of `side`. */
+  #say(side: Side, length: number, text: string, data: StoryDetails): EventId {
+    const send = this.#engine.tell("send", this.#nodes[side], text, { peer: this.#nodes[1 - side]!, data });
+    const start = this.#written[side];
+    this.#inFlight[side].push({ start, end: start + length, send, text, data });
+    return send;
+  }
+
+  #sayPlainly(side: Side, length: number, text: string | undefined): void {
+    this.#say(side, length, text ?? `${length} bytes`, text === undefined ? { isBinary: true } : {});
+  }
+
+  #sayPiece(side: Side, message: Message, body: string, length: number, isLast: boolean): void {
+    const { first, facts } = message;
+    const piece = { isLast, body: bodyText(body), ...(first !== undefined && { first }) };
+    const send = this.#say(side, length, pieceText(message, piece), { ...facts, piece });
+    message.first ??= send;
+    this.#unfinished[side] = isLast ? undefined : message;
+  }
+
+  /** Tells the start of `data`, and returns the rest. */
+  #readHttp(side: Side, data: string): string {
+    const message = this.#unfinished[side] ?? (side === 0 ? this.#requestIn(data) : this.#responseIn(data));
+    if (message === undefined) {
+      this.#sayPlainly(side, data.length, dataText(data));
+      return "";
+    }
+    const { reader, facts } = message;
+    const { body, rest } = reader.read(data);
+    this.#sayPiece(side, message, body, data.length - rest.length, reader.hasEnded);
+    const isUpgrade = facts.head.endsWith("→ 101") && /websocket/i.test(reader.headers.get("upgrade") ?? "");
+    if (reader.hasEnded && isUpgrade) this.#frames = ["", ""];
+    return rest;
+  }
+
+  #requestIn(data: string): Message | undefined {
+    const [, method, path] = requestLine.exec(data) ?? [];
+    if (path === undefined) return undefined;
+    const request = shortened(`${method} ${path}`);
+    this.#requests.push(request);
+    return { reader: new HttpMessage("empty"), facts: { request, head: request } };
+  }
+
+  #responseIn(data: string): Message | undefined {
+    const [, status] = statusLine.exec(data) ?? [];
+    if (status === undefined) return undefined;
     // After 101 the connection speaks another protocol. Any other status below 200 is followed by the real one.
-    if (found === "101") this.#isHttp = false;
-    const request = (found < "200" && found !== "101" ? this.#requests[0] : this.#requests.shift()) ?? "HTTP";
-    return { text: `${request} → ${found}`, data: { request, isResponse: true } };
+    const request = (status < "200" && status !== "101" ? this.#requests[0] : this.#requests.shift()) ?? "HTTP";
+    const hasNoBody = /^(1..|204|304) |^... HEAD |^2.. CONNECT /.test(`${status} ${request}`);
+    const reader = new HttpMessage(hasNoBody ? "none" : "until close");
+    return { reader, facts: { request, head: `${request} → ${status}`, isResponse: true } };
+  }
+
+  /** Tells the frame that ends first in `data`, and returns the rest. */
+  #readFrame(side: Side, data: string, frames: [string, string]): string {
+    const begun = frames[side];
+    const frame = frameIn(begun + data);
+    frames[side] = frame === undefined ? begun + data : "";
+    if (frame === undefined) return "";
+    this.#written[side] -= begun.length;
+    this.#sayPlainly(side, frame.length, frame.text);
+    if (frame.text?.startsWith("close") === true) this.#hasEnded = true;
+    return data.slice(frame.length - begun.length);
   }
 }

@@ -1,14 +1,31 @@
 import { promptReplyPath, storyPath, type Trace, type TraceEvent } from "../../model/index.ts";
-import { storyFactsOf } from "../../tools/simulator/engine/black-box.ts";
+import { storyDetailsOf } from "../../tools/reports/story-details.ts";
+import { joinPieces } from "./join-pieces.ts";
+import { logLineText } from "./log-line.ts";
 
 const isTold = ({ kind, path }: TraceEvent): boolean => path === storyPath || kind === "fault" || kind === "pause";
 
-const isResponseTo = (request: TraceEvent, reply: TraceEvent): boolean =>
-  storyFactsOf(reply).isResponse === true && storyFactsOf(reply).request === request.name;
+/** Whether two events are the starts of a request and of its response, and neither is marked as unfinished. */
+const isResponseTo = (request: TraceEvent, reply: TraceEvent): boolean => {
+  const [asked, answered] = [storyDetailsOf(request), storyDetailsOf(reply)];
+  const isStart = ({ name = "" }: TraceEvent): boolean => name.startsWith(asked.request!);
+  return answered.isResponse === true && answered.request === asked.head && isStart(request) && isStart(reply);
+};
+
+/** The kernel closes the connections of a process that ends. The row of that end says enough. */
+const withoutLastCloses = (events: readonly TraceEvent[]): readonly TraceEvent[] => {
+  const ends = new Set(events.flatMap(({ kind, node, at }) => (kind === "crash" ? `${node} ${at}` : [])));
+  return events.filter((event) => storyDetailsOf(event).isClose !== true || !ends.has(`${event.node} ${event.at}`));
+};
+
+const withLogMessage = (event: TraceEvent): TraceEvent =>
+  event.kind === "note" && event.name?.startsWith("> {")
+    ? { ...event, name: `> ${logLineText(event.name.slice(2))}` }
+    : event;
 
 /** Marks each HTTP response that directly follows its request, with at most the server's own remarks between them. */
 const withPromptReplies = (events: readonly TraceEvent[]): readonly TraceEvent[] => {
-  const steps = events.filter(({ kind }) => kind !== "note");
+  const steps = events.filter((event) => event.kind !== "note" || storyDetailsOf(event).isClose);
   const replies = new Set(
     steps.flatMap((request, at) => {
       const [send, reply] = [steps[at + 1], steps[at + 2]];
@@ -22,5 +39,5 @@ const withPromptReplies = (events: readonly TraceEvent[]): readonly TraceEvent[]
 /** Keeps of a run what the hosts have told, and the faults. Segments and timers are left out. */
 export const storyOf = ({ header, events }: Trace): Trace => ({
   header,
-  events: withPromptReplies(events.filter(isTold)),
+  events: withPromptReplies(joinPieces(withoutLastCloses(events.filter(isTold).map(withLogMessage)))),
 });

@@ -1,0 +1,36 @@
+// The data of a connection in few words. It comes as a text with one character for each byte.
+import { Buffer } from "node:buffer";
+import { shortened } from "../shortened.ts";
+
+const headBytes = 400;
+
+/** The start of data, in quotes unless it looks like JSON. Undefined if it is binary. */
+export const dataText = (data: string, lengthMax?: number): string | undefined => {
+  // A piece may begin or end inside a character.
+  const text = Buffer.from(data.slice(0, headBytes), "latin1")
+    .toString()
+    .replace(/(?<=.)\ufffd$|^\ufffd{1,3}(?=.)/gs, "");
+  if (/[^\P{Cc}\t\n\r]|\ufffd/u.test(text)) return undefined;
+  return /^[[{]/.test(text)
+    ? shortened(text.replace(/\s+/g, " ").trimEnd(), lengthMax)
+    : JSON.stringify(shortened(text, lengthMax));
+};
+
+const controlFrames: { readonly [opcode: number]: string } = { 8: "close", 9: "ping", 10: "pong" };
+
+/** The first WebSocket frame of `data`, if it is whole. It has no text if it is binary or compressed. */
+export const frameIn = (data: string): { readonly text: string | undefined; readonly length: number } | undefined => {
+  const head = Buffer.from(data.slice(0, headBytes).padEnd(14, "\0"), "latin1");
+  const [first, second] = [head[0]!, head[1]!];
+  const short = second & 0x7f;
+  const [size, maskAt] =
+    short < 126 ? [short, 2] : short === 126 ? [head.readUInt16BE(2), 4] : [Number(head.readBigUInt64BE(2)), 10];
+  const start = maskAt + (second & 0x80 ? 4 : 0);
+  if (start + size > data.length) return undefined;
+  const masked = head.subarray(start, start + size);
+  const payload = Buffer.from(masked.map((byte, at) => (start > maskAt ? byte ^ head[maskAt + (at % 4)]! : byte)));
+  const opcode = first & 0x7f;
+  const code = opcode === 8 && size >= 2 ? ` ${payload.readUInt16BE(0)}` : "";
+  const control = opcode in controlFrames ? controlFrames[opcode] + code : undefined;
+  return { text: opcode <= 1 ? dataText(payload.toString("latin1")) : control, length: start + size };
+};
