@@ -9,6 +9,7 @@ import { checkSystem } from "./check-system.ts";
 import type { Namespace } from "./modules/namespaces.ts";
 import { loadSharedModules } from "./modules/shared-modules.ts";
 import { installSimulation } from "./node/install.ts";
+import { assertionsIn } from "./run/assertions.ts";
 import { hostsOf } from "./run/hosts.ts";
 import { isSystem, type System } from "./system.ts";
 import { runCalmly, systemScenario } from "./system-scenario.ts";
@@ -34,7 +35,7 @@ const readSystems = (file: string): ReadonlyMap<string, System> => {
   const testOf = (exports: Namespace) => () => {
     systems = systemsIn(exports);
   };
-  const { run, clause } = runCalmly({ hosts: hostsOf(file, { hosts: {} }), testOf, notTried: [] }, 1);
+  const { run, clause } = runCalmly({ hosts: hostsOf(file, { hosts: {} }), testOf }, 1);
   if (systems === undefined || clause !== undefined) throw new UsageError(run.testError ?? clause!);
   return systems;
 };
@@ -48,7 +49,9 @@ const describeSystem = (file: string, wanted: string | undefined) => {
     (exports: Namespace): System["test"] =>
     (sim) =>
       systemsIn(exports).get(name)!.test(sim);
-  return { name, plan: { ...system, hosts: hostsOf(file, system), testOf } };
+  const isShared = [...systems.values()].some(({ test }) => String(test) !== String(system.test));
+  const assertions = isShared && !String(system.test).includes("assert") ? undefined : assertionsIn(file, isShared);
+  return { name, plan: { ...system, hosts: hostsOf(file, system), testOf, assertions } };
 };
 
 /** Loads a file that exports a system. From then on, this thread can simulate programs. */

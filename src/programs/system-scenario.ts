@@ -73,13 +73,12 @@ const checkSettings = (given: SystemModel, settings: object): void => {
     throw new UsageError("programs have one system model: change the system's faults instead");
 };
 
-export const systemScenario = (id: string, given: Omit<SystemPlan, "notTried">): AnyScenario => {
-  const budget = given.faults ?? faultsDefault;
-  const [used, unused] = [true, false].map((isUsed) => faultKinds.filter((kind) => Boolean(budget[kind]) === isUsed));
-  const plan = { ...given, notTried: unused!.length === 0 ? [] : [`faults without a budget: ${unused!.join(", ")}`] };
+export const systemScenario = (id: string, plan: SystemPlan): AnyScenario => {
+  const budget = plan.faults ?? faultsDefault;
+  const used = faultKinds.filter((kind) => Boolean(budget[kind]));
   let occasions: Occasions | undefined;
   const start: StartBoxes = (engine) => {
-    if (used!.length === 0) return new SystemRun(plan, engine, []);
+    if (used.length === 0) return new SystemRun(plan, engine, []);
     occasions ??= countOccasions(plan);
     return new SystemRun(plan, engine, drawFaults(engine.choices, budget, occasions, victimsOf(plan)));
   };
@@ -92,7 +91,7 @@ export const systemScenario = (id: string, given: Omit<SystemPlan, "notTried">):
       checkSettings(changed, settings);
       return setupOf(
         plan,
-        used!.map((kind) => faultNames[kind]),
+        used.map((kind) => faultNames[kind]),
         start,
       );
     },

@@ -48,10 +48,12 @@ describe("assertHolds", () => {
   it("rejects with the story, and with a string that `quorate replay` takes", async () => {
     const error = (await assertHolds(urlOf(broken)).catch((thrown) => thrown)) as VerdictError;
     expect(error.code).toBe("VERDICT");
-    expect(error.message).toMatch(/^api.system.mjs#broken violates: test.*is killed.*starts again.*mjs#broken/s);
+    expect(error.message).toMatch(
+      /^api.system.mjs#broken violates: test.*next: .* {4}at .*is killed.*starts again.*mjs#broken/s,
+    );
     expect(run("replay", error.replay!, broken)).toMatchObject({
       status: 1,
-      stdout: expect.stringContaining("a count repeats"),
+      stdout: expect.stringMatching(/first violation\n {2}next: .*a count repeats.*\n {4}at .*api.system.mjs:11/s),
     });
   });
 
@@ -69,22 +71,34 @@ describe("assertHolds", () => {
 
 it("the number of workers does not change the report", () => {
   const [one, three] = ["1", "3"].map((workers) => jsonOf("run", right, "--runs", "120", "--workers", workers));
-  expect(three).toMatchObject({ runs: 120, hash: one.hash, verdicts: one.verdicts });
+  expect(three).toMatchObject({ runs: 120, hash: one.hash, verdicts: one.verdicts, calls: one.calls });
+  expect(one.calls[0].outcomes).toContainEqual({ kind: "value", text: '"1"', count: expect.any(Number) });
 });
 
 it("merges shards", () => {
   for (const at of [1, 2])
     writeFileSync(join(cwd, `${at}.json`), run("run", right, "--runs", "40", "--shard", `${at}/2`, "--json").stdout);
-  expect(run("merge", "1.json", "2.json")).toMatchObject({
-    status: 0,
-    stdout: expect.stringContaining("40 random runs"),
-  });
+  const { status, stdout } = run("merge", "1.json", "2.json");
+  const counts = [.../^ {2}next: .*?\n\n/ms.exec(stdout)![0].matchAll(/×(\d+)/g)].map(([, count]) => Number(count));
+  expect([status, counts.reduce((sum, count) => sum + count)]).toEqual([0, 3 * 40]);
+  expect(stdout).toContain("40 random runs");
 });
 
 it("writes a JUnit report, and the trace of the counterexample", () => {
   expect(run("run", broken, "--junit", "report.xml", "--trace", "run.jsonl").status).toBe(1);
   expect(read("report.xml")).toContain('failures="1"');
   expect(read("run.jsonl")).toContain("GET /next → 200");
+});
+
+it("reports an endless loop in a program's words", () => {
+  writeFileSync(
+    join(cwd, "loop.system.mjs"),
+    `import { system } from "quorate/programs";
+export default system({ hosts: {}, faults: {}, test: (sim) => sim.call("spin", () => { for (;;); }) });`,
+  );
+  const { status, stdout } = run("run", "loop.system.mjs", "--workers", "1", "--step-seconds", "1");
+  expect([status, stdout]).toEqual([1, expect.stringContaining("Absence of endless loops is violated.")]);
+  expect(stdout).not.toMatch(/handler|protocol|Model/);
 });
 
 it("--story draws a run that holds", () =>

@@ -52,10 +52,12 @@ it("gives each host a name and an address, and a cluster its replicas and its fi
   expect(await search("", "hosts: { api: { run }, store: { cluster: 1 } }, faults: {}", test)).toEqual(holds);
 });
 
-it("has one crash, partition, reset, delay and pause by default", async () =>
-  expect((await search("", "hosts: { api: { run } }", "")).text).toContain(
-    "faults without a budget: powerLosses, clockSteps, fullDisks, damagedDisks, descriptorLimits",
-  ));
+it("has one crash, partition, reset, delay and pause by default", async () => {
+  // A single run of a program that does nothing meets no fault, so the report lists them all.
+  const { text } = await search("", "hosts: { api: { run } }", "");
+  const [, untried] = /never injected: (.*?) 1 random run/.exec(text)!;
+  expect(untried).toBe("crash, full partition, reset, delay, pause");
+});
 
 it("signals, stops and starts a program, and keeps the changes of a start", async () => {
   const program = `console.log(process.argv[2], process.env.A); setInterval(() => {}, 1_000);

@@ -25,8 +25,8 @@ const call = 'await sim.call("get", () => get());';
 const says = (status: number, text: string) => ({ status, text: expect.stringContaining(text) });
 const holds = says(0, "");
 
-it("holds for a correct program, and names the faults that it left out", async () =>
-  expect(await search(answers, call)).toEqual(says(0, "faults without a budget: crashes, powerLosses")));
+it("holds for a correct program, and says that it had no faults", async () =>
+  expect(await search(answers, call)).toEqual(says(0, 'No fault is injected. get: "yes" ×12')));
 
 it("is violated by a call that never ends, and names its line", async () =>
   expect(await search(server(""), call)).toEqual(
@@ -262,7 +262,7 @@ it("holds for a program that exits several times until it can start", async () =
 
 it("names a call that sometimes fails without a fault", async () =>
   expect(await search(answers, `${call} await sim.call("get", () => { throw new Error("wrong value"); });`)).toEqual(
-    says(0, "whether get(), at system.mjs:6, is right to fail without any fault (wrong value)"),
+    says(0, 'get: "yes" ×12, wrong value ×12'),
   ));
 
 it("is undecided if a host fails at every start, but only after the first call", async () => {

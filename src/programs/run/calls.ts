@@ -1,16 +1,19 @@
 import type { EventId } from "../../model/index.ts";
+import { type CallTally, withoutIds, withTally } from "../../tools/simulator/campaign/box-summary.ts";
+import type { Caveats } from "../../tools/simulator/campaign/box-verdict.ts";
 import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
-import type { BoxCaveats } from "../../tools/simulator/engine/run-input.ts";
+import { shortened } from "../shortened.ts";
 import type { System } from "../system.ts";
 import { inputFault, needsOutput } from "./operations.ts";
 import type { Findings } from "./properties.ts";
-import { errorText, valueText, withPlace } from "./texts.ts";
+import { errorText, outcomeOf, valueText, withPlace } from "./texts.ts";
 
 /** The host of the test. */
 export const testNode = 0;
 
 export interface PendingCall {
   readonly name: string;
+  /** Calls that do the same. If one of a group has succeeded, the test can work. */
   readonly group: string;
   /** Whether it began after `sim.healed`. */
   readonly isLate: boolean;
@@ -21,7 +24,7 @@ export interface PendingCall {
   readonly origin: Error;
 }
 
-export type Outcomes = Required<Pick<BoxCaveats, "succeeded" | "failed">>;
+export type Outcomes = Required<Pick<Caveats, "succeeded" | "broken">>;
 
 /** What the calls need of their run. */
 export interface CallSite {
@@ -33,6 +36,7 @@ export interface CallSite {
   failed(error: unknown): void;
   /** Whether no fault has struck yet. */
   isUndisturbed(): boolean;
+  ended(call: PendingCall): void;
 }
 
 /** A failed assertion of `node:assert`, chai or Jest's `expect`, or a misspelt name. No fault explains these. */
@@ -41,13 +45,10 @@ const failsTest = (error: unknown): boolean => {
   return name === "AssertionError" || name === "ReferenceError" || matcherResult !== undefined;
 };
 
-/** Words with a digit are often ids, which would give each call a group of its own. */
-const withoutIds = (name: string): string => name.replace(/[a-z\d]+/gi, (word) => (/\d/.test(word) ? "" : word));
-
-/** Calls that do the same. If one of a group has succeeded, the test can work. */
-const groupOf = (name: string, input: unknown): string => {
-  const { kind } = Object(input);
-  return `call ${withoutIds(name)} ${typeof kind === "string" ? withoutIds(kind) : ""}`;
+/** The name of a call, with the kind of its operation if that says more. */
+const fullNameOf = (name: string, input: unknown): string => {
+  const { kind = name } = Object(input);
+  return typeof kind === "string" && kind !== name ? `${name} ${kind}` : name;
 };
 
 const remedy = "If it is meant to fail, catch the error inside the call";
@@ -60,8 +61,10 @@ export class Calls {
   activeAtUs = 0;
   /** Whether `sim.healed` has resolved. */
   isHealed = false;
+  /** How the calls have ended. */
+  tallies: readonly CallTally[] = [];
   readonly #succeeded = new Map<string, true>();
-  readonly #failed = new Map<string, Outcomes["failed"][string]>();
+  readonly #broken = new Map<string, string>();
   readonly #site: CallSite;
   /** By group: how the latest call after `sim.healed` failed, unless a later one has succeeded. */
   readonly #lateFailures = new Map<string, string>();
@@ -80,13 +83,17 @@ export class Calls {
       : `no call succeeded. The first to fail was ${this.#firstFailure}`;
   }
 
+  get hasFailed(): boolean {
+    return this.#firstFailure !== undefined;
+  }
+
   /** A failure after the faults that no retry has made up for. */
   get lateFailure(): string | undefined {
     return this.#lateFailures.values().next().value;
   }
 
   get outcomes(): Outcomes {
-    return { succeeded: Object.fromEntries(this.#succeeded), failed: Object.fromEntries(this.#failed) };
+    return { succeeded: Object.fromEntries(this.#succeeded), broken: Object.fromEntries(this.#broken) };
   }
 
   /** The test is busy now, and for `forUs` more. */
@@ -102,10 +109,11 @@ export class Calls {
   make(name: string, inputs: readonly unknown[], work: () => unknown): Promise<PromiseSettledResult<unknown>> {
     const { engine, linearizable } = this.#site;
     const text = `${name}(${inputs.map(valueText)})`;
+    const fullName = fullNameOf(name, inputs[0]);
     this.noteActivity();
     const call = {
       name,
-      group: groupOf(name, inputs[0]),
+      group: `call ${withoutIds(fullName)}`,
       isLate: this.isHealed,
       text,
       event: engine.record("call", testNode, text),
@@ -124,6 +132,8 @@ export class Calls {
     const outcome = Promise.allSettled([(async () => work())()]).then(([settled]) => {
       this.pending.delete(outcome);
       this.noteActivity();
+      this.tallies = withTally(this.tallies, { name: shortened(fullName), outcomes: [outcomeOf(settled)] });
+      this.#site.ended(call);
       if (settled.status === "fulfilled") this.#returned(call, settled.value, checked);
       else this.#rejected(call, settled.reason, checked?.number);
       return settled;
@@ -167,11 +177,11 @@ export class Calls {
         group,
         `${withPlace(text, origin)}, fails although all faults are over: ${why}. ${remedy}`,
       );
-    else if (this.#site.isUndisturbed() && !this.#failed.has(group))
-      this.#failed.set(group, {
-        always: `${withPlace(text, origin)}, succeeded in no run, and fails without any fault: ${why}. ${remedy}`,
-        sometimes: `whether ${withPlace(text, origin)}, is right to fail without any fault (${why})`,
-      });
+    else if (this.#site.isUndisturbed() && !this.#broken.has(group))
+      this.#broken.set(
+        group,
+        `${withPlace(text, origin)}, succeeded in no run, and fails without any fault: ${why}. ${remedy}`,
+      );
     const event = this.#site.engine.record("answer", testNode, `${text} fails: ${why}`);
     if (number !== undefined) this.#observe(event, "rejected", number);
   }

@@ -2,6 +2,7 @@ import type { NodeId } from "../../model/index.ts";
 import { shortened } from "../shortened.ts";
 import type { Exit } from "../system.ts";
 import type { Outcomes } from "./calls.ts";
+import { logLineText } from "./log-line.ts";
 import type { Machine } from "./machine.ts";
 
 /** How the processes of one host have ended. */
@@ -36,7 +37,7 @@ const hasWorked = (machine: Machine, { hasFinished, failingUsMax, otherUsMax }: 
 /** Leaves out stack frames, and the fields of an error. */
 const lastLineOf = ({ output }: Machine): string => {
   const line = output.split("\n").findLast((text) => /^[^\s}]/.test(text));
-  return line === undefined ? "" : ` (its last line is: ${shortened(line)})`;
+  return line === undefined ? "" : ` (its last line is: ${shortened(logLineText(line))})`;
 };
 
 export const crashLoopText = (machine: Machine): string =>
@@ -80,18 +81,14 @@ export class CrashLoops {
 
   /** Adds the hosts to the outcomes of the calls. */
   addTo(calls: Outcomes, machines: readonly Machine[], hasFaultStruck: boolean): Outcomes {
-    const [succeeded, failed] = [{ ...calls.succeeded }, { ...calls.failed }];
+    const [succeeded, broken] = [{ ...calls.succeeded }, { ...calls.broken }];
     for (const machine of machines) {
       const { node, name } = machine;
       const exits = this.#exits.get(node) ?? noExits;
       // A fault may have kept a program from failing.
       if (exits.errors === 0 ? !hasFaultStruck : hasWorked(machine, exits)) succeeded[`host ${name}`] = true;
-      if (exits.hasFailedUndisturbed)
-        failed[`host ${name}`] = {
-          always: crashLoopText(machine),
-          sometimes: `whether the host ${name} is right to exit with an error without any fault`,
-        };
+      if (exits.hasFailedUndisturbed) broken[`host ${name}`] = crashLoopText(machine);
     }
-    return { succeeded, failed };
+    return { succeeded, broken };
   }
 }

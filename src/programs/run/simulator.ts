@@ -21,7 +21,11 @@ export interface TestSite {
   readonly exitWaiters: Map<NodeId, ((exit: Exit) => void)[]>;
   /** Programs may fail for this long after the faults, for example until a lease has expired. */
   readonly recoveryUsMax: number;
+  /** How many promises of `sim`, other than those of calls, are pending. */
+  waits: number;
   leaveOut(what: string): void;
+  /** The test makes a call, or looks at a host. */
+  looked(): void;
   /** Ends the run, because the test has used the simulator wrongly. */
   misused(error: Error): never;
 }
@@ -41,10 +45,16 @@ const machineOf = ({ machines, misused }: TestSite, host: string): Machine => {
 };
 
 /** Resolves in a step of the test's host, whichever host calls the function that `wait` gets. */
-const waitFor = <Value>({ machines }: TestSite, wait: (done: (value: Value) => void) => void): Promise<Value> =>
+const waitFor = <Value>(site: TestSite, wait: (done: (value: Value) => void) => void): Promise<Value> =>
   new Promise((resolve) => {
     const test = running();
-    wait((value) => machines[testNode]!.after(0, () => test.run(() => resolve(value))));
+    site.waits++;
+    wait((value) =>
+      site.machines[testNode]!.after(0, () => {
+        site.waits--;
+        test.run(() => resolve(value));
+      }),
+    );
   });
 
 const exited = (site: TestSite, machine: Machine): Promise<Exit> =>
@@ -144,6 +154,10 @@ const onDisk = <Result>({ misused }: TestSite, { files }: Machine, work: () => R
 
 export const simulatorOf = (site: TestSite): Simulator => {
   const { engine, calls, faults, misused } = site;
+  const lookAt = (host: string): Machine => {
+    site.looked();
+    return machineOf(site, host);
+  };
   let draws = 0;
   let healing: Promise<void> | undefined;
   return {
@@ -154,6 +168,7 @@ export const simulatorOf = (site: TestSite): Simulator => {
           new Error('sim.call takes a name, perhaps an input, and a function: sim.call("buy", () => fetch(url))'),
         );
       faults.begin();
+      site.looked();
       return calls.make(name, rest.slice(0, -1), work as () => unknown) as Promise<never>;
     },
     healed() {
@@ -175,8 +190,8 @@ export const simulatorOf = (site: TestSite): Simulator => {
       return exited(site, machine);
     },
     signal: (host, signal) => sendSignal(site, machineOf(site, host), signal),
-    exited: (host) => exited(site, machineOf(site, host)),
-    output: (host) => machineOf(site, host).output,
-    onDisk: (host, work) => onDisk(site, machineOf(site, host), work),
+    exited: (host) => exited(site, lookAt(host)),
+    output: (host) => lookAt(host).output,
+    onDisk: (host, work) => onDisk(site, lookAt(host), work),
   };
 };

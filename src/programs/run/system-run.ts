@@ -1,8 +1,10 @@
 import { dirname } from "node:path";
 import { forgetWarnings } from "../../model/arguments/unknown-options.ts";
 import { assert, type EventId, type NodeId } from "../../model/index.ts";
+import type { StoryDetails } from "../../tools/reports/story-details.ts";
+import { Remarks, withoutIds } from "../../tools/simulator/campaign/box-summary.ts";
+import type { Caveats } from "../../tools/simulator/campaign/box-verdict.ts";
 import type { BoxEngine, BoxRun } from "../../tools/simulator/engine/black-box.ts";
-import type { BoxCaveats } from "../../tools/simulator/engine/run-input.ts";
 import { modules } from "../modules/module-set.ts";
 import type { Namespace } from "../modules/namespaces.ts";
 import { Addresses } from "../network/addresses.ts";
@@ -13,6 +15,7 @@ import { canDrain } from "../node/node-internals.ts";
 import { resetShared } from "../node/shared-objects.ts";
 import { type SimulatedProcess, shutdownUsMax } from "../process/simulated-process.ts";
 import type { Exit, System } from "../system.ts";
+import { type Assertions, watchAssertions } from "./assertions.ts";
 import { Calls, testNode } from "./calls.ts";
 import { CrashLoops } from "./crash-loops.ts";
 import type { PlannedFault } from "./fault-plan.ts";
@@ -21,15 +24,15 @@ import type { Host } from "./hosts.ts";
 import { Machine, type RunSite } from "./machine.ts";
 import type { SystemProperty } from "./properties.ts";
 import { simulatorOf, type TestSite, warmUpUs } from "./simulator.ts";
-import { errorText, withPlace } from "./texts.ts";
+import { errorText, framesOf, withPlace } from "./texts.ts";
+import { Traffic } from "./traffic.ts";
 
 /** What all runs of a system share. */
 export interface SystemPlan extends Pick<System, "faults" | "timeoutMs" | "linearizable"> {
   readonly hosts: readonly Host[];
   /** Finds the test among the exports of the system's file, which each run evaluates anew. */
   testOf(exports: Namespace): System["test"];
-  /** What every verdict has to name as not tried. */
-  readonly notTried: readonly string[];
+  readonly assertions?: Assertions | undefined;
 }
 
 /** The name of the decisions that vary the network and the disks from run to run. Alternative 0 is the plainest. */
@@ -44,6 +47,15 @@ export const victimsOf = ({ hosts, faults: { hosts: named } = {} }: SystemPlan):
 const startGapUs = 100_000;
 const timeoutMsDefault = 120_000;
 
+/** The headings of the remarks on a test that passes. */
+const headings = {
+  noFault: "No fault is injected",
+  noOverlap: "No fault strikes during a call",
+  noCheck: "No call or request follows the end of the faults, sim.healed()",
+  pending: "Pending when the test returns",
+  exits: "Programs that exit by themselves",
+} as const;
+
 /** One run of a system: its machines, its faults and its test. */
 export class SystemRun implements BoxRun {
   isOver = false;
@@ -57,7 +69,10 @@ export class SystemRun implements BoxRun {
   readonly #calls: Calls;
   readonly #exitWaiters: TestSite["exitWaiters"] = new Map();
   readonly #crashLoops = new CrashLoops();
-  readonly #notTried: Set<string>;
+  readonly #notTried = new Set<string>();
+  readonly #remarks = new Remarks();
+  readonly #traffic: Traffic;
+  #remarkOnAssertions: (() => void) | undefined;
   #escape: string | undefined;
   #idle: string | undefined;
   /** From then on, only the programs can violate a property. */
@@ -69,7 +84,10 @@ export class SystemRun implements BoxRun {
     this.#plan = plan;
     this.#timeoutMs = plan.timeoutMs ?? timeoutMsDefault;
     this.#engine = engine;
-    this.#notTried = new Set(plan.notTried);
+    this.#traffic = new Traffic(
+      hosts.map(({ name }) => name),
+      this.#remarks,
+    );
     const site = this.#site();
     this.#machines = hosts.map((host, node) => new Machine(site, node, host));
     this.faults = new Faults(engine, this.#machines, victimsOf(plan), planned, this.#timeoutMs);
@@ -80,6 +98,9 @@ export class SystemRun implements BoxRun {
       leaveOut: site.leaveOut,
       failed: (error) => this.#threw(testNode, error),
       isUndisturbed: () => !this.faults.hasStruck,
+      ended: ({ atUs }) => {
+        if (this.faults.lastEndUs >= atUs) this.#remarks.refute(headings.noOverlap);
+      },
     });
   }
 
@@ -88,8 +109,14 @@ export class SystemRun implements BoxRun {
     const { hosts } = this.#plan;
     const setting = (which: number, values: readonly number[]): number =>
       values[engine.choices.below(settingDecision, which, 0, values.length)]!;
+    const send: BoxEngine["send"] = (from, to, body) => {
+      const segment = body as Segment;
+      this.#traffic.sent(from, to, segment);
+      if (from === testNode && segment.payload.kind === "data") this.#looked();
+      engine.send(from, to, segment);
+    };
     const network: Network = {
-      engine,
+      engine: { ...engine, send },
       addresses: new Addresses(hosts.map(({ name }) => name)),
       windowBytes: setting(0, [4 << 20, 4 << 20, 256 << 10, 32 << 10]),
       splitEvery: setting(1, [0, 0, 16, 3]),
@@ -109,10 +136,12 @@ export class SystemRun implements BoxRun {
     };
   }
 
-  get caveats(): BoxCaveats {
+  get caveats(): Caveats {
     const why = this.isOver ? this.#escape : "a run reached the limit on events before its end: shorten the test";
     const outcomes = this.#crashLoops.addTo(this.#calls.outcomes, this.#machines, this.faults.hasStruck);
-    return { escape: why, idle: this.#idle, ...outcomes, notTried: [...this.#notTried] };
+    if (this.faults.hasStruck) this.#remarks.refute(headings.noFault);
+    const summary = { calls: this.#calls.tallies, remarks: this.#remarks.all };
+    return { escape: why, idle: this.#idle, ...outcomes, notTried: [...this.#notTried], summary };
   }
 
   /** Identical hosts that start at the same instant would stay in step, which real ones never do. */
@@ -140,7 +169,9 @@ export class SystemRun implements BoxRun {
 
   #launch(process: SimulatedProcess): void {
     const isTest = process.machine.node === testNode;
+    const { assertions } = this.#plan;
     if (isTest) this.#watchTime(process);
+    if (isTest) this.#remarkOnAssertions = assertions && watchAssertions(assertions, this.#remarks);
     modules().start((exports) => {
       if (isTest) void this.#test(process, exports);
     });
@@ -159,15 +190,21 @@ export class SystemRun implements BoxRun {
         misused,
         recoveryUsMax: (Math.max(timeoutMsDefault, this.#timeoutMs) / 4) * 1_000,
         leaveOut: (what: string) => this.#notTried.add(what),
+        looked: () => this.#looked(),
+        waits: 0,
         machines: this.#machines,
         faults: this.faults,
         crashLoops: this.#crashLoops,
         exitWaiters: this.#exitWaiters,
       };
       await this.#plan.testOf(exports)(simulatorOf(site));
+      for (const { name } of calls.pending.values()) this.#remarks.add(headings.pending, withoutIds(name), `${name}()`);
+      if (site.waits > 0) this.#remarks.add(headings.pending, "sim.healed() or another promise of sim");
       // Node reports an unhandled rejection only once the microtasks have run out.
       do await Promise.all([...calls.pending.keys()]).then(() => new Promise((done) => setImmediate(done)));
       while (calls.pending.size > 0);
+      // One hold is that of `#watchTime`. A failed call often leaves others behind, such as the timer of a retry.
+      if (test.loop.holds > 1 && !calls.hasFailed) this.#remarks.add(headings.pending, "a request or timer of its own");
       if (Number(test.events.exitCode ?? 0) !== 0) throw new Error(`process.exitCode is ${test.events.exitCode}`);
     } catch (error) {
       return this.#threw(testNode, error);
@@ -194,7 +231,16 @@ export class SystemRun implements BoxRun {
     this.isOver = true;
     const event = this.#engine.record("note", testNode, "the test passes");
     this.#idle = this.#calls.idleText;
-    if (this.#idle === undefined) this.#engine.observe(event, testNode, "passed", []);
+    if (this.#idle !== undefined) return;
+    this.#engine.observe(event, testNode, "passed", []);
+    this.#remarkOnAssertions?.();
+    this.#traffic.passed(this.#machines.flatMap(({ node, name }) => (node === testNode ? [] : name)));
+    const { noFault, noOverlap, noCheck } = headings;
+    for (const heading of this.faults.hasStruck ? [noOverlap, noCheck] : [noFault]) this.#remarks.add(heading);
+  }
+
+  #looked(): void {
+    if (this.#calls.isHealed) this.#remarks.refute(headings.noCheck);
   }
 
   /** Keeps the test's process alive, and ends the run if a call or the test takes too long. */
@@ -210,12 +256,9 @@ export class SystemRun implements BoxRun {
       const within = `within ${timeoutMs / 1_000} s (timeoutMs)`;
       if (oldest === undefined) this.#violate("calls", testNode, `the test neither ends nor makes a call ${within}`);
       else
-        this.#violate(
-          "calls",
-          testNode,
-          withPlace(`${oldest.text} does not end ${within}`, oldest.origin),
-          oldest.event,
-        );
+        this.#violate("calls", testNode, withPlace(`${oldest.text} does not end ${within}`, oldest.origin), {
+          marked: [oldest.event],
+        });
     };
     check();
   }
@@ -224,26 +267,34 @@ export class SystemRun implements BoxRun {
     const { name, host } = this.#machines[node]!;
     const text = withPlace(errorText(error), error);
     if (node === testNode && !this.isOver) this.testError = text;
-    if (node === testNode) this.#violate("test", node, `the test fails: ${text}`);
+    const stack = framesOf(error);
+    if (node === testNode) this.#violate("test", node, `the test fails: ${text}`, { stack });
     else if (host.mayThrow !== true)
-      this.#violate("exceptions", node, `the host ${name} has an uncaught exception: ${text}`);
+      this.#violate("exceptions", node, `the host ${name} has an uncaught exception: ${text}`, { stack });
   }
 
   #exited(node: NodeId, exit: Exit, lifeUs: number): void {
     if (node === testNode) this.#undecided("the test ends its process: return from it instead");
-    this.#crashLoops.exited(this.#machines[node]!, exit, lifeUs, this.faults.hasStruck);
+    const machine = this.#machines[node]!;
+    if (node !== testNode && exit.code !== null && !machine.isHeldDown && !this.isOver)
+      this.#remarks.add(headings.exits, `${machine.name} (code ${exit.code})`);
+    this.#crashLoops.exited(machine, exit, lifeUs, this.faults.hasStruck);
     for (const done of this.#exitWaiters.get(node) ?? []) done(exit);
     this.#exitWaiters.delete(node);
   }
 
-  #violate(property: SystemProperty, node: NodeId, clause: string, ...marked: readonly EventId[]): void {
+  #violate(
+    property: SystemProperty,
+    node: NodeId,
+    clause: string,
+    { marked = [], stack = [] }: { readonly marked?: readonly EventId[]; readonly stack?: readonly string[] } = {},
+  ): void {
     if (this.isOver || (node === testNode && this.#hasTestEnded)) return;
     this.isOver = true;
-    this.#engine.observe(this.#engine.record("note", node, clause), testNode, "violated", [
-      property,
-      clause,
-      ...marked,
-    ]);
+    this.#idle = "a run ends at its first violation";
+    const details: StoryDetails = { stack };
+    const event = this.#engine.record("note", node, clause, details);
+    this.#engine.observe(event, testNode, "violated", [property, clause, ...marked]);
   }
 
   #undecided(why: string): void {

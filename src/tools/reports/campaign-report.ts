@@ -92,6 +92,7 @@ const runsReport = (
   seed: result.seed,
   runs: result.runs,
   events: result.events,
+  isOfPrograms: blackBoxesOf(prepared.setup) && true,
   exhaustive,
   hash: hashText(result.hash),
   struck: [...result.struck],

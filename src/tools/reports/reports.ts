@@ -17,6 +17,8 @@ export interface RunReport {
   readonly parameters: Parameters;
   readonly seed: number;
   readonly runs: number;
+  /** The scenario is a system of ordinary programs. */
+  readonly isOfPrograms?: boolean | undefined;
   /** True if the search tried every choice instead of random seeds. */
   readonly exhaustive: boolean;
   /** Eight hexadecimal digits, or `hashUnknown`. */

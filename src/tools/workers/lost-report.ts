@@ -89,6 +89,7 @@ export const undecidedReport = (
     title: note.title,
     model: note.model,
     parameters: note.parameters,
+    isOfPrograms: note.isOfPrograms,
     seed: task.kind === "run" ? task.seed : 0,
     runs,
     exhaustive: task.kind === "run" && task.exhaustive,
@@ -122,8 +123,8 @@ export const lostReport = (
 };
 
 /** Says that a handler loops, with its line if known. */
-export const loopText = ({ place }: WorkerLostError, stepSeconds: number): string =>
-  `a handler loops forever${place === undefined ? "" : ` at ${place}`} (it was stopped after ${stepSeconds} s)`;
+export const loopText = ({ place }: WorkerLostError, stepSeconds: number, who = "a handler"): string =>
+  `${who} loops forever${place === undefined ? "" : ` at ${place}`} (it was stopped after ${stepSeconds} s)`;
 
 const withLoop = (
   report: RunReport,
@@ -136,9 +137,13 @@ const withLoop = (
   const { runs } = report;
   const replay = replayOf(task, note, runs, phase);
   const which = task.kind === "run" && replay !== undefined ? ` in the run of seed ${task.seed + runs}` : "";
-  const clause = `a step does not end${which}: ${loopText(lost, stepSeconds)}`;
+  const { isOfPrograms = false } = note;
+  const clause = isOfPrograms
+    ? `the event loop is blocked${which}: ${loopText(lost, stepSeconds, "the code")}`
+    : `a step does not end${which}: ${loopText(lost, stepSeconds)}`;
+  const named = { property: thrownId, ...(isOfPrograms && { name: "Absence of endless loops" }) };
   const loop: Verdict = {
-    property: thrownId,
+    ...named,
     kind: "safety",
     text: everyStepEnds,
     verdict: "violated",
@@ -150,7 +155,7 @@ const withLoop = (
   return {
     ...report,
     verdicts: [...report.verdicts, loop],
-    violations: [{ property: thrownId, clause, diagram: "", replay }],
+    violations: [{ ...named, clause, diagram: "", replay, isStory: note.isOfPrograms }],
   };
 };
 

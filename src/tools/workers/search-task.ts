@@ -226,6 +226,7 @@ export interface SearchNote {
   readonly title: string;
   readonly model: SystemModel;
   readonly parameters: Parameters;
+  readonly isOfPrograms?: boolean | undefined;
   readonly properties: readonly Pick<Verdict, "property" | "name" | "kind" | "text">[];
   readonly found?: readonly FoundViolation[];
   /** The report so far, once the runs have ended and shrinking has begun. */

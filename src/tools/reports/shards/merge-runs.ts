@@ -1,5 +1,7 @@
 import { hashWord } from "../../../model/index.ts";
 import type { Verdict } from "../../checkers/index.ts";
+import { joinSummaries } from "../../simulator/campaign/box-summary.ts";
+import { summaryOf } from "../../simulator/campaign/box-verdict.ts";
 import { runsToCover } from "../../simulator/campaign/fault-coverage.ts";
 import { afterThrowing } from "../after-throwing.ts";
 import { hashText } from "../campaign-report.ts";
@@ -46,6 +48,8 @@ export const mergeRuns = (reports: readonly RunReport[]): RunReport => {
       runs,
     ),
   );
+  const summaries = reports.flatMap((report) => summaryOf(report.verdicts) ?? []);
+  const summary = summaries.length > 0 && { summary: joinSummaries(summaries) };
   const drawn = reports.flatMap(({ violations }) => violations);
   const struck = new Map<string, number>();
   for (const [fault, count] of reports.flatMap((report) => report.struck))
@@ -54,7 +58,7 @@ export const mergeRuns = (reports: readonly RunReport[]): RunReport => {
     ...reports[0]!,
     runs,
     hash: hashText(reports.reduce((whole, { hash }) => hashWord(whole, Number.parseInt(hash, 16)), 0)),
-    verdicts: afterThrowing(verdicts),
+    verdicts: afterThrowing(verdicts).map((verdict) => ({ ...verdict, ...summary })),
     violations: verdicts.flatMap(
       ({ property, replay }) => drawn.find((one) => one.property === property && one.replay === replay) ?? [],
     ),

@@ -33,6 +33,6 @@ export const violationTitle = ({
   readonly name?: string | undefined;
   readonly clause: string;
 }): string => {
-  if (property !== thrownId) return `${propertyTitle({ property, name, text: "" })} is violated`;
+  if (property !== thrownId || name !== undefined) return `${propertyTitle({ property, name, text: "" })} is violated`;
   return clause.includes(" throws: ") ? "A handler threw" : "A handler went wrong";
 };

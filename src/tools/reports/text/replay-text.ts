@@ -47,7 +47,7 @@ export const replayText = (
   const { paint, width, nameReplay, isReadHere } = terminal;
   const name = nameReplay?.(replay);
   const head = hash === undefined ? "Replay it" : `Replay it, hash ${hash}`;
-  if (name !== undefined && isReadHere === true) {
+  if (name !== undefined && (isReadHere === true || isStory === true)) {
     const hint = paint(`${head} (add --json to get a string for other machines):`, "dim");
     return [hint, commandText("replay", name, file), ...studioText(name, terminal, file, isStory)].join("\n");
   }

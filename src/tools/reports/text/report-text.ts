@@ -1,8 +1,10 @@
 import { describe } from "../../../model/index.ts";
 import { counted, grouped } from "../../../model/text/numbers.ts";
+import type { Verdict } from "../../checkers/index.ts";
+import { summaryOf } from "../../simulator/campaign/box-verdict.ts";
 import { sentenceOf } from "../../trace/index.ts";
 import { type DrawnViolation, isOfUpgrade } from "../draw-violation.ts";
-import { missesBug } from "../outcome.ts";
+import { missesBug, outcomeOf } from "../outcome.ts";
 import { hashUnknown, type RunReport } from "../reports.ts";
 import { bugText, missedBugText } from "./bug-text.ts";
 import { processesCaveats, processesEffort } from "./processes-text.ts";
@@ -10,6 +12,7 @@ import { violationTitle } from "./property-title.ts";
 import { type QuotedWords, replayText, studioText } from "./replay-text.ts";
 import { headOf } from "./report-head.ts";
 import { storyText } from "./story-text.ts";
+import { remarkTexts, summaryTexts } from "./summary-text.ts";
 import { escapeControls, type Paint, type Terminal, wrapText } from "./terminal-text.ts";
 import { verdictLines } from "./verdict-text.ts";
 
@@ -145,6 +148,33 @@ const timeLimitText = ({ runs, runsWanted, violations }: RunReport): readonly st
 export const wasShrunk = ({ wasShrinkingCut, wereShrinkStepsSpent, isReplay, processes }: RunReport): boolean =>
   wasShrinkingCut !== true && wereShrinkStepsSpent !== true && isReplay !== true && processes === undefined;
 
+/**
+ * The properties of programs mostly have the same cases, and the same reason to be undecided. Each is stated once, which
+ * leaves room for what happened in the runs.
+ */
+const verdictsText = (report: RunReport, terminal: Terminal): string => {
+  const { verdicts, isOfPrograms } = report;
+  if (isOfPrograms !== true) return verdictLines(verdictsShown(report), terminal, wasShrunk(report));
+  const brief = verdicts.map(({ clause, ...verdict }, at): Verdict => {
+    const repeatsCases = [verdicts[at - 1], verdict].every(
+      (one) => one?.verdict === "holds" && one.exercised === verdict.exercised,
+    );
+    const isExplainedLater = verdicts.slice(at + 1).some((one) => one.clause === clause);
+    return {
+      ...verdict,
+      ...(repeatsCases && { exercised: 0 }),
+      ...(clause !== undefined && !isExplainedLater && { clause }),
+    };
+  });
+  const summary = summaryOf(verdicts);
+  return verdictLines(
+    brief,
+    terminal,
+    wasShrunk(report),
+    summary && summaryTexts(summary, outcomeOf(report) === "violated"),
+  );
+};
+
 /** The report as text. */
 export const reportText = (report: RunReport, terminal: Terminal, file: QuotedWords = []): string => {
   const { violations } = report;
@@ -153,11 +183,12 @@ export const reportText = (report: RunReport, terminal: Terminal, file: QuotedWo
   const shownMax = report.bug !== undefined || isOfUpgrade(violations[0]?.property ?? "") ? 1 : violationsShownMax;
   const caveats = report.processes === undefined ? [] : processesCaveats(report.processes);
   const parts = [
-    headOf(report, terminal),
+    // Programs have one system model, and their faults come from their budget.
+    headOf(report.isOfPrograms === true ? { ...report, model: null } : report, terminal),
     ...(report.bug === undefined ? [] : [bugText(report.bug, terminal)]),
     missesBug(report)
       ? missedBugText("Search longer with --runs or --seconds.", terminal)
-      : verdictLines(verdictsShown(report), terminal, wasShrunk(report)),
+      : verdictsText(report, terminal),
     effortOf(report, terminal),
     ...(caveats.length === 0 ? [] : [caveats.map((text) => wrapText(text, terminal.width)).join("\n")]),
     ...timeLimitText(report).map((text) => wrapText(text, terminal.width)),
@@ -186,6 +217,11 @@ const violatingRunOf = (
   ...(violation?.hash === undefined ? {} : { hash: violation.hash }),
   ...(violation?.drawn === undefined ? {} : { drawn: Object.fromEntries(violation.drawn) }),
 });
+
+const summaryJson = (verdicts: readonly Verdict[]): object | undefined => {
+  const summary = summaryOf(verdicts);
+  return summary && { calls: summary.calls, remarks: remarkTexts(summary) };
+};
 
 /** The report as JSON. */
 export const reportJson = ({
@@ -220,6 +256,7 @@ export const reportJson = ({
   ...(adversary === undefined
     ? {}
     : { adversary: { text: adversary.text, replay: adversary.replay, hash: adversary.hash } }),
+  ...summaryJson(verdicts),
   verdicts: verdicts.map(({ property, kind, verdict, strength, exercised, clause, notTried, adversaryIn, replay }) => ({
     property,
     kind,

@@ -2,20 +2,32 @@
 import type { Verdict } from "../../checkers/index.ts";
 import type { BlackBoxes } from "../engine/black-box.ts";
 import type { BoxCaveats, InternalRunResult, RunResult } from "../engine/run-input.ts";
+import { type BoxSummary, joinSummaries } from "./box-summary.ts";
+
+export interface Caveats extends BoxCaveats {
+  /** By name, the calls and hosts that have failed without a fault: what to say if they work in no run. */
+  readonly broken?: { readonly [name: string]: string };
+  readonly summary?: BoxSummary;
+}
+
+/** Each verdict on black boxes has the summary of its runs. */
+export interface BoxVerdict extends Verdict {
+  readonly summary?: BoxSummary;
+}
 
 /** The caveats of several runs. The earliest reasons are kept, so it doesn't matter how the runs are grouped. */
-const joinCaveats = (one: BoxCaveats | undefined, other: BoxCaveats): BoxCaveats => ({
+const joinCaveats = (one: Caveats | undefined, other: Caveats): Caveats => ({
   escape: one?.escape ?? other.escape,
   idle: one?.idle ?? other.idle,
   succeeded: { ...one?.succeeded, ...other.succeeded },
-  failed: { ...other.failed, ...one?.failed },
+  broken: { ...other.broken, ...one?.broken },
+  summary: joinSummaries([one?.summary, other.summary]),
   notTried: [...new Set([...(one?.notTried ?? []), ...other.notTried])]
     .slice(0, notTriedMax + 1)
     .fill("and more", notTriedMax),
 });
 
 const notTriedMax = 12;
-const unexplainedMax = 3;
 
 /** A result without its violations, if a second run with the same choices differs. */
 const ifRepeatable = (result: InternalRunResult, again: RunResult, seed: number): InternalRunResult => {
@@ -33,19 +45,26 @@ export const admitRun: BlackBoxes["admit"] = (totals, result, again, seed) => {
   return admitted;
 };
 
-/** Weakens a verdict by what the runs have left out. A violation stands. */
-export const withBoxCaveats = (verdict: Verdict, caveats: BoxCaveats | undefined): Verdict => {
-  if (caveats === undefined || verdict.verdict === "violated") return verdict;
-  const { failed = {}, succeeded = {} } = caveats;
-  const names = Object.keys(failed).sort();
-  const [broken] = names.filter((name) => succeeded[name] !== true).map((name) => failed[name]!.always);
-  const why = caveats.escape ?? (verdict.exercised === 0 ? caveats.idle : undefined) ?? broken;
+/** A violation stands. */
+const weakened = (verdict: Verdict, caveats: Caveats): Verdict => {
+  if (verdict.verdict === "violated") return verdict;
+  const { broken = {}, succeeded = {} } = caveats;
+  const [name] = Object.keys(broken)
+    .filter((one) => succeeded[one] !== true)
+    .sort();
+  const why = caveats.escape ?? (verdict.exercised === 0 ? caveats.idle : undefined) ?? (name && broken[name]);
   if (why !== undefined) {
     const { notTried: _, ...rest } = verdict;
     return { ...rest, verdict: "unknown", clause: why };
   }
-  const unexplained = names.slice(0, unexplainedMax).map((name) => failed[name]!.sometimes);
-  if (names.length > unexplainedMax) unexplained.push(`${names.length - unexplainedMax} more such failures`);
-  const notTried = [unexplained, verdict.notTried ?? [], caveats.notTried].flat().join("; ");
+  const notTried = [verdict.notTried ?? [], caveats.notTried].flat().join("; ");
   return verdict.verdict === "holds" && notTried !== "" ? { ...verdict, notTried } : verdict;
 };
+
+/** Weakens a verdict by what the runs have left out, and adds what happened in them. */
+export const withBoxCaveats = (verdict: Verdict, caveats: Caveats | undefined): BoxVerdict =>
+  caveats === undefined ? verdict : { ...weakened(verdict, caveats), summary: joinSummaries([caveats.summary]) };
+
+/** What happened in the runs of these verdicts, if they are of black boxes. */
+export const summaryOf = (verdicts: readonly BoxVerdict[]): BoxSummary | undefined =>
+  verdicts.find(({ summary }) => summary !== undefined)?.summary;

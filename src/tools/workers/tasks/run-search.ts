@@ -32,6 +32,7 @@ export const noteOf = ({ scenario, replayId }: Loaded, { model, parameters, setu
   title: scenario.title,
   model,
   parameters,
+  isOfPrograms: blackBoxesOf(setup) && true,
   properties: statedProperties(scenario, setup).map(({ id, name, kind, text }) => ({
     property: id,
     ...(name === undefined ? {} : { name }),

@@ -1,0 +1,90 @@
+import { expect, it } from "vitest";
+import { sharedWorker } from "./shared-worker.ts";
+
+const searchFiles = sharedWorker(1);
+
+const server = (handler: string): string => `import { createServer, get } from "node:http";
+createServer(async (request, response) => { ${handler} }).listen(80);`;
+
+/** Searches a system of `api` and `back`, whose test is on line 5. */
+const search = (api: string, back: string, test: string, faults = "{ resets: 1 }", runs = 12) => {
+  const system = `import assert from "node:assert";
+import { system } from "quorate/programs";
+const buy = () => fetch("http://api/");
+export default system({ hosts: { back: { run: "./back.mjs" }, api: { run: "./api.mjs" } }, faults: ${faults},
+  async test(sim) { ${test} } });`;
+  return searchFiles({ "api.mjs": api, "back.mjs": back, "system.mjs": system }, runs);
+};
+
+const asking = (url: string): string =>
+  server(`response.writeHead(await fetch("${url}").then(() => 200, () => 503)).end();`);
+const [api, back] = [asking("http://back/"), server('response.writeHead(request.url === "/" ? 200 : 404).end();')];
+const call = 'await sim.call("buy", buy);';
+const check = "await sim.healed(); assert((await buy()).status);";
+const says = (status: number, text: string) => ({ status, text: expect.stringContaining(text) });
+
+it("has only the outcomes of the calls to say about a sound test", async () =>
+  expect((await search(api, back, call + check)).text).toMatch(
+    /^system.mjs ✔ Test[^✔]*✔[^✔]*✔ Termination of calls: no violation in 12 random runs buy: status 200 ×\d+/,
+  ));
+
+it("names the wrong port, and the status that every call gets", async () => {
+  const { status, text } = await search(asking("http://back:8080/"), back, call + check);
+  expect([status, text]).toEqual([0, expect.stringContaining("Ports that never accept a connection: back:8080")]);
+  expect(text).toMatch(/Hosts that never accept a connection: back .*buy: status 503 ×\d/);
+});
+
+it("names a wrong path that no call sees", async () =>
+  expect(await search(asking("http://back/chrage"), back, call + check)).toEqual(
+    says(0, "Requests that only get error statuses: GET back/chrage → 404"),
+  ));
+
+it("names the error of a reply that doesn't parse", async () => {
+  const gateway =
+    server(`get("http://back/", (reply) => reply.on("data", (data) => response.write(data)).on("close", () => response.end()))
+    .on("error", () => response.headersSent || response.end("{}"));`);
+  const slow = server(`response.write('{"items":[1,'); setTimeout(() => response.end("2]}"), 20);`);
+  const test = 'for (const _ of "abc") await sim.call("list", async () => (await buy()).json());';
+  const { status, text } = await search(gateway, slow, test, '{ resets: 2, hosts: ["back"] }', 15);
+  expect([status, text]).toEqual([0, expect.stringMatching(/list: \{ items: \[ 1, 2 \] \} ×\d+.*SyntaxError: /)]);
+});
+
+it.each([
+  [`${call} await sim.healed(); buy();`, "Pending when the test returns: a request or timer of its own"],
+  ['sim.call("buy", buy);', "Pending when the test returns: buy()"],
+  [`${call} sim.healed();`, "Pending when the test returns: sim.healed()"],
+  [`${call} await sim.healed();`, "No call or request follows the end of the faults"],
+  ['if ((await sim.call("buy", buy)).ok) assert.equal(1, 2);', "Assertions that never run: system.mjs:5"],
+  ['await sim.call("buy", () => 1); await buy().catch(() => {});', "No fault strikes during a call"],
+])("remarks on the test %s", async (test, remark) => expect(await search(api, back, test)).toEqual(says(0, remark)));
+
+it("names a program that exits", async () =>
+  expect(await search(api, "", call, "{}", 1)).toEqual(says(0, "Programs that exit by themselves: back (code 0)")));
+
+it("gives a refusal once", async () => {
+  const { status, text } = await search(api, back, `${call} sim.output("apy");`, "{}", 1);
+  expect([status, text.split("Did you mean").length - 1]).toEqual([2, 1]);
+});
+
+it("shows the pieces of a stream, and the close that cuts it", async () => {
+  const feed = server(`for (const ms of [0, 100]) setTimeout(() => response.write("data: order-7\\n\\n"), ms);
+    setTimeout(() => request.socket.destroy(), 200);`);
+  const test = 'await sim.call("listen", async () => (await buy()).text()); assert.fail("twice");';
+  expect((await search(feed, back, test, "{}", 1)).text).toMatch(/order-7.*unfinished.*order-7.*closes the connection/);
+});
+
+it("prints the stack of an exception, with its packages", async () => {
+  const { status, text } = await searchFiles(
+    {
+      "node_modules/prices/index.js": 'exports.parse = function parse() { throw new Error("boom"); };',
+      "api.cjs": 'setTimeout(function charge() { require("prices").parse(); }, 10);',
+      "system.mjs": `import { system } from "quorate/programs";
+        export default system({ hosts: { api: { run: "./api.cjs" } }, faults: {}, test() {} });`,
+    },
+    1,
+  );
+  expect([status, text]).toEqual([
+    1,
+    expect.stringMatching(/at \S*parse \(prices\/index.js:1:\d+\) at \S*charge \(api.cjs:1:/),
+  ]);
+});
