@@ -3,6 +3,7 @@ import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
 import type { Random } from "../process/random.ts";
 import { type Addresses, isLoopback } from "./addresses.ts";
 import { Connection, type Endpoint, type Payload, type Segment, type Wire } from "./connection.ts";
+import type { KernelSite } from "./connection-timer.ts";
 import { Conversation } from "./conversation.ts";
 
 /** What the hosts of one run share. */
@@ -34,6 +35,9 @@ const covers = ({ address, isIpv6Only }: Binding, wanted: string): boolean =>
   address === wanted ||
   (wanted.includes(":") ? address === "::" : address === "0.0.0.0" || (address === "::" && isIpv6Only !== true));
 
+/** The stacks of each network, by host. */
+const stacksOf = new WeakMap<Network, TcpStack[]>();
+
 /** The connections and listening sockets of one host. */
 export class TcpStack {
   /** Closed connections stay, because late segments must find out what became of them. */
@@ -41,18 +45,40 @@ export class TcpStack {
   readonly #network: Network;
   readonly #node: NodeId;
   readonly #wire: Wire;
+  readonly #stacks: TcpStack[];
+  /** By host: until when no segment from here gets there. */
+  readonly #cutUntilUs: number[];
+  #offUntilUs = 0;
   #listeners: Listener[] = [];
   #ports = 0;
 
-  constructor(network: Network, node: NodeId, random: Random) {
-    const { engine, windowBytes, splitEvery } = network;
+  constructor(network: Network, node: NodeId, random: Random, site: KernelSite) {
+    const { engine, addresses, windowBytes, splitEvery } = network;
+    this.#stacks = stacksOf.get(network) ?? [];
+    this.#stacks[node] = this;
+    stacksOf.set(network, this.#stacks);
+    this.#cutUntilUs = addresses.names.map(() => 0);
     this.#network = network;
     this.#node = node;
     this.#wire = {
       windowBytes,
+      site,
+      nameOf: (other) => addresses.names[other]!,
+      reaches: (to) => this.#cutUntilUs[to]! <= engine.nowUs(),
       send: (to, segment) => engine.send(node, to, segment),
+      advance: (connection) => this.advance(connection),
       cut: (length) => (splitEvery > 0 && random.below(splitEvery) === 0 ? 1 + random.below(length) : length),
     };
+  }
+
+  get hasPower(): boolean {
+    return this.#offUntilUs <= this.#network.engine.nowUs();
+  }
+
+  /** Until then, no segment from here gets to `peer`. The simulator's network holds the segments. */
+  cut(peer: NodeId, untilUs: number): void {
+    this.#cutUntilUs[peer] = Math.max(this.#cutUntilUs[peer]!, untilUs);
+    for (const connection of this.connections.values()) if (connection.peer === peer) connection.silence(untilUs);
   }
 
   freePort(): number {
@@ -84,8 +110,13 @@ export class TcpStack {
     const { engine, conversations } = this.#network;
     const conversation = engine.isTracing ? new Conversation(engine, this.#node, peer) : undefined;
     const connection = this.#add(2 * (conversations.push(conversation) - 1), peer);
+    const other = this.#stacks[peer]!;
+    Connection.join(connection, other.#add(connection.key + 1, this.#node));
     connection.local = from;
     connection.remote = to;
+    const silentUntilUs = Math.max(this.#cutUntilUs[peer]!, other.#cutUntilUs[this.#node]!);
+    if (silentUntilUs > engine.nowUs()) connection.silence(silentUntilUs);
+    if (!other.hasPower) this.#wire.site.leaveOut("EHOSTUNREACH, which a local network gives for a host without power");
     connection.send({ kind: "syn", from, to });
     return connection;
   }
@@ -97,9 +128,10 @@ export class TcpStack {
   }
 
   receive(from: NodeId, segment: Segment): void {
-    const connection = this.connections.get(segment.key) ?? this.#add(segment.key, from);
-    if (segment.order < 0 || connection.state === "forgotten") connection.take(segment.payload);
-    else connection.arrive(segment);
+    const connection = this.connections.get(segment.key)!;
+    // A machine answers a forgotten connection anew for each retransmission, which it can't do without power.
+    if (segment.order < 0 && !this.#stacks[from]!.hasPower) return;
+    connection.arrive(segment);
     this.advance(connection);
   }
 
@@ -112,6 +144,7 @@ export class TcpStack {
       if (next.kind === "syn") this.#answer(connection, next);
       else connection.take(next);
     }
+    connection.dropOrphans();
     connection.owner?.readable();
   }
 
@@ -138,14 +171,21 @@ export class TcpStack {
     engine.tell("note", this.#node, `refuses ${addresses.names[peer]} on port ${port}${why}`);
   }
 
-  /** The process has ended. The kernel closes its sockets, unless it has lost power too. */
-  closeAll(hasPower: boolean): void {
+  /** The process has ended, so the kernel closes its sockets. It resets those that the process had not accepted. */
+  closeAll(): void {
     this.#listeners = [];
     for (const connection of this.connections.values()) {
-      // A connection whose first segment is still in flight belongs to no process yet.
-      if (connection.state === "connecting" && connection.side === 1) continue;
-      if (!hasPower) connection.forget();
-      else if (connection.owner !== null) connection.close();
+      if (connection.owner !== null) connection.close();
+      else if (connection.state === "open") connection.close(true);
+    }
+  }
+
+  losePower(untilUs: number): void {
+    this.#offUntilUs = Math.max(this.#offUntilUs, untilUs);
+    for (const stack of this.#stacks) stack.cut(this.#node, untilUs);
+    for (const connection of this.connections.values()) {
+      // The kernel knows nothing yet of a connection whose first segment has not arrived.
+      if (connection.state !== "connecting" || connection.side === 0) connection.forget();
     }
   }
 }

@@ -6,6 +6,9 @@ import { listenFlags } from "./node-internals.ts";
 import { refuse } from "./patch.ts";
 import { SocketHandle } from "./socket-handle.ts";
 
+/** Node's default. Linux drops the handshakes of further connections. */
+const backlogMax = 511;
+
 /** A listening socket. A port of -1 makes the address the path of a Unix socket. */
 export class ServerHandle extends Handle {
   declare onconnection?: (status: number, handle: SocketHandle) => void;
@@ -15,6 +18,7 @@ export class ServerHandle extends Handle {
   readonly #port: number;
   readonly #flags: number;
   #listener: Listener | null = null;
+  #backlog = 0;
 
   constructor(address: string, port: number, flags: number) {
     super();
@@ -44,6 +48,13 @@ export class ServerHandle extends Handle {
   }
 
   #accept(connection: Connection): void {
+    if (this.#backlog++ > backlogMax) this.process.machine.leaveOut("the backlog of listen");
+    this.process.loop.poll(() => this.#take(connection));
+  }
+
+  #take(connection: Connection): void {
+    this.#backlog--;
+    if (this.#listener === null) return connection.close(true);
     this.callBack(() => {
       const handle = SocketHandle.accepting(connection);
       // Without a descriptor, libuv closes the connection and reports nothing.

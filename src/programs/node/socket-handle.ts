@@ -1,5 +1,6 @@
 import { isLoopback, isWildcard } from "../network/addresses.ts";
 import type { Connection, ConnectionOwner, Endpoint } from "../network/connection.ts";
+import type { KeepAlive } from "../network/connection-timer.ts";
 import { describeInto, Handle, statusOf } from "./handle.ts";
 import { passRead, type ReadingHandle } from "./node-internals.ts";
 import { errnoOf } from "./patch.ts";
@@ -10,8 +11,11 @@ interface ConnectRequest {
   oncomplete(status: number, handle: object, request: object, isReadable: boolean, isWritable: boolean): void;
 }
 
-/** How long Linux waits before it probes a silent peer, unless the program sets a time. */
-const keepAliveSecondsDefault = 7_200;
+const idleSecondsMax = 32_767;
+/** Linux's defaults. They stay if a program sets no idle time, or one that Linux rejects. */
+const keepAliveOfLinux: KeepAlive = { idleUs: 7_200e6, intervalUs: 75e6, count: 9 };
+/** libuv's defaults. It uses the idle time for a socket that had no descriptor when keep-alive was enabled. */
+const keepAliveOfLibuv: KeepAlive = { idleUs: 60e6, intervalUs: 1e6, count: 10 };
 
 /** One end of a connection. */
 export class SocketHandle extends Handle implements ReadingHandle {
@@ -25,23 +29,17 @@ export class SocketHandle extends Handle implements ReadingHandle {
   bytesWritten = 0;
   #connection: Connection | null = null;
   #bound: Endpoint | null = null;
-  #keepAliveUs = 0;
+  #keepAlive = keepAliveOfLinux;
+  #keepsAlive = false;
   #userBuffer: Uint8Array | null = null;
   #isReading = false;
   #hasReadEnd = false;
   readonly #pending = new Map<Request, (error: string | null) => void>();
 
   readonly #owner: ConnectionOwner = {
-    connected: (error) => this.callBack(() => this.#finish("connect", error)),
-    written: (error) => this.callBack(() => this.#finish("write", error)),
-    readable: () => {
-      // libuv completes a shutdown before it polls for the reply.
-      if (this.#pending.has("shutdown")) this.callBack(() => this.#finish("shutdown", null));
-      for (let more = true; more && this.#isReading && this.process.isAlive; )
-        this.callBack(() => {
-          more = this.#readOnce();
-        });
-    },
+    connected: (error) => this.process.loop.poll(() => this.callBack(() => this.#finish("connect", error))),
+    writable: () => this.process.loop.poll(() => this.#writeOn()),
+    readable: () => this.process.loop.poll(() => this.#readAll()),
   };
 
   constructor(isUnix: boolean) {
@@ -70,7 +68,23 @@ export class SocketHandle extends Handle implements ReadingHandle {
   #adopt(connection: Connection): void {
     this.#connection = connection;
     connection.owner = this.#owner;
-    connection.keepAliveUs = this.#keepAliveUs;
+    if (this.#keepsAlive) this.#keepAlive = keepAliveOfLibuv;
+    if (this.#keepsAlive) connection.timer.setKeepAlive(this.#keepAlive);
+  }
+
+  #writeOn(): void {
+    // A timer may have closed the socket since the kernel reported it.
+    const result = this.#connection!.owner === null ? "pending" : this.#connection!.flush();
+    if (result !== "pending") this.callBack(() => this.#finish("write", result === "done" ? null : result));
+  }
+
+  #readAll(): void {
+    // libuv completes a shutdown before it polls for the reply.
+    if (this.#pending.has("shutdown")) this.callBack(() => this.#finish("shutdown", null));
+    for (let more = true; more && this.#isReading && this.process.isAlive; )
+      this.callBack(() => {
+        more = this.#readOnce();
+      });
   }
 
   /** A pending request keeps the process alive, even if its handle is not referenced. */
@@ -202,10 +216,15 @@ export class SocketHandle extends Handle implements ReadingHandle {
   }
 
   setKeepAlive(isOn: boolean, seconds: number, intervalSeconds?: number, count?: number): number {
-    if (isOn && (intervalSeconds || count))
-      this.process.machine.leaveOut("the interval and the count of keep-alive probes");
-    this.#keepAliveUs = isOn ? (seconds || keepAliveSecondsDefault) * 1e6 : 0;
-    if (this.#connection !== null) this.#connection.keepAliveUs = this.#keepAliveUs;
+    this.#keepsAlive = isOn;
+    if (this.#connection === null) return 0;
+    if (isOn && seconds > 0 && seconds <= idleSecondsMax)
+      this.#keepAlive = {
+        idleUs: seconds * 1e6,
+        intervalUs: intervalSeconds ? intervalSeconds * 1e6 : keepAliveOfLibuv.intervalUs,
+        count: count || keepAliveOfLibuv.count,
+      };
+    this.#connection.timer.setKeepAlive(isOn ? this.#keepAlive : null);
     return 0;
   }
 

@@ -17,6 +17,9 @@ export class EventLoop {
   #immediates: Task[] = [];
   #immediatesDueUs = 0;
   #localUs = 0;
+  #pausedUntilUs = 0;
+  /** What the kernel has reported during a pause. */
+  readonly #input: (() => void)[] = [];
 
   constructor(machineUs: () => number, random: Random) {
     this.#machineUs = machineUs;
@@ -50,19 +53,43 @@ export class EventLoop {
     return task;
   }
 
-  /** When the loop has work next, or Infinity. */
-  get nextUs(): number {
-    return this.#immediates.length > 0 ? this.#immediatesDueUs : this.#timers.nextUs;
+  timersDueBy(untilUs: number): readonly number[] {
+    return this.#timers.timesUpTo(untilUs);
   }
 
-  /** Runs all that is due, in Node's order: the immediates of the callback that has just run come before any timer. */
+  /** The running callback, or batch of immediates, still ends. */
+  pauseUntil(untilUs: number): void {
+    this.#pausedUntilUs = Math.max(this.#pausedUntilUs, untilUs);
+  }
+
+  get isPaused(): boolean {
+    return this.#machineUs() < this.#pausedUntilUs;
+  }
+
+  /** Handles an event of the kernel: now, or after a pause. `work` must enter the process itself. */
+  poll(work: () => void): void {
+    if (this.isPaused || this.#input.length > 0) this.#input.push(work);
+    else work();
+  }
+
+  /** When the loop has work next, or Infinity. */
+  get nextUs(): number {
+    if (this.#immediates.length > 0) return Math.max(this.#pausedUntilUs, this.#immediatesDueUs);
+    return Math.max(this.#pausedUntilUs, this.#input.length > 0 ? 0 : this.#timers.nextUs);
+  }
+
+  /**
+   * Runs all that is due, in Node's order: the immediates of the callback that has just run come before any timer, and
+   * after a pause the timers come before the input.
+   */
   turn(run: (work: () => void) => void, isAlive: () => boolean): void {
-    for (let turns = 0; isAlive(); turns++) {
+    const mayRun = (): boolean => isAlive() && !this.isPaused;
+    for (let turns = 0; mayRun(); turns++) {
       if (this.#immediates.length > 0 && !this.#runImmediates(run, turns)) return;
       const nowUs = this.#machineUs();
-      if (this.#immediates.length === 0 && this.#timers.nextUs > nowUs) return;
-      for (let work = this.#timers.take(nowUs); work !== undefined && isAlive(); work = this.#timers.take(nowUs))
-        run(work);
+      if (this.#immediates.length === 0 && this.nextUs > nowUs) return;
+      while (mayRun() && this.#timers.nextUs <= nowUs) run(this.#timers.take(nowUs)!);
+      while (mayRun() && this.#input.length > 0) this.#input.shift()!();
     }
   }
 

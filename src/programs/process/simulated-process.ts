@@ -134,7 +134,7 @@ export class SimulatedProcess {
   /** Runs all that is due, and ends the process if nothing keeps it alive. */
   turn(): void {
     this.loop.turn(this.run, () => this.isAlive);
-    if (!this.isAlive || this.loop.holds > 0) return;
+    if (!this.isAlive || this.loop.holds > 0 || this.loop.isPaused) return;
     this.run(() => this.events.emit("beforeExit", Number(this.events.exitCode ?? 0)));
     if (this.loop.holds === 0)
       this.run(() => this.exit(this.events.exitCode ?? (this.isLoading ? unsettledExitCode : 0)));
@@ -216,8 +216,13 @@ export class SimulatedProcess {
 
   /** A signal from the test. An exit that follows has this cause, and not an earlier exception. */
   signalFromOutside(name: string): void {
-    this.#taken = undefined;
-    this.signal(name);
+    const deliver = (): void => {
+      this.#taken = undefined;
+      this.signal(name);
+    };
+    // Only SIGKILL ends a paused process.
+    if (name === "SIGKILL") deliver();
+    else this.loop.poll(deliver);
   }
 
   signal(name: string): void {

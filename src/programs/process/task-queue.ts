@@ -33,6 +33,16 @@ export class TaskQueue {
     return this.#first?.dueUs ?? Number.POSITIVE_INFINITY;
   }
 
+  /** When the tasks are due, as far as that is no later than `untilUs`. */
+  timesUpTo(untilUs: number): readonly number[] {
+    const tasks: QueuedTask[] = [];
+    for (; this.nextUs <= untilUs; this.#first = undefined) tasks.push(this.#first!);
+    if (this.#first !== undefined) this.#heap.push(this.#first.dueUs, this.#first, this.#first.order);
+    this.#first = undefined;
+    for (const task of tasks) this.#heap.push(task.dueUs, task, task.order);
+    return tasks.map(({ dueUs }) => dueUs);
+  }
+
   /** Removes the next task, and returns its work if it is due. */
   take(nowUs: number): (() => void) | undefined {
     if (this.nextUs > nowUs) return undefined;

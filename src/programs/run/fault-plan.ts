@@ -46,6 +46,7 @@ export interface PlannedFault {
   /** The number of the occasion, from 0. */
   readonly occasion: number;
   readonly durationMs: number;
+  readonly durationMsMax: number;
   /** For the remaining details. */
   readonly draw: PlanDraw;
 }
@@ -87,13 +88,7 @@ export const drawFaults = (
       const occasion = Math.floor(
         (counts[isIdle ? busiest : node]! * draw.pick(stretches) * draw.below(steps)) / steps,
       );
-      return {
-        kind,
-        node,
-        timedBy,
-        occasion,
-        durationMs: drawDurationMs(draw, budget.durationMsMax ?? durationMsMaxDefault),
-        draw,
-      };
+      const { durationMsMax = durationMsMaxDefault } = budget;
+      return { kind, node, timedBy, occasion, durationMs: drawDurationMs(draw, durationMsMax), durationMsMax, draw };
     });
   });

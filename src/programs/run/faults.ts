@@ -19,6 +19,9 @@ const ofSimulator: ReadonlySet<FaultKind> = new Set(["partitions", "pauses", "cl
 const ofDisks: ReadonlySet<FaultKind> = new Set(["powerLosses", "damagedDisks"]);
 const losingData: ReadonlySet<FaultKind> = new Set(["crashes", ...ofDisks]);
 
+/** How far from a timer a delay ends that is aimed at it. The larger offsets leave time for a reply or a disk. */
+const timerOffsetsUs = [1, -1, 300, -300, 3_000, -3_000];
+
 const secondsText = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(1)} s`);
 
 /** Injects the planned faults of one run as their occasions come. */
@@ -121,7 +124,11 @@ export class Faults {
   }
 
   #note({ kind, node }: PlannedFault, durationMs: number): Injected {
-    const injected = { kind, host: this.#machines[node]!.name, untilUs: this.#engine.nowUs() + durationMs * 1_000 };
+    const injected = {
+      kind,
+      host: this.#machines[node]!.name,
+      untilUs: this.#engine.nowUs() + Math.round(durationMs * 1_000),
+    };
     if (!ofSimulator.has(kind)) this.#engine.strike(faultNames[kind]);
     this.#injected.push(injected);
     return injected;
@@ -136,19 +143,23 @@ export class Faults {
   }
 
   #stall(fault: PlannedFault, connection: Connection): void {
-    const { node, durationMs } = fault;
-    const machine = this.#machines[node]!;
-    this.#note(fault, durationMs);
-    this.#engine.record(
-      "fault",
-      node,
-      `data from ${this.#machines[connection.peer]!.name} is delayed by ${secondsText(durationMs)}`,
-    );
-    connection.isStalled = true;
-    machine.after(durationMs * 1_000, () => {
-      connection.isStalled = false;
-      machine.tcp.advance(connection);
-    });
+    const durationMs = this.#aimedMs(fault, connection) ?? fault.durationMs;
+    const { untilUs } = this.#note(fault, durationMs);
+    const text = `data from ${this.#machines[connection.peer]!.name} is delayed by ${secondsText(Math.ceil(durationMs))}`;
+    this.#engine.record("fault", fault.node, text);
+    connection.stall(untilUs);
+  }
+
+  /** Half of the delays end right at a pending timer of either process, since a random one rarely races with a timer. */
+  #aimedMs({ node, draw, durationMsMax }: PlannedFault, { peer }: Connection): number | undefined {
+    if (!draw.chance(0.5)) return undefined;
+    const nowUs = this.#engine.nowUs();
+    const offsetUs = draw.pick(timerOffsetsUs);
+    const durationsMs = [node, peer]
+      .flatMap((end) => this.#machines[end]!.process?.loop.timersDueBy(nowUs + durationMsMax * 1_000 - offsetUs) ?? [])
+      .map((dueUs) => (dueUs + offsetUs - nowUs) / 1_000)
+      .filter((durationMs) => durationMs > 0);
+    return durationsMs.length === 0 ? undefined : draw.pick(durationsMs);
   }
 
   #hitMachine(fault: PlannedFault, machine: Machine): void {
@@ -160,13 +171,15 @@ export class Faults {
     if (kind === "descriptorLimits") return this.#limitDescriptors(fault, machine);
     this.#note(fault, kind === "clockSteps" ? 0 : durationMs);
     if (kind === "crashes") machine.kill("is killed", durationMs * 1_000);
-    else if (kind === "powerLosses") this.#cutPower(machine, durationMs * 1_000);
+    else if (kind === "powerLosses") machine.losePower(durationMs * 1_000);
     else if (kind === "partitions") this.#partition(fault, at, until);
-    else if (kind === "pauses") this.#engine.inject({ kind: "pause", at, until, node });
-    else this.#engine.inject({ kind: "clock-step", at, node, byMs: draw.chance(0.5) ? -durationMs : durationMs });
+    else if (kind === "pauses") {
+      machine.pause(durationMs * 1_000);
+      this.#engine.inject({ kind: "pause", at, until, node });
+    } else this.#engine.inject({ kind: "clock-step", at, node, byMs: draw.chance(0.5) ? -durationMs : durationMs });
   }
 
-  #partition({ node, draw }: PlannedFault, at: number, until: number): void {
+  #partition({ node, draw, durationMs }: PlannedFault, at: number, until: number): void {
     const nodes = this.#machines.map((_, other) => other);
     // The hosts that faults must not hit stay together.
     const spared = nodes.filter((other) => !this.#victims.has(other));
@@ -177,26 +190,14 @@ export class Faults {
     const left = nodes.filter((other) => other === node || beside.includes(other));
     const right = nodes.filter((other) => !left.includes(other));
     const sides = draw.chance(0.5) ? { left, right } : { left: right, right: left };
-    this.#engine.inject({
-      kind: "partition",
-      at,
-      until,
-      form: draw.chance(0.25) ? "one-way" : "full",
-      ...sides,
-    });
-  }
-
-  /** Segments wait while the machine is off, as if their senders kept trying. An idle peer notices only by its probes. */
-  #cutPower(machine: Machine, downUs: number): void {
-    for (const connection of machine.tcp.connections.values()) {
-      const { keepAliveUs = 0 } = this.#machines[connection.peer]!.tcp.connections.get(connection.key ^ 1) ?? {};
-      if (connection.isLive && keepAliveUs > 0)
-        machine.after(Math.max(downUs, keepAliveUs), () => connection.send({ kind: "reset" }));
-    }
-    machine.tcp.closeAll(false);
-    machine.kill("loses power", downUs);
-    for (const loss of machine.files.losePower(machine.random)) machine.remark(loss);
-    this.#engine.suspend(machine.node, this.#engine.nowUs() + downUs);
+    const form = draw.chance(0.25) ? "one-way" : "full";
+    this.#engine.inject({ kind: "partition", at, until, form, ...sides });
+    const untilUs = this.#engine.nowUs() + durationMs * 1_000;
+    for (const from of sides.left)
+      for (const to of sides.right) {
+        this.#machines[from]!.tcp.cut(to, untilUs);
+        if (form === "full") this.#machines[to]!.tcp.cut(from, untilUs);
+      }
   }
 
   #damage(fault: PlannedFault, machine: Machine): void {

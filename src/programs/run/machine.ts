@@ -77,7 +77,7 @@ export class Machine implements MachineSite {
     this.syncUsMax = run.syncUsMax;
     this.#seed = engine.choices.below("entropy", node, 0, 2 ** 32);
     this.random = new Random(this.#seed);
-    this.tcp = new TcpStack(run.network, node, this.random);
+    this.tcp = new TcpStack(run.network, node, this.random, this);
     this.files = this.#createDisk();
   }
 
@@ -109,13 +109,19 @@ export class Machine implements MachineSite {
   step(work?: () => void): void {
     activity.beat();
     this.moment();
-    work?.();
-    for (let task = this.#tasks.take(this.nowUs()); task !== undefined; task = this.#tasks.take(this.nowUs())) task();
+    // A fault may cut the power at any moment. All further work then waits until it is back.
+    if (this.tcp.hasPower) work?.();
+    else if (work !== undefined) this.#tasks.add(this.nowUs(), work);
+    for (let task = this.#takeTask(); task !== undefined; task = this.#takeTask()) task();
     this.process?.turn();
     // Without this one, no fault could strike between a host's last reply and its next request.
     this.moment();
     this.#disposeEnded();
     this.#arm();
+  }
+
+  #takeTask(): (() => void) | undefined {
+    return this.tcp.hasPower ? this.#tasks.take(this.nowUs()) : undefined;
   }
 
   #arm(): void {
@@ -176,7 +182,7 @@ export class Machine implements MachineSite {
     this.#ended.push(this.process!);
     this.process = null;
     this.exit = exit;
-    this.tcp.closeAll(true);
+    this.tcp.closeAll();
     const facts = exit.code === null ? undefined : { exitCode: exit.code };
     this.#engine.record("crash", this.node, this.#faultText ?? exitText(exit), facts);
     const restarts = restart === "always" || (restart === "on-failure" && exit.code !== 0);
@@ -191,6 +197,21 @@ export class Machine implements MachineSite {
     this.process.end({ code: null, signal: "SIGKILL" });
     this.#faultText = null;
     if (!this.isHeldDown) this.startAfter(downUs);
+  }
+
+  losePower(downUs: number): void {
+    const untilUs = this.nowUs() + downUs;
+    this.tcp.losePower(untilUs);
+    this.kill("loses power", downUs);
+    for (const loss of this.files.losePower(this.random)) this.remark(loss);
+    this.#engine.suspend(this.node, untilUs);
+  }
+
+  /** Stops the process, as SIGSTOP does. The kernel goes on. */
+  pause(durationUs: number): void {
+    this.process!.loop.pauseUntil(this.nowUs() + durationUs);
+    // The process may have nothing left to do but to exit, which takes a step too.
+    this.after(durationUs, () => undefined);
   }
 
   /** Everything that the programs have printed. */

@@ -47,7 +47,7 @@ export interface BoxEngine {
   send(from: NodeId, to: NodeId, body: unknown): void;
   /** Sets the node's one timer. With a single timer, no edit can reorder the timers of a program. */
   wakeAt(node: NodeId, atUs: number): void;
-  /** Holds back all inputs of a node. Unlike a pause, it leaves no event. */
+  /** Holds back all inputs of a node, and leaves no event. */
   suspend(node: NodeId, untilUs: number): void;
   /** Adds an event to the hash and to the story. */
   record(kind: TraceKind, node: NodeId, text: string, facts?: StoryFacts): EventId;
@@ -60,6 +60,7 @@ export interface BoxEngine {
   ): EventId;
   /** Passes an event to the properties. */
   observe(event: EventId, node: NodeId, name: string, args: readonly unknown[]): void;
+  /** A pause is only counted and shown: the box must stop its own process. */
   inject(fault: Fault): void;
   /** Counts a fault that the boxes have injected themselves. */
   strike(fault: string): void;

@@ -82,6 +82,9 @@ export const hostBoxes =
   (start: StartBoxes): BlackBoxes["host"] =>
   (world, outputs, inject) => {
     const run = start(engineOf(world, outputs, inject));
-    for (const node of world.nodes) node.replaceMachine(() => machineOf(run, node.id));
+    for (const node of world.nodes) {
+      node.replaceMachine(() => machineOf(run, node.id));
+      node.pausesItself = true;
+    }
     return run;
   };

@@ -69,6 +69,8 @@ export class SimulatedNode {
   settleItem: SettleItem = { kind: "settle", node: 0, incarnation: 0 };
   incarnation = 0;
   pausedUntil = 0;
+  /** True for a black box, whose kernel still gets its inputs during a pause. */
+  pausesItself = false;
   slowdown = 1;
   diskSlowdown = 1;
   diskFull = false;

@@ -70,7 +70,8 @@ export class FaultInjector {
         return this.#beginCrash(fault, node!);
       case "pause":
         // Exhaustive runs ignore pauses, because they already try every schedule that a pause could cause.
-        if (input.schedule === "timed") node!.pausedUntil = Math.max(node!.pausedUntil, fault.until * microseconds);
+        if (input.schedule === "timed" && !node!.pausesItself)
+          node!.pausedUntil = Math.max(node!.pausedUntil, fault.until * microseconds);
         return;
       case "clock-step":
         return node!.clock.step(fault.byMs);
