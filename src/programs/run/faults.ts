@@ -3,6 +3,7 @@ import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
 import { damage } from "../disk/damage.ts";
 import type { Connection } from "../network/connection.ts";
 import type { InjectedFault } from "../system.ts";
+import { testNode } from "./calls.ts";
 import { type FaultKind, faultNames, type Occasions, type PlannedFault, triggerOf } from "./fault-plan.ts";
 import { descriptorsMaxUsual, type Machine } from "./machine.ts";
 
@@ -21,6 +22,9 @@ const losingData: ReadonlySet<FaultKind> = new Set(["crashes", ...ofDisks]);
 
 /** How far from a timer a delay ends that is aimed at it. The larger offsets leave time for a reply or a disk. */
 const timerOffsetsUs = [1, -1, 300, -300, 3_000, -3_000];
+
+/** How long before a program's timer a wait of the test ends that is aimed at it. A request may pass other hosts first. */
+const leadsUs = [0, 0, 2_500, 5_000];
 
 const secondsText = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(1)} s`);
 
@@ -55,7 +59,27 @@ export class Faults {
   }
 
   begin(): void {
-    if (this.#phase === "before") this.#phase = "on";
+    if (this.#phase !== "before") return;
+    this.#phase = "on";
+    const test = this.#machines[testNode]!;
+    if (test.process !== null) test.process.loop.aim = (latestUs) => this.#endOfWaitUs(test, latestUs);
+  }
+
+  /** A wait of the test ends late, if its next request then meets a program's timer. That is no fault, and needs no budget. */
+  #endOfWaitUs(test: Machine, latestUs: number): number {
+    const { random } = test;
+    const leadUs = leadsUs[random.below(leadsUs.length)]!;
+    const programs = this.#phase === "on" ? this.#machines.filter((machine) => machine !== test) : [];
+    const endsUs = this.#timesAtTimersUs(programs, -leadUs, latestUs);
+    return endsUs[random.below(endsUs.length)] ?? this.#engine.nowUs();
+  }
+
+  /** The times up to `latestUs` that are `offsetUs` after a pending timer. Random times rarely race with a timer. */
+  #timesAtTimersUs(machines: readonly Machine[], offsetUs: number, latestUs: number): readonly number[] {
+    return machines
+      .flatMap(({ process }) => process?.loop.timersDueBy(latestUs - offsetUs) ?? [])
+      .map((dueUs) => dueUs + offsetUs)
+      .filter((atUs) => atUs > this.#engine.nowUs());
   }
 
   /** The faults that can lose data and whose occasion has not come. A test of durability needs one after its last write. */
@@ -150,16 +174,13 @@ export class Faults {
     connection.stall(untilUs);
   }
 
-  /** Half of the delays end right at a pending timer of either process, since a random one rarely races with a timer. */
+  /** Half of the delays end right at a pending timer of either process. */
   #aimedMs({ node, draw, durationMsMax }: PlannedFault, { peer }: Connection): number | undefined {
     if (!draw.chance(0.5)) return undefined;
     const nowUs = this.#engine.nowUs();
-    const offsetUs = draw.pick(timerOffsetsUs);
-    const durationsMs = [node, peer]
-      .flatMap((end) => this.#machines[end]!.process?.loop.timersDueBy(nowUs + durationMsMax * 1_000 - offsetUs) ?? [])
-      .map((dueUs) => (dueUs + offsetUs - nowUs) / 1_000)
-      .filter((durationMs) => durationMs > 0);
-    return durationsMs.length === 0 ? undefined : draw.pick(durationsMs);
+    const ends = [this.#machines[node]!, this.#machines[peer]!];
+    const endsUs = this.#timesAtTimersUs(ends, draw.pick(timerOffsetsUs), nowUs + durationMsMax * 1_000);
+    return endsUs.length === 0 ? undefined : (draw.pick(endsUs) - nowUs) / 1_000;
   }
 
   #hitMachine(fault: PlannedFault, machine: Machine): void {
