@@ -194,7 +194,7 @@ export class Connection implements TimedEnd {
   }
 
   /** Call it when a segment may have begun to wait, or its sender may be gone. */
-  dropOrphans(): void {
+  dropIfSenderIsGone(): void {
     if (this.isPeerGone && this.#early.has(this.#takenSegments) && this.next === undefined) this.#cutOff();
   }
 
@@ -239,21 +239,23 @@ export class Connection implements TimedEnd {
 
   /** Reacts to a reset. What has arrived before can still be read. */
   break(): void {
-    if (this.isLive) this.#fail("ECONNRESET", () => this.#enter("broken"));
+    if (this.isLive) this.#fail("ECONNRESET");
   }
 
+  /** As in Linux, only the end of the probes is announced by a reset, which is not retransmitted. */
   timeOut(by: "retransmissions" | "keep-alive probes"): void {
     const [wire, { isStalled }] = [this.#wire, this.#other];
     wire.site.remark(`the connection with ${wire.nameOf(this.peer)} times out: its ${by} get no answer`);
-    this.#fail("ETIMEDOUT", () => this.#vanish());
+    this.#fail("ETIMEDOUT");
     if (by === "keep-alive probes" && wire.reaches(this.peer) && !isStalled) this.send({ kind: "reset" });
     this.owner?.readable();
   }
 
-  #fail(error: ConnectionError, end: () => void): void {
+  #fail(error: ConnectionError): void {
     const wasConnecting = this.state === "connecting";
     this.#error = error;
-    end();
+    if (error === "ETIMEDOUT") this.#vanish();
+    else this.#enter("broken");
     if (wasConnecting) this.owner?.connected(error === "ECONNRESET" ? "ECONNREFUSED" : error);
     else if (this.#unsent !== null) this.owner?.writable();
   }
@@ -266,7 +268,7 @@ export class Connection implements TimedEnd {
   /** Only what is on the wire can still arrive. */
   #vanish(): void {
     this.#enter("forgotten");
-    if (this.#wire.reaches(this.peer)) this.#other.dropOrphans();
+    if (this.#wire.reaches(this.peer)) this.#other.dropIfSenderIsGone();
     else this.#other.#cutOff();
   }
 

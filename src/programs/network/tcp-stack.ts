@@ -144,7 +144,7 @@ export class TcpStack {
       if (next.kind === "syn") this.#answer(connection, next);
       else connection.take(next);
     }
-    connection.dropOrphans();
+    connection.dropIfSenderIsGone();
     connection.owner?.readable();
   }
 

@@ -20,10 +20,10 @@ const ofSimulator: ReadonlySet<FaultKind> = new Set(["partitions", "pauses", "cl
 const ofDisks: ReadonlySet<FaultKind> = new Set(["powerLosses", "damagedDisks"]);
 const losingData: ReadonlySet<FaultKind> = new Set(["crashes", ...ofDisks]);
 
-/** How far from a timer a delay ends that is aimed at it. The larger offsets leave time for a reply or a disk. */
+/** How far from its timer an aimed delay ends. The larger offsets leave time for a reply or a disk. */
 const timerOffsetsUs = [1, -1, 300, -300, 3_000, -3_000];
 
-/** How long before a program's timer a wait of the test ends that is aimed at it. A request may pass other hosts first. */
+/** How long before a program's timer an aimed wait of the test ends. Its request may pass other hosts first. */
 const leadsUs = [0, 0, 2_500, 5_000];
 
 const secondsText = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(1)} s`);
@@ -65,7 +65,7 @@ export class Faults {
     if (test.process !== null) test.process.loop.aim = (latestUs) => this.#endOfWaitUs(test, latestUs);
   }
 
-  /** A wait of the test ends late, if its next request then meets a program's timer. That is no fault, and needs no budget. */
+  /** A wait of the test ends late if its next request then meets a program's timer. That counts as no fault. */
   #endOfWaitUs(test: Machine, latestUs: number): number {
     const { random } = test;
     const leadUs = leadsUs[random.below(leadsUs.length)]!;
