@@ -7,16 +7,26 @@ const busyTurnUs = 1_000;
 /** Before one in this many turns with immediates, a little time passes, so that input can overtake them. */
 const slowTurnEvery = 8;
 
+/** How late a timer may fire: 2% of a wait of a second or more, and at most 100 ms. A busy machine does that too. */
+const slackUsOf = (delayUs: number): number => (delayUs < 1_000_000 ? 0 : Math.min(delayUs / 50, 100_000));
+
 /** The event loop of one process, in virtual time: its clock, timers, immediates, and what keeps it alive. */
 export class EventLoop {
   /** The number of timers, sockets and requests that keep the process alive. */
   holds = 0;
+  /** Chooses when a long wait ends, from now to `latestUs`. Without it, timers are exact. */
+  aim: ((latestUs: number) => number) | undefined;
   readonly #machineUs: () => number;
   readonly #random: Random;
   readonly #timers = new TaskQueue();
   #immediates: Task[] = [];
   #immediatesDueUs = 0;
   #localUs = 0;
+  #pausedUntilUs = 0;
+  /** A late timer holds back the later ones, so that they keep their order. */
+  #lateUntilUs = 0;
+  /** What the kernel has reported during a pause. */
+  readonly #input: (() => void)[] = [];
 
   constructor(machineUs: () => number, random: Random) {
     this.#machineUs = machineUs;
@@ -41,7 +51,7 @@ export class EventLoop {
   }
 
   after(delayUs: number, work: () => void): Task {
-    return this.#timers.add(this.nowUs + delayUs, work);
+    return this.#timers.add(this.nowUs + delayUs, work, slackUsOf(delayUs));
   }
 
   soon(work: () => void): Task {
@@ -50,20 +60,54 @@ export class EventLoop {
     return task;
   }
 
-  /** When the loop has work next, or Infinity. */
-  get nextUs(): number {
-    return this.#immediates.length > 0 ? this.#immediatesDueUs : this.#timers.nextUs;
+  timersDueBy(untilUs: number): readonly number[] {
+    return this.#timers.timesUpTo(untilUs);
   }
 
-  /** Runs all that is due, in Node's order: the immediates of the callback that has just run come before any timer. */
+  /** The running callback, or batch of immediates, still ends. */
+  pauseUntil(untilUs: number): void {
+    this.#pausedUntilUs = Math.max(this.#pausedUntilUs, untilUs);
+  }
+
+  get isPaused(): boolean {
+    return this.#machineUs() < this.#pausedUntilUs;
+  }
+
+  /** Handles an event of the kernel: now, or after a pause. `work` must enter the process itself. */
+  poll(work: () => void): void {
+    if (this.isPaused || this.#input.length > 0) this.#input.push(work);
+    else work();
+  }
+
+  /** When the loop has work next, or Infinity. */
+  get nextUs(): number {
+    if (this.#immediates.length > 0) return Math.max(this.#pausedUntilUs, this.#immediatesDueUs);
+    return Math.max(this.#pausedUntilUs, this.#input.length > 0 ? 0 : this.#nextTimerUs);
+  }
+
+  get #nextTimerUs(): number {
+    return Math.max(this.#lateUntilUs, this.#timers.nextUs);
+  }
+
+  /**
+   * Runs all that is due, in Node's order: the immediates of the callback that has just run come before any timer, and
+   * after a pause the timers come before the input.
+   */
   turn(run: (work: () => void) => void, isAlive: () => boolean): void {
-    for (let turns = 0; isAlive(); turns++) {
+    const mayRun = (): boolean => isAlive() && !this.isPaused;
+    for (let turns = 0; mayRun(); turns++) {
       if (this.#immediates.length > 0 && !this.#runImmediates(run, turns)) return;
       const nowUs = this.#machineUs();
-      if (this.#immediates.length === 0 && this.#timers.nextUs > nowUs) return;
-      for (let work = this.#timers.take(nowUs); work !== undefined && isAlive(); work = this.#timers.take(nowUs))
-        run(work);
+      if (this.#immediates.length === 0 && this.nextUs > nowUs) return;
+      while (mayRun() && this.#nextTimerUs <= nowUs) this.#runTimer(run, nowUs);
+      while (mayRun() && this.#input.length > 0) this.#input.shift()!();
     }
+  }
+
+  #runTimer(run: (work: () => void) => void, nowUs: number): void {
+    const latestUs = this.#timers.nextUs + this.#timers.takeSlackUs();
+    if (this.aim !== undefined && latestUs > nowUs) this.#lateUntilUs = this.aim(latestUs);
+    else run(this.#timers.take(nowUs)!);
   }
 
   /** Returns false if the immediates have to wait. */

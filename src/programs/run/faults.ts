@@ -3,6 +3,7 @@ import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
 import { damage } from "../disk/damage.ts";
 import type { Connection } from "../network/connection.ts";
 import type { InjectedFault } from "../system.ts";
+import { testNode } from "./calls.ts";
 import { type FaultKind, faultNames, type Occasions, type PlannedFault, triggerOf } from "./fault-plan.ts";
 import { descriptorsMaxUsual, type Machine } from "./machine.ts";
 
@@ -18,6 +19,12 @@ const ofSimulator: ReadonlySet<FaultKind> = new Set(["partitions", "pauses", "cl
 /** These also hit what a program has left behind. */
 const ofDisks: ReadonlySet<FaultKind> = new Set(["powerLosses", "damagedDisks"]);
 const losingData: ReadonlySet<FaultKind> = new Set(["crashes", ...ofDisks]);
+
+/** How far from its timer an aimed delay ends. The larger offsets leave time for a reply or a disk. */
+const timerOffsetsUs = [1, -1, 300, -300, 3_000, -3_000];
+
+/** How long before a program's timer an aimed wait of the test ends. Its request may pass other hosts first. */
+const leadsUs = [0, 0, 2_500, 5_000];
 
 const secondsText = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(1)} s`);
 
@@ -52,7 +59,27 @@ export class Faults {
   }
 
   begin(): void {
-    if (this.#phase === "before") this.#phase = "on";
+    if (this.#phase !== "before") return;
+    this.#phase = "on";
+    const test = this.#machines[testNode]!;
+    if (test.process !== null) test.process.loop.aim = (latestUs) => this.#endOfWaitUs(test, latestUs);
+  }
+
+  /** A wait of the test ends late if its next request then meets a program's timer. That counts as no fault. */
+  #endOfWaitUs(test: Machine, latestUs: number): number {
+    const { random } = test;
+    const leadUs = leadsUs[random.below(leadsUs.length)]!;
+    const programs = this.#phase === "on" ? this.#machines.filter((machine) => machine !== test) : [];
+    const endsUs = this.#timesAtTimersUs(programs, -leadUs, latestUs);
+    return endsUs[random.below(endsUs.length)] ?? this.#engine.nowUs();
+  }
+
+  /** The times up to `latestUs` that are `offsetUs` after a pending timer. Random times rarely race with a timer. */
+  #timesAtTimersUs(machines: readonly Machine[], offsetUs: number, latestUs: number): readonly number[] {
+    return machines
+      .flatMap(({ process }) => process?.loop.timersDueBy(latestUs - offsetUs) ?? [])
+      .map((dueUs) => dueUs + offsetUs)
+      .filter((atUs) => atUs > this.#engine.nowUs());
   }
 
   /** The faults that can lose data and whose occasion has not come. A test of durability needs one after its last write. */
@@ -121,7 +148,11 @@ export class Faults {
   }
 
   #note({ kind, node }: PlannedFault, durationMs: number): Injected {
-    const injected = { kind, host: this.#machines[node]!.name, untilUs: this.#engine.nowUs() + durationMs * 1_000 };
+    const injected = {
+      kind,
+      host: this.#machines[node]!.name,
+      untilUs: this.#engine.nowUs() + Math.round(durationMs * 1_000),
+    };
     if (!ofSimulator.has(kind)) this.#engine.strike(faultNames[kind]);
     this.#injected.push(injected);
     return injected;
@@ -136,19 +167,20 @@ export class Faults {
   }
 
   #stall(fault: PlannedFault, connection: Connection): void {
-    const { node, durationMs } = fault;
-    const machine = this.#machines[node]!;
-    this.#note(fault, durationMs);
-    this.#engine.record(
-      "fault",
-      node,
-      `data from ${this.#machines[connection.peer]!.name} is delayed by ${secondsText(durationMs)}`,
-    );
-    connection.isStalled = true;
-    machine.after(durationMs * 1_000, () => {
-      connection.isStalled = false;
-      machine.tcp.advance(connection);
-    });
+    const durationMs = this.#aimedMs(fault, connection) ?? fault.durationMs;
+    const { untilUs } = this.#note(fault, durationMs);
+    const text = `data from ${this.#machines[connection.peer]!.name} is delayed by ${secondsText(Math.ceil(durationMs))}`;
+    this.#engine.record("fault", fault.node, text);
+    connection.stall(untilUs);
+  }
+
+  /** Half of the delays end right at a pending timer of either process. */
+  #aimedMs({ node, draw, durationMsMax }: PlannedFault, { peer }: Connection): number | undefined {
+    if (!draw.chance(0.5)) return undefined;
+    const nowUs = this.#engine.nowUs();
+    const ends = [this.#machines[node]!, this.#machines[peer]!];
+    const endsUs = this.#timesAtTimersUs(ends, draw.pick(timerOffsetsUs), nowUs + durationMsMax * 1_000);
+    return endsUs.length === 0 ? undefined : (draw.pick(endsUs) - nowUs) / 1_000;
   }
 
   #hitMachine(fault: PlannedFault, machine: Machine): void {
@@ -160,13 +192,15 @@ export class Faults {
     if (kind === "descriptorLimits") return this.#limitDescriptors(fault, machine);
     this.#note(fault, kind === "clockSteps" ? 0 : durationMs);
     if (kind === "crashes") machine.kill("is killed", durationMs * 1_000);
-    else if (kind === "powerLosses") this.#cutPower(machine, durationMs * 1_000);
+    else if (kind === "powerLosses") machine.losePower(durationMs * 1_000);
     else if (kind === "partitions") this.#partition(fault, at, until);
-    else if (kind === "pauses") this.#engine.inject({ kind: "pause", at, until, node });
-    else this.#engine.inject({ kind: "clock-step", at, node, byMs: draw.chance(0.5) ? -durationMs : durationMs });
+    else if (kind === "pauses") {
+      machine.pause(durationMs * 1_000);
+      this.#engine.inject({ kind: "pause", at, until, node });
+    } else this.#engine.inject({ kind: "clock-step", at, node, byMs: draw.chance(0.5) ? -durationMs : durationMs });
   }
 
-  #partition({ node, draw }: PlannedFault, at: number, until: number): void {
+  #partition({ node, draw, durationMs }: PlannedFault, at: number, until: number): void {
     const nodes = this.#machines.map((_, other) => other);
     // The hosts that faults must not hit stay together.
     const spared = nodes.filter((other) => !this.#victims.has(other));
@@ -177,26 +211,14 @@ export class Faults {
     const left = nodes.filter((other) => other === node || beside.includes(other));
     const right = nodes.filter((other) => !left.includes(other));
     const sides = draw.chance(0.5) ? { left, right } : { left: right, right: left };
-    this.#engine.inject({
-      kind: "partition",
-      at,
-      until,
-      form: draw.chance(0.25) ? "one-way" : "full",
-      ...sides,
-    });
-  }
-
-  /** Segments wait while the machine is off, as if their senders kept trying. An idle peer notices only by its probes. */
-  #cutPower(machine: Machine, downUs: number): void {
-    for (const connection of machine.tcp.connections.values()) {
-      const { keepAliveUs = 0 } = this.#machines[connection.peer]!.tcp.connections.get(connection.key ^ 1) ?? {};
-      if (connection.isLive && keepAliveUs > 0)
-        machine.after(Math.max(downUs, keepAliveUs), () => connection.send({ kind: "reset" }));
-    }
-    machine.tcp.closeAll(false);
-    machine.kill("loses power", downUs);
-    for (const loss of machine.files.losePower(machine.random)) machine.remark(loss);
-    this.#engine.suspend(machine.node, this.#engine.nowUs() + downUs);
+    const form = draw.chance(0.25) ? "one-way" : "full";
+    this.#engine.inject({ kind: "partition", at, until, form, ...sides });
+    const untilUs = this.#engine.nowUs() + durationMs * 1_000;
+    for (const from of sides.left)
+      for (const to of sides.right) {
+        this.#machines[from]!.tcp.cut(to, untilUs);
+        if (form === "full") this.#machines[to]!.tcp.cut(from, untilUs);
+      }
   }
 
   #damage(fault: PlannedFault, machine: Machine): void {
