@@ -49,15 +49,11 @@ export function projectOf(test) {
 }
 
 /** Whether `npm test` runs a test file. */
-export const isFast = (test) => !/\.(slow|long)\.test\.ts$/.test(test) && projectOf(test) !== "web";
+export const isFast = (test) => !test.endsWith(".slow.test.ts") && projectOf(test) !== "web";
 
-/**
- * Only the campaign runs these. They need Wine, etcd, Kubernetes, Prometheus, systemd, several versions of Node and of
- * package managers, or minutes of real time.
- */
+/** These need Wine, etcd, Kubernetes, Prometheus, systemd, network namespaces, or several versions of Node and of package managers. */
 export const needsLargeTools = (test) =>
-  test.endsWith(".long.test.ts") ||
-  /^test\/(deploy\/(?!workflows|runbook)|windows\/|e2e\/etcd\/(differential|real-etcd)\.|repository\/(installing|campaign-examples)\.)/.test(
+  /^test\/(deploy\/(?!workflows|runbook)|windows\/|programs\/like-linux\/real\.|e2e\/etcd\/(differential|real-etcd)\.|repository\/(installing|campaign-examples)\.)/.test(
     test,
   );
 

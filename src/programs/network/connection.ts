@@ -201,7 +201,7 @@ export class Connection implements TimedEnd {
   #cutOff(): void {
     this.#isCutOff = true;
     this.#early.clear();
-    if (this.conversation?.lost(this.peerSide, "closed") === true)
+    if (this.conversation?.lost(this.peerSide, "gone") === true)
       this.#other.#wire.site.remark(
         `its kernel loses the data that had not reached ${this.#wire.nameOf(this.#other.peer)}`,
       );

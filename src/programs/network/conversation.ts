@@ -1,8 +1,8 @@
 import { Buffer } from "node:buffer";
 import type { EventId, NodeId } from "../../model/index.ts";
 import { counted } from "../../model/text/numbers.ts";
-import type { Piece, StoryDetails } from "../../tools/reports/story-details.ts";
 import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
+import type { Piece, StoryFacts } from "../../tools/simulator/engine/story-facts.ts";
 import { shortened } from "../shortened.ts";
 import { dataText, frameIn } from "./data-text.ts";
 import { greeting } from "./greeting.ts";
@@ -13,7 +13,7 @@ type Side = 0 | 1;
 /** A part of a write that the story shows, while it is in flight. */
 interface Said {
   readonly text: string;
-  readonly data: StoryDetails;
+  readonly data: StoryFacts;
   /** The number of bytes in its direction, up to its start and up to its end. */
   readonly start: number;
   readonly end: number;
@@ -23,7 +23,7 @@ interface Said {
 /** An HTTP message that has begun. */
 interface Message {
   readonly reader: HttpMessage;
-  readonly facts: StoryDetails & { readonly head: string; readonly request: string };
+  readonly facts: StoryFacts & { readonly head: string; readonly request: string };
   /** The send of its first piece. */
   first?: EventId;
 }
@@ -88,7 +88,7 @@ export class Conversation {
       return this.arrived(side, this.#arrived[side]);
     }
     const what = this.#cutText(side);
-    const data: StoryDetails = { isClose: true };
+    const data: StoryFacts = { isClose: true };
     const verb = how === "closed" ? "closes" : "resets";
     if (what !== undefined) this.#engine.tell("note", this.#nodes[side], `${verb} the connection ${what}`, { data });
   }
@@ -104,7 +104,7 @@ export class Conversation {
   }
 
   /** What `side` wrote will never arrive. Returns whether the story had any of it. */
-  lost(side: Side, connection: "closed" | "reset"): boolean {
+  lost(side: Side, connection: "closed" | "reset" | "gone"): boolean {
     const lost = this.#inFlight[side].splice(0);
     for (const { send, text, data, start, end } of lost) {
       const count = this.#arrived[side] - start;
@@ -133,7 +133,7 @@ export class Conversation {
   }
 
   /** Tells the next `length` bytes of `side`. */
-  #say(side: Side, length: number, text: string, data: StoryDetails): EventId {
+  #say(side: Side, length: number, text: string, data: StoryFacts): EventId {
     const send = this.#engine.tell("send", this.#nodes[side], text, { peer: this.#nodes[1 - side]!, data });
     const start = this.#written[side];
     this.#inFlight[side].push({ start, end: start + length, send, text, data });

@@ -11,6 +11,8 @@ export interface Network {
   readonly engine: BoxEngine;
   readonly addresses: Addresses;
   readonly windowBytes: number;
+  /** By host. */
+  readonly stacks: TcpStack[];
   /** One in this many segments is split in two; 0 for none. */
   readonly splitEvery: number;
   /** By the number of the connection. Entries are undefined unless the run is traced. */
@@ -35,9 +37,6 @@ const covers = ({ address, isIpv6Only }: Binding, wanted: string): boolean =>
   address === wanted ||
   (wanted.includes(":") ? address === "::" : address === "0.0.0.0" || (address === "::" && isIpv6Only !== true));
 
-/** The stacks of each network, by host. */
-const stacksOf = new WeakMap<Network, TcpStack[]>();
-
 /** The connections and listening sockets of one host. */
 export class TcpStack {
   /** Closed connections stay, because late segments must find out what became of them. */
@@ -45,7 +44,6 @@ export class TcpStack {
   readonly #network: Network;
   readonly #node: NodeId;
   readonly #wire: Wire;
-  readonly #stacks: TcpStack[];
   /** By host: until when no segment from here gets there. */
   readonly #cutUntilUs: number[];
   #offUntilUs = 0;
@@ -54,9 +52,7 @@ export class TcpStack {
 
   constructor(network: Network, node: NodeId, random: Random, site: KernelSite) {
     const { engine, addresses, windowBytes, splitEvery } = network;
-    this.#stacks = stacksOf.get(network) ?? [];
-    this.#stacks[node] = this;
-    stacksOf.set(network, this.#stacks);
+    network.stacks[node] = this;
     this.#cutUntilUs = addresses.names.map(() => 0);
     this.#network = network;
     this.#node = node;
@@ -110,7 +106,7 @@ export class TcpStack {
     const { engine, conversations } = this.#network;
     const conversation = engine.isTracing ? new Conversation(engine, this.#node, peer) : undefined;
     const connection = this.#add(2 * (conversations.push(conversation) - 1), peer);
-    const other = this.#stacks[peer]!;
+    const other = this.#network.stacks[peer]!;
     Connection.join(connection, other.#add(connection.key + 1, this.#node));
     connection.local = from;
     connection.remote = to;
@@ -130,7 +126,7 @@ export class TcpStack {
   receive(from: NodeId, segment: Segment): void {
     const connection = this.connections.get(segment.key)!;
     // A machine answers a forgotten connection anew for each retransmission, which it can't do without power.
-    if (segment.order < 0 && !this.#stacks[from]!.hasPower) return;
+    if (segment.order < 0 && !this.#network.stacks[from]!.hasPower) return;
     connection.arrive(segment);
     this.advance(connection);
   }
@@ -182,7 +178,7 @@ export class TcpStack {
 
   losePower(untilUs: number): void {
     this.#offUntilUs = Math.max(this.#offUntilUs, untilUs);
-    for (const stack of this.#stacks) stack.cut(this.#node, untilUs);
+    for (const stack of this.#network.stacks) stack.cut(this.#node, untilUs);
     for (const connection of this.connections.values()) {
       // The kernel knows nothing yet of a connection whose first segment has not arrived.
       if (connection.state !== "connecting" || connection.side === 0) connection.forget();

@@ -1,7 +1,7 @@
 import type { EventId } from "../../model/index.ts";
 import { type CallTally, withoutIds, withTally } from "../../tools/simulator/campaign/box-summary.ts";
-import type { Caveats } from "../../tools/simulator/campaign/box-verdict.ts";
 import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
+import type { BoxCaveats } from "../../tools/simulator/engine/run-input.ts";
 import { shortened } from "../shortened.ts";
 import type { System } from "../system.ts";
 import { inputFault, needsOutput } from "./operations.ts";
@@ -24,7 +24,7 @@ export interface PendingCall {
   readonly origin: Error;
 }
 
-export type Outcomes = Required<Pick<Caveats, "succeeded" | "broken">>;
+export type Outcomes = Required<Pick<BoxCaveats, "succeeded" | "broken">>;
 
 /** What the calls need of their run. */
 export interface CallSite {

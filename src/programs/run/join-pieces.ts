@@ -1,6 +1,6 @@
 // A program may write one HTTP message in any number of pieces. The story keeps those apart that make a difference.
 import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
-import { storyDetailsOf } from "../../tools/reports/story-details.ts";
+import { storyFactsOf } from "../../tools/simulator/engine/story-facts.ts";
 
 /** Pieces that arrive together, by the delivery of the first one. */
 interface Arrival {
@@ -32,7 +32,7 @@ export const joinPieces = (events: readonly TraceEvent[]): readonly TraceEvent[]
   const joined = new Set<EventId | undefined>();
   for (const event of events) {
     const { id, kind, node, at, cause } = event;
-    const { piece } = storyDetailsOf(event);
+    const { piece } = storyFactsOf(event);
     if (kind !== "deliver") lastActs.set(node, id);
     if (kind !== "deliver" || piece === undefined) continue;
     const { first = cause!, body, isLast } = piece;

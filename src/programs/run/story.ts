@@ -1,5 +1,5 @@
 import { promptReplyPath, storyPath, type Trace, type TraceEvent } from "../../model/index.ts";
-import { storyDetailsOf } from "../../tools/reports/story-details.ts";
+import { storyFactsOf } from "../../tools/simulator/engine/story-facts.ts";
 import { joinPieces } from "./join-pieces.ts";
 import { logLineText } from "./log-line.ts";
 
@@ -7,7 +7,7 @@ const isTold = ({ kind, path }: TraceEvent): boolean => path === storyPath || ki
 
 /** Whether two events are the starts of a request and of its response, and neither is marked as unfinished. */
 const isResponseTo = (request: TraceEvent, reply: TraceEvent): boolean => {
-  const [asked, answered] = [storyDetailsOf(request), storyDetailsOf(reply)];
+  const [asked, answered] = [storyFactsOf(request), storyFactsOf(reply)];
   const isStart = ({ name = "" }: TraceEvent): boolean => name.startsWith(asked.request!);
   return answered.isResponse === true && answered.request === asked.head && isStart(request) && isStart(reply);
 };
@@ -15,7 +15,7 @@ const isResponseTo = (request: TraceEvent, reply: TraceEvent): boolean => {
 /** The kernel closes the connections of a process that ends. The row of that end says enough. */
 const withoutLastCloses = (events: readonly TraceEvent[]): readonly TraceEvent[] => {
   const ends = new Set(events.flatMap(({ kind, node, at }) => (kind === "crash" ? `${node} ${at}` : [])));
-  return events.filter((event) => storyDetailsOf(event).isClose !== true || !ends.has(`${event.node} ${event.at}`));
+  return events.filter((event) => storyFactsOf(event).isClose !== true || !ends.has(`${event.node} ${event.at}`));
 };
 
 const withLogMessage = (event: TraceEvent): TraceEvent =>
@@ -25,7 +25,7 @@ const withLogMessage = (event: TraceEvent): TraceEvent =>
 
 /** Marks each HTTP response that directly follows its request, with at most the server's own remarks between them. */
 const withPromptReplies = (events: readonly TraceEvent[]): readonly TraceEvent[] => {
-  const steps = events.filter((event) => event.kind !== "note" || storyDetailsOf(event).isClose);
+  const steps = events.filter((event) => event.kind !== "note" || storyFactsOf(event).isClose);
   const replies = new Set(
     steps.flatMap((request, at) => {
       const [send, reply] = [steps[at + 1], steps[at + 2]];

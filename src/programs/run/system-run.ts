@@ -1,10 +1,10 @@
 import { dirname } from "node:path";
 import { forgetWarnings } from "../../model/arguments/unknown-options.ts";
 import { assert, type EventId, type NodeId } from "../../model/index.ts";
-import type { StoryDetails } from "../../tools/reports/story-details.ts";
 import { Remarks, withoutIds } from "../../tools/simulator/campaign/box-summary.ts";
-import type { Caveats } from "../../tools/simulator/campaign/box-verdict.ts";
 import type { BoxEngine, BoxRun } from "../../tools/simulator/engine/black-box.ts";
+import type { BoxCaveats } from "../../tools/simulator/engine/run-input.ts";
+import type { StoryFacts } from "../../tools/simulator/engine/story-facts.ts";
 import { modules } from "../modules/module-set.ts";
 import type { Namespace } from "../modules/namespaces.ts";
 import { Addresses } from "../network/addresses.ts";
@@ -121,6 +121,7 @@ export class SystemRun implements BoxRun {
       windowBytes: setting(0, [4 << 20, 4 << 20, 256 << 10, 32 << 10]),
       splitEvery: setting(1, [0, 0, 16, 3]),
       conversations: [],
+      stacks: [],
       beforeData: (node, connection) => this.faults.beforeData(node, connection),
     };
     return {
@@ -136,7 +137,7 @@ export class SystemRun implements BoxRun {
     };
   }
 
-  get caveats(): Caveats {
+  get caveats(): BoxCaveats {
     const why = this.isOver ? this.#escape : "a run reached the limit on events before its end: shorten the test";
     const outcomes = this.#crashLoops.addTo(this.#calls.outcomes, this.#machines, this.faults.hasStruck);
     if (this.faults.hasStruck) this.#remarks.refute(headings.noFault);
@@ -292,7 +293,7 @@ export class SystemRun implements BoxRun {
     if (this.isOver || (node === testNode && this.#hasTestEnded)) return;
     this.isOver = true;
     this.#idle = "a run ends at its first violation";
-    const details: StoryDetails = { stack };
+    const details: StoryFacts = { stack };
     const event = this.#engine.record("note", node, clause, details);
     this.#engine.observe(event, testNode, "violated", [property, clause, ...marked]);
   }

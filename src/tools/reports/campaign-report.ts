@@ -98,6 +98,7 @@ const runsReport = (
   hash: hashText(result.hash),
   struck: [...result.struck],
   occurrences: result.occurrences,
+  summary: result.summary,
   neverFaulty: neverFaultyIn(prepared, result),
   windowMs: exhaustive || blackBoxesOf(prepared.setup) ? undefined : result.windowMs,
 });

@@ -1,11 +1,11 @@
 // Draws the story of ordinary programs: calls, requests, faults and restarts, with the programs' output beside them.
 import { type EventId, promptReplyPath, type Trace, type TraceEvent } from "../../model/index.ts";
 import { counted } from "../../model/text/numbers.ts";
+import { storyFactsOf } from "../simulator/engine/story-facts.ts";
 import { traceKinds } from "../trace/index.ts";
 import { type DiagramOptions, drawAnnotated } from "../trace/text/diagram.ts";
 import { oneLine } from "../trace/view/event-text.ts";
 import { repetitionsIn, rowsThatFit, tallyOf } from "../trace/view/fold-rows.ts";
-import { storyDetailsOf } from "./story-details.ts";
 
 /** An event with a row, and what its host says before the next row of the story. */
 interface Row {
@@ -18,16 +18,16 @@ const remarkLengthMax = 160;
 
 /** A request and its prompt reply as one event: `POST /charge {"order":7} → 200 "ok"`. */
 const withReply = (request: TraceEvent, reply: TraceEvent): TraceEvent => {
-  const { request: line = "", head } = storyDetailsOf(reply);
+  const { request: line = "", head } = storyFactsOf(reply);
   return {
     ...request,
     name: request.name + reply.name!.slice(line.length),
-    data: { ...storyDetailsOf(request), head },
+    data: { ...storyFactsOf(request), head },
   };
 };
 
 const isRemark = (event: TraceEvent): boolean =>
-  event.kind === "answer" || (event.kind === "note" && storyDetailsOf(event).isClose !== true);
+  event.kind === "answer" || (event.kind === "note" && storyFactsOf(event).isClose !== true);
 
 const rowsOf = (events: readonly TraceEvent[], marked: ReadonlySet<EventId>): readonly Row[] => {
   const rows: Row[] = [];
@@ -52,11 +52,11 @@ const rowsOf = (events: readonly TraceEvent[], marked: ReadonlySet<EventId>): re
 };
 
 const isFault = (event: TraceEvent): boolean =>
-  ["crash", "recover", "fault", "pause"].includes(event.kind) || storyDetailsOf(event).isReset === true;
+  ["crash", "recover", "fault", "pause"].includes(event.kind) || storyFactsOf(event).isReset === true;
 
 const sortOf = (event: TraceEvent): string => {
   const { name = "" } = event;
-  const { head, request = "" } = storyDetailsOf(event);
+  const { head, request = "" } = storyFactsOf(event);
   // What precedes the request says which piece it is, or that the message is unfinished.
   return head === undefined ? name : name.slice(0, name.indexOf(request)) + head;
 };
@@ -75,7 +75,7 @@ const crashLoopsOf = (rows: readonly Row[]): readonly Row[] => {
   const [starts, breaks] = [new Map<number | undefined, Row>(), new Map<number | undefined, EventId>()];
   const rounds = rows.flatMap((row) => {
     const { id, kind, node } = row.event;
-    const { exitCode = 0 } = storyDetailsOf(row.event);
+    const { exitCode = 0 } = storyFactsOf(row.event);
     if (kind === "recover") starts.set(node, row);
     if (kind === "crash" && exitCode === 0) breaks.set(node, id);
     if (exitCode === 0) return [];
@@ -91,10 +91,9 @@ const foldsOf = (rows: readonly Row[], marked: ReadonlySet<EventId>, rowsMax: nu
   const fold = (row: Row, why: string): unknown => folds.has(row) || marked.has(row.event.id) || folds.set(row, why);
   const firstCall = rows.findIndex(({ event }) => event.kind === "call");
   for (const row of rows.slice(0, Math.max(0, firstCall))) fold(row, "before the first call");
-  for (const row of rows)
-    if (storyDetailsOf(row.event).isBinary && row.remarks.length === 0) fold(row, "of binary data");
+  for (const row of rows) if (storyFactsOf(row.event).isBinary && row.remarks.length === 0) fold(row, "of binary data");
   for (const row of routineOf(rows, rows[firstCall]?.event.node))
-    fold(row, `of ${oneLine(storyDetailsOf(row.event).request ?? row.event.name!)}`);
+    fold(row, `of ${oneLine(storyFactsOf(row.event).request ?? row.event.name!)}`);
   for (const row of crashLoopsOf(rows)) fold(row, "of further failed starts");
   // Up to half of the room is for the latest faults, and the rest for the latest of the other rows.
   const left = rows.filter((row) => !folds.has(row));
@@ -126,7 +125,7 @@ const remarksOf = ({ remarks }: Row) => {
 };
 
 const stackText = (events: readonly TraceEvent[]): string => {
-  const frames = events.flatMap((event) => storyDetailsOf(event).stack ?? []);
+  const frames = events.flatMap((event) => storyFactsOf(event).stack ?? []);
   return frames.length === 0 ? "" : `${frames.map((frame) => `    at ${oneLine(frame)}\n`).join("")}\n`;
 };
 

@@ -1,6 +1,7 @@
 import type { SystemModel } from "../../model/index.ts";
 import type { Outcome, Parameters, Strength, Verdict } from "../checkers/index.ts";
 import type { Cut, Growth, ReachResult } from "../explorer/index.ts";
+import type { BoxSummary } from "../simulator/campaign/box-summary.ts";
 import type { Occurrences } from "../simulator/occurrences/occurrences.ts";
 import type { AdversaryReport } from "./adversary-search.ts";
 import type { DrawnViolation } from "./draw-violation.ts";
@@ -28,6 +29,8 @@ export interface RunReport {
   readonly violations: readonly DrawnViolation[];
   /** How often each fault was injected. */
   readonly struck: readonly (readonly [string, number])[];
+  /** What happened in the runs of programs. */
+  readonly summary?: BoxSummary | undefined;
   /** What the runs of a protocol did and never did. */
   readonly occurrences?: Occurrences | undefined;
   /** The processes that the scenario spares from crashes, pauses and lies. */

@@ -1,5 +1,5 @@
 import type { TraceEvent } from "../../../model/index.ts";
-import { storyFactsOf } from "../../simulator/engine/black-box.ts";
+import { storyFactsOf } from "../../simulator/engine/story-facts.ts";
 import { isForgery, type TraceView } from "../../trace/index.ts";
 import { isTreason } from "../../trace/view/lies.ts";
 

@@ -1,7 +1,6 @@
 import { hashWord } from "../../../model/index.ts";
 import type { Verdict } from "../../checkers/index.ts";
 import { joinSummaries } from "../../simulator/campaign/box-summary.ts";
-import { summaryOf } from "../../simulator/campaign/box-verdict.ts";
 import { runsToCover } from "../../simulator/campaign/fault-coverage.ts";
 import { sumOf } from "../../simulator/occurrences/occurrences.ts";
 import { afterThrowing } from "../after-throwing.ts";
@@ -49,8 +48,6 @@ export const mergeRuns = (reports: readonly RunReport[]): RunReport => {
       runs,
     ),
   );
-  const summaries = reports.flatMap((report) => summaryOf(report.verdicts) ?? []);
-  const summary = summaries.length > 0 && { summary: joinSummaries(summaries) };
   const drawn = reports.flatMap(({ violations }) => violations);
   const struck = new Map<string, number>();
   for (const [fault, count] of reports.flatMap((report) => report.struck))
@@ -59,7 +56,7 @@ export const mergeRuns = (reports: readonly RunReport[]): RunReport => {
     ...reports[0]!,
     runs,
     hash: hashText(reports.reduce((whole, { hash }) => hashWord(whole, Number.parseInt(hash, 16)), 0)),
-    verdicts: afterThrowing(verdicts).map((verdict) => ({ ...verdict, ...summary })),
+    verdicts: afterThrowing(verdicts),
     violations: verdicts.flatMap(
       ({ property, replay }) => drawn.find((one) => one.property === property && one.replay === replay) ?? [],
     ),
@@ -67,6 +64,7 @@ export const mergeRuns = (reports: readonly RunReport[]): RunReport => {
     ...(reports.some(({ wereShrinkStepsSpent }) => wereShrinkStepsSpent) && { wereShrinkStepsSpent: true }),
     struck: [...struck],
     occurrences: reports[0]!.occurrences && sumOf(reports.map(({ occurrences }) => occurrences)),
+    summary: reports[0]!.summary && joinSummaries(reports.map(({ summary }) => summary)),
     windowMs: mergeWindows(reports.flatMap(({ windowMs }) => windowMs ?? [])),
     seconds: sum(reports.map(({ seconds }) => seconds)),
     story: undefined,

@@ -1,7 +1,6 @@
 import { describe } from "../../../model/index.ts";
 import { counted, grouped } from "../../../model/text/numbers.ts";
 import type { Verdict } from "../../checkers/index.ts";
-import { summaryOf } from "../../simulator/campaign/box-verdict.ts";
 import { sentenceOf } from "../../trace/index.ts";
 import { type DrawnViolation, isOfUpgrade } from "../draw-violation.ts";
 import { missesBug, outcomeOf } from "../outcome.ts";
@@ -154,8 +153,8 @@ export const wasShrunk = ({ wasShrinkingCut, wereShrinkStepsSpent, isReplay, pro
  * leaves room for what happened in the runs.
  */
 const verdictsText = (report: RunReport, terminal: Terminal): string => {
-  const { verdicts, isOfPrograms } = report;
-  if (isOfPrograms !== true) 
+  const { verdicts, isOfPrograms, summary } = report;
+  if (isOfPrograms !== true)
     return verdictLines(verdictsShown(report), terminal, wasShrunk(report), occurrenceLines(report, true));
   const brief = verdicts.map(({ clause, ...verdict }, at): Verdict => {
     const repeatsCases = [verdicts[at - 1], verdict].every(
@@ -168,7 +167,6 @@ const verdictsText = (report: RunReport, terminal: Terminal): string => {
       ...(clause !== undefined && !isExplainedLater && { clause }),
     };
   });
-  const summary = summaryOf(verdicts);
   return verdictLines(
     brief,
     terminal,
@@ -220,11 +218,6 @@ const violatingRunOf = (
   ...(violation?.drawn === undefined ? {} : { drawn: Object.fromEntries(violation.drawn) }),
 });
 
-const summaryJson = (verdicts: readonly Verdict[]): object | undefined => {
-  const summary = summaryOf(verdicts);
-  return summary && { calls: summary.calls, remarks: remarkTexts(summary) };
-};
-
 /** The report as JSON. */
 export const reportJson = ({
   scenario,
@@ -243,6 +236,7 @@ export const reportJson = ({
   wereShrinkStepsSpent,
   processes,
   occurrences,
+  summary,
 }: RunReport): object => ({
   scenario,
   model,
@@ -260,7 +254,7 @@ export const reportJson = ({
   ...(adversary === undefined
     ? {}
     : { adversary: { text: adversary.text, replay: adversary.replay, hash: adversary.hash } }),
-  ...summaryJson(verdicts),
+  ...(summary === undefined ? {} : { calls: summary.calls, remarks: remarkTexts(summary) }),
   verdicts: verdicts.map(({ property, kind, verdict, strength, exercised, clause, notTried, adversaryIn, replay }) => ({
     property,
     kind,

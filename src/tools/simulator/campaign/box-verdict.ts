@@ -2,21 +2,10 @@
 import type { Verdict } from "../../checkers/index.ts";
 import type { BlackBoxes } from "../engine/black-box.ts";
 import type { BoxCaveats, InternalRunResult, RunResult } from "../engine/run-input.ts";
-import { type BoxSummary, joinSummaries } from "./box-summary.ts";
-
-export interface Caveats extends BoxCaveats {
-  /** By name, the calls and hosts that have failed without a fault: what to say if they work in no run. */
-  readonly broken?: { readonly [name: string]: string };
-  readonly summary?: BoxSummary;
-}
-
-/** Each verdict on black boxes has the summary of its runs. */
-export interface BoxVerdict extends Verdict {
-  readonly summary?: BoxSummary;
-}
+import { joinSummaries } from "./box-summary.ts";
 
 /** The caveats of several runs. The earliest reasons are kept, so it doesn't matter how the runs are grouped. */
-const joinCaveats = (one: Caveats | undefined, other: Caveats): Caveats => ({
+const joinCaveats = (one: BoxCaveats | undefined, other: BoxCaveats): BoxCaveats => ({
   escape: one?.escape ?? other.escape,
   idle: one?.idle ?? other.idle,
   succeeded: { ...one?.succeeded, ...other.succeeded },
@@ -45,9 +34,9 @@ export const admitRun: BlackBoxes["admit"] = (totals, result, again, seed) => {
   return admitted;
 };
 
-/** A violation stands. */
-const weakened = (verdict: Verdict, caveats: Caveats): Verdict => {
-  if (verdict.verdict === "violated") return verdict;
+/** Weakens a verdict by what the runs have left out. A violation stands. */
+export const withBoxCaveats = (verdict: Verdict, caveats: BoxCaveats | undefined): Verdict => {
+  if (caveats === undefined || verdict.verdict === "violated") return verdict;
   const { broken = {}, succeeded = {} } = caveats;
   const [name] = Object.keys(broken)
     .filter((one) => succeeded[one] !== true)
@@ -60,11 +49,3 @@ const weakened = (verdict: Verdict, caveats: Caveats): Verdict => {
   const notTried = [verdict.notTried ?? [], caveats.notTried].flat().join("; ");
   return verdict.verdict === "holds" && notTried !== "" ? { ...verdict, notTried } : verdict;
 };
-
-/** Weakens a verdict by what the runs have left out, and adds what happened in them. */
-export const withBoxCaveats = (verdict: Verdict, caveats: Caveats | undefined): BoxVerdict =>
-  caveats === undefined ? verdict : { ...weakened(verdict, caveats), summary: joinSummaries([caveats.summary]) };
-
-/** What happened in the runs of these verdicts, if they are of black boxes. */
-export const summaryOf = (verdicts: readonly BoxVerdict[]): BoxSummary | undefined =>
-  verdicts.find(({ summary }) => summary !== undefined)?.summary;

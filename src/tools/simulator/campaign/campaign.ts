@@ -9,6 +9,7 @@ import { expectedIn } from "../occurrences/expected.ts";
 import type { Occurrences } from "../occurrences/occurrences.ts";
 import { unlessUnchanged } from "../occurrences/state-changes.ts";
 import type { Prepared } from "../scenario/prepare.ts";
+import type { BoxSummary } from "./box-summary.ts";
 import { type CampaignOptions, knownOptions } from "./campaign-options.ts";
 import { CampaignTotals } from "./campaign-totals.ts";
 import { implicitProperties, verdictOn } from "./campaign-verdict.ts";
@@ -46,10 +47,12 @@ export interface CampaignResult {
   readonly deliveries: number;
 }
 
-/** A result with the field that is not public. It is optional, so every `CampaignResult` is one. */
+/** A result with the fields that are not public. They are optional, so every `CampaignResult` is one. */
 export interface InternalCampaignResult extends CampaignResult {
   /** Absent for black boxes. */
   readonly occurrences?: Occurrences;
+  /** Only for black boxes. */
+  readonly summary?: BoxSummary | undefined;
 }
 
 const runsDefault = 1_000;
@@ -187,6 +190,6 @@ const resultOf = (
     windowMs: totals.windowMs,
     events: totals.events,
     deliveries: totals.deliveries,
-    ...(blackBoxesOf(prepared.setup) === undefined && { occurrences }),
+    ...(blackBoxesOf(prepared.setup) ? { summary: totals.caveats?.summary } : { occurrences }),
   };
 };

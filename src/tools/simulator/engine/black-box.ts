@@ -3,39 +3,14 @@
  * gives it time, a network and choices, and records what it does. It can't rebuild, inspect or explore it.
  */
 
-import {
-  type Choices,
-  type ClockKind,
-  type Decision,
-  type EventId,
-  type NodeId,
-  storyPath,
-  type Trace,
-  type TraceEvent,
-  type TraceKind,
-} from "../../../model/index.ts";
+import type { Choices, ClockKind, Decision, EventId, NodeId, Trace, TraceKind } from "../../../model/index.ts";
 import type { Verdict } from "../../checkers/index.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Setup } from "../scenario/scenario.ts";
 import type { OutputRouter } from "./output-router.ts";
 import type { BoxCaveats, InternalRunResult, RunResult } from "./run-input.ts";
+import type { StoryFacts } from "./story-facts.ts";
 import type { World } from "./world.ts";
-
-/** The `data` of an event of a story: what its text says, for the code that chooses the rows. */
-export interface StoryFacts {
-  /** For an HTTP message: the method and path of the request. */
-  readonly request?: string;
-  readonly isResponse?: boolean;
-  /** Whether a message is binary data, which tells a reader nothing. */
-  readonly isBinary?: boolean;
-  /** Whether a message was lost because its connection was reset. */
-  readonly isReset?: boolean;
-  /** For a process that has ended by itself. */
-  readonly exitCode?: number;
-}
-
-export const storyFactsOf = ({ path, data }: TraceEvent): StoryFacts =>
-  (path === storyPath && (data as StoryFacts | undefined)) || {};
 
 /** What the simulator offers to the black boxes of one run. */
 export interface BoxEngine {

@@ -12,6 +12,7 @@ import {
   traceVersion,
 } from "../../../model/index.ts";
 import type { Parameters } from "../../checkers/index.ts";
+import type { BoxSummary } from "../campaign/box-summary.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Timescale } from "../harsh/timescale.ts";
 import type { Occurrences } from "../occurrences/occurrences.ts";
@@ -125,8 +126,9 @@ export interface BoxCaveats {
   readonly idle?: string | undefined;
   /** The names of the calls and hosts that have worked. */
   readonly succeeded?: { readonly [name: string]: true };
-  /** By name, those that have failed without a fault: what to say if they work in no run, and if they work in some. */
-  readonly failed?: { readonly [name: string]: { readonly always: string; readonly sometimes: string } };
+  /** By name, those that have failed without a fault: what to say if they work in no run. */
+  readonly broken?: { readonly [name: string]: string };
+  readonly summary?: BoxSummary;
   /** What the run has left out. */
   readonly notTried: readonly string[];
 }

@@ -209,6 +209,7 @@ export const searchReplay = (
     verdicts: verdictsOf(prepared, result, text).map((verdict) => withBoxCaveats(verdict, result.caveats)),
     violations: drawn(prepared, result, task, clock),
     isReplay: true,
+    summary: result.caveats?.summary,
     isOfPrograms: blackBoxesOf(prepared.setup) && true,
     struck: [...result.struck],
     seconds: clock.seconds,

@@ -1,0 +1,33 @@
+import { type EventId, storyPath, type TraceEvent } from "../../../model/index.ts";
+
+/** The part of an HTTP message that one write has. */
+export interface Piece {
+  /** The send of the message's first piece, unless this is that piece. */
+  readonly first?: EventId;
+  readonly isLast: boolean;
+  /** The start of its part of the body; empty if it has none. */
+  readonly body: string;
+}
+
+/** The `data` of an event of a story: what its text says, for the code that chooses the rows. */
+export interface StoryFacts {
+  /** For an HTTP message: the method and path of the request. */
+  readonly request?: string;
+  readonly isResponse?: boolean;
+  /** For an HTTP message: its text without the body, as in `GET /items → 200`. */
+  readonly head?: string;
+  readonly piece?: Piece;
+  /** Whether a message is binary data, which tells a reader nothing. */
+  readonly isBinary?: boolean;
+  /** Whether a message was lost because its connection was reset. */
+  readonly isReset?: boolean;
+  /** Whether a program ends a connection on which something is unfinished. */
+  readonly isClose?: boolean;
+  /** For a process that has ended by itself. */
+  readonly exitCode?: number;
+  /** For a violation by an exception: the first frames of its stack. They are not part of the run's hash. */
+  readonly stack?: readonly string[];
+}
+
+export const storyFactsOf = ({ path, data }: TraceEvent): StoryFacts =>
+  (path?.startsWith(storyPath) === true && (data as StoryFacts | undefined)) || {};
