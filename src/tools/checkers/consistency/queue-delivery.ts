@@ -31,11 +31,6 @@ export interface Delivery {
 /** Stands for the enqueue of an initial element. */
 const initially = -1;
 
-/**
- * A counterexample from the search lists the operation that fits no order, and at most this many operations before it.
- */
-const shownMax = 20;
-
 /** The operations on one element, in invocation order. */
 interface Fate {
   readonly enqueues: number[];
@@ -79,6 +74,13 @@ const unmatched = (stays: readonly Stay[], ends: readonly number[], invoked: Int
     for (const taken of [...passed, free]) skips.set(taken, free + 1);
     return false;
   });
+};
+
+/** `last`, and earlier stays that leave no gap between the rank `from` and it. `stays` are sorted by their start. */
+const chainOf = (stays: readonly Stay[], from: number, last: Stay): readonly Stay[] => {
+  const chain = [last];
+  while (chain.at(-1)!.from >= from) chain.push(stays.find(({ to }) => to > chain.at(-1)!.from)!);
+  return chain;
 };
 
 class Deliveries {
@@ -167,7 +169,8 @@ class Deliveries {
 
   /** Finds a call that found the queue empty, although it held an element at every moment of the call. */
   falselyEmpty(all: readonly Stay[], probes: readonly Probe[]): Culprit | undefined {
-    const stays = this.#shortened(all.filter(({ from, to }) => from < to).sort(byStart));
+    const whole = all.filter(({ from, to }) => from < to).sort(byStart);
+    const stays = this.#shortened(whole);
     // From the start of the probe until this rank, the queue always holds some element, because the stays leave no gap.
     let heldUntil = 0;
     let next = 0;
@@ -177,9 +180,28 @@ class Deliveries {
       if (heldUntil < to) continue;
       const held = stays.findLast((stay) => stay.from < to && stay.to > to)!;
       const what = `finds the queue empty, but ${describe(held.element)} was enqueued and not delivered`;
-      return this.#culprit(operation, what, [held.enqueue, operation]);
+      const taken = stays.filter((stay, at) => stay !== whole[at] && stay.to < to);
+      return this.#culprit(operation, what, this.#evidence(operation, [...chainOf(stays, from, held), ...taken]));
     }
     return undefined;
+  }
+
+  /** A call that found the queue empty, and the calls that decide whether the queue still held these elements. */
+  #evidence(probe: number, stays: readonly Stay[]): readonly number[] {
+    const { operations, invoked, returned } = this.#order;
+    const isEarly = (at: number): boolean => invoked[at]! < returned[probe]!;
+    const takers = this.#takers.filter(isEarly);
+    const fates = stays.map(({ element }) => this.#fateOf(element));
+    // A drain can't find the queue empty before its last element is enqueued.
+    const drained = operations[probe]!.output!.map((element) => this.#fateOf(element).enqueues[0]!);
+    return [
+      probe,
+      drained.reduce((a, b) => Math.max(a, b), initially),
+      ...takers,
+      ...fates.flatMap(({ enqueues }) => enqueues.filter(isEarly)),
+      // A later delivery shows that no call without an answer has taken the element.
+      ...fates.flatMap(({ deliveries }) => deliveries.filter((at) => takers.length > 0 || isEarly(at))),
+    ];
   }
 
   /** Decides a history with repeated elements, for which counting has found no violation. */
@@ -190,11 +212,7 @@ class Deliveries {
     if (reason !== undefined) return { reason: `${reason}: enqueue each element once, which is fast to check` };
     if (misfit === undefined) return {};
     const { invoked, returned } = this.#order;
-    const involved = [
-      ...repeats.flatMap(({ enqueues, deliveries }) => [...enqueues, ...deliveries]),
-      ...probes.map(({ operation }) => operation),
-    ].filter((at) => invoked[at]! < returned[misfit]!);
-    const shown = involved.sort((a, b) => a - b).slice(-shownMax);
+    const shown = [...invoked.keys()].filter((at) => this.#takers.length > 0 || invoked[at]! < returned[misfit]!);
     const what =
       "fits no order in which each element is delivered once, and the queue is empty only when it holds none";
     return { culprit: this.#culprit(misfit, what, [...shown, misfit]) };

@@ -45,10 +45,15 @@ class SessionCheck {
     return this.from.accesses[number]!;
   }
 
-  /** Records a violation, unless one was found already. */
+  /** Records a violation, unless one was found already. Each read is shown with the write that it observed. */
   violated(numbers: readonly number[], describe: (names: readonly string[]) => string): void {
-    const operations = numbers.map((number) => this.access(number).operation);
-    this.culprit ??= { operations, sentence: describe(operations.map(describeAccess)) };
+    if (this.culprit !== undefined) return;
+    const operationOf = (number: number) => this.access(number).operation;
+    const sources = numbers.map((number) => this.access(number).source).filter((source) => source >= 0);
+    this.culprit = {
+      operations: [...new Set([...numbers, ...sources])].map(operationOf).sort((a, b) => a.invokedAt - b.invokedAt),
+      sentence: describe(numbers.map(operationOf).map(describeAccess)),
+    };
   }
 
   verdict(premise: string): SessionVerdict {
@@ -96,7 +101,8 @@ export const checkMonotonicReads = (history: ReadWriteHistory, knowledge: Sessio
   const check = new SessionCheck(history, knowledge);
   for (const session of check.from.sessions) {
     const newest = new Map<number, number>();
-    const replaced = new Set<string>();
+    /** For each version that the session has left behind, a read that returned it. */
+    const replaced = new Map<string, number>();
     for (const number of session) {
       const { isRead, key, source } = check.access(number);
       if (!isRead) continue;
@@ -108,13 +114,14 @@ export const checkMonotonicReads = (history: ReadWriteHistory, knowledge: Sessio
       check.exercised++;
       const lastSource = check.access(last).source;
       if (source === lastSource) continue;
-      if (check.versions.isOlder(source, lastSource) || replaced.has(`${key} ${source}`)) {
+      const first = replaced.get(`${key} ${source}`);
+      if (check.versions.isOlder(source, lastSource) || first !== undefined) {
         check.violated(
-          [last, number],
+          [last, number, first ?? last],
           ([before, after]) => `${after} comes after ${before} but returns an older version`,
         );
       } else {
-        replaced.add(`${key} ${lastSource}`);
+        replaced.set(`${key} ${lastSource}`, last);
         newest.set(key, number);
       }
     }

@@ -37,6 +37,11 @@ export interface Culprit<State, Input, Output> {
    * effect earlier, later or never.
    */
   readonly before: readonly State[];
+  /**
+   * If the counterexample starts in the middle of the history: a legal order of the earlier operations, which leads from
+   * the initial state to one in `before`.
+   */
+  readonly earlier?: readonly Operation<Input, Output>[];
   /** The time at which the counterexample starts, in milliseconds. */
   readonly beginsAt: number;
   /** The operation that cannot be linearized. */
@@ -162,8 +167,9 @@ class CulpritShrinker<State, Input, Output> {
       (candidate) => this.#best(candidate),
       (member) => returned[member]! <= this.#endRank,
     );
-    if (shown !== undefined) return this.#report(shown.core, minimal, shown.best, suffix);
-    return this.#reportUnshrunk(whole);
+    if (shown === undefined) return this.#reportUnshrunk(whole);
+    const culprit = this.#report(shown.core, minimal, shown.best, suffix);
+    return suffix === whole ? culprit : { ...culprit, earlier: this.#earlier(suffix) };
   }
 
   /**
@@ -308,6 +314,13 @@ class CulpritShrinker<State, Input, Output> {
       required: required.filter((member) => invoked[member]! >= rank),
       optional: [...pending, ...optional],
     };
+  }
+
+  /** The beginning of the longest legal order, up to the first operation that was invoked after the cut. */
+  #earlier(suffix: Core): readonly Operation<Input, Output>[] {
+    const { longest, order } = this.#violation;
+    const end = longest.order.findIndex((member) => member >= suffix.required[0]!);
+    return longest.order.slice(0, end < 0 ? undefined : end).map((member) => order.operations[member]!);
   }
 
   #isReadOnly(member: number): boolean {

@@ -12,11 +12,14 @@ import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import type { History, Operation } from "../history.ts";
 import type { ExactCounterInput, SetInput, SetOutput } from "../specifications/collection-operations.ts";
+import type { Specification } from "../specifications/specification.ts";
 import { recordOf, type SourcedOperation } from "./object-history.ts";
 import { isQueryCall } from "./observations.ts";
 import type { OperationReporter } from "./operation-reporter.ts";
 import { isAnswered } from "./other-readings.ts";
 import { type RecordedVerdict, undecided } from "./recorded-verdict.ts";
+import { startOf } from "./start-state.ts";
+import { excerptOf } from "./sum-evidence.ts";
 
 type Element = string | number;
 type IsSettled = (read: Operation<unknown, unknown>) => boolean;
@@ -165,7 +168,7 @@ const silentNote = ({ operations }: RecordedHistory, { last }: Finals): readonly
 };
 
 interface IntervalCheck {
-  readonly initial: unknown;
+  readonly specification: Specification<unknown, unknown, unknown>;
   readonly isFinalOnly: boolean;
   readonly reporter: OperationReporter;
   readonly expired: (() => boolean) | undefined;
@@ -192,12 +195,22 @@ const outcomeOf = (
 export const checkIntervals = (
   history: RecordedHistory,
   operations: readonly SourcedOperation[],
-  { initial, isFinalOnly, reporter, expired }: IntervalCheck,
+  { specification, isFinalOnly, reporter, expired }: IntervalCheck,
 ): RecordedVerdict => {
+  const initial = specification.init();
   const finals = isFinalOnly ? finalsOf(history) : undefined;
   const isFinal: IsSettled | undefined = finals && ((read) => finals.all.has(recordOf(read)));
   const { culprit, reason } = outcomeOf(operations, initial, isFinal, new Deadline(expired));
-  if (culprit !== undefined) return reporter.violated(culprit);
+  if (culprit !== undefined && typeof initial === "object") return reporter.violated(culprit);
+  if (culprit !== undefined) {
+    const blamed = culprit.operations as readonly SourcedOperation[];
+    // A read that is not final may miss acknowledged additions.
+    const isSettled = blamed.every((one) => one.output === undefined || (isFinal?.(one) ?? true));
+    const excerpt = excerptOf(operations, blamed, specification, isSettled);
+    // The sums that additions return are checked one by one, and need not fit one order.
+    const start = startOf({ ...specification, step: (sum, input) => specification.step(sum, input, undefined) }, excerpt, (one) => reporter.report(one));
+    return { verdict: "violated", culprit: { sentence: culprit.sentence, operations: reporter.all(excerpt.operations), ...start } };
+  }
   if (reason !== undefined) return undecided(reason);
   if (finals?.last.length === 0) return undecided("never exercised: no read was called after the last change");
   const why = finals && whyNotConverged(finals, operations, history);

@@ -23,6 +23,7 @@ import {
 } from "./recorded-verdict.ts";
 import { searchTransactions } from "./search-transactions.ts";
 import { supportedVerdict } from "./supported-verdict.ts";
+import { transactionsWithEvidence } from "./transaction-evidence.ts";
 import { describeTransaction, type TransactionWorkload, transactionHistory } from "./transaction-history.ts";
 import { tryLastAppends } from "./unread-appends.ts";
 
@@ -83,6 +84,10 @@ const reportTransaction = (history: RecordedHistory, at: number, what: string): 
   name: `T${at}`,
 });
 
+/** The index of a reported transaction. */
+const numberOf = ({ name = "" }: ToldOperation): number => Number(name.slice(1));
+
+/** Checks one database, and adds to an anomaly the transactions that imply it. */
 const checkDatabase = (
   history: RecordedHistory,
   workload: TransactionWorkload,
@@ -91,6 +96,30 @@ const checkDatabase = (
   transactions: ReturnType<typeof transactionHistory>,
 ): RecordedVerdict => {
   const report = (at: number): ToldOperation => reportTransaction(history, at, describeTransaction(transactions[at]!));
+  const verdict = decide(transactions, workload, consistency, check, report);
+  const { culprit } = verdict;
+  if (culprit?.anomaly === undefined) return verdict;
+  const recordedIn = ({ operations }: ToldCulprit, { length }: typeof transactions): readonly number[] =>
+    operations.map(numberOf).filter((at) => at < length);
+  const blamedIn = (part: typeof transactions): readonly number[] | undefined => {
+    const found = decide(part, workload, consistency, check, report).culprit;
+    return found !== undefined && found.anomaly === culprit.anomaly ? recordedIn(found, part) : undefined;
+  };
+  const blamed = recordedIn(culprit, transactions);
+  const shown = transactionsWithEvidence(transactions, blamed, blamedIn, check.expired) ?? blamed;
+  const operations = [...shown.map(report), ...culprit.operations.slice(blamed.length)];
+  const placeOf = (at: number): number => operations.findIndex(({ name }) => name === culprit.operations[at]!.name);
+  const steps = culprit.steps?.map((step) => ({ ...step, from: placeOf(step.from), to: placeOf(step.to) }));
+  return { ...verdict, culprit: { ...culprit, operations, ...(steps && { steps }) } };
+};
+
+const decide = (
+  transactions: ReturnType<typeof transactionHistory>,
+  workload: TransactionWorkload,
+  consistency: ConsistencyModel,
+  check: RecordedTransactionsCheck,
+  report: (at: number) => ToldOperation,
+): RecordedVerdict => {
   const verdict = checkByDependencies(transactions, workload, consistency, check, report);
   if (verdict.verdict !== "unknown" || check.expired?.() === true) return verdict;
   if (workload === "list-append") {

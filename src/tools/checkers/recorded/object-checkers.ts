@@ -1,4 +1,3 @@
-import { describe } from "../../../model/plain/plain.ts";
 import { counted } from "../../../model/text/numbers.ts";
 import { checkCausalConsistency } from "../consistency/causal-consistency.ts";
 import { checkPramConsistency } from "../consistency/pram-consistency.ts";
@@ -25,6 +24,8 @@ import type { SourcedOperation } from "./object-history.ts";
 import type { OperationReporter } from "./operation-reporter.ts";
 import { plainCauseOf } from "./plain-causes.ts";
 import type { RecordedVerdict } from "./recorded-verdict.ts";
+import { startOf } from "./start-state.ts";
+import { sumEvidence } from "./sum-evidence.ts";
 
 /** The consistency models that a non-transactional history can be checked against. */
 export type ObjectConsistency =
@@ -87,7 +88,8 @@ const linearizable: Checker = (operations, specification, reporter, limits, { mo
   if (result.verdict === "unknown") {
     return { verdict: "unknown", reason: `${result.reason}${weakerCheck(specification)}` };
   }
-  const { key, sentence, minimal, before, misfit, best, operations: involved } = result.culprit;
+  const culprit = { ...result.culprit, ...sumEvidence(operations, result.culprit, model, specification, limits) };
+  const { key, sentence, minimal, misfit, best, operations: involved } = culprit;
   return {
     verdict: "violated",
     culprit: {
@@ -95,7 +97,7 @@ const linearizable: Checker = (operations, specification, reporter, limits, { mo
       ...(key === undefined ? {} : { key }),
       operations: reporter.all(involved),
       minimal,
-      before: before.map((state) => describe(state)),
+      ...startOf(specification, culprit, (operation) => reporter.report(operation)),
       misfit: involved.indexOf(misfit),
       best: reporter.states(involved, best.before, best.order),
     },
@@ -158,7 +160,7 @@ const session =
 const interval =
   (isFinalOnly: boolean): Checker =>
   (operations, specification, reporter, { expired }, { history }) =>
-    checkIntervals(history, operations, { initial: specification.init(), isFinalOnly, reporter, expired });
+    checkIntervals(history, operations, { specification, isFinalOnly, reporter, expired });
 
 const log: Checker = (all, _specification, reporter, { expired }, { history }) => {
   const { violation, reason, finding, notes = [] } = checkLog(history, expired);

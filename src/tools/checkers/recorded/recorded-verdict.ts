@@ -1,3 +1,4 @@
+import { counted } from "../../../model/text/numbers.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import type { Outcome } from "../properties/verdict.ts";
@@ -43,7 +44,10 @@ export interface ToldDependency {
   readonly sentence: string;
 }
 
-/** The counterexample of a violated history, as it appears in a report. */
+/**
+ * The counterexample of a violated history, as it appears in a report. Its operations are a violation by themselves,
+ * and stay one if other operations of the history are added.
+ */
 export interface ToldCulprit {
   readonly sentence: string;
   readonly key?: string | number;
@@ -53,6 +57,14 @@ export interface ToldCulprit {
   readonly minimal?: boolean;
   /** The possible states at the start of the counterexample. */
   readonly before?: readonly string[];
+  /**
+   * Set if `before` is the result of earlier operations: their number, and the last of them in a legal order, with the
+   * state after each.
+   */
+  readonly origin?: {
+    readonly count: number;
+    readonly last: readonly { readonly operation: ToldOperation; readonly state: string }[];
+  };
   /** The index in `operations` of the operation that cannot be linearized. */
   readonly misfit?: number;
   /** The longest legal order, as indices into `operations`, with the state after each. */
@@ -103,6 +115,18 @@ export const clientOf = ({ client, process }: Pick<ToldOperation, "client" | "pr
 /** The location of an invocation: `line`, or `file:line` if there are several files. */
 export const placeOf = ({ file, line }: Pick<ToldOperation, "file" | "line">): string =>
   file === undefined ? `${line}` : `${file.replace(/^.*[\\/]/, "")}:${line}`;
+
+/** States where a counterexample starts, and how the history gets there. Undefined if it has no such state. */
+export const startText = ({ before, origin }: ToldCulprit, cut: (state: string) => string = String): string | undefined => {
+  if (before === undefined) return undefined;
+  const start = `Initially: ${before.map(cut).join(", or ")}`;
+  if (origin === undefined) return `${start}.`;
+  const steps = origin.last.map(
+    ({ operation, state }) => `${operation.text} (line ${placeOf(operation)}) leaves ${state}`,
+  );
+  const way = `${before.length > 1 ? "for example " : ""}${origin.count > steps.length ? "…; " : ""}${steps.join("; ")}`;
+  return `${start}, after ${counted(origin.count, "earlier operation")}: ${way}.`;
+};
 
 /** Converts a recorded operation to its reported form. */
 export const reportOperation = (

@@ -7,6 +7,7 @@ import type { ConsistencyModel } from "../transactions/consistency-models.ts";
 import type { Transaction } from "../transactions/transaction.ts";
 import { initialOfKey } from "./initial-value.ts";
 import type { RecordedVerdict, ToldOperation } from "./recorded-verdict.ts";
+import { startOf } from "./start-state.ts";
 import { describeTransaction, type TransactionPart } from "./transaction-history.ts";
 
 type Parts = readonly TransactionPart[];
@@ -64,11 +65,13 @@ export const searchTransactions = (
     numbers.set(isOk ? { ...operation, output: operations, returnedAt } : operation, number);
   }
   const check = requiredOrder === "real time" ? checkLinearizability : checkSequentialConsistency;
-  const result = check([...numbers.keys()], registers(initial), { stepsMax: stepsMaxDefault, ...limits });
-  const reportAll = (operations: readonly Operation<Parts, Parts>[]): readonly ToldOperation[] =>
-    operations.map((operation) => report(numbers.get(operation)!));
-  if (result.verdict === "holds") return { verdict: "holds", witness: reportAll(result.witness) };
+  const specification = registers(initial);
+  const result = check([...numbers.keys()], specification, { stepsMax: stepsMaxDefault, ...limits });
+  const reportOne = (operation: Operation<Parts, Parts>): ToldOperation => report(numbers.get(operation)!);
+  if (result.verdict === "holds") return { verdict: "holds", witness: result.witness.map(reportOne) };
   if (result.verdict === "unknown") return { verdict: "unknown", reason: result.reason };
-  const { sentence, minimal, operations } = result.culprit;
-  return { verdict: "violated", culprit: { sentence, minimal, operations: reportAll(operations) } };
+  const { culprit } = result;
+  const { sentence, minimal, operations } = culprit;
+  const start = "earlier" in culprit ? startOf(specification, culprit, reportOne, Object.fromEntries) : {};
+  return { verdict: "violated", culprit: { sentence, minimal, operations: operations.map(reportOne), ...start } };
 };

@@ -130,15 +130,32 @@ export class VersionOrder {
     return status === "ok" ? (returnedAt ?? Infinity) : Infinity;
   }
 
+  /**
+   * Whether the writer of a version had returned when the transaction of `use` was called. A later read of that version
+   * is then stale, unless `use` saw it too. The stale read gets an rw edge that closes a cycle. Inferring an order from
+   * it would add cycles between transactions that are correct.
+   */
+  #isWrittenBefore(version: number, use: number): boolean {
+    const { transactions, uses } = this.#index;
+    const writer = transactions[this.#index.writerOf(version)];
+    return writer?.status === "ok" && (writer.returnedAt ?? Infinity) < transactions[uses[use]!.transaction]!.invokedAt;
+  }
+
   #addSessions(pairs: VersionPair[], isImplied: boolean): void {
     const { transactions, uses } = this.#index;
     const { found, left } = this.#ends();
     const last = new Map<string, number>();
     for (const at of this.#usesByCall()) {
       const { transaction, key } = uses[at]!;
-      const session = `${transactions[transaction]!.process} ${key}`;
-      this.#addPair(pairs, { older: last.get(session) ?? noVersion, newer: found[at]!, reason: "session", isImplied });
-      if (this.#endOf(at) < Infinity && left[at] !== noVersion) last.set(session, left[at]!);
+      const { process } = transactions[transaction]!;
+      const session = `${process} ${key}`;
+      const earlier = last.get(session);
+      if (earlier !== undefined) {
+        const isOwn = transactions[this.#index.writerOf(found[at]!)]?.process === process;
+        if (!(isImplied && isOwn && this.#isWrittenBefore(found[at]!, earlier)))
+          this.#addPair(pairs, { older: left[earlier]!, newer: found[at]!, reason: "session", isImplied });
+      }
+      if (this.#endOf(at) < Infinity && left[at] !== noVersion) last.set(session, at);
     }
   }
 
@@ -171,6 +188,7 @@ export class VersionOrder {
           latestCall = Math.max(latestCall, called[returned[completed]!]!);
         }
         for (let back = completed - 1; back >= 0 && ended[returned[back]!]! >= latestCall; back--) {
+          if (isImplied && this.#isWrittenBefore(found[at]!, returned[back]!)) continue;
           this.#addPair(pairs, { older: left[returned[back]!]!, newer: found[at]!, reason: "realtime", isImplied });
         }
       }

@@ -2,7 +2,7 @@ import { counted } from "../../../../model/text/numbers.ts";
 import { shellWord } from "../../../../service/host/shell-word.ts";
 import type { RecordedHistory, RecordedVerdict, ToldCulprit } from "../../../../tools/checkers/index.ts";
 import { callCountsOf, errorCountsOf } from "../../../../tools/checkers/recorded/call-counts.ts";
-import { placeOf } from "../../../../tools/checkers/recorded/recorded-verdict.ts";
+import { placeOf, startText } from "../../../../tools/checkers/recorded/recorded-verdict.ts";
 import { escapeControls, type Style, type Terminal, wrapText } from "../../../../tools/reports/text/terminal-text.ts";
 import { markOf } from "../../../../tools/reports/text/verdict-text.ts";
 import { callTable } from "./call-table.ts";
@@ -38,13 +38,14 @@ const sentenceEnd = (text: string): string => text.replace(/([^.!?…])$/, "$1."
 export const asSentence = (text: string): string => sentenceEnd(`${text.charAt(0).toUpperCase()}${text.slice(1)}`);
 
 /** The initial state, the longest valid order with its states, and the operation that does not fit after it. */
-const orderText = ({ before, best, misfit, operations }: ToldCulprit): string | undefined => {
-  if (best === undefined) return undefined;
-  const start = before === undefined ? [] : [`Initially: ${before.map((state) => cut(state)).join(", or ")}.`];
+const orderText = (culprit: ToldCulprit): string | undefined => {
+  const { best, misfit, operations } = culprit;
+  const start = startText(culprit, (state) => cut(state));
+  if (best === undefined) return start;
   const steps = best.slice(-6).map(({ operation, state }) => `${operations[operation]!.text} leaves ${cut(state, 80)}`);
   const order = best.length === 0 ? [] : [`Longest valid order: ${best.length > 6 ? "…; " : ""}${steps.join("; ")}.`];
   const end = misfit === undefined ? [] : [`Then ${operations[misfit]!.text} is not possible.`];
-  return [...start, ...order, ...end].join(" ");
+  return [start ?? [], order, end].flat().join(" ");
 };
 
 /** Transactions are listed in full: the diagram has no room for them. */
@@ -57,10 +58,12 @@ const transactionsText = ({ anomaly, operations }: ToldCulprit, width: number): 
 const stepsText = ({ steps = [], operations }: ToldCulprit, width: number): string | undefined => {
   if (steps.length === 0) return undefined;
   const nameOf = (at: number): string => operations[at]!.name ?? operations[at]!.text;
-  return steps
-    .map(({ from, to, dependency, sentence }) =>
-      wrapText(`${nameOf(from)} → ${nameOf(to)} (${dependency}): ${sentence}`, width, "    ").replace("    ", "  "),
-    )
+  const others = [...operations.keys()].filter((at) => !steps.some(({ from }) => from === at)).map(nameOf);
+  return [
+    ...steps.map(({ from, to, dependency, sentence }) => `${nameOf(from)} → ${nameOf(to)} (${dependency}): ${sentence}`),
+    ...(others.length === 0 ? [] : [`Not on the cycle, but needed to infer its edges: ${others.join(", ")}.`]),
+  ]
+    .map((line) => wrapText(line, width, "    ").replace("    ", "  "))
     .join("\n");
 };
 

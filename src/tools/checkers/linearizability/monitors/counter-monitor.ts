@@ -18,10 +18,10 @@ const isSupported = ({ inputs, outputs }: ObservedCounter, initial: number): boo
     (input, at) => input.kind === "read" || (Number.isSafeInteger(input.delta) && outputs[at] === undefined),
   );
 
-/** Reports the operation that cannot be linearized, together with the completed operations that overlap it. */
+/** Reports the operation that cannot be linearized, together with the operations that complete during it. */
 const misplaced = (at: number, { inputs, invoked, returned }: ObservedCounter, output: unknown): MonitorVerdict => {
   const concurrent = [...inputs.keys()].filter(
-    (other) => invoked[other]! < returned[at]! && returned[other]! > invoked[at]! && returned[other] !== never,
+    (other) => returned[other]! > invoked[at]! && returned[other]! < returned[at]!,
   );
   const subject = inputs[at]!.kind === "read" ? `read → ${output}` : "an addition";
   return contradiction(

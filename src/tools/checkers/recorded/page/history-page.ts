@@ -4,6 +4,7 @@ import {
   clientOf,
   placeOf,
   type RecordedVerdict,
+  startText,
   type ToldCulprit,
   type ToldMoment,
   type ToldOperation,
@@ -65,8 +66,10 @@ const table = ({ operations, misfit, best }: ToldCulprit): string => {
 const numbersOf = ({ best = [] }: ToldCulprit): ReadonlyMap<number, number> =>
   new Map(best.map(({ operation }, at) => [operation, at + 1]));
 
-const startStates = ({ before = [] }: ToldCulprit): string =>
-  before.length === 0 ? "" : paragraph(`State before these operations: ${before.join(", or ")}.`);
+const startStates = (culprit: ToldCulprit): string => {
+  const text = startText(culprit);
+  return text === undefined ? "" : paragraph(text);
+};
 
 const cycle = ({ steps = [], operations }: ToldCulprit): string => {
   const nameOf = (at: number): string => operations[at]!.name ?? operations[at]!.text;

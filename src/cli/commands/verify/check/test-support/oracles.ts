@@ -15,6 +15,8 @@ export interface Conditions {
   readonly repeats: boolean;
   /** How many of every eight calls time out. */
   readonly timeouts: number;
+  /** The number of calls. By default there are few enough for an oracle. */
+  readonly length?: number;
 }
 
 const outcomeOf = (draw: Draw, { timeouts }: Conditions): Call["outcome"] => {
@@ -124,12 +126,12 @@ export const convergingHistory = (
   merge: Merge,
   update: (draw: Draw, serial: number) => Request,
   draw: Draw,
-  { repeats, timeouts }: Conditions,
+  { repeats, timeouts, length = 9 }: Conditions,
 ): readonly Call[] => {
   const calls: Call[] = [];
   const applied: Call[] = [];
-  for (let serial = 1; serial <= 9; serial++) {
-    const isFinal = serial > 6;
+  for (let serial = 1; serial <= length; serial++) {
+    const isFinal = serial > length - clients;
     const base = { process: serial % clients, answer: undefined, start: 2 * serial, end: 2 * serial + 1 };
     if (isFinal || draw(3) === 0) {
       const answer = merge(applied.filter(() => isFinal || draw(2) === 0));

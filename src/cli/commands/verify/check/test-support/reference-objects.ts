@@ -140,7 +140,7 @@ export const totalQueue: ReferenceObject<readonly [due: readonly number[], ever:
     // The queue may redeliver an element any number of times, so the possible answers can't be listed. Try only the
     // redeliveries that the answer under test contains.
     const extra = Array.isArray(answer) ? due.reduce(withoutOne, answer) : undefined;
-    const repeats = extra === undefined ? subsetsOf(ever) : [extra.filter((one) => ever.includes(one))];
+    const repeats = extra === undefined ? subsetsOf(ever.slice(-8)) : [extra.filter((one) => ever.includes(one))];
     if (f === "drain") return repeats.map((again) => [[[], ever], again.reduce(withOne, due)]);
     return [[state, null], ...ever.map((one) => [[withoutOne(due, one), ever], one] as const)];
   },
@@ -210,7 +210,7 @@ export const uniqueIds: ReferenceObject<readonly number[]> = {
   starts: [[]],
   request: () => query("generate"),
   run: (used) =>
-    range(1, 14)
+    range(1, Math.max(14, used.length + 1))
       .filter((id) => !used.includes(id))
       .map((id) => [sorted([...used, id]), scales.large.sum(id)]),
 };

@@ -1,0 +1,165 @@
+/*
+ * A counterexample must be a violation by itself. Its calls alone are not enough of a test, since a correct read looks
+ * wrong without its write. So they must also stay a violation if any other calls of the history are added.
+ */
+
+import { expect, it } from "vitest";
+import { drawing } from "../../../../../test/support/drawing.ts";
+import { fixedAndFreshSeeds, runsOf } from "../../../../../test/support/scale.ts";
+import {
+  consistencyModels,
+  objectConsistencies,
+  type RecordedHistory,
+  type ToldCulprit,
+} from "../../../../tools/checkers/index.ts";
+import { culpritText } from "./check-report.ts";
+import { plainTerminal } from "../../../../tools/reports/text/terminal-text.ts";
+import {
+  randomListTransactions,
+  randomRegisterTransactions,
+} from "../../../../tools/checkers/test-support/random-transactions.ts";
+import { checkableModels, isWorkload } from "./checkable.ts";
+import { claimOf, holdHistory } from "./hold-history.ts";
+import { parseHistory } from "./parse-history.ts";
+import { falsified } from "./test-support/oracles.ts";
+import * as objects from "./test-support/reference-objects.ts";
+import { type Call, type Draw, pick, scales } from "./test-support/reference-objects.ts";
+import { json } from "./test-support/spellings.ts";
+import { atomic, type Workload, workloads } from "./test-support/workloads.ts";
+
+type Generator = Omit<Workload, "accepts"> & {
+  readonly assumptions?: { readonly sequentialKeys?: boolean; readonly linearizableKeys?: boolean };
+};
+
+/** Transactions that run at a random isolation level. They have anomalies that no single false answer makes. */
+const interleaved = (model: "list-append" | "rw-register", consistency: string): Generator => ({
+  model,
+  consistency,
+  variant: "interleaved",
+  generate: (draw, { length = 6 }) => {
+    const shape = { transactions: Math.min(length, 20), operationsMax: 3, keys: 2, aborted: 5, indeterminate: 15 };
+    const all = (model === "list-append" ? randomListTransactions : randomRegisterTransactions)(draw, shape);
+    return all.map(({ process, operations, status, invokedAt, returnedAt = invokedAt }): Call => {
+      const answer = operations.map(({ kind, key, value }) => [kind, key, value]);
+      const argument = answer.map((part) => (part[0] === "read" ? part.with(2, null) : part));
+      return { process, f: "txn", argument, outcome: status, answer, start: invokedAt + 0.5, end: returnedAt + (status === "info" ? 0.75 : 0) };
+    });
+  },
+  falsify: ({ answer }) => answer,
+});
+
+const list: objects.ReferenceObject<readonly unknown[]> = {
+  starts: [[]],
+  request: (draw, serial) => ({ key: "x", ...(draw(2) === 0 ? { f: "read", argument: null } : { f: "append", argument: serial }) }),
+  run: (state, { f, argument }) => [f === "read" ? [state, state] : [[...state, argument], undefined]],
+};
+
+const withFirstBalances = (workload: Workload): Generator => ({
+  ...workload,
+  variant: "first balances",
+  initial: { a: 0.3, b: 0.3 },
+});
+
+const generators: readonly Generator[] = [
+  ...workloads,
+  ...workloads.filter(({ model, variant }) => model.startsWith("bank") && variant === "tenths").map(withFirstBalances),
+  atomic("list-append", list, { consistency: "linearizable" }),
+  ...["interval", "sequential"].map((consistency) =>
+    atomic("counter", objects.counter(scales.integers, true), { consistency, initial: 100 }),
+  ),
+  ...consistencyModels.flatMap((level) => [interleaved("list-append", level), interleaved("rw-register", level)]),
+  ...(["sequentialKeys", "linearizableKeys"] as const).map((variant) => ({
+    ...interleaved("rw-register", "snapshot-isolation"),
+    variant,
+    assumptions: { [variant]: true },
+  })),
+];
+
+const textOf = (calls: readonly Call[]): string =>
+  calls
+    .flatMap(({ process, f, key, argument, outcome, answer = argument, start, end, isFinal: final }) => [
+      { time: start, line: { process, type: "invoke", f, key, value: argument, final } },
+      { time: end, line: { process, type: outcome, f, key, value: outcome === "ok" ? answer : argument, final } },
+    ])
+    .sort((one, other) => one.time - other.time)
+    .map(({ line }) => json(line))
+    .join("\n");
+
+/** Short histories are searched whole, longer ones are cut, and the longest go to the monitors. */
+const lengthOf = ({ model, consistency }: Generator, seed: number): number => {
+  if (seed % 2 === 1 || consistency === "sequential") return 8;
+  return seed % 8 === 0 && consistency === undefined && /^(?:set|queue|counter|bank)/.test(model) ? 600 : 50;
+};
+
+const falsifiedHistory = (generator: Generator, seed: number, draw: Draw): RecordedHistory => {
+  const { falsify = ({ answer }) => falsified(answer, draw) } = generator;
+  const length = lengthOf(generator, seed);
+  const calls = generator.generate(draw, { repeats: seed % 5 === 0, timeouts: draw(2), length });
+  const wrong = pick(draw, [undefined, ...calls.filter(({ outcome, answer }) => outcome === "ok" && answer !== undefined)]);
+  const text = textOf(calls.map((call) => (call === wrong ? { ...call, answer: falsify(call, draw) } : call)));
+  return parseHistory([{ name: "history", text }], {}).history;
+};
+
+/** Converts a state, as a report prints it, to a value of `--initial`. */
+const initialOf = (state: string): unknown => {
+  const value = new Function(`return ${state.replace(/^Set\{(.*)\}$/, "[$1]")}`)();
+  return value?.balances === "unknown" ? undefined : (value?.balances ?? value);
+};
+
+/** The counterexample's calls alone, and with others. The calls that lead to its initial value are not added again. */
+const partsOf = (history: RecordedHistory, { operations, origin }: ToldCulprit, draw: Draw): readonly RecordedHistory[] => {
+  const shown = new Set(operations.map(({ invokeEvent }) => invokeEvent));
+  const from = Math.max(-1, ...(origin?.last ?? []).map(({ operation }) => operation.returnEvent ?? Infinity));
+  return [0, 1, 2, 2, 3, 3, 3, 3].map((quarters) => ({
+    ...history,
+    operations: history.operations.filter(
+      ({ invokeEvent }) => shown.has(invokeEvent) || (invokeEvent > from && draw(4) < quarters),
+    ),
+  }));
+};
+
+const nameOf = ({ model, consistency, variant }: Generator): string =>
+  [model, consistency, variant].filter(Boolean).join(", ");
+
+it.each(generators.map((one) => [nameOf(one), one] as const))(
+  "%s: a counterexample is a violation alone, and with any other calls",
+  async (_name, generator) => {
+    const { model, consistency, assumptions } = generator;
+    const limits = { seconds: 1, bytesMax: 1e8, stepsMax: 200_000, sequentialKeys: false, linearizableKeys: false };
+    const budget = { ...limits, ...assumptions, initial: generator.initial };
+    let violations = 0;
+    for (const seed of fixedAndFreshSeeds(runsOf(Number(process.env.N ?? 16), 400))) {
+      const draw = drawing(seed * 7_919);
+      const history = falsifiedHistory(generator, seed, draw);
+      const claim = await claimOf(history, { model, ...(consistency && { consistency }) }, "history");
+      const { culprit } = holdHistory(history, claim, budget);
+      if (culprit === undefined) continue;
+      violations++;
+      const initials = culprit.origin === undefined ? [budget.initial] : culprit.before!.map(initialOf);
+      for (const [at, part] of partsOf(history, culprit, draw).entries())
+        for (const initial of initials) {
+          const { verdict, reason } = holdHistory(part, claim, { ...budget, initial });
+          // Added calls may repeat a value, or exhaust a search.
+          if (verdict === "violated" || (verdict === "unknown" && at > 0 && !/never exercised/.test(reason ?? ""))) continue;
+          const lines = part.operations.map(({ invokeOffset }) => history.source.position(invokeOffset).line);
+          expect.fail(`seed ${seed}: ${verdict} (${reason}) with the lines ${lines.slice(0,30)}\n${culpritText(culprit, plainTerminal)}\n${history.operations.length < 12 ? history.operations.map(o=>`${o.invokeEvent+1}-${(o.returnEvent??NaN)+1} p${o.process} ${o.name} ${json(o.argument)} ${o.outcome} ${json(o.result)}`).join("\n") : ""}`);
+        }
+    }
+    expect(violations).toBeGreaterThan(0);
+  },
+);
+
+it("has a generator for every model, and for every consistency that a history can violate", async () => {
+  const { history } = parseHistory([{ name: "history", text: '{"process":0,"type":"invoke","f":"read"}' }], {});
+  const claims = await Promise.all(generators.map((one) => claimOf(history, one, "history")));
+  expect(checkableModels.filter((name) => !claims.some(({ model }) => model === name))).toEqual([]);
+  for (const workload of checkableModels.filter(isWorkload)) {
+    const levels = claims.filter(({ model }) => model === workload).map(({ consistency }) => consistency);
+    expect(levels).toEqual(expect.arrayContaining([...consistencyModels]));
+  }
+  // These two need to know which replica served a read, which no recorded history says.
+  expect(objectConsistencies.filter((name) => !claims.some(({ consistency }) => consistency === name))).toEqual([
+    "monotonic-writes",
+    "writes-follow-reads",
+  ]);
+});
