@@ -3,7 +3,7 @@ import { TraceBuilder } from "../../../test/support/trace-builder.ts";
 import { perfectLink } from "../../course/textbook/links/perfect-link.ts";
 import { stubbornLink } from "../../course/textbook/links/stubborn-link.ts";
 import { type Links, type Module, network, type Port, stack } from "../../model/index.ts";
-import { property } from "../checkers/index.ts";
+import { invariant, property } from "../checkers/index.ts";
 import { explore } from "../explorer/index.ts";
 import { type AnyScenario, prepare, runCampaign, type Scenario, scenario } from "../simulator/index.ts";
 import { type Drawing, drawViolation } from "./draw-violation.ts";
@@ -200,6 +200,44 @@ it("a write that waits for disk space is named, although the sync of an earlier 
   expect(text).toMatch(/ 20 +· +a write waits for disk space/);
 });
 
+describe("a process that gives up after some retries", () => {
+  const retrying = (
+    retriesMax: number,
+  ): Module<{ provides: Notes; state: { retries: number }; timers: { retry: [] } }> => ({
+    name: "retrying",
+    source: "this test",
+    init: () => ({ retries: 0 }),
+    upon: {
+      request: { write: (_s, io) => io.timers.retry.set(1) },
+      timer: {
+        retry(s, io) {
+          if (++s.retries < retriesMax) io.timers.retry.set(1);
+        },
+      },
+    },
+  });
+  const drawnAfter = (retriesMax: number): string => {
+    const patient = invariant<{ retries: number }>("SameNotes", "It goes on.", ([one]) => one?.retries !== retriesMax);
+    const setup = () => ({
+      processes: [{ name: "ann", stack: stack(retrying(retriesMax), {}) }],
+      workload: () => [{ node: 0, calls: [{ request: "write", args: ["red"] }] }],
+      properties: [patient],
+    });
+    return drawn(scenarioOf(undefined, { setup }));
+  };
+
+  it("shows the first retry, a count, and the last change before the marked step", () => {
+    const text = drawnAfter(40);
+    expect(text).toMatch(
+      /retries: 0 → 1\n.*repeated: 37 × timeout retry\n.*\n.*retries: 38 → 39\n!.*\n.*retries: 39 → 40/,
+    );
+  });
+
+  it("shows each of a few retries", () => {
+    expect(drawnAfter(7).match(/timeout retry/g)).toHaveLength(7);
+  });
+});
+
 describe("a run with more steps than rows", () => {
   const build = new TraceBuilder(["ann", "bob"]);
   const beat = (): void => {
@@ -219,9 +257,15 @@ describe("a run with more steps than rows", () => {
     10,
   );
 
-  it("keeps the rare step in its middle, and says what it leaves out", () => {
-    expect(text).toMatch(/\d+ steps not shown[\s\S]*request acquire[\s\S]*\d+ steps not shown/);
-    expect(text).toMatch(/Not shown: 19\d events for lack of room/);
+  it("keeps the rare step in its middle, and says what was repeated", () => {
+    expect(text).toMatch(/repeated: 99 × timeout beat[\s\S]*request acquire[\s\S]*repeated: 100 × timeout beat/);
+  });
+
+  it("counts the steps that differ, but have no room", () => {
+    const varied = new TraceBuilder(["ann"]);
+    const calls = [..."abcdefghijklmnopqrst"].map((name) => varied.add("call", 0, { name, data: [] }));
+    const run = { trace: varied.trace(), slice: new Set(calls), clause: "it is wrong", events: calls.slice(-1) };
+    expect(drawViolation(run, drawing, 10)).toMatch(/10 steps not shown[\s\S]*Not shown: 10 events for lack of room/);
   });
 
   it("quotes a value of the verdict that its row has cut", () => {

@@ -5,6 +5,7 @@ import type { Scenario } from "../simulator/index.ts";
 import { focusOn, LABEL_WIDTH, type TraceView, traceKinds, viewOf } from "../trace/index.ts";
 import { drawAnnotated } from "../trace/text/diagram.ts";
 import { asciiGlyphs, unicodeGlyphs } from "../trace/text/diagram-glyphs.ts";
+import { tallyText } from "../trace/view/condense.ts";
 import { longStretchesIn } from "../trace/view/fold-rows.ts";
 import { messageText } from "../trace/view/message-text.ts";
 import { numberText } from "../trace/view/scalar-text.ts";
@@ -62,13 +63,19 @@ export interface RunToDraw {
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colour codes begin with ESC.
 const stripColours = (text: string): string => text.replace(/\u001b\[[\d;]*m/g, "");
 
-/** A note in place of each long stretch of steps that are left out. */
-const gapNotes = (steps: readonly Step[], { shown, crowdedOut }: Choice): readonly TraceEvent[] => {
-  const hadEffect = new Set(crowdedOut);
-  const active = steps.filter((step) => shown.has(step) || hadEffect.has(step));
-  return longStretchesIn(active, (step) => hadEffect.has(step)).map((gap) => {
+/** A note in place of each fold, and of each long stretch of steps for which there is no room. */
+const gapNotes = (steps: readonly Step[], { shown, idle, folded }: Choice, view: TraceView): readonly TraceEvent[] => {
+  const isIdle = new Set(idle);
+  const active = steps.filter((step) => !isIdle.has(step));
+  const long = new Set(longStretchesIn(active, (step) => !shown.has(step)).flat());
+  return longStretchesIn(active, (step) => long.has(step) || folded.has(step), 1).map((gap) => {
     const { id, at } = gap[0]!.event;
-    return { id: id - 0.25, kind: "note", at, name: `${gap.length} steps not shown` };
+    const repeated = gap.filter((step) => folded.has(step)).map(({ event }) => event);
+    const parts = [
+      ...(repeated.length === gap.length ? [] : [`${gap.length} steps not shown`]),
+      ...(repeated.length === 0 ? [] : [`repeated: ${tallyText(repeated, view)}`]),
+    ];
+    return { id: id - 0.25, kind: "note", at, name: parts.join("; ") };
   });
 };
 
@@ -130,7 +137,7 @@ const rowsOf = (
   const drawn = shown.flatMap(({ event, outputs, sends }) => [event, ...outputs, ...sends]).map(({ id }) => id);
   const notes = [
     ...pointers,
-    ...gapNotes(steps, choice),
+    ...gapNotes(steps, choice, view),
     ...shown.flatMap((step) => releaseNote(step, view)),
     ...roundNotes(view, new Set(drawn)),
   ];

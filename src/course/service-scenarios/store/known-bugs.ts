@@ -123,7 +123,7 @@ export const storeMutants: readonly Mutant[] = [
   onOneReplica(
     "lease/no-grace",
     "service/lease",
-    "A lease is charged for the whole step of time in which it was renewed.",
+    "A lease is charged for the whole step of time in which it was renewed, so another renewal in that step does not extend it.",
     { graceMs: () => 0 },
     "LEASE1",
   ),

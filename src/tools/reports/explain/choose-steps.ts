@@ -1,12 +1,13 @@
 /*
  * Chooses the steps that a counterexample's diagram shows. What shrinking leaves is mostly needed, even outside the
  * causal past of the violation: a property may compare processes that never heard of each other. So every step with an
- * effect is shown, as long as there is room. Beyond that, the steps that are most alike go first.
+ * effect is shown, except the turns of a loop. If there is no room for them, the steps that are most alike go first.
  */
 import type { EventId } from "../../../model/index.ts";
 import type { TraceView } from "../../trace/index.ts";
 import { shortName } from "../../trace/view/condense.ts";
 import { countsOf, type Repetition, repetitionsIn, rowsThatFit } from "../../trace/view/fold-rows.ts";
+import { foldedSteps } from "./fold-steps.ts";
 import type { Named } from "./named.ts";
 import { shortMax } from "./run-inputs.ts";
 import { dataOf, type Step, textsOf } from "./run-steps.ts";
@@ -35,17 +36,22 @@ export interface Focus {
 export interface Choice {
   readonly shown: ReadonlySet<Step>;
   readonly idle: readonly Step[];
+  readonly folded: ReadonlySet<Step>;
   readonly crowdedOut: readonly Step[];
 }
 
 type Repetitions = ReadonlyMap<Step, Repetition>;
 
-/** Steps are of one sort if the same process handles the same kind of input, with the same kinds of effect. */
-export const sortOf = ({ event, outputs, changes }: Step, { view, beat }: Focus): string => {
+/** The kind of input that a step handles, and the kinds of its effects. */
+const actionOf = ({ event, outputs, changes }: Step, { view, beat }: Focus): string => {
   beat?.();
   const effects = [...outputs.map(({ name }) => name), ...changes.map(({ pattern }) => pattern)];
-  return [event.node, event.peer, shortName(event, view), ...new Set(effects)].join(" ");
+  return [shortName(event, view), ...new Set(effects)].join(" ");
 };
+
+/** Steps are of one sort if the same process does the same action, for the same peer. */
+export const sortOf = (step: Step, focus: Focus): string =>
+  `${step.event.node} ${step.event.peer} ${actionOf(step, focus)}`;
 
 /** The steps that show a named process last, or a named value first or last. */
 const namedSteps = (steps: readonly Step[], { view, named, beat }: Focus): readonly Step[] => {
@@ -134,18 +140,27 @@ const weightMin = 0.3;
 
 export const chooseSteps = (steps: readonly Step[], focus: Focus): Choice => {
   const essential = essentialSteps(steps, focus);
+  const sorts = new Map(steps.map((step) => [step, sortOf(step, focus)]));
   // The second step of a sort is often the conflicting one, and the last one leads to the final state.
   const repeated = new Map(
-    [...repetitionsIn(steps, (step) => sortOf(step, focus))].filter(
+    [...repetitionsIn(steps, (step) => sorts.get(step)!)].filter(
       ([, { ordinal, count }]) => ordinal > 2 && ordinal < count,
     ),
   );
   const active = withoutIdle(steps, essential, repeated, focus);
   const isActive = new Set(active);
   const idle = steps.filter((step) => !isActive.has(step));
-  if (active.length <= focus.rowsMax) return { shown: isActive, idle, crowdedOut: [] };
+  const folded = foldedSteps(active, {
+    view: focus.view,
+    sortOf: (step) => sorts.get(step)!,
+    actionOf: (step) => actionOf(step, focus),
+    kept: essential,
+    marks: active.filter((step) => isPointedAt(step, focus)),
+  });
+  const rest = active.filter((step) => !folded.has(step));
+  if (rest.length <= focus.rowsMax) return { shown: new Set(rest), idle, folded, crowdedOut: [] };
   const weights = weightsOf(active, essential, repeated, focus);
-  const worthwhile = active.filter((step) => !repeated.has(step) || weights.get(step)! >= weightMin);
+  const worthwhile = rest.filter((step) => !repeated.has(step) || weights.get(step)! >= weightMin);
   const shown = rowsThatFit(worthwhile, essential, focus.rowsMax, (step) => weights.get(step)!);
-  return { shown, idle, crowdedOut: active.filter((step) => !shown.has(step)) };
+  return { shown, idle, folded, crowdedOut: rest.filter((step) => !shown.has(step)) };
 };

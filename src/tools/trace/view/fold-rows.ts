@@ -35,13 +35,29 @@ export const repetitionsIn = <Row>(
   return repetitions;
 };
 
-/** The stretches of consecutive folded rows that get a note. */
-export const longStretchesIn = <Row>(rows: readonly Row[], isFolded: (row: Row) => boolean): readonly Row[][] => {
+/** The stretches of at least `lengthMin` consecutive folded rows. By default, those that are worth a note. */
+export const longStretchesIn = <Row>(
+  rows: readonly Row[],
+  isFolded: (row: Row) => boolean,
+  lengthMin: number = stretchMin,
+): readonly Row[][] => {
   const stretches: Row[][] = [[]];
   for (const row of rows)
     if (isFolded(row)) stretches.at(-1)!.push(row);
     else stretches.push([]);
-  return stretches.filter(({ length }) => length >= stretchMin);
+  return stretches.filter(({ length }) => length >= lengthMin);
+};
+
+/** A loop has at least this many turns. Fewer are likely to be the rounds or terms that a violation needs. */
+const turnsMin = 8;
+
+/** The rows of each loop: their sorts recur many times, and no rare row comes between them. */
+export const loopsIn = <Row>(rows: readonly Row[], sortOf: (row: Row) => string): readonly (readonly Row[])[] => {
+  const isFrequentIn = (some: readonly Row[]): ((row: Row) => boolean) => {
+    const counts = countsOf(some.map(sortOf));
+    return (row) => counts.get(sortOf(row))! >= turnsMin;
+  };
+  return longStretchesIn(rows, isFrequentIn(rows)).map((stretch) => stretch.filter(isFrequentIn(stretch)));
 };
 
 /** The kept rows, and as many others as there is room for: the heaviest, and of equal ones the latest. */
