@@ -1,7 +1,7 @@
 import { basename } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { escaped } from "../../../../tools/trace/svg/markup.ts";
-import { type Grade, resultWord, type TestGrade } from "./grade.ts";
+import { type Grade, resultWord, type TestGrade, type TestResult } from "./grade.ts";
 import { blockedText, scoreText } from "./grade-text.ts";
 import { type Grading, pagePixels, seedDefault } from "./grading.ts";
 import { handInWords } from "./test-failure.ts";
@@ -59,15 +59,30 @@ const rows = (diagram: string): string => `<pre>${text(diagram).replace(/^!.*/gm
 const command = (title: string, words: readonly (string | number)[]): string =>
   `<details><summary>${title}</summary><pre class="command">${text(["npx quorate", ...words].join(" "))}</pre></details>`;
 
-const failure = ({ test, result }: TestGrade, words: readonly string[], seed: number): string => {
+/** The counterexample of a failed test, unless an earlier test has shown one for the same property. */
+const counterexample = (result: TestResult, tests: readonly TestGrade[]): readonly string[] => {
+  const { summary, svg, diagram, property } = result;
+  const drawn = tests.find((one) => one.result?.property === property && one.result?.diagram !== undefined);
+  if (drawn !== undefined && drawn.result !== result) {
+    const name = text(drawn.test.name);
+    return [`<p>The test <a href="#${name}">${name}</a> has a counterexample of the same property.</p>`];
+  }
+  return [diagram === undefined ? "" : rows(diagram), svg === undefined ? "" : image(svg, summary)];
+};
+
+const failure = (
+  { test, result }: TestGrade,
+  tests: readonly TestGrade[],
+  words: readonly string[],
+  seed: number,
+): string => {
   if (result?.outcome !== "violated") return "";
-  const { summary, svg, diagram, replay } = result;
+  const { summary, replay } = result;
   const seeded = seed === seedDefault ? [] : ["--seed", seed];
   return [
     `<h2 id="${text(test.name)}">The test ${text(test.name)} failed</h2>`,
     `<p>${text(summary)}</p>`,
-    diagram === undefined ? "" : rows(diagram),
-    svg === undefined ? "" : image(svg, summary),
+    ...counterexample(result, tests),
     command("Run this test again", ["exercise check", ...words, ...seeded, "--test", test.name]),
     replay === undefined ? "" : command("Open this run in the studio", ["studio", replay, ...words]),
   ].join("\n");
@@ -92,7 +107,7 @@ export const feedbackPage = (grade: Grade, { exercise, seed }: Pick<Grading, "ex
 <p class="score">${scoreText(grade)}</p>
 ${remarks.map((remark) => `<p>${text(remark)}</p>`).join("\n")}
 ${table(tests)}
-${tests.map((test) => failure(test, words, seed)).join("\n")}
+${tests.map((test) => failure(test, tests, words, seed)).join("\n")}
 </html>
 `;
 };
