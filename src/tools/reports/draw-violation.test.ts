@@ -203,7 +203,7 @@ it("a write that waits for disk space is named, although the sync of an earlier 
 describe("a process that gives up after some retries", () => {
   const retrying = (
     retriesMax: number,
-  ): Module<{ provides: Notes; state: { retries: number }; timers: { retry: [] } }> => ({
+  ): Module<{ provides: Notes; uses: Record<never, never>; state: { retries: number }; timers: { retry: [] } }> => ({
     name: "retrying",
     source: "this test",
     init: () => ({ retries: 0 }),

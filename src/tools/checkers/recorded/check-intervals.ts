@@ -19,7 +19,7 @@ import type { OperationReporter } from "./operation-reporter.ts";
 import { isAnswered } from "./other-readings.ts";
 import { type RecordedVerdict, undecided } from "./recorded-verdict.ts";
 import { startOf } from "./start-state.ts";
-import { excerptOf } from "./sum-evidence.ts";
+import { type Excerpt, sumEvidence } from "./sum-evidence.ts";
 
 type Element = string | number;
 type IsSettled = (read: Operation<unknown, unknown>) => boolean;
@@ -191,26 +191,46 @@ const outcomeOf = (
   }
 };
 
+/** Reports wrong sums together with the additions that they should include. */
+const violatedSums = (
+  operations: readonly SourcedOperation[],
+  culprit: IntervalCulprit<unknown, unknown>,
+  isFinal: IsSettled | undefined,
+  { specification, reporter, expired }: IntervalCheck,
+): RecordedVerdict => {
+  const blamed = culprit.operations as readonly SourcedOperation[];
+  // Two reads that contradict each other need no additions.
+  if (blamed.length > 1 && blamed.every(({ record }) => isQueryCall(record))) return reporter.violated(culprit);
+  const excerpt = sumEvidence(operations, blamed, {
+    specification,
+    sumsUp: (shown) => shown.every((one) => one.output === undefined || (isFinal?.(one) ?? true)),
+    isViolated: ({ operations: part, before: [sum] }: Excerpt) =>
+      outcomeOf(part, sum, isFinal, new Deadline(expired)).culprit !== undefined,
+    expired,
+  });
+  // The sums that additions return are checked one by one, and need not fit one order.
+  const adding = {
+    ...specification,
+    step: (sum: unknown, input: unknown) => specification.step(sum, input, undefined),
+  };
+  const start = startOf(adding, excerpt, (operation) => reporter.report(operation));
+  const shown = reporter.all(excerpt.operations);
+  return { verdict: "violated", culprit: { sentence: culprit.sentence, operations: shown, ...start } };
+};
+
 /** Checks one set or counter. With `isFinalOnly`, only the final reads must be up to date, and they must agree. */
 export const checkIntervals = (
   history: RecordedHistory,
   operations: readonly SourcedOperation[],
-  { specification, isFinalOnly, reporter, expired }: IntervalCheck,
+  check: IntervalCheck,
 ): RecordedVerdict => {
+  const { specification, isFinalOnly, reporter, expired } = check;
   const initial = specification.init();
   const finals = isFinalOnly ? finalsOf(history) : undefined;
   const isFinal: IsSettled | undefined = finals && ((read) => finals.all.has(recordOf(read)));
   const { culprit, reason } = outcomeOf(operations, initial, isFinal, new Deadline(expired));
-  if (culprit !== undefined && typeof initial === "object") return reporter.violated(culprit);
-  if (culprit !== undefined) {
-    const blamed = culprit.operations as readonly SourcedOperation[];
-    // A read that is not final may miss acknowledged additions.
-    const isSettled = blamed.every((one) => one.output === undefined || (isFinal?.(one) ?? true));
-    const excerpt = excerptOf(operations, blamed, specification, isSettled);
-    // The sums that additions return are checked one by one, and need not fit one order.
-    const start = startOf({ ...specification, step: (sum, input) => specification.step(sum, input, undefined) }, excerpt, (one) => reporter.report(one));
-    return { verdict: "violated", culprit: { sentence: culprit.sentence, operations: reporter.all(excerpt.operations), ...start } };
-  }
+  if (culprit !== undefined)
+    return typeof initial === "object" ? reporter.violated(culprit) : violatedSums(operations, culprit, isFinal, check);
   if (reason !== undefined) return undecided(reason);
   if (finals?.last.length === 0) return undecided("never exercised: no read was called after the last change");
   const why = finals && whyNotConverged(finals, operations, history);

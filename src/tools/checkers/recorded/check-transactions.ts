@@ -106,7 +106,12 @@ const checkDatabase = (
     return found !== undefined && found.anomaly === culprit.anomaly ? recordedIn(found, part) : undefined;
   };
   const blamed = recordedIn(culprit, transactions);
-  const shown = transactionsWithEvidence(transactions, blamed, blamedIn, check.expired) ?? blamed;
+  const shown = transactionsWithEvidence(transactions, blamed, blamedIn, check.expired);
+  if (shown === undefined)
+    return {
+      ...verdict,
+      culprit: { ...culprit, sentence: `${culprit.sentence} (this rests on transactions that are not shown)` },
+    };
   const operations = [...shown.map(report), ...culprit.operations.slice(blamed.length)];
   const placeOf = (at: number): number => operations.findIndex(({ name }) => name === culprit.operations[at]!.name);
   const steps = culprit.steps?.map((step) => ({ ...step, from: placeOf(step.from), to: placeOf(step.to) }));

@@ -1,6 +1,7 @@
 /*
  * Guesses the value with which a recorded object really started, from the answers that no earlier update explains. The
- * guesses are not verified here.
+ * guesses are not verified here. A value that the history itself writes is never guessed: a read of it is more likely to
+ * be the anomaly, such as a read from the future.
  */
 import { equalContent } from "../content-equality.ts";
 import { type Decimal, minus } from "../decimals.ts";
@@ -46,16 +47,20 @@ const ofCounter = (accesses: readonly Access[]): readonly unknown[] => {
   ]);
 };
 
-/** The elements that answers show before any client has tried to insert them, in the order of the answers. */
+/** The values that clients try to store. A call that answers false has stored nothing. */
+const writtenIn = (accesses: readonly Access[]): readonly unknown[] =>
+  accesses
+    .filter(({ kind = "", output }) => /^(?:add|append|cas|enqueue|put|write)$/.test(kind) && output !== false)
+    .map(({ value }) => value);
+
+/** The elements that answers show although no client inserts them, in the order of the answers. */
 const earlyElements = (accesses: readonly Access[]): readonly unknown[] => {
-  const insertedAt = new Map<unknown, number>();
-  for (const { kind = "", value, invokeEvent } of accesses.toReversed())
-    if (["add", "append", "enqueue", "write"].includes(kind)) insertedAt.set(value, invokeEvent);
+  const inserted = new Set(writtenIn(accesses));
   const early = new Set<unknown>();
-  for (const { kind, value, output, returnEvent } of accesses.filter(isAnswered)) {
+  for (const { kind, value, output } of accesses.filter(isAnswered)) {
     const isFound = kind === "add" ? output === false : output === true;
     for (const element of typeof output === "boolean" ? (isFound ? [value] : []) : [output ?? []].flat())
-      if (returnEvent < (insertedAt.get(element) ?? Number.POSITIVE_INFINITY)) early.add(element);
+      if (!inserted.has(element)) early.add(element);
   }
   return [...early];
 };
@@ -76,7 +81,11 @@ export const initialCandidates = (
   const involved = all.filter(({ invokeEvent }) => blamed.has(invokeEvent));
   const accesses = all.filter(({ key }) => key === involved[0]?.key);
   if ("fetchadd" in model.functions) return ofCounter(accesses);
-  if ("put" in model.functions) return [...ofRegister(involved).toReversed(), ...ofRegister(accesses).slice(0, 1)];
+  if ("put" in model.functions) {
+    const written = writtenIn(accesses);
+    const found = [...ofRegister(involved).toReversed(), ...ofRegister(accesses).slice(0, 1)];
+    return found.filter((value) => value === null || !written.some((one) => equalContent(one, value)));
+  }
   return ["add", "append", "enqueue"].some((name) => name in model.functions) ? [earlyElements(accesses)] : [];
 };
 
@@ -86,11 +95,8 @@ export const initialCandidatesOfTransactions = (
   workload: TransactionWorkload,
 ): readonly unknown[] => {
   const byKey = new Map<Key, Access[]>();
-  for (const { operations, invokedAt, returnedAt = Number.POSITIVE_INFINITY, status } of transactionHistory(
-    history,
-    workload,
-  ))
-    for (const { kind, key, value } of status === "fail" ? [] : operations) {
+  for (const { operations, invokedAt, returnedAt = Number.POSITIVE_INFINITY } of transactionHistory(history, workload))
+    for (const { kind, key, value } of operations) {
       // A boolean is a value here, not the answer to a question.
       const output = kind === "read" && value !== undefined ? [value ?? []].flat() : undefined;
       const access = { kind, value, output, invokeEvent: invokedAt, returnEvent: returnedAt };

@@ -25,7 +25,7 @@ import type { OperationReporter } from "./operation-reporter.ts";
 import { plainCauseOf } from "./plain-causes.ts";
 import type { RecordedVerdict } from "./recorded-verdict.ts";
 import { startOf } from "./start-state.ts";
-import { sumEvidence } from "./sum-evidence.ts";
+import { monitorEvidence } from "./sum-evidence.ts";
 
 /** The consistency models that a non-transactional history can be checked against. */
 export type ObjectConsistency =
@@ -88,7 +88,7 @@ const linearizable: Checker = (operations, specification, reporter, limits, { mo
   if (result.verdict === "unknown") {
     return { verdict: "unknown", reason: `${result.reason}${weakerCheck(specification)}` };
   }
-  const culprit = { ...result.culprit, ...sumEvidence(operations, result.culprit, model, specification, limits) };
+  const culprit = { ...result.culprit, ...monitorEvidence(operations, result.culprit, model, specification, limits) };
   const { key, sentence, minimal, misfit, best, operations: involved } = culprit;
   return {
     verdict: "violated",

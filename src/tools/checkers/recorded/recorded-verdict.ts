@@ -117,7 +117,10 @@ export const placeOf = ({ file, line }: Pick<ToldOperation, "file" | "line">): s
   file === undefined ? `${line}` : `${file.replace(/^.*[\\/]/, "")}:${line}`;
 
 /** States where a counterexample starts, and how the history gets there. Undefined if it has no such state. */
-export const startText = ({ before, origin }: ToldCulprit, cut: (state: string) => string = String): string | undefined => {
+export const startText = (
+  { before, origin }: ToldCulprit,
+  cut: (state: string) => string = String,
+): string | undefined => {
   if (before === undefined) return undefined;
   const start = `Initially: ${before.map(cut).join(", or ")}`;
   if (origin === undefined) return `${start}.`;

@@ -11,7 +11,10 @@ const stateLengthMax = 10_000;
 /** The states in which a counterexample may start, and how the `earlier` operations lead to one of them. */
 export const startOf = <State, Input, Output>(
   specification: Specification<State, Input, Output>,
-  { before, earlier = [] }: { readonly before: readonly State[]; readonly earlier?: readonly Operation<Input, Output>[] },
+  {
+    before,
+    earlier = [],
+  }: { readonly before: readonly State[]; readonly earlier?: readonly Operation<Input, Output>[] },
   report: (operation: Operation<Input, Output>) => ToldOperation,
   plain: (state: State) => unknown = (state) => state,
 ): Pick<ToldCulprit, "before" | "origin"> => {

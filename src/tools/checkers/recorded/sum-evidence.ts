@@ -5,7 +5,7 @@
 import { type CheckLimits, checkLinearizability } from "../linearizability/linearizability.ts";
 import type { Culprit } from "../linearizability/linearizability-culprit.ts";
 import { undecided } from "../linearizability/monitors/monitor.ts";
-import { noOverdraftModel } from "../models/bank-model.ts";
+import { bankTotalModel, noOverdraftModel } from "../models/bank-model.ts";
 import { checkTotals } from "../models/bank-monitor.ts";
 import type { Accounts, BankState } from "../models/bank-state.ts";
 import type { HistoryModel } from "../models/history-model.ts";
@@ -18,7 +18,7 @@ type Operations = readonly SourcedOperation[];
 type AnySpecification = Specification<unknown, unknown, unknown>;
 
 /** Operations that start in the state `before`, to which the updates in `earlier` lead. */
-interface Excerpt {
+export interface Excerpt {
   readonly operations: Operations;
   readonly before: readonly [unknown];
   readonly earlier: Operations;
@@ -30,12 +30,7 @@ const endOf = ({ record }: SourcedOperation): number => record.returnEvent ?? Nu
  * The `shown` operations of one object, with every update that their answers may include. With `sumsUp`, the updates
  * that they must all include go into the start state instead.
  */
-export const excerptOf = (
-  all: Operations,
-  shown: Operations,
-  specification: AnySpecification,
-  sumsUp: boolean,
-): Excerpt => {
+const excerptOf = (all: Operations, shown: Operations, specification: AnySpecification, sumsUp: boolean): Excerpt => {
   const answered = shown.filter(({ output }) => output !== undefined);
   const from = answered.reduce((first, { record }) => Math.min(first, record.invokeEvent), Number.POSITIVE_INFINITY);
   const to = answered.reduce((last, one) => Math.max(last, endOf(one)), 0);
@@ -53,43 +48,67 @@ export const excerptOf = (
   return { operations: needed.filter((one) => !earlier.has(one)), before: [state], earlier: [...earlier] };
 };
 
-/** The steps for checking one excerpt again. */
+/** How to check an excerpt again. */
+interface Recheck {
+  readonly specification: AnySpecification;
+  /** Whether the answers of these operations must include every update that was acknowledged before them. */
+  readonly sumsUp: (shown: Operations) => boolean;
+  readonly isViolated: (excerpt: Excerpt) => boolean;
+  readonly expired: (() => boolean) | undefined;
+}
+
+/** The blamed operations of one object, with the updates and the other answers that they need to be a violation. */
+export const sumEvidence = (all: Operations, blamed: Operations, recheck: Recheck): Excerpt => {
+  const { specification, sumsUp, isViolated, expired } = recheck;
+  const excerpt = (numbers: readonly number[]): Excerpt => {
+    const shown = numbers.map((at) => all[at]!);
+    return excerptOf(all, shown, specification, sumsUp(shown));
+  };
+  const isBlamed = new Set(blamed);
+  const numbers = withEvidence({
+    blamed: [...all.keys()].filter((at) => isBlamed.has(all[at]!)),
+    candidates: () => [...all.keys()].filter((at) => all[at]!.output !== undefined),
+    isEnough: (shown) => isViolated(excerpt(shown)),
+    overhead: all.length / 4,
+    expired,
+  });
+  return excerpt(numbers ?? [...all.keys()]);
+};
+
+/** The steps for checking one excerpt for linearizability. */
 const stepsMax = 200_000;
 
-/** A monitor's counterexample of a counter or a bank, with the calls that it rests on. Undefined if it needs none. */
-export const sumEvidence = (
+/** A bank's state as a value of `--initial`. */
+const accountsOf = (state: unknown): Accounts | undefined => {
+  const { balances } = state as BankState;
+  return typeof balances === "object" ? balances : undefined;
+};
+
+/** Whether transfers have a part in a bank's violation. No transfer changes the total, or excuses a negative balance. */
+const restsOnTransfers = ({ name }: HistoryModel, specification: AnySpecification, blamed: Operations): boolean => {
+  if (name === bankTotalModel.name) return false;
+  const outputs = blamed.map(({ output }) => output as Accounts | undefined);
+  return checkTotals(outputs, accountsOf(specification.init()), name !== noOverdraftModel.name) === undecided;
+};
+
+/** `sumEvidence` for a culprit of the monitor of a counter or a bank. Undefined for any other culprit. */
+export const monitorEvidence = (
   history: Operations,
   { key, operations, minimal, best }: Culprit<unknown, unknown, unknown>,
   model: HistoryModel,
   specification: AnySpecification,
   limits: CheckLimits,
 ): Excerpt | undefined => {
-  const isBank = "transfer" in model.functions;
-  if (minimal || best.order.length > 0 || !(isBank || "fetchadd" in model.functions)) return undefined;
-  const initialOf = (state: unknown): unknown => {
-    const { balances } = state as BankState;
-    return isBank ? (balances === "unknown" ? undefined : balances) : state;
-  };
-  const initial = initialOf(specification.init());
-  const outputs = operations.map(({ output }) => output as Accounts | undefined);
-  // No transfer changes the total, or excuses a negative balance.
-  if (model.findViolation !== undefined) return undefined;
-  if (isBank && checkTotals(outputs, initial as Accounts, model.name !== noOverdraftModel.name) !== undecided)
-    return undefined;
-  const all = history.filter(({ input }) => specification.keyOf?.(input) === key);
-  const excerpt = (shown: readonly number[]): Excerpt => {
-    const whole = excerptOf(all, shown.map((at) => all[at]!), specification, true);
-    // Until a read shows the balances, transfers leave them unknown.
-    return initial === undefined ? { ...whole, before: [specification.init()], earlier: [] } : whole;
-  };
-  const isEnough = (shown: readonly number[]): boolean => {
-    const { operations: part, before } = excerpt(shown);
-    const fromThere = model.specification(initialOf(before[0]));
+  if (minimal || best.order.length > 0) return undefined;
+  const [blamed, isBank] = [operations as Operations, "transfer" in model.functions];
+  if (!(isBank ? restsOnTransfers(model, specification, blamed) : "fetchadd" in model.functions)) return undefined;
+  const isViolated = ({ operations: part, before: [state] }: Excerpt): boolean => {
+    const fromThere = model.specification(isBank ? accountsOf(state) : state);
     return checkLinearizability(part, fromThere, { ...limits, stepsMax, explainStepsMax: 0 }).verdict === "violated";
   };
-  const isBlamed = new Set(operations);
-  const blamed = [...all.keys()].filter((at) => isBlamed.has(all[at]!));
-  const reads = [...all.keys()].filter((at) => all[at]!.output !== undefined);
-  const search = { blamed, candidates: () => reads, isEnough, overhead: all.length / 10, expired: limits.expired };
-  return excerpt(withEvidence(search) ?? [...new Set([...blamed, ...reads])]);
+  const all = history.filter(({ input }) => specification.keyOf?.(input) === key);
+  const excerpt = sumEvidence(all, blamed, { specification, sumsUp: () => true, isViolated, expired: limits.expired });
+  // Until a read shows the balances, transfers leave them unknown.
+  const isUnknown = isBank && accountsOf(specification.init()) === undefined;
+  return isUnknown ? { ...excerpt, before: [specification.init()], earlier: [] } : excerpt;
 };

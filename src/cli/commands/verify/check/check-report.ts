@@ -60,7 +60,9 @@ const stepsText = ({ steps = [], operations }: ToldCulprit, width: number): stri
   const nameOf = (at: number): string => operations[at]!.name ?? operations[at]!.text;
   const others = [...operations.keys()].filter((at) => !steps.some(({ from }) => from === at)).map(nameOf);
   return [
-    ...steps.map(({ from, to, dependency, sentence }) => `${nameOf(from)} → ${nameOf(to)} (${dependency}): ${sentence}`),
+    ...steps.map(
+      ({ from, to, dependency, sentence }) => `${nameOf(from)} → ${nameOf(to)} (${dependency}): ${sentence}`,
+    ),
     ...(others.length === 0 ? [] : [`Not on the cycle, but needed to infer its edges: ${others.join(", ")}.`]),
   ]
     .map((line) => wrapText(line, width, "    ").replace("    ", "  "))

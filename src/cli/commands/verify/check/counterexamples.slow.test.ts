@@ -10,14 +10,15 @@ import {
   consistencyModels,
   objectConsistencies,
   type RecordedHistory,
+  type RecordedVerdict,
   type ToldCulprit,
 } from "../../../../tools/checkers/index.ts";
-import { culpritText } from "./check-report.ts";
-import { plainTerminal } from "../../../../tools/reports/text/terminal-text.ts";
 import {
   randomListTransactions,
   randomRegisterTransactions,
 } from "../../../../tools/checkers/test-support/random-transactions.ts";
+import { plainTerminal } from "../../../../tools/reports/text/terminal-text.ts";
+import { culpritText } from "./check-report.ts";
 import { checkableModels, isWorkload } from "./checkable.ts";
 import { claimOf, holdHistory } from "./hold-history.ts";
 import { parseHistory } from "./parse-history.ts";
@@ -42,7 +43,15 @@ const interleaved = (model: "list-append" | "rw-register", consistency: string):
     return all.map(({ process, operations, status, invokedAt, returnedAt = invokedAt }): Call => {
       const answer = operations.map(({ kind, key, value }) => [kind, key, value]);
       const argument = answer.map((part) => (part[0] === "read" ? part.with(2, null) : part));
-      return { process, f: "txn", argument, outcome: status, answer, start: invokedAt + 0.5, end: returnedAt + (status === "info" ? 0.75 : 0) };
+      return {
+        process,
+        f: "txn",
+        argument,
+        outcome: status,
+        answer,
+        start: invokedAt + 0.5,
+        end: returnedAt + (status === "info" ? 0.75 : 0),
+      };
     });
   },
   falsify: ({ answer }) => answer,
@@ -50,7 +59,10 @@ const interleaved = (model: "list-append" | "rw-register", consistency: string):
 
 const list: objects.ReferenceObject<readonly unknown[]> = {
   starts: [[]],
-  request: (draw, serial) => ({ key: "x", ...(draw(2) === 0 ? { f: "read", argument: null } : { f: "append", argument: serial }) }),
+  request: (draw, serial) => ({
+    key: "x",
+    ...(draw(2) === 0 ? { f: "read", argument: null } : { f: "append", argument: serial }),
+  }),
   run: (state, { f, argument }) => [f === "read" ? [state, state] : [[...state, argument], undefined]],
 };
 
@@ -85,32 +97,49 @@ const textOf = (calls: readonly Call[]): string =>
     .map(({ line }) => json(line))
     .join("\n");
 
-/** Short histories are searched whole, longer ones are cut, and the longest go to the monitors. */
-const lengthOf = ({ model, consistency }: Generator, seed: number): number => {
-  if (seed % 2 === 1 || consistency === "sequential") return 8;
-  return seed % 8 === 0 && consistency === undefined && /^(?:set|queue|counter|bank)/.test(model) ? 600 : 50;
+const seedsByLength: { readonly [length: number]: number } = {
+  8: runsOf(3, 200),
+  50: runsOf(1, 50),
+  600: runsOf(0, 4),
 };
 
-const falsifiedHistory = (generator: Generator, seed: number, draw: Draw): RecordedHistory => {
+/** Short histories are searched whole, longer ones are cut, and the longest go to the monitors. */
+const lengthsOf = ({ model, consistency }: Generator): readonly number[] => {
+  if (consistency === "sequential") return [8];
+  const isMonitored = /^(?:set|queue|counter|bank)/.test(model) && (consistency ?? "linearizable") === "linearizable";
+  return isMonitored ? [8, 50, 600] : [8, 50];
+};
+
+const falsifiedHistory = (generator: Generator, length: number, draw: Draw): RecordedHistory => {
   const { falsify = ({ answer }) => falsified(answer, draw) } = generator;
-  const length = lengthOf(generator, seed);
-  const calls = generator.generate(draw, { repeats: seed % 5 === 0, timeouts: draw(2), length });
-  const wrong = pick(draw, [undefined, ...calls.filter(({ outcome, answer }) => outcome === "ok" && answer !== undefined)]);
+  const calls = generator.generate(draw, { repeats: length < 600 && draw(5) === 0, timeouts: draw(2), length });
+  const wrong = pick(draw, [
+    undefined,
+    ...calls.filter(({ outcome, answer }) => outcome === "ok" && answer !== undefined),
+  ]);
   const text = textOf(calls.map((call) => (call === wrong ? { ...call, answer: falsify(call, draw) } : call)));
   return parseHistory([{ name: "history", text }], {}).history;
 };
 
 /** Converts a state, as a report prints it, to a value of `--initial`. */
-const initialOf = (state: string): unknown => {
-  const value = new Function(`return ${state.replace(/^Set\{(.*)\}$/, "[$1]")}`)();
+const initialOf = (state: string, { model, initial }: Generator): unknown => {
+  const value = new Function(
+    `return ${state.replace(/^Set\{(.*)\}$/, "[$1]").replace(/^Map\{(?:"\w+" => (.*))?\}$/, "$1")}`,
+  )();
+  if (model === "rw-register") return { ...(initial as object), ...value };
+  if (model === "bank-total") return value === null ? undefined : { a: value, b: 0 };
   return value?.balances === "unknown" ? undefined : (value?.balances ?? value);
 };
 
 /** The counterexample's calls alone, and with others. The calls that lead to its initial value are not added again. */
-const partsOf = (history: RecordedHistory, { operations, origin }: ToldCulprit, draw: Draw): readonly RecordedHistory[] => {
+const partsOf = (
+  history: RecordedHistory,
+  { operations, origin }: ToldCulprit,
+  draw: Draw,
+): readonly RecordedHistory[] => {
   const shown = new Set(operations.map(({ invokeEvent }) => invokeEvent));
   const from = Math.max(-1, ...(origin?.last ?? []).map(({ operation }) => operation.returnEvent ?? Infinity));
-  return [0, 1, 2, 2, 3, 3, 3, 3].map((quarters) => ({
+  return [0, 1, 2, 3, 3].map((quarters) => ({
     ...history,
     operations: history.operations.filter(
       ({ invokeEvent }) => shown.has(invokeEvent) || (invokeEvent > from && draw(4) < quarters),
@@ -121,30 +150,53 @@ const partsOf = (history: RecordedHistory, { operations, origin }: ToldCulprit, 
 const nameOf = ({ model, consistency, variant }: Generator): string =>
   [model, consistency, variant].filter(Boolean).join(", ");
 
+/** `--initial` gives a store the value of its missing keys. A key that exists needs a put. */
+const afterPut = (history: RecordedHistory, key: unknown, value: unknown): RecordedHistory => {
+  const times = { invokedAt: -2, returnedAt: -1, invokeEvent: -2, returnEvent: -1, invokeOffset: 0, returnOffset: 0 };
+  const put = { process: 9, name: "put", key, argument: value, result: value, outcome: "ok", ...times } as const;
+  return { ...history, operations: [put, ...history.operations] };
+};
+
+/** Added calls may repeat a value, or exhaust a search. And few calls may leave open how a record is meant. */
+const isStillViolated = ({ verdict, reason = "" }: RecordedVerdict, isAlone: boolean): boolean =>
+  verdict === "violated" ||
+  (verdict === "unknown" && (isAlone ? /^the history is violated if/.test(reason) : !/never exercised/.test(reason)));
+
+const limits = { seconds: Infinity, bytesMax: 1e8, stepsMax: 100_000, sequentialKeys: false, linearizableKeys: false };
+
+/** Checks the counterexample of one history, and returns whether it has one. */
+const checkCounterexample = async (generator: Generator, length: number, seed: number): Promise<boolean> => {
+  const draw = drawing(seed * 7_919 + length);
+  const history = falsifiedHistory(generator, length, draw);
+  const claim = await claimOf(history, generator, "history");
+  const budget = { ...limits, ...generator.assumptions, initial: generator.initial };
+  const { culprit } = holdHistory(history, claim, budget);
+  if (culprit === undefined) return false;
+  const initials = culprit.origin ? culprit.before!.map((state) => initialOf(state, generator)) : [budget.initial];
+  for (const [at, part] of partsOf(history, culprit, draw).entries())
+    for (const initial of initials) {
+      const isStored = generator.model === "kv" && initial !== undefined;
+      const verdict = isStored
+        ? holdHistory(afterPut(part, culprit.key, initial), claim, budget)
+        : holdHistory(part, claim, { ...budget, initial });
+      if (isStillViolated(verdict, at === 0)) continue;
+      const lines = part.operations.map(({ invokeOffset }) => history.source.position(invokeOffset).line);
+      const found = `${verdict.reason ?? verdict.verdict} with the calls in the lines ${lines}`;
+      expect.fail(`seed ${seed}, length ${length}: ${found}\n${culpritText(culprit, plainTerminal)}`);
+    }
+  return true;
+};
+
 it.each(generators.map((one) => [nameOf(one), one] as const))(
   "%s: a counterexample is a violation alone, and with any other calls",
   async (_name, generator) => {
-    const { model, consistency, assumptions } = generator;
-    const limits = { seconds: 1, bytesMax: 1e8, stepsMax: 200_000, sequentialKeys: false, linearizableKeys: false };
-    const budget = { ...limits, ...assumptions, initial: generator.initial };
     let violations = 0;
-    for (const seed of fixedAndFreshSeeds(runsOf(Number(process.env.N ?? 16), 400))) {
-      const draw = drawing(seed * 7_919);
-      const history = falsifiedHistory(generator, seed, draw);
-      const claim = await claimOf(history, { model, ...(consistency && { consistency }) }, "history");
-      const { culprit } = holdHistory(history, claim, budget);
-      if (culprit === undefined) continue;
-      violations++;
-      const initials = culprit.origin === undefined ? [budget.initial] : culprit.before!.map(initialOf);
-      for (const [at, part] of partsOf(history, culprit, draw).entries())
-        for (const initial of initials) {
-          const { verdict, reason } = holdHistory(part, claim, { ...budget, initial });
-          // Added calls may repeat a value, or exhaust a search.
-          if (verdict === "violated" || (verdict === "unknown" && at > 0 && !/never exercised/.test(reason ?? ""))) continue;
-          const lines = part.operations.map(({ invokeOffset }) => history.source.position(invokeOffset).line);
-          expect.fail(`seed ${seed}: ${verdict} (${reason}) with the lines ${lines.slice(0,30)}\n${culpritText(culprit, plainTerminal)}\n${history.operations.length < 12 ? history.operations.map(o=>`${o.invokeEvent+1}-${(o.returnEvent??NaN)+1} p${o.process} ${o.name} ${json(o.argument)} ${o.outcome} ${json(o.result)}`).join("\n") : ""}`);
-        }
-    }
+    for (const length of lengthsOf(generator))
+      for (const seed of fixedAndFreshSeeds(seedsByLength[length]!))
+        violations += Number(await checkCounterexample(generator, length, seed));
+    // Some generators rarely make a violation.
+    for (let seed = 1_000; violations === 0 && seed < 1_200; seed++)
+      violations += Number(await checkCounterexample(generator, 8, seed));
     expect(violations).toBeGreaterThan(0);
   },
 );

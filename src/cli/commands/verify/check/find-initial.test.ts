@@ -33,6 +33,9 @@ it.each<[string, Lines, string | undefined, unknown?]>([
   ["transactions with a value for each key", [txn(["r", "x", 1], ["r", "y", 2], ["r", "z", null])], '{"x":1,"y":2}'],
   ["lists", [txn(["append", "x", 1]), txn(["r", "x", [9, 1]])], "[9]"],
   ["a register that two values would have to start with", [read(0), read(1)], undefined],
+  ["a register that is read before the write", [read(3), call(0, "write", 3)], undefined],
+  ["a list that is read before the append", [txn(["r", "x", [1]], ["append", "x", 1])], undefined],
+  ["a queue that delivers before the enqueue", [read(2, "dequeue"), call(0, "enqueue", 2)], undefined],
   ["a stale read", [...fromZero, read(0)], undefined],
   [
     "a read of an aborted write",

@@ -81,7 +81,8 @@ const transactions = (model: string, write: "append" | "w", start: object): read
   const base = {
     needsUniqueValues: true,
     falsify: falsifyRead,
-    generate: (draw: Draw, conditions: oracles.Conditions) => oracles.correctHistory(object, draw, conditions.length ?? 5, conditions),
+    generate: (draw: Draw, conditions: oracles.Conditions) =>
+      oracles.correctHistory(object, draw, conditions.length ?? 5, conditions),
   };
   return [
     atomic(model, object, base),
@@ -123,7 +124,9 @@ const kafka = (variant: keyof typeof scales): Workload => {
   };
   // After a poll that timed out, a client may be anywhere.
   const generate = (draw: Draw, conditions: oracles.Conditions) =>
-    oracles.correctHistory(object, draw, conditions.length ?? 7, conditions).filter(({ f, outcome }) => f !== "poll" || outcome !== "info");
+    oracles
+      .correctHistory(object, draw, conditions.length ?? 7, conditions)
+      .filter(({ f, outcome }) => f !== "poll" || outcome !== "info");
   // Offsets may have any gaps, so only their order counts.
   const accepts = (history: readonly Call[]): boolean => {
     const offsets = new Set<number | bigint>();

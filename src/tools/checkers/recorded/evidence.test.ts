@@ -1,0 +1,59 @@
+import { expect, it } from "vitest";
+import { call, checked, type Lines, timedOut } from "../test-support/recorded-lines.ts";
+import { startText } from "./recorded-verdict.ts";
+
+const culpritOf = (...check: Parameters<typeof checked>) => checked(...check).culprit!;
+const shownIn = (...check: Parameters<typeof checked>) => culpritOf(...check).operations.map(({ text }) => text);
+const txn = (process: number, ...parts: readonly (readonly unknown[])[]): Lines => call(process, "txn", parts);
+const adds = (count: number): Lines => Array.from({ length: count }, () => call(0, "add", 1));
+
+it.each([
+  ["strict-serializable", [0, 1, 2, 3]],
+  ["strong-session-serializable", [0, 0, 0, 0]],
+] as const)("%s blames a stale read, and not the correct read before it", (consistency, [a, b, c, d]) => {
+  const lines = [txn(a, ["w", "x", 1]), txn(b, ["w", "x", 2]), txn(c, ["r", "x", 2]), txn(d, ["r", "x", 1])];
+  expect(shownIn(lines, { consistency })).toEqual(["T0: write(x, 1)", "T1: write(x, 2)", "T3: read(x) → 1"]);
+  expect(culpritOf(lines, { consistency }).sentence).toContain("T3 read 1 from key x, before T1 wrote 2");
+});
+
+it("shows a write cycle with the read that reveals it, however far away that is", () => {
+  const writers = [txn(0, ["append", "x", 1], ["append", "y", 1]), txn(1, ["append", "x", 2], ["append", "y", 2])];
+  const others = Array.from({ length: 100 }, () => txn(2, ["r", "x", []]));
+  const lines = [writers, others, txn(3, ["r", "x", [1, 2]], ["r", "y", [2, 1]])];
+  const { anomaly, operations, steps } = culpritOf(lines, { consistency: "read-committed" });
+  expect([anomaly, ...operations.map(({ name }) => name)]).toEqual(["G0", "T0", "T1", "T102"]);
+  expect(steps!.map(({ from }) => from).sort()).toEqual([0, 1]);
+});
+
+it.each([
+  ["the search", 126, "linearizable"],
+  ["the monitor", 626, "linearizable"],
+  ["the check of intervals", 126, "interval"],
+])("%s says where a counter's start value comes from", (_check, count, consistency) => {
+  const text = startText(culpritOf([adds(count + 1), call(1, "read", null, count + 3)], { consistency }));
+  expect(text).toMatch(new RegExp(`^Initially: ${count + 1}, after ${count + 1} earlier operations: …; `));
+  expect(text).toContain(`leaves ${count}; add(1) (line ${2 * count + 1}) leaves ${count + 1}.`);
+});
+
+it("shows a bank's lost transfer between the two reads that differ by it", () => {
+  const transfer = call(0, "transfer", { from: "a", to: "b", amount: 1 });
+  const read = (b: number): Lines => call(1, "read", null, { a: -b, b });
+  const rounds = Array.from({ length: 300 }, (_, at) => [transfer, read(at + 1)]);
+  expect(shownIn([rounds, transfer, read(300)])).toEqual([
+    "read → {a: -300, b: 300}",
+    "transfer(a, b, 1)",
+    "read → {a: -300, b: 300}",
+  ]);
+});
+
+it("shows the additions that a read of a converging counter may have missed", () => {
+  const lines = [adds(2), timedOut(2, "add", 5), call(1, "read", null, 4), adds(1), call(1, "read", null, 3)];
+  expect(shownIn(lines, { model: "g-counter" })).toEqual(["add(1)", "add(1)", "add(5)", "read → 4"]);
+});
+
+it("shows all three reads of a client that returns to an older value, with their writes", () => {
+  const reads = [1, 2, 1].map((value) => call(2, "read", null, value));
+  const lines = [call(0, "write", 1), call(1, "write", 2), reads];
+  const shown = ["write(1)", "write(2)", "read → 1", "read → 2", "read → 1"];
+  expect(shownIn(lines, { consistency: "monotonic-reads" })).toEqual(shown);
+});
