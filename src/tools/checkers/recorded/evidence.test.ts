@@ -51,6 +51,18 @@ it("shows the additions that a read of a converging counter may have missed", ()
   expect(shownIn(lines, { model: "g-counter" })).toEqual(["add(1)", "add(1)", "add(5)", "read → 4"]);
 });
 
+const send = (process: number, value: number, offset?: number): Lines =>
+  call(process, "send", [["send", "k", value]], [["send", "k", offset === undefined ? value : [offset, value]]]);
+const poll = (...values: readonly number[]): Lines =>
+  call(2, "poll", [["poll"]], [["poll", { k: values.map((value) => [value, value]) }]]);
+
+it.each([
+  ["a lost record", [send(0, 0, 0), send(1, 1, 1), poll(1)], [1, 5]],
+  ["sends out of order", [send(0, 1), send(0, 0), poll(0, 1)], [1, 3, 5]],
+])("shows %s with the poll that reveals the offsets", (_what, lines, shown) => {
+  expect(culpritOf(lines).operations.map(({ line }) => line)).toEqual(shown);
+});
+
 it("shows all three reads of a client that returns to an older value, with their writes", () => {
   const reads = [1, 2, 1].map((value) => call(2, "read", null, value));
   const lines = [call(0, "write", 1), call(1, "write", 2), reads];

@@ -167,7 +167,7 @@ export class LogIndex {
     for (const [offset, { record, operation }] of unseen.sort(([a], [b]) => ascending(a, b))) {
       if (mayBeTaken({ record, operation })) continue;
       const what = `the value ${record.value} was sent to offset ${offset}, and no poll shows it, though one shows offset ${highest}`;
-      return this.violation(what, operation);
+      return this.violation(what, operation, this.#polled.get(highest)!.operation);
     }
     return undefined;
   }
@@ -216,7 +216,9 @@ export class LogIndex {
     ...polls: readonly RecordedOperation[]
   ): LogViolation {
     const what = `a send of process ${operation.process} got offset ${offset} after its last one got ${last.offset}`;
-    return this.violation(what, last.operation, operation, ...polls);
+    // An offset that no acknowledgement names is known from a poll.
+    const sources = [last.offset, offset].flatMap((one) => this.#byOffset.get(one)?.operation ?? []);
+    return this.violation(what, last.operation, operation, ...sources, ...polls);
   }
 
   /**
