@@ -13,6 +13,7 @@ import {
   type RecordedVerdict,
   type ToldCulprit,
 } from "../../../../tools/checkers/index.ts";
+import { unanswered } from "../../../../tools/checkers/recorded/other-readings.ts";
 import {
   randomListTransactions,
   randomRegisterTransactions,
@@ -134,17 +135,23 @@ const initialOf = (state: string, { model, initial }: Generator): unknown => {
 /** The counterexample's calls alone, and with others. The calls that lead to its initial value are not added again. */
 const partsOf = (
   history: RecordedHistory,
-  { operations, origin }: ToldCulprit,
+  { operations, origin, anomaly }: ToldCulprit,
   draw: Draw,
 ): readonly RecordedHistory[] => {
   const shown = new Set(operations.map(({ invokeEvent }) => invokeEvent));
   const from = Math.max(-1, ...(origin?.last ?? []).map(({ operation }) => operation.returnEvent ?? Infinity));
-  return [0, 1, 2, 3, 3].map((quarters) => ({
+  const parts = [0, 1, 2, 3].map((quarters) => ({
     ...history,
     operations: history.operations.filter(
       ({ invokeEvent }) => shown.has(invokeEvent) || (invokeEvent > from && draw(4) < quarters),
     ),
   }));
+  if (anomaly === undefined) return parts;
+  // A transaction that timed out still supplies the values that others read, but its own reads prove nothing.
+  const timedOut = history.operations.map((one) =>
+    shown.has(one.invokeEvent) || one.outcome === "fail" ? one : unanswered(one),
+  );
+  return [...parts, { ...history, operations: timedOut }];
 };
 
 const nameOf = ({ model, consistency, variant }: Generator): string =>
@@ -176,7 +183,7 @@ const checkCounterexample = async (generator: Generator, length: number, seed: n
   for (const [at, part] of partsOf(history, culprit, draw).entries())
     for (const initial of initials) {
       const isStored = generator.model === "kv" && initial !== undefined;
-      const verdict = isStored
+      const verdict: RecordedVerdict = isStored
         ? holdHistory(afterPut(part, culprit.key, initial), claim, budget)
         : holdHistory(part, claim, { ...budget, initial });
       if (isStillViolated(verdict, at === 0)) continue;
@@ -192,7 +199,9 @@ it.each(generators.map((one) => [nameOf(one), one] as const))(
   async (_name, generator) => {
     let violations = 0;
     for (const length of lengthsOf(generator))
-      for (const seed of fixedAndFreshSeeds(seedsByLength[length]!))
+      for (const seed of fixedAndFreshSeeds(
+        seedsByLength[length]! * (generator.variant === "interleaved" ? runsOf(3, 1) : 1),
+      ))
         violations += Number(await checkCounterexample(generator, length, seed));
     // Some generators rarely make a violation.
     for (let seed = 1_000; violations === 0 && seed < 1_200; seed++)
