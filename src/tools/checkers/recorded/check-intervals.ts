@@ -12,11 +12,14 @@ import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import type { History, Operation } from "../history.ts";
 import type { ExactCounterInput, SetInput, SetOutput } from "../specifications/collection-operations.ts";
+import type { Specification } from "../specifications/specification.ts";
 import { recordOf, type SourcedOperation } from "./object-history.ts";
 import { isQueryCall } from "./observations.ts";
 import type { OperationReporter } from "./operation-reporter.ts";
 import { isAnswered } from "./other-readings.ts";
 import { type RecordedVerdict, undecided } from "./recorded-verdict.ts";
+import { startOf } from "./start-state.ts";
+import { type Excerpt, sumEvidence } from "./sum-evidence.ts";
 
 type Element = string | number;
 type IsSettled = (read: Operation<unknown, unknown>) => boolean;
@@ -165,7 +168,7 @@ const silentNote = ({ operations }: RecordedHistory, { last }: Finals): readonly
 };
 
 interface IntervalCheck {
-  readonly initial: unknown;
+  readonly specification: Specification<unknown, unknown, unknown>;
   readonly isFinalOnly: boolean;
   readonly reporter: OperationReporter;
   readonly expired: (() => boolean) | undefined;
@@ -188,16 +191,46 @@ const outcomeOf = (
   }
 };
 
+/** Reports wrong sums together with the additions that they should include. */
+const violatedSums = (
+  operations: readonly SourcedOperation[],
+  culprit: IntervalCulprit<unknown, unknown>,
+  isFinal: IsSettled | undefined,
+  { specification, reporter, expired }: IntervalCheck,
+): RecordedVerdict => {
+  const blamed = culprit.operations as readonly SourcedOperation[];
+  // Two reads that contradict each other need no additions.
+  if (blamed.length > 1 && blamed.every(({ record }) => isQueryCall(record))) return reporter.violated(culprit);
+  const excerpt = sumEvidence(operations, blamed, {
+    specification,
+    sumsUp: (shown) => shown.every((one) => one.output === undefined || (isFinal?.(one) ?? true)),
+    isViolated: ({ operations: part, before: [sum] }: Excerpt) =>
+      outcomeOf(part, sum, isFinal, new Deadline(expired)).culprit !== undefined,
+    expired,
+  });
+  // The sums that additions return are checked one by one, and need not fit one order.
+  const adding = {
+    ...specification,
+    step: (sum: unknown, input: unknown) => specification.step(sum, input, undefined),
+  };
+  const start = startOf(adding, excerpt, (operation) => reporter.report(operation));
+  const shown = reporter.all(excerpt.operations);
+  return { verdict: "violated", culprit: { sentence: culprit.sentence, operations: shown, ...start } };
+};
+
 /** Checks one set or counter. With `isFinalOnly`, only the final reads must be up to date, and they must agree. */
 export const checkIntervals = (
   history: RecordedHistory,
   operations: readonly SourcedOperation[],
-  { initial, isFinalOnly, reporter, expired }: IntervalCheck,
+  check: IntervalCheck,
 ): RecordedVerdict => {
+  const { specification, isFinalOnly, reporter, expired } = check;
+  const initial = specification.init();
   const finals = isFinalOnly ? finalsOf(history) : undefined;
   const isFinal: IsSettled | undefined = finals && ((read) => finals.all.has(recordOf(read)));
   const { culprit, reason } = outcomeOf(operations, initial, isFinal, new Deadline(expired));
-  if (culprit !== undefined) return reporter.violated(culprit);
+  if (culprit !== undefined)
+    return typeof initial === "object" ? reporter.violated(culprit) : violatedSums(operations, culprit, isFinal, check);
   if (reason !== undefined) return undecided(reason);
   if (finals?.last.length === 0) return undecided("never exercised: no read was called after the last change");
   const why = finals && whyNotConverged(finals, operations, history);

@@ -1,0 +1,114 @@
+/*
+ * An answer of a counter or a bank depends on every update before it, but the fast checks blame only the answers. The
+ * updates commute, so those that were acknowledged before the counterexample are summed up in its start state.
+ */
+import { type CheckLimits, checkLinearizability } from "../linearizability/linearizability.ts";
+import type { Culprit } from "../linearizability/linearizability-culprit.ts";
+import { undecided } from "../linearizability/monitors/monitor.ts";
+import { bankTotalModel, noOverdraftModel } from "../models/bank-model.ts";
+import { checkTotals } from "../models/bank-monitor.ts";
+import type { Accounts, BankState } from "../models/bank-state.ts";
+import type { HistoryModel } from "../models/history-model.ts";
+import { illegal, type Specification } from "../specifications/specification.ts";
+import { withEvidence } from "./evidence.ts";
+import type { SourcedOperation } from "./object-history.ts";
+import { isQueryCall } from "./observations.ts";
+
+type Operations = readonly SourcedOperation[];
+type AnySpecification = Specification<unknown, unknown, unknown>;
+
+/** Operations that start in the state `before`, to which the updates in `earlier` lead. */
+export interface Excerpt {
+  readonly operations: Operations;
+  readonly before: readonly [unknown];
+  readonly earlier: Operations;
+}
+
+const endOf = ({ record }: SourcedOperation): number => record.returnEvent ?? Number.POSITIVE_INFINITY;
+
+/**
+ * The `shown` operations of one object, with every update that their answers may include. With `sumsUp`, the updates
+ * that they must all include go into the start state instead.
+ */
+const excerptOf = (all: Operations, shown: Operations, specification: AnySpecification, sumsUp: boolean): Excerpt => {
+  const answered = shown.filter(({ output }) => output !== undefined);
+  const from = answered.reduce((first, { record }) => Math.min(first, record.invokeEvent), Number.POSITIVE_INFINITY);
+  const to = answered.reduce((last, one) => Math.max(last, endOf(one)), 0);
+  const isShown = new Set(shown);
+  const needed = all.filter((one) => isShown.has(one) || (!isQueryCall(one.record) && one.record.invokeEvent < to));
+  let state = specification.init();
+  const earlier = new Set<SourcedOperation>();
+  for (const update of sumsUp ? needed.filter((one) => endOf(one) < from).sort((a, b) => endOf(a) - endOf(b)) : []) {
+    const after = specification.step(state, update.input, undefined);
+    // A transfer that would overdraw an account in this order stays in the excerpt.
+    if (after === illegal) continue;
+    state = after;
+    earlier.add(update);
+  }
+  return { operations: needed.filter((one) => !earlier.has(one)), before: [state], earlier: [...earlier] };
+};
+
+/** How to check an excerpt again. */
+interface Recheck {
+  readonly specification: AnySpecification;
+  /** Whether the answers of these operations must include every update that was acknowledged before them. */
+  readonly sumsUp: (shown: Operations) => boolean;
+  readonly isViolated: (excerpt: Excerpt) => boolean;
+  readonly expired: (() => boolean) | undefined;
+}
+
+/** The blamed operations of one object, with the updates and the other answers that they need to be a violation. */
+export const sumEvidence = (all: Operations, blamed: Operations, recheck: Recheck): Excerpt => {
+  const { specification, sumsUp, isViolated, expired } = recheck;
+  const excerpt = (numbers: readonly number[]): Excerpt => {
+    const shown = numbers.map((at) => all[at]!);
+    return excerptOf(all, shown, specification, sumsUp(shown));
+  };
+  const isBlamed = new Set(blamed);
+  const numbers = withEvidence({
+    blamed: [...all.keys()].filter((at) => isBlamed.has(all[at]!)),
+    candidates: () => [...all.keys()].filter((at) => all[at]!.output !== undefined),
+    isEnough: (shown) => isViolated(excerpt(shown)),
+    overhead: all.length / 4,
+    expired,
+  });
+  return excerpt(numbers ?? [...all.keys()]);
+};
+
+/** The steps for checking one excerpt for linearizability. */
+const stepsMax = 200_000;
+
+/** A bank's state as a value of `--initial`. */
+const accountsOf = (state: unknown): Accounts | undefined => {
+  const { balances } = state as BankState;
+  return typeof balances === "object" ? balances : undefined;
+};
+
+/** Whether transfers have a part in a bank's violation. No transfer changes the total, or excuses a negative balance. */
+const restsOnTransfers = ({ name }: HistoryModel, specification: AnySpecification, blamed: Operations): boolean => {
+  if (name === bankTotalModel.name) return false;
+  const outputs = blamed.map(({ output }) => output as Accounts | undefined);
+  return checkTotals(outputs, accountsOf(specification.init()), name !== noOverdraftModel.name) === undecided;
+};
+
+/** `sumEvidence` for a culprit of the monitor of a counter or a bank. Undefined for any other culprit. */
+export const monitorEvidence = (
+  history: Operations,
+  { key, operations, minimal, best }: Culprit<unknown, unknown, unknown>,
+  model: HistoryModel,
+  specification: AnySpecification,
+  limits: CheckLimits,
+): Excerpt | undefined => {
+  if (minimal || best.order.length > 0) return undefined;
+  const [blamed, isBank] = [operations as Operations, "transfer" in model.functions];
+  if (!(isBank ? restsOnTransfers(model, specification, blamed) : "fetchadd" in model.functions)) return undefined;
+  const isViolated = ({ operations: part, before: [state] }: Excerpt): boolean => {
+    const fromThere = model.specification(isBank ? accountsOf(state) : state);
+    return checkLinearizability(part, fromThere, { ...limits, stepsMax, explainStepsMax: 0 }).verdict === "violated";
+  };
+  const all = history.filter(({ input }) => specification.keyOf?.(input) === key);
+  const excerpt = sumEvidence(all, blamed, { specification, sumsUp: () => true, isViolated, expired: limits.expired });
+  // Until a read shows the balances, transfers leave them unknown.
+  const isUnknown = isBank && accountsOf(specification.init()) === undefined;
+  return isUnknown ? { ...excerpt, before: [specification.init()], earlier: [] } : excerpt;
+};
