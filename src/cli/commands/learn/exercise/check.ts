@@ -39,7 +39,7 @@ export interface CheckFlags {
   readonly stepSeconds?: number;
 }
 
-/** A feedback page draws this many counterexamples. Further failed tests get a sentence and their commands. */
+/** A feedback page draws a counterexample for this many properties. Further failed tests get a sentence and their commands. */
 const counterexamplesOfPage = 3;
 
 const checkArguments = (files: readonly string[], { csv, excel, junit }: CheckFlags): void => {

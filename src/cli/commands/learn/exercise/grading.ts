@@ -18,7 +18,7 @@ export interface Grading {
   readonly seed: number;
   readonly stepSeconds: number;
   readonly drawing: Drawing;
-  /** The number of failed tests whose counterexample is shrunk and drawn. */
+  /** The number of violated properties whose first counterexample is shrunk and drawn. */
   readonly counterexamplesMax: number;
   /** Whether counterexamples are also drawn for a feedback page. */
   readonly drawsImages: boolean;

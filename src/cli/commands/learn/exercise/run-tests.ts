@@ -30,15 +30,20 @@ export async function* runTests(
   tests: readonly ExerciseTest[],
 ): AsyncGenerator<TestResult> {
   const pool = searchPool(1);
-  let failures = 0;
+  const violated = new Set<string | undefined>();
   try {
     for (const test of tests) {
-      if (test.stage === "processes" && failures > 0) return;
-      const [explains, isStrict] = [failures < grading.counterexamplesMax, needsOf(exercise, test).length === 0];
-      const result = await runTest({ grading, test, explains, isStrict, pool }).catch(resultOfError);
+      if (test.stage === "processes" && violated.size > 0) return;
+      const isStrict = needsOf(exercise, test).length === 0;
+      const run = (explains: boolean) => runTest({ grading, test, explains, isStrict, pool }).catch(resultOfError);
+      const hasRoom = violated.size < grading.counterexamplesMax;
+      const found = await run(hasRoom && violated.size === 0);
+      // Later tests mostly fail for the same reason, so a test is shrunk and drawn only once its property proves new.
+      const isNew = violated.size > 0 && found.outcome === "violated" && !violated.has(found.property);
+      const result = hasRoom && isNew ? await run(true) : found;
       yield { test: test.name, ...result };
       if (test === tests[0] && isStuck(result)) return;
-      if (result.outcome === "violated") failures++;
+      if (result.outcome === "violated") violated.add(result.property);
     }
   } finally {
     await pool.close();
