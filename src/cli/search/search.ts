@@ -38,9 +38,12 @@ export const search = (
   stepSeconds: number,
   file?: FileArguments,
   pool?: WorkerPool,
-): Promise<Searched> =>
-  task.kind === "run" && task.processes !== undefined
+): Promise<Searched> => {
+  // A worker can't be ended while a debugger pauses it, so a signal must end the whole process.
+  if (task.kind === "replay" && task.inspectPort !== undefined) return searchInWorker(task, { stepSeconds });
+  return task.kind === "run" && task.processes !== undefined
     ? withProcesses(stepSeconds, (site) =>
         searchInWorker({ ...task, site: { ...site, ...task.processes } }, { stepSeconds, watch: onTerminal() }),
       )
     : searchInWorker(task, { stepSeconds, watch: onTerminal(file), pool });
+};

@@ -1,13 +1,13 @@
 // Finds and compiles the files of programs, once in a thread. Call these functions outside of any process.
-import { Buffer } from "node:buffer";
 import { createRequire, isBuiltin } from "node:module";
 import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { compileFunction } from "node:vm";
 import { readSource, sourceHash } from "../../tools/package/source-hash.ts";
+import { inlineMapComment } from "../../tools/user-files/built-map.ts";
 import type { ModuleRequest, ProgramFile } from "../../tools/user-files/compile-for-programs.ts";
 import { announceCode } from "../../tools/user-files/late-code.ts";
-import { libraryPath } from "../../tools/user-files/library-imports.ts";
+import { isUsersFile } from "../../tools/user-files/library-imports.ts";
 import { callLoader } from "../../tools/user-files/loader-calls.ts";
 import { isInPackage } from "../../tools/user-files/module-path.ts";
 import { type NodeFunction, refusing } from "../node/patch.ts";
@@ -44,16 +44,16 @@ const commonJsNames = ["exports", "require", "module", "__filename", "__dirname"
 
 const strictDirective = /^(?:\s|\/\/.*\n|\/\*(?:[^*]|\*(?!\/))*\*\/)*["']use strict["']/;
 
-/** With this comment, the debugger finds the user's line of an endless loop. */
-const mapComment = (map: string | undefined): string =>
-  map === undefined ? "" : `\n//# sourceMappingURL=data:application/json;base64,${Buffer.from(map).toString("base64")}`;
+/** Debuggers know a compiled script by the URL of its file, and find its lines through its map. */
+const debuggerComments = (path: string, { map, debuggerMap = map }: ProgramFile): string =>
+  debuggerMap === undefined ? "" : `\n//# sourceURL=${pathToFileURL(path)}${inlineMapComment(debuggerMap)}`;
 
 /** The compiler has replaced every `import()` that it could see. */
 const importModuleDynamically = refusing("import() in eval or new Function", "write the import() as plain code");
 
 const functionOf = (path: string, file: ProgramFile): CompiledFile => {
   const filename = scriptNameOf(path, file.map);
-  const code = file.code + mapComment(file.map);
+  const code = file.code + debuggerComments(path, file);
   if (file.kind === "commonjs") {
     const body = compileFunction(code, commonJsNames, { filename, importModuleDynamically }) as NodeFunction;
     return { kind: "commonjs", body, isStrict: strictDirective.test(code) };
@@ -65,7 +65,7 @@ const functionOf = (path: string, file: ProgramFile): CompiledFile => {
     kind: "module",
     requests,
     awaits,
-    body: compileFunction(`${head}\n${code}\n}`, [], { filename, lineOffset: -1, importModuleDynamically })(),
+    body: compileFunction(`${head}${code}\n}`, [], { filename, importModuleDynamically })(),
   };
 };
 
@@ -83,7 +83,7 @@ const mayNeedCompiler = (path: string, text: string): boolean =>
   !/\.c?js$/.test(path) || !isInPackage(path) || /\bimport\s*[\s(.{*"'/]|\bexport[\s{*]/.test(text);
 
 const announce = (path: string, text: string): void => {
-  if (isInPackage(path) || libraryPath(path, "") !== undefined) return;
+  if (!isUsersFile(path)) return;
   announceCode({ name: relative(process.cwd(), path), hash: sourceHash([{ name: "", text }]) });
 };
 

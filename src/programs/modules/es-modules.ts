@@ -132,6 +132,15 @@ export class EsModules {
     return module.required;
   }
 
+  /** Gives the importers of built-in modules the functions that the program has replaced. */
+  syncBuiltins(): void {
+    for (const { path, namespace } of this.#linked.values()) {
+      if (!path.startsWith("node:") || !("default" in namespace)) continue;
+      for (const name of Object.keys(namespace)) Reflect.deleteProperty(namespace, name);
+      exportValue(namespace, this.#site.require(path));
+    }
+  }
+
   /** If any new module can't be linked, none of them is kept. */
   #linkGraph(target: ImportTarget): Linked {
     const added = new Map<string, Linked>();
@@ -149,7 +158,9 @@ export class EsModules {
     const compiled = this.#site.fileAt(path);
     const file = compiled?.kind === "module" ? compiled : undefined;
     const namespace = newNamespace();
-    const load = () => exportValue(namespace, this.#site.require(path), compiled?.kind === "json" ? [] : undefined);
+    // With a query, JSON is read anew, and is not shared with `require`.
+    const value = () => (compiled?.kind === "json" && query !== "" ? compiled.value() : this.#site.require(path));
+    const load = () => exportValue(namespace, value(), compiled?.kind === "json" ? [] : undefined);
     const run = () => (file === undefined ? load() : runBody(module));
     const module: Linked = { path, namespace, file, dependencies: [], awaits: file?.awaits === true, run };
     added.set(path + query, module);

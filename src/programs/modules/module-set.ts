@@ -44,17 +44,23 @@ const refuseHooks = (label: string, owner: object, names: readonly string[]): vo
 };
 
 /** `node:module`, without the means to change how modules are loaded. */
-const moduleModule = (commonJs: CommonJsModules): object => {
+const moduleModule = (commonJs: CommonJsModules, es: EsModules): object => {
   const { builtinModules, isBuiltin, SourceMap } = builtin("module");
   const createRequire = (from: string | URL) =>
     commonJs.requireOf(String(from).startsWith("file:") ? fileURLToPath(from) : String(from), null);
   const Module = Object.assign(refusing("new Module"), builtinOf("module"));
   const idle = {
     enableCompileCache: () => ({ status: 3 }),
-    syncBuiltinESMExports: () => undefined,
     findSourceMap: () => undefined,
   };
-  const own = { Module, builtinModules, isBuiltin, SourceMap, createRequire };
+  const own = {
+    Module,
+    builtinModules,
+    isBuiltin,
+    SourceMap,
+    createRequire,
+    syncBuiltinESMExports: () => es.syncBuiltins(),
+  };
   Object.assign(Module, own, idle, { _cache: commonJs.cache, _extensions: commonJs.extensions });
   refuseHooks("Module", Module, ["_load", "_resolveFilename", "_findPath", "wrap"]);
   refuseHooks("Module.prototype", Module.prototype, ["require", "load", "_compile"]);
@@ -81,7 +87,7 @@ class ModuleSet {
   builtin(name: string): unknown {
     if (name === "process" || name === "console") return globalThis[name];
     if (name !== "module") return builtinOf(name);
-    this.#moduleModule ??= moduleModule(this.#commonJs);
+    this.#moduleModule ??= moduleModule(this.#commonJs, this.#es);
     return this.#moduleModule;
   }
 

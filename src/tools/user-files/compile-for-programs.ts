@@ -6,10 +6,13 @@
  */
 import { readFileSync } from "node:fs";
 import { dirname } from "node:path";
+import { pathToFileURL } from "node:url";
 import { type ImportSpecifier, parse } from "es-module-lexer/minimal";
 import type { TransformOptions, TransformResult } from "esbuild";
+import { builtMapOf, inlineMapComment, mapComment } from "./built-map.ts";
 import type { CompiledModule } from "./compile-module.ts";
 import { withEsbuild } from "./esbuild-service.ts";
+import { isUsersFile } from "./library-imports.ts";
 import { packageType } from "./module-format.ts";
 import { needsCompiler } from "./module-path.ts";
 import { isScript } from "./named-imports.ts";
@@ -22,18 +25,25 @@ export interface ModuleRequest {
 }
 
 /** A file of a program. Its code calls `$load$` in place of `import()`. */
-export type ProgramFile = { readonly code: string; readonly map?: string | undefined } & (
+export type ProgramFile = {
+  readonly code: string;
+  /** Leads from the code to the file. */
+  readonly map?: string | undefined;
+  /** For the output of a build, leads from the code to the build's sources, since debuggers follow only one map. */
+  readonly debuggerMap?: string | undefined;
+} & (
   | { readonly kind: "commonjs" }
-  /** Its code has `$meta$` for `import.meta`, and a function `$exports$` that returns a getter for each export. */
+  /**
+   * Its code has `$meta$` for `import.meta`, and a function `$exports$` that returns a getter for each export. Its first
+   * line is free for the head of a function.
+   */
   | { readonly kind: "module"; readonly requests: readonly ModuleRequest[]; readonly awaits: boolean }
 );
 
 const inlineMap = /(?:^|\n)\/\/# sourceMappingURL=data:[^,]*,(.*)\n?$/;
 
 const transform = (code: string, options: TransformOptions): Promise<TransformResult> =>
-  withEsbuild((esbuild) =>
-    esbuild.transform(code, { charset: "utf8", sourcesContent: false, logLevel: "silent", ...options }),
-  );
+  withEsbuild((esbuild) => esbuild.transform(code, { charset: "utf8", logLevel: "silent", ...options }));
 
 /** Replaces parts of the code, and moves nothing else, so that its source map stays valid. */
 const overwritten = (code: string, parts: readonly (readonly [from: number, to: number, text?: string])[]): string => {
@@ -48,11 +58,10 @@ const overwritten = (code: string, parts: readonly (readonly [from: number, to: 
 const dynamicImports = (imports: readonly ImportSpecifier[]): readonly (readonly [number, number, string])[] =>
   imports.flatMap(({ d, ss }) => (d >= 0 ? [[ss, ss + "import".length, "$load$"] as const] : []));
 
-const asCommonJs = (source: string): ProgramFile => {
-  const [, map] = inlineMap.exec(source) ?? [];
-  const code = /\bimport\s*[(/]/.test(source) ? overwritten(source, dynamicImports(parse(source)[0])) : source;
-  return { kind: "commonjs", code: code.replace(inlineMap, ""), map: map && Buffer.from(map, "base64").toString() };
-};
+const asCommonJs = (source: string): ProgramFile => ({
+  kind: "commonjs",
+  code: /\bimport\s*[(/]/.test(source) ? overwritten(source, dynamicImports(parse(source)[0])) : source,
+});
 
 /** The names that esbuild's form of an import statement binds: the local one, and the exported one or `*`. */
 const bindingsIn = (head: string): readonly (readonly [local: string, exported: string])[] => {
@@ -78,7 +87,7 @@ const withQuotedNames = (code: string): string =>
 const readOf = (request: number, name: string): string =>
   name === "*" ? `$import${request}$` : `$import${request}$.${propertyOf(name)}`;
 
-const asModule = async (source: string): Promise<ProgramFile> => {
+const asModule = async (path: string, source: string): Promise<ProgramFile> => {
   const [imports, exports] = parse(source);
   const statements = imports.filter(({ d }) => d === -1);
   const bindings = statements.map(({ ss, s }) => bindingsIn(source.slice(ss, s)));
@@ -103,7 +112,9 @@ const asModule = async (source: string): Promise<ProgramFile> => {
   const compiled = async (awaits: boolean): Promise<ProgramFile> => {
     const { code, map } = await transform(body, {
       define,
+      banner: ";",
       sourcemap: "external",
+      sourcesContent: isUsersFile(path),
       supported: { "top-level-await": awaits },
     });
     return { kind: "module", code: withQuotedNames(code), map, requests, awaits };
@@ -124,11 +135,20 @@ const normalized = async (path: string, text: string): Promise<string> => {
   const options = {
     format: "esm",
     target: `node${process.versions.node}`,
-    sourcefile: path,
+    sourcefile: pathToFileURL(path).href,
     sourcemap: "inline",
+    sourcesContent: isUsersFile(path),
   } as const;
   const { code } = await transform(text, options);
   return renames(text, code) ? (await transform(text, { ...options, keepNames: true })).code : code;
+};
+
+const compileJavaScriptModule = async (path: string, text: string): Promise<ProgramFile> => {
+  const compile = async (comment: string): Promise<ProgramFile> =>
+    asModule(path, await normalized(path, text.replace(mapComment, "") + comment));
+  const builtMap = isUsersFile(path) ? builtMapOf(path) : undefined;
+  const debuggerMap = builtMap && (await compile(inlineMapComment(JSON.stringify(builtMap)))).map;
+  return { ...(await compile("")), debuggerMap };
 };
 
 /** Compiles a file by Node's rules, and by those of tsx if it is TypeScript. */
@@ -138,10 +158,12 @@ export const compileForPrograms = async (
 ): Promise<ProgramFile> => {
   if (needsCompiler(path)) {
     const { format, source } = await compileTypeScript(path);
-    return format === "commonjs" ? asCommonJs(source) : asModule(source);
+    if (format === "module") return asModule(path, source);
+    const map = Buffer.from(inlineMap.exec(source)![1]!, "base64").toString();
+    return { ...asCommonJs(source.replace(inlineMap, "")), map };
   }
   const text = readFileSync(path, "utf8").replace(/^#!/, "//");
   const isDeclared = path.endsWith(".mjs") || (!path.endsWith(".cjs") && packageType(dirname(path)) === "module");
   const isModule = isDeclared || (path.endsWith(".js") && !isScript(path));
-  return isModule ? asModule(await normalized(path, text)) : asCommonJs(text);
+  return isModule ? compileJavaScriptModule(path, text) : asCommonJs(text);
 };

@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import type { OnResolveResult, Platform, Plugin } from "esbuild";
 import { type CliError, usage } from "../errors/cli-error.ts";
 import { builtFile, manifestUrl } from "../package/built-files.ts";
+import { isInPackage } from "./module-path.ts";
 
 const dist = fileURLToPath(builtFile(""));
 const nodeEntries = ["quorate/node", "quorate/client", "quorate/testing", "quorate/programs"];
@@ -34,6 +35,9 @@ export const libraryPath = (specifier: string, folder: string): string | undefin
   const path = resolve(folder, specifier);
   return path.startsWith(dist) ? path : undefined;
 };
+
+/** Whether a file belongs neither to an installed package nor to this one. */
+export const isUsersFile = (path: string): boolean => !isInPackage(path) && !path.startsWith(dist);
 
 /** Where the studio serves a file of this package. */
 const urlOf = (path: string): string => `/${relative(dist, path).replaceAll("\\", "/")}`;

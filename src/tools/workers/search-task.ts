@@ -124,6 +124,8 @@ export interface ReplayTask extends Common {
   readonly replay: Replay;
   /** The replay string itself. */
   readonly text: string;
+  /** The port on which the run waits for a debugger. */
+  readonly inspectPort?: number | undefined;
   readonly drawing: Drawing;
   readonly trace: boolean;
 }

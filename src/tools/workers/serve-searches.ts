@@ -19,7 +19,7 @@ import { searchMutant } from "./tasks/mutant-search.ts";
 import { searchReplay } from "./tasks/replay-search.ts";
 import { searchAhead, searchRuns } from "./tasks/run-search.ts";
 import { describeScenario } from "./tasks/scenario-description.ts";
-import { pulseBeat, pulseLoading } from "./worker-pool.ts";
+import { pulseBeat, pulseState, stateLoading, stateWorking } from "./worker-pool.ts";
 import { serveTasks, type TaskSite } from "./worker-task.ts";
 
 /** How a worker finds what a task names. The searches themselves know no protocol. */
@@ -86,7 +86,7 @@ const search = async ({ loadScenario, loadBug }: Loader, given: SearchTask, site
   // Reference models are searched without reduction, because their published counts include every state.
   const task = given.kind === "explore" && reference !== undefined ? { ...given, reduction: false } : given;
   if (task.kind === "run" && task.site !== undefined) keepGlobals();
-  Atomics.store(pulse, pulseLoading, 1);
+  Atomics.store(pulse, pulseState, stateLoading);
   const loaded: Loaded =
     reference?.kind === "scenario"
       ? { scenario: reference.scenario, replayId: reference.scenario.id }
@@ -96,7 +96,7 @@ const search = async ({ loadScenario, loadBug }: Loader, given: SearchTask, site
     const name = bugNameOf(task);
     const bug = name === undefined ? undefined : await loadBug(loaded.scenario as unknown as AnyScenario, name);
     activity.beat();
-    Atomics.store(pulse, pulseLoading, 0);
+    Atomics.store(pulse, pulseState, stateWorking);
     const run = (): unknown => searchLoaded({ ...loaded, bug }, task, site);
     return await (enclose === undefined ? run() : enclose(run));
   } catch (thrown) {

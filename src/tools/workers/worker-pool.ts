@@ -3,11 +3,16 @@ import { Worker, type WorkerOptions } from "node:worker_threads";
 /** Indices into the shared memory of a task: the worker counts heartbeats, the caller requests a stop. */
 export const pulseBeat = 0;
 export const pulseStop = 1;
-/** 1 while the task loads its modules. */
-export const pulseLoading = 2;
+/** One of the states below. */
+export const pulseState = 2;
 /** The first index that the task may use freely. */
 export const pulseOwn = 3;
 const pulseWords = 12;
+
+/** The states of a task. While a debugger may pause it, it has no time limit. */
+export const stateWorking = 0;
+export const stateLoading = 1;
+export const stateDebugged = 2;
 
 /** Shared memory for one task, initialised to 0. */
 export const makePulse = (): Int32Array => new Int32Array(new SharedArrayBuffer(4 * pulseWords));
@@ -210,10 +215,10 @@ export class WorkerPool {
     for (const member of this.#members) {
       const { task } = member;
       if (task === null || member.isSilent) continue;
-      // This is read first, because a task beats before it says that it has loaded.
-      const isLoading = Atomics.load(task.pulse, pulseLoading) === 1;
+      // This is read first, because a task beats before it changes its state.
+      const state = Atomics.load(task.pulse, pulseState);
       const beat = Atomics.load(task.pulse, pulseBeat);
-      if (beat !== member.beat) {
+      if (beat !== member.beat || state === stateDebugged) {
         member.beat = beat;
         member.heardAt = now;
         member.computedMs = 0;
@@ -221,7 +226,7 @@ export class WorkerPool {
         continue;
       }
       member.computedMs += computedMs;
-      const silenceMsMax = Math.max(task.options.silenceMsMax, isLoading ? loadMsMin : 0);
+      const silenceMsMax = Math.max(task.options.silenceMsMax, state === stateLoading ? loadMsMin : 0);
       const reason = this.#lossOf(member, silenceMsMax, now - member.heardAt);
       if (reason !== null) this.#endSilent(member, task, reason).catch(() => {});
     }

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import { loadScenarioIfAny } from "../../../course/lab/load-topic.ts";
 import { quoteBack } from "../../../model/text/nearest.ts";
 import { usage } from "../../../tools/errors/cli-error.ts";
@@ -8,6 +8,7 @@ import { parseReplay, type Replay } from "../../../tools/simulator/index.ts";
 import type { Searched } from "../../../tools/workers/search-in-worker.ts";
 import type { ScenarioReference } from "../../../tools/workers/search-task.ts";
 import { exerciseOption, exitCodes, type Finish, stepOption } from "../../options/common-options.ts";
+import { portOption } from "../../options/option-values.ts";
 import { checkOutputFile } from "../../options/output-file.ts";
 import { scenarioArgument, stepSecondsFor, upgradedFrom, withExercise } from "../../options/scenario-argument.ts";
 import { finishReport } from "../../search/finish-report.ts";
@@ -22,6 +23,7 @@ export interface ReplayFlags {
   readonly anyway?: boolean;
   readonly trace?: string;
   readonly json?: boolean;
+  readonly inspect?: number;
   readonly exercise?: string;
   readonly stepSeconds?: number;
 }
@@ -122,6 +124,7 @@ export const replayInWorker = async (
       replay: parsed,
       anyway,
       text,
+      inspectPort: flags.inspect,
       drawing: drawingOf(),
       trace,
     },
@@ -163,6 +166,11 @@ export const declareReplay = (command: Command, finish: Finish): void => {
     .option("--upgrade-from <OLD.ts>", "the old file, if the run was of an upgrade")
     .option("--anyway", "replay it even if the code or your file has changed since")
     .option("--trace <FILE>", "write the run to a trace file")
+    .addOption(
+      new Option("--inspect [PORT]", "wait for a debugger on this port of 127.0.0.1, and show it the run")
+        .preset("9229")
+        .argParser(portOption),
+    )
     .addOption(exerciseOption())
     .addOption(stepOption())
     .option("--json", "print JSON")

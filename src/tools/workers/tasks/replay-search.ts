@@ -31,6 +31,7 @@ import type { ReplayTask, SearchNote } from "../search-task.ts";
 import { asReplayable, type Loaded } from "./loaded.ts";
 import { noteOf } from "./run-search.ts";
 import { SearchClock } from "./search-clock.ts";
+import { underDebugger } from "./under-debugger.ts";
 
 /**
  * Refuses to replay a file that has changed. A replay string that a program or a test created has an id in place of the
@@ -170,6 +171,14 @@ const scheduledReport = (prepared: Prepared, task: ReplayTask, clock: SearchCloc
   };
 };
 
+/** Makes the run itself, under a debugger if the task asks for one. */
+const makeRun = <Result>({ setup }: Prepared, task: ReplayTask, pulse: Int32Array, run: () => Result): Result => {
+  if (task.inspectPort === undefined) return run();
+  // The first run of programs compiles their files, and makes other runs to plan its faults. Those must hit no breakpoint.
+  if (blackBoxesOf(setup) !== undefined) run();
+  return underDebugger(task.inspectPort, pulse, run);
+};
+
 /** Repeats the run of a replay string. */
 export const searchReplay = (
   loaded: Loaded,
@@ -187,9 +196,12 @@ export const searchReplay = (
   note(noteOf(loaded, prepared));
   const clock = new SearchClock(pulse, undefined);
   const { replay, text } = task;
-  if (replay.schedule !== undefined) return scheduledReport(prepared, task, clock);
+  if (replay.schedule !== undefined)
+    return makeRun(prepared, task, pulse, () => scheduledReport(prepared, task, clock));
   const { source } = replay;
-  const run = runOnce(prepared, source, { trace: true, code: task.code, stopAtViolation: replay.property ?? true });
+  const run = makeRun(prepared, task, pulse, () =>
+    runOnce(prepared, source, { trace: true, code: task.code, stopAtViolation: replay.property ?? true }),
+  );
   const fair = source.kind === "seed" ? withoutUnfairVerdicts(prepared, source.edits, run) : run;
   // Put the string's own property first, although an invariant may be violated earlier in the run.
   const rankOf = ({ property }: { readonly property: string }): number => (property === replay.property ? 0 : 1);
