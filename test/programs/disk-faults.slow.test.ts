@@ -14,6 +14,9 @@ it.each([
   ["a crash loses a file that is written in place", "inPlaceCrashes", "the document is lost"],
   ["a power loss loses a file that is renamed without a sync", "renamingPowerLosses", "the document is lost"],
   ["a full disk writes a part, and then gives ENOSPC", "fullDisks", "saving fails with ENOSPC after 4096 bytes"],
+  ["the story shows a short write", "fullDisks", "short write to"],
+  ["two large appends with promises mix", "largeAppends", "the records are mixed"],
+  ["a crash cuts a large write", "cutWrites", "a record is cut"],
   ["a damaged disk changes a synced file", "damagedDisks", "the document is lost"],
   ["a descriptor limit gives EMFILE", "descriptorLimits", "saving fails with EMFILE"],
 ])("%s", async (_, name, finding) => {
@@ -22,6 +25,7 @@ it.each([
 
 it.each([
   ["a crash doesn't lose a file that is renamed without a sync", "renamingCrashes"],
+  ["two large appends don't mix if each is one system call", "largeSingleWrites"],
   ["a file that is synced, renamed and synced by name survives all but damage", "syncing"],
 ])("%s", async (_, name) => {
   const { status, text } = await run(name);

@@ -22,7 +22,15 @@ const writeBackMs = 30_000;
 
 const bootIdFolder = "/proc/sys/kernel/random";
 
-const devices = { null: "null", stdin: "null", stdout: "output", stderr: "output" } as const;
+const devices = {
+  null: "null",
+  stdin: "null",
+  stdout: "output",
+  stderr: "output",
+  zero: "zero",
+  random: "random",
+  urandom: "random",
+} as const;
 
 export class FileSystem {
   readonly #site: DiskSite;

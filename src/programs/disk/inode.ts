@@ -31,10 +31,10 @@ export interface DirectoryInode extends Common {
   original?: string | undefined;
 }
 
-/** It reads as empty. What is written to it is dropped, or becomes the program's output. */
+/** What is written to it is dropped, or becomes the program's output. Only `zero` and `random` have bytes to read. */
 export interface DeviceInode extends Common {
   readonly kind: "device";
-  readonly device: "null" | "output";
+  readonly device: "null" | "output" | "zero" | "random";
 }
 
 export type Inode =

@@ -1,3 +1,4 @@
+import { Buffer } from "node:buffer";
 import { type DirectoryInode, fail, type Inode } from "./inode.ts";
 
 /** A name in a directory, and what it leads to. */
@@ -26,7 +27,7 @@ export const walkPath = (
     if (at.kind !== "directory") return fail("ENOTDIR");
     if (name === "..") trail.pop();
     if (name === "" || name === "." || name === "..") continue;
-    if (name.length > 255) fail("ENAMETOOLONG");
+    if (Buffer.byteLength(name) > 255) fail("ENAMETOOLONG");
     const inode = entriesOf(at).get(name);
     if (inode?.kind === "symlink" && (followsLast || names.length > 0)) {
       if (++links > linksMax) fail("ELOOP");

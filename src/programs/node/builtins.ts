@@ -1,7 +1,7 @@
 // The built-in modules as a program gets them. Each process has its own copy of their exports, which it may change.
 import { outside, perProcess } from "../process/simulated-process.ts";
 import { builtin } from "./node-internals.ts";
-import { itself, refusing } from "./patch.ts";
+import { functionsOf, itself, type NodeFunction, patch, refusing } from "./patch.ts";
 import { performanceClasses, performanceFunctions } from "./performance.ts";
 import { isSimulated, refusalsFor, Script, TLSSocket } from "./refusals.ts";
 import { watchShared } from "./shared-objects.ts";
@@ -24,6 +24,23 @@ const replacements: { readonly [module: string]: object } = {
   },
 };
 
+const loaded = perProcess(() => new Map<string, unknown>());
+
+/**
+ * Node's own code calls functions such as `dns.lookup` and `fs.open` through the real module. This passes such a call to
+ * the running program's replacement, if it has one.
+ */
+const honourReplacements = (module: string, real: object, copy: { readonly [name: string]: unknown }): void => {
+  for (const name of functionsOf(real)) {
+    if (!Object.getOwnPropertyDescriptor(real, name)!.configurable) continue;
+    const usual = patch(real, name, function (...args) {
+      const own = loaded().get(module) as { readonly [name: string]: NodeFunction } | undefined;
+      const isReplaced = own !== undefined && Object.hasOwn(own, name) && own[name] !== copy[name];
+      return (isReplaced ? own[name]! : usual).apply(this, args);
+    });
+  }
+};
+
 const templates = new Map<string, (() => unknown) | undefined>();
 
 const templateOf = (name: string): (() => unknown) => {
@@ -39,6 +56,7 @@ const templateOf = (name: string): (() => unknown) => {
     ...refusalsFor(name, real),
     ...replacements[name],
   };
+  if (typeof real !== "function") honourReplacements(name, real, copy);
   watchShared(real);
   if (typeof real === "function") return () => real;
   const agent = { enumerable: true, configurable: true, ...Object.getOwnPropertyDescriptor(real, "globalAgent") };
@@ -48,8 +66,6 @@ const templateOf = (name: string): (() => unknown) => {
     return globalAgent === undefined ? own : Object.defineProperty(own, "globalAgent", agent);
   };
 };
-
-const loaded = perProcess(() => new Map<string, unknown>());
 
 /** The running process's copy of a built-in module, by its name without `node:`. */
 export const builtinOf = (name: string): unknown => {

@@ -5,7 +5,7 @@ import { patch, refuse, refusing } from "./patch.ts";
 
 /** Node's resources that never wait for the real event loop. Asynchronous jobs of `node:crypto` are replaced. */
 const harmless =
-  /^(?:PROMISE|TickObject|Microtask|HTTP(?:INCOMINGMESSAGE|CLIENTREQUEST)|ZLIB|BLOBREADER|DNSCHANNEL|(?:TCP|PIPE)CONNECTWRAP|SHUTDOWNWRAP|(?:PBKDF2|SCRYPT|DERIVEBITS|SIGN|CHECKPRIME|HASH|ARGON2)REQUEST)$/;
+  /^(?:PROMISE|TickObject|Microtask|HTTP(?:INCOMINGMESSAGE|CLIENTREQUEST)|ZLIB|FSREQCALLBACK|BLOBREADER|DNSCHANNEL|(?:TCP|PIPE)CONNECTWRAP|SHUTDOWNWRAP|(?:PBKDF2|SCRYPT|DERIVEBITS|SIGN|CHECKPRIME|HASH|ARGON2)REQUEST)$/;
 
 /** Whether Node creates a resource of this type for work on the real event loop. */
 const isRealResource = (type: string, resource: object): boolean =>

@@ -159,6 +159,22 @@ export const connectionListPrototype = (): object => {
 export const zlibPrototypes = (): readonly object[] =>
   Object.keys(binding("zlib")).flatMap((name) => (/^[A-Z][a-z]/.test(name) ? prototypeIn("zlib", name) : []));
 
+/** Work of the thread pool that makes several system calls on files. */
+export interface FileJob {
+  run(): void;
+  ondone(error: unknown, ...results: unknown[]): void;
+}
+
+/** The native functions under `node:fs`. A call is asynchronous if it gets a request or `kUsePromises`. */
+export const fileBinding: FileBinding = binding("fs") as never;
+
+interface FileBinding {
+  readonly FSReqCallback: new () => object;
+  readonly kUsePromises: symbol;
+  readonly statValues: Float64Array;
+  readonly statFsValues: Float64Array;
+}
+
 /** The native functions that reach the network or start a process, by what they would make. */
 export const nativeExits = (): readonly (readonly [what: string, owner: object, names: readonly string[]])[] => [
   ["a real socket", prototypeIn("tcp_wrap", "TCP"), ["bind", "bind6", "connect", "connect6", "listen", "open"]],
@@ -186,6 +202,10 @@ const probes: { readonly [name: string]: () => unknown } = {
     [privateMethods.write, "_unrefTimer", "_onTimeout", "_reset"].every((name) => name in Socket.prototype) &&
     privateMethods.listen in Server.prototype &&
     connectOptions([80])[0]["port"] === 80,
+  "the binding of files": () =>
+    ["openFileHandle", "writeBuffer", "FSReqCallback", "kUsePromises", "statFsValues"].every(
+      (name) => name in fileBinding,
+    ) && fileBinding.statValues.length === 36,
   "the state of readline": () => returnTimeKey() !== undefined,
   "the handles of zlib": () => zlibPrototypes().every((prototype) => "writeSync" in prototype),
   "the native sockets": () => nativeExits().every(([, owner, names]) => names.every((name) => name in owner)),

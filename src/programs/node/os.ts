@@ -23,12 +23,17 @@ const networkInterfaces = () => {
 
 const core = () => ({ model: "simulated", speed: 2_000, times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 } });
 
+const tmpdir = (): string => {
+  const { TMPDIR, TMP, TEMP } = process.env;
+  return (TMPDIR || TMP || TEMP || "/tmp").replace(/(?<=.)\/$/, "");
+};
+
 export const simulateOs = (): void => {
   const simulated = {
     hostname: () => running().machine.name,
     networkInterfaces,
-    tmpdir: () => "/tmp",
-    homedir: () => "/root",
+    tmpdir,
+    homedir: () => process.env["HOME"] ?? "/root",
     userInfo: () => ({ uid: 0, gid: 0, username: "root", homedir: "/root", shell: "/bin/sh" }),
     cpus: () => Array.from({ length: cores }, core),
     availableParallelism: () => cores,

@@ -6,8 +6,9 @@ import { resolve } from "node:path";
 import { Readable, Writable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
 import { fail } from "../disk/inode.ts";
+import { sourceMaps } from "../modules/stack-traces.ts";
 import { perProcess, running, type SimulatedProcess } from "../process/simulated-process.ts";
-import { permissionsOf, systemCall } from "./fs/descriptors.ts";
+import { systemCall } from "./fs/descriptors.ts";
 import { memoryBytes, usedMemoryBytes } from "./os.ts";
 import { errnoOf, functionsOf, itself, patchAll, patchProperty, refuse, refusing, wrongType } from "./patch.ts";
 
@@ -40,9 +41,13 @@ export const consoleOf: () => unknown = perProcess(() =>
   Object.assign(new Console({ stdout: stdout(), stderr: stderr(), colorMode: false }), { Console }),
 );
 
+const parentPid = 1;
+
 const kill = (pid: number, signal: string | number = "SIGTERM"): true => {
   const process = running();
-  if (Number(pid) !== process.command.pid)
+  if (Number(pid) === parentPid) return signal === 0 || refuse("a signal to the parent process");
+  // The process is alone in its group, which 0 names.
+  if (Number(pid) !== process.command.pid && Number(pid) !== 0)
     throw Object.assign(new Error("kill ESRCH"), { errno: errnoOf("ESRCH"), code: "ESRCH", syscall: "kill" });
   const name = Object.entries(constants.signals).find((entry) => entry.includes(signal))?.[0];
   if (name !== undefined) process.signal(name);
@@ -79,7 +84,7 @@ const checkListener = (event: unknown): void => {
 const umask = (mask?: number | string): number => {
   const process = running();
   const before = process.umask;
-  process.umask = permissionsOf(mask, before) & 0o777;
+  process.umask = (typeof mask === "string" ? Number.parseInt(mask, 8) : (mask ?? before)) & 0o777;
   return before;
 };
 
@@ -131,8 +136,10 @@ const methods = {
   geteuid: root,
   getgid: root,
   getegid: root,
-  // Stack traces always have the program's own lines.
-  setSourceMapsEnabled: () => undefined,
+  setSourceMapsEnabled(isEnabled: unknown) {
+    if (typeof isEnabled !== "boolean") throw wrongType("enabled", "boolean");
+    sourceMaps().isEnabled = isEnabled;
+  },
   hasUncaughtExceptionCaptureCallback: () => false,
   loadEnvFile: refusing("process.loadEnvFile", "set env for the host"),
 };
@@ -158,8 +165,13 @@ const setVariable = (env: object, name: string | symbol, value: unknown): boolea
 
 const environmentOf = (env: object): object => new Proxy({ ...env }, { set: setVariable });
 
-const streams: PropertyDescriptorMap = Object.fromEntries(
-  Object.entries({ stdout, stderr, stdin }).map(([name, get]) => [name, { get, enumerable: true, configurable: true }]),
+const sourceMapsEnabled = (): boolean => sourceMaps().isEnabled ?? true;
+
+const getters: PropertyDescriptorMap = Object.fromEntries(
+  Object.entries({ stdout, stderr, stdin, sourceMapsEnabled }).map(([name, get]) => [
+    name,
+    { get, enumerable: true, configurable: true },
+  ]),
 );
 
 /** Returns the function that gives the running program its `process`. Call it once Node's functions are replaced. */
@@ -176,12 +188,12 @@ export const simulateProcess = (getBuiltinModule: (name: string) => unknown): ((
     getBuiltinModule,
     title: "node",
     argv0: "node",
-    ppid: 1,
+    ppid: parentPid,
     [Symbol.toStringTag]: "process",
   };
   return perProcess(({ events, command: { file, args, env, pid } }) => {
     const own = { argv: [real.execPath, file, ...args], execArgv: [], env: environmentOf(env), pid };
     events.on("warning", printWarning).on("newListener", checkListener);
-    return Object.defineProperties(Object.assign(events, common, own), { ...streams, exitCode: exitCodeProperty() });
+    return Object.defineProperties(Object.assign(events, common, own), { ...getters, exitCode: exitCodeProperty() });
   });
 };

@@ -1,5 +1,5 @@
 import assert from "node:assert";
-import { statSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { system } from "quorate/programs";
 
 const ask = async (method, version = "") => {
@@ -40,3 +40,19 @@ export const syncing = saving("syncing", { crashes: 2, powerLosses: 2, fullDisks
 export const fullDisks = saving("syncing", { fullDisks: 1 }, reportPart);
 export const damagedDisks = saving("syncing", { damagedDisks: 1 });
 export const descriptorLimits = saving("syncing", { descriptorLimits: 1 }, reportCode);
+
+const appending = (how, faults, check) =>
+  system({
+    hosts: { appender: { run: "./appender.mjs", args: [how], manual: true, restart: "never", disk: "/data" } },
+    faults,
+    async test(sim) {
+      await sim.call("append", () => sim.start("appender").then(() => sim.exited("appender")));
+      check(sim.onDisk("appender", () => readFileSync("/data/log", { encoding: "latin1", flag: "a+" })));
+    },
+  });
+
+const checkUnmixed = (log) => assert.doesNotMatch(log, /ab|ba/, "the records are mixed");
+
+export const largeAppends = appending("promises", {}, checkUnmixed);
+export const largeSingleWrites = appending("callbacks", {}, checkUnmixed);
+export const cutWrites = appending("callbacks", { crashes: 1 }, (log) => assert(/^$|\n$/.test(log), "a record is cut"));

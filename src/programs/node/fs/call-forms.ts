@@ -1,61 +1,60 @@
-// Each function of `node:fs` is written once. This makes its synchronous form and its asynchronous ones.
-import { isGeneratorObject } from "node:util/types";
+// Each system call is written once. This makes the binding's forms of it: synchronous, with a request, with a promise.
 import { running } from "../../process/simulated-process.ts";
-import type { NodeFunction } from "../patch.ts";
-import { type Calls, contentFunctions } from "./contents.ts";
-import { copyTree } from "./copy-tree.ts";
+import { fileBinding } from "../node-internals.ts";
+import { type NodeFunction, wrongType } from "../patch.ts";
 import { isSynchronous } from "./descriptors.ts";
-import { nameFunctions } from "./names.ts";
 
-export const fileFunctions: { readonly [name: string]: NodeFunction } = {
-  ...nameFunctions,
-  ...contentFunctions,
-  cp: copyTree,
-};
+type Done = (error: unknown, ...result: unknown[]) => void;
 
-function* callsOf(name: string, args: readonly unknown[]): Calls<unknown> {
-  if (name.startsWith("write") && isSynchronous(args[0])) yield "sync";
-  const result = fileFunctions[name]!(...args);
-  return isGeneratorObject(result) ? yield* result as Calls<unknown> : result;
-}
-
-/** The functions that change no disk. Once a process retries after its end, all others succeed without effect. */
-const reading = /^(?:read(?:v|File|dir|link)?|[fl]?stat|statfs|access|realpath|opendir)$/;
-
-export const callSync = (name: string, args: readonly unknown[]): unknown => {
-  if (running().isRetryingAfterEnd && !reading.test(name) && !(name === "open" && (args[1] ?? "r") === "r"))
-    return undefined;
-  const calls = callsOf(name, args);
-  let step = calls.next();
-  while (!step.done) step = calls.next(typeof step.value === "object" ? step.value.value : undefined);
-  return step.value;
-};
-
-/** Makes the system calls in the thread pool, one at a time. `done` follows a little after the last one. */
-export const callAsync = (
-  name: string,
-  args: readonly unknown[],
-  done: (error: unknown, result?: unknown) => void,
-): void => {
+/** Makes a call in the thread pool. `done` follows a little after its effect. */
+export const inPool = (call: () => unknown, done: Done, usMax?: number): void => {
   const process = running();
-  const calls = callsOf(name, args);
-  const advance = (resume: () => ReturnType<typeof calls.next>): void => {
-    let step: ReturnType<typeof resume>;
+  process.pooled(() => {
+    let result: unknown;
     try {
-      step = resume();
+      result = call();
     } catch (error) {
       return process.guarded(() => done(error));
     }
-    if (step.done) process.pooled(() => done(null, step.value));
-    else if (typeof step.value !== "object")
-      next(undefined, step.value === "sync" ? process.machine.syncUsMax : undefined);
-    else Promise.resolve(step.value.value).then(next, (error) => advance(() => calls.throw(error)));
-  };
-  const next = (value?: unknown, usMax?: number): void => process.pooled(() => advance(() => calls.next(value)), usMax);
-  next();
+    process.pooled(() => (result === undefined ? done(null) : done(null, result)));
+  }, usMax);
 };
 
-export const callWithPromise = <Result = unknown>(name: string, ...args: readonly unknown[]): Promise<Result> =>
-  new Promise((resolve, reject) =>
-    callAsync(name, args, (error, result) => (error ? reject(error) : resolve(result as Result))),
-  );
+export const promiseInPool = (call: () => unknown, usMax?: number): Promise<unknown> =>
+  new Promise((resolve, reject) => inPool(call, (error, result) => (error ? reject(error) : resolve(result)), usMax));
+
+const onDescriptor = /^(?:f[a-z]+|close|read|readBuffers|write(?:Buffers?|String))$/;
+
+/** Node leaves this check to its binding. */
+const checkDescriptor = (fd: unknown): void => {
+  if (typeof fd !== "number") throw wrongType("fd", "number");
+  if (fd >= 0 && (fd | 0) === fd) return;
+  throw Object.assign(new RangeError(`The value of "fd" is out of range. Received ${fd}`), {
+    code: "ERR_OUT_OF_RANGE",
+  });
+};
+
+const changesNoDisk = /^(?:read|[fl]?stat|access|realpath|exists|internalModuleStat|cpSyncCheckPaths)/;
+
+/** Once a process retries after its end, all calls that would change a disk succeed without effect. */
+const callNow = (name: string, call: NodeFunction, args: readonly unknown[]): unknown => {
+  if (!running().isRetryingAfterEnd || changesNoDisk.test(name)) return call(...args);
+  if (name !== "open") return undefined;
+  return args[1] === 0 ? call(...args) : 0;
+};
+
+const isRequest = (value: unknown): boolean =>
+  value === fileBinding.kUsePromises || value instanceof fileBinding.FSReqCallback;
+
+export const bindingFunction = (name: string, call: NodeFunction): NodeFunction => {
+  const [takesDescriptor, syncs, writes] = [onDescriptor, /^f.*sync$/, /^write/].map((names) => names.test(name));
+  return (...given) => {
+    if (takesDescriptor) checkDescriptor(given[0]);
+    const request = given.find(isRequest);
+    if (request === undefined) return callNow(name, call, given);
+    const work = () => call(...given.map((argument) => (argument === request ? undefined : argument)));
+    const usMax = syncs || (writes && isSynchronous(given[0])) ? running().machine.syncUsMax : undefined;
+    if (request === fileBinding.kUsePromises) return promiseInPool(work, usMax);
+    return inPool(work, (...outcome) => request.oncomplete(...outcome), usMax);
+  };
+};

@@ -1,21 +1,22 @@
 // The open files of a process, and the system calls on them.
 import { Buffer } from "node:buffer";
 import { constants } from "node:fs";
-import { fileURLToPath } from "node:url";
-import { inspect } from "node:util";
+import { grouped } from "../../../model/text/numbers.ts";
+import { pageBytes } from "../../disk/file-contents.ts";
 import type { FileSystem } from "../../disk/file-system.ts";
-import { Errno, type FileInode, fail, type Inode, sizeOf } from "../../disk/inode.ts";
+import { type DeviceInode, Errno, type FileInode, fail, type Inode, sizeOf } from "../../disk/inode.ts";
 import type { Place } from "../../disk/path-walk.ts";
 import { perProcess, running } from "../../process/simulated-process.ts";
-import { systemError, wrongType } from "../patch.ts";
+import { systemError } from "../patch.ts";
 
-const { O_RDONLY, O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_SYNC, O_DSYNC, O_DIRECTORY, O_NOFOLLOW } =
-  constants;
+const { O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_DSYNC, O_DIRECTORY, O_NOFOLLOW } = constants;
 
 interface OpenFile {
   readonly files: FileSystem;
   readonly inode: Inode;
   readonly flags: number;
+  /** As the program named it, for the story. */
+  readonly path: string;
   position: number;
 }
 
@@ -23,7 +24,7 @@ const table = perProcess((process) => {
   const { files } = process.machine;
   const standard = (["null", "output", "output"] as const).map((device) => files.newDevice(device));
   const open = new Map<number, OpenFile>(
-    standard.map((inode, fd) => [fd, { files, inode, flags: O_RDWR, position: 0 }]),
+    standard.map((inode, fd) => [fd, { files, inode, flags: O_RDWR, path: "", position: 0 }]),
   );
   process.onDispose(() => {
     for (const file of open.values()) file.files.count(file.inode, "opens", -1);
@@ -33,26 +34,10 @@ const table = perProcess((process) => {
 /** Node itself has the lower ones. */
 const firstDescriptor = 17;
 
-export type PathLike = string | Uint8Array | URL;
+/** A path as Node gives it to its binding. */
+export type PathLike = string | Uint8Array;
 
-/** An error as Node throws it for an argument with a wrong value. */
-export const wrongValue = (name: string, value: unknown): Error =>
-  Object.assign(new TypeError(`The argument '${name}' is invalid. Received ${inspect(value)}`), {
-    code: "ERR_INVALID_ARG_VALUE",
-  });
-
-const textOf = (path: unknown): string => {
-  if (typeof path === "string") return path;
-  if (path instanceof Uint8Array) return Buffer.from(path).toString();
-  if (path instanceof URL) return fileURLToPath(path);
-  throw wrongType("path", "string or an instance of Buffer or URL");
-};
-
-export const pathText = (path: unknown): string => {
-  const text = textOf(path);
-  if (text.includes("\0")) throw wrongValue("path", text);
-  return text;
-};
+export const pathText = (path: PathLike): string => (typeof path === "string" ? path : Buffer.from(path).toString());
 
 /** Runs a system call of the running process, and throws Node's error if it fails. */
 export const systemCall = <Result>(
@@ -88,20 +73,6 @@ export const create = ({ directory, name, inode: known }: Place, inode: Inode): 
   process.files.rename([directory, name, inode]);
 };
 
-export const permissionsOf = (mode: number | string | undefined | null, usual: number): number => {
-  if (typeof mode === "string" && !/^[0-7]+$/.test(mode)) throw wrongValue("mode", mode);
-  return (typeof mode === "string" ? Number.parseInt(mode, 8) : (mode ?? usual)) & 0o7777;
-};
-
-const flagsOf = (flags: string | number): number => {
-  if (typeof flags === "number") return flags;
-  if (!/^(?:rs?|sr|wx?|xw|a[xs]?|[xs]a)\+?$/.test(flags)) throw wrongValue("flags", flags);
-  const base = flags.replace(/[xs+]/g, "");
-  const access = flags.includes("+") ? O_RDWR : base === "r" ? O_RDONLY : O_WRONLY;
-  const creation = base === "r" ? 0 : O_CREAT | (base === "w" ? O_TRUNC : O_APPEND);
-  return access | creation | (flags.includes("x") ? O_EXCL : 0) | (flags.includes("s") ? O_SYNC : 0);
-};
-
 const isWritable = (flags: number): boolean => (flags & (O_WRONLY | O_RDWR)) !== 0;
 
 const resize = (files: FileSystem, file: FileInode, size: number): void => {
@@ -128,25 +99,22 @@ const inodeToOpen = (path: PathLike, flags: number, permissions: number): Inode 
   return inode;
 };
 
-export const open = (path: PathLike, given?: string | number | null, mode?: number | string | null): number =>
+export const open = (path: PathLike, flags: number, mode: number): number =>
   systemCall("open", path, undefined, () => {
     const process = running();
-    const flags = flagsOf(given ?? "r");
     if (process.descriptors >= process.machine.descriptorsMax) fail("EMFILE");
-    const inode = inodeToOpen(path, flags, permissionsOf(mode, 0o666));
+    const inode = inodeToOpen(path, flags, mode & 0o7777);
     let fd = firstDescriptor;
     while (table().has(fd)) fd++;
-    table().set(fd, { files: process.files, inode, flags, position: 0 });
+    table().set(fd, { files: process.files, inode, flags, path: pathText(path), position: 0 });
     process.files.count(inode, "opens", 1);
     process.descriptors++;
     return fd;
   });
 
 /** Runs a system call on an open file. */
-export const withFile = <Result>(name: string, fd: number, call: (file: OpenFile) => Result): Result => {
-  if (typeof fd !== "number") throw wrongType("fd", "number");
-  return systemCall(name, undefined, undefined, () => call(table().get(fd) ?? fail("EBADF")));
-};
+export const withFile = <Result>(name: string, fd: number, call: (file: OpenFile) => Result): Result =>
+  systemCall(name, undefined, undefined, () => call(table().get(fd) ?? fail("EBADF")));
 
 export const close = (fd: number): void =>
   withFile("close", fd, ({ files, inode }) => {
@@ -168,27 +136,59 @@ type Position = number | bigint | null | undefined;
 const offsetOf = (position: Position): number | undefined =>
   (typeof position === "number" || typeof position === "bigint") && position >= 0 ? Number(position) : undefined;
 
+const readDevice = ({ device }: DeviceInode, into: Uint8Array): number => {
+  if (device === "random") running().random.fill(into);
+  else if (device === "zero") into.fill(0);
+  else return 0;
+  return into.length;
+};
+
 export const read = (fd: number, into: Uint8Array, position: Position): number =>
   withFile("read", fd, (file) => {
     const { files, inode, flags } = file;
-    if (inode.kind !== "file") return inode.kind === "device" ? 0 : fail("EISDIR");
+    if (inode.kind !== "file") return inode.kind === "device" ? readDevice(inode, into) : fail("EISDIR");
     if ((flags & O_WRONLY) !== 0) fail("EBADF");
     const count = files.contentsOf(inode).read(into, offsetOf(position) ?? file.position);
     if (offsetOf(position) === undefined) file.position += count;
     return count;
   });
 
+/** Linux looks for a fatal signal between the pages of a write. So a fault may strike once within a large one. */
+const cutOf = (length: number, at: number): number => {
+  if (length <= pageBytes) return length;
+  const firstBytes = pageBytes - (at % pageBytes);
+  return firstBytes + pageBytes * running().timing.below(Math.ceil((length - firstBytes) / pageBytes));
+};
+
+const writePages = ({ files, path }: OpenFile, inode: FileInode, bytes: Uint8Array, at: number): number => {
+  const process = running();
+  const cut = cutOf(bytes.length, at);
+  const writePart = (from: number, to: number): number =>
+    files.change(inode, (contents) => contents.write(bytes.subarray(from, to), at + from, files.freePages));
+  let count = writePart(0, cut);
+  if (count === cut && cut < bytes.length) {
+    process.machine.moment();
+    if (process.isAlive) count += writePart(cut, bytes.length);
+  }
+  if (count > 0 && count < bytes.length) {
+    const cause = process.isAlive ? "the disk is full" : "the process has ended";
+    process.machine.remark(`short write to ${path}, ${grouped(count)} of ${grouped(bytes.length)} bytes: ${cause}`);
+  }
+  process.assertAlive();
+  return count;
+};
+
 /** Returns the number of bytes written, which is less than all if the disk fills up. */
 export const write = (fd: number, bytes: Uint8Array, position: Position): number =>
   withFile("write", fd, (file) => {
-    const { files, inode, flags } = file;
+    const { inode, flags } = file;
     if (inode.kind === "device" && inode.device === "output") running().machine.print(Buffer.from(bytes).toString());
     if (inode.kind === "device") return bytes.length;
     if (inode.kind !== "file" || !isWritable(flags)) return fail("EBADF");
     if (bytes.length === 0) return 0;
     running().moment();
     const at = (flags & O_APPEND) !== 0 ? sizeOf(inode) : (offsetOf(position) ?? file.position);
-    const count = files.change(inode, (contents) => contents.write(bytes, at, files.freePages));
+    const count = writePages(file, inode, bytes, at);
     if (count === 0) fail("ENOSPC");
     if (offsetOf(position) === undefined) file.position = at + count;
     if (isSynchronous(fd)) sync(fd);

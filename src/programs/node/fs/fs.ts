@@ -1,98 +1,45 @@
-// Node's streams look their functions up in `node:fs` at each call, so they work on the simulated disk as they are.
-import { builtin } from "../node-internals.ts";
-import { type NodeFunction, patch, patchWhole, refusing, wrongType } from "../patch.ts";
-import { callAsync, callSync, callWithPromise, fileFunctions } from "./call-forms.ts";
-import { bytesOf } from "./contents.ts";
-import { type PathLike, pathText } from "./descriptors.ts";
-import { asData, createStream, FileHandle, withReadBuffer } from "./file-handle.ts";
-import { lookUp } from "./names.ts";
+// Node's own `fs` code runs over a simulated binding, so it makes the same system calls as on a real machine.
+import { builtinOf } from "../builtins.ts";
+import { builtin, fileBinding } from "../node-internals.ts";
+import { functionsOf, type NodeFunction, patchWhole, refusing } from "../patch.ts";
+import { bindingFunction } from "./call-forms.ts";
+import { contentCalls } from "./contents.ts";
+import { directoryFunctions, openDirectory } from "./directory.ts";
+import { simulateJobs } from "./jobs.ts";
+import { nameCalls } from "./names.ts";
+import { treeCalls } from "./trees.ts";
 
 type Functions = { readonly [name: string]: NodeFunction };
 
-const eachFunction = (suffix: string, adapt: (name: string) => NodeFunction): Functions =>
-  Object.fromEntries(Object.keys(fileFunctions).map((name) => [name + suffix, adapt(name)]));
-
-/** The callbacks of these also get the buffer. */
-const transfers: ReadonlySet<string> = new Set(["read", "readv", "write", "writev"]);
-
-const onDescriptor = /^(?:f[a-z]+|close|readv?|writev?|(?:read|write|append)File)$/;
-
-/** The forms with a callback throw at once if an argument has the wrong type. */
-const checkTypes = (name: string, [file, second]: readonly unknown[]): void => {
-  if (typeof file !== "number" || !onDescriptor.test(name)) pathText(file);
-  if (["rename", "link", "symlink", "copyFile", "cp"].includes(name)) pathText(second);
-  if (["write", "writeFile", "appendFile"].includes(name) && typeof second !== "string") bytesOf(second);
-};
-
-const withCallback =
-  (name: string): NodeFunction =>
-  (...given) => {
-    const at = given.findLastIndex((argument) => typeof argument === "function");
-    if (at < 0 && name !== "close") throw wrongType("cb", "function");
-    const [done = () => undefined, rest] = at < 0 ? [undefined, given] : [given[at], given.slice(0, at)];
-    const args = name === "read" ? [rest[0], ...withReadBuffer(rest.slice(1))] : rest;
-    checkTypes(name, args);
-    callAsync(name, args, (error, result) => {
-      if (transfers.has(name)) done(error, result ?? 0, args[1]);
-      else if (result === undefined) done(error);
-      else done(error, result);
-    });
-  };
-
-const exists = (path: PathLike): boolean => {
-  try {
-    return lookUp(path, true) !== undefined;
-  } catch {
-    // It is not a valid path.
-    return false;
-  }
-};
+/** The functions of `fs` that are known to reach a disk only through the binding. */
+const overBinding =
+  /^(?:access|close|copyFile|cp|exists|f(?:data)?sync|[fl]?(?:chmod|chown|stat|truncate|utimes)|glob|(?:sym|un|read)?link|(?:mk|rm|read)dir|mkdtemp(?:Disposable)?|open|(?:read|write)v?|(?:read|write|append)File|realpath|rename|rm|statfs)(?:Sync)?$/;
 
 const poll = "poll with fs.stat, as chokidar does with usePolling";
 
-const callbackForms: Functions = {
-  ...eachFunction("", withCallback),
-  ...eachFunction(
-    "Sync",
-    (name) =>
-      (...args) =>
-        callSync(name, args),
-  ),
-  watch: refusing("fs.watch", poll),
-  watchFile: refusing("fs.watchFile", poll),
-  existsSync: exists,
-  exists: (path, done) => callAsync("access", [path], (error) => done(error === null)),
-};
-
-const descriptorOf = (file: unknown): unknown => (file instanceof FileHandle ? file.fd : file);
-
-const writingFile =
+/** A program may replace the classes of streams. */
+const streamOf =
   (name: string): NodeFunction =>
-  (file, data, options) =>
-    callWithPromise(name, descriptorOf(file), asData(data), options);
+  (...args) =>
+    Reflect.construct(Reflect.get(builtinOf("fs") as object, name), args);
 
-const promiseForms: Functions = {
-  ...eachFunction(
-    "",
-    (name) =>
-      (file, ...args) =>
-        callWithPromise(name, descriptorOf(file), ...args),
-  ),
-  open: async (...args) => new FileHandle(await callWithPromise("open", ...args)),
-  watch: refusing("fs.promises.watch", poll),
-  writeFile: writingFile("writeFile"),
-  appendFile: writingFile("appendFile"),
+const patchModule = (label: string, owner: object, functions: Functions): void => {
+  const kept = functionsOf(owner).filter((name) => overBinding.test(name));
+  patchWhole(label, owner, { watch: refusing(`${label}.watch`, poll), ...functions }, kept);
 };
 
 export const simulateFiles = (): void => {
-  const fs = builtin<Record<string, NodeFunction>>("fs");
+  const calls = Object.entries({ ...nameCalls, ...contentCalls, ...treeCalls });
+  patchWhole("fs", fileBinding, Object.fromEntries(calls.map(([name, call]) => [name, bindingFunction(name, call)])));
+  simulateJobs();
+  const fs = builtin("fs");
   // Some versions of Node load these on first use.
   for (const name of ["opendir", "opendirSync"]) Object.defineProperty(fs, name, { value: fs[name], writable: true });
-  for (const name of ["realpath", "realpathSync"]) patch(fs[name]!, "native", callbackForms[name]!);
-  const streams = ["createReadStream", "createWriteStream"];
-  for (const name of streams) {
-    const create = patch(fs, name, (path, options) => createStream(create, path, options));
-  }
-  patchWhole("fs", fs, callbackForms, streams);
-  patchWhole("fs.promises", builtin("fs/promises"), promiseForms);
+  patchModule("fs", fs, {
+    ...directoryFunctions,
+    watchFile: refusing("fs.watchFile", poll),
+    createReadStream: streamOf("ReadStream"),
+    createWriteStream: streamOf("WriteStream"),
+  });
+  patchModule("fs.promises", builtin("fs/promises"), { opendir: openDirectory });
 };

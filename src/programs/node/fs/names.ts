@@ -1,40 +1,15 @@
-// The functions of `node:fs` that work on names and attributes, in their synchronous form.
+// The functions of the binding that work on names and attributes.
 import { Buffer } from "node:buffer";
-import { constants, Dirent } from "node:fs";
-import { dirname, join, resolve } from "node:path";
-import { pageBytes } from "../../disk/file-contents.ts";
+import { constants } from "node:fs";
+import { dirname, join } from "node:path";
 import { Errno, fail, type Inode } from "../../disk/inode.ts";
-import { diskPages } from "../../disk/space.ts";
 import { running } from "../../process/simulated-process.ts";
-import { type NodeFunction, refuse } from "../patch.ts";
-import {
-  create,
-  inodeAt,
-  type PathLike,
-  pathText,
-  permissionsOf,
-  placeAt,
-  systemCall,
-  withFile,
-  wrongValue,
-} from "./descriptors.ts";
-import { Directory } from "./directory.ts";
-import { asBigInts, kindTests, statsOf } from "./stats.ts";
+import { errnoOf, type NodeFunction, refuse } from "../patch.ts";
+import { create, inodeAt, type PathLike, pathText, placeAt, systemCall, withFile } from "./descriptors.ts";
+import { direntTypeOf, diskStatsOf, statsOf } from "./stats.ts";
 
-/** A string stands for the encoding. */
-export const optionsOf = <Options extends object>(given: Options | string | null | undefined): Partial<Options> => {
-  const options: { readonly encoding?: string } = typeof given === "string" ? { encoding: given } : (given ?? {});
-  const { encoding } = options;
-  if (encoding && encoding !== "buffer" && !Buffer.isEncoding(encoding)) throw wrongValue("encoding", encoding);
-  return options as Partial<Options>;
-};
-
-type Encoded = { readonly encoding?: BufferEncoding | "buffer" | null } | string;
-
-const encoded = (name: string, options?: Encoded): string | Buffer => {
-  const { encoding } = optionsOf(options);
-  return encoding === "buffer" ? Buffer.from(name) : Buffer.from(name).toString(encoding ?? "utf8");
-};
+export const encoded = (name: string, encoding?: BufferEncoding | "buffer" | null): string | Buffer =>
+  encoding === "buffer" ? Buffer.from(name) : Buffer.from(name).toString(encoding || "utf8");
 
 const onPath = <Result>(name: string, path: PathLike, call: () => Result): Result =>
   systemCall(name, path, undefined, call);
@@ -51,13 +26,17 @@ export const lookUp = (path: PathLike, followsLast: boolean, reasons: RegExp = /
 
 const stat =
   (name: "stat" | "lstat"): NodeFunction =>
-  (path, options) =>
+  (path, isBig, _request, throwIfNoEntry) =>
     onPath(name, path, () => {
       const follows = name === "stat";
-      const inode =
-        options?.throwIfNoEntry === false ? lookUp(path, follows, /ENOENT|ENOTDIR/) : inodeAt(path, follows);
-      return inode && statsOf(inode, options);
+      const inode = throwIfNoEntry === false ? lookUp(path, follows, /ENOENT|ENOTDIR/) : inodeAt(path, follows);
+      return inode && statsOf(inode, isBig);
     });
+
+const internalModuleStat: NodeFunction = (...args) => {
+  const inode = lookUp(args.at(-1), true);
+  return inode === undefined ? errnoOf("ENOENT") : Number(inode.kind === "directory");
+};
 
 const makeDirectory = (path: PathLike, permissions: number): void =>
   create(placeAt(path, false), running().files.newDirectory(permissions & ~running().umask));
@@ -66,63 +45,50 @@ const makeDirectory = (path: PathLike, permissions: number): void =>
 const makeDirectories = (path: string, permissions: number): string | undefined => {
   const known = lookUp(path, true);
   if (known?.kind === "directory") return undefined;
-  const first =
-    known === undefined && lookUp(dirname(path), true) === undefined
-      ? makeDirectories(dirname(path), permissions)
-      : path;
-  makeDirectory(path, permissions);
+  const lacksParent = known === undefined && lookUp(dirname(path), true) === undefined;
+  const first = lacksParent ? makeDirectories(dirname(path), permissions) : path;
+  // A path that ends in `..` exists as soon as its parent does.
+  if (lookUp(path, true)?.kind !== "directory") makeDirectory(path, permissions);
   return first;
 };
 
-const mkdir: NodeFunction = (path, options) =>
-  onPath("mkdir", path, () => {
-    const { recursive = false, mode = undefined } = typeof options === "object" ? (options ?? {}) : { mode: options };
-    const permissions = permissionsOf(mode, 0o777);
-    return recursive
-      ? makeDirectories(resolve(running().folder, pathText(path)), permissions)
-      : makeDirectory(path, permissions);
-  });
+export const mkdir = (path: PathLike, permissions: number, isRecursive: boolean): unknown =>
+  onPath("mkdir", path, () => (isRecursive ? makeDirectories : makeDirectory)(pathText(path), permissions & 0o7777));
 
 const nameCharacters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
 
-const mkdtemp: NodeFunction = (prefix, options) =>
+const mkdtemp: NodeFunction = (prefix, encoding) =>
   onPath("mkdtemp", `${pathText(prefix)}XXXXXX`, () => {
     const { random } = running();
     const path =
       pathText(prefix) + Array.from({ length: 6 }, () => nameCharacters[random.below(nameCharacters.length)]).join("");
     makeDirectory(path, 0o700);
-    return encoded(path, options);
+    return encoded(path, encoding);
   });
 
+type Entries = readonly (readonly [name: string, inode: Inode])[];
+
 /** The entries of a directory, by name. */
-export const entriesAt = (path: PathLike): readonly (readonly [string, Inode])[] => {
+export const entriesAt = (path: PathLike): Entries => {
   const inode = inodeAt(path);
   if (inode.kind !== "directory") return fail("ENOTDIR");
   return [...running().files.entriesOf(inode)].sort(([one], [other]) => (one < other ? -1 : 1));
 };
 
-const direntOf = (name: string | Buffer, { kind }: Inode, parentPath: string): object => ({
-  __proto__: { __proto__: Dirent.prototype, ...kindTests(kind) },
-  name,
-  parentPath,
-  path: parentPath,
-});
+/** A directory and perhaps all below it, level by level, each with its relative path. */
+export const foldersAt = (path: PathLike, isRecursive: boolean): readonly { folder: string; entries: Entries }[] => {
+  const found = [{ folder: "", entries: entriesAt(path) }];
+  for (const { folder: parent, entries } of isRecursive ? found : [])
+    for (const [name] of entries.filter(([, { kind }]) => kind === "directory"))
+      found.push({ folder: join(parent, name), entries: entriesAt(join(pathText(path), parent, name)) });
+  return found;
+};
 
-const readdir: NodeFunction = (path, options, syscall = "scandir") =>
-  onPath(syscall, path, () => {
-    const { withFileTypes, recursive } = optionsOf<{ withFileTypes: boolean; recursive: boolean }>(options);
-    const [found, folders]: [unknown[], string[]] = [[], [""]];
-    for (const folder of folders) {
-      const parent = folder === "" ? pathText(path) : join(pathText(path), folder);
-      for (const [name, inode] of entriesAt(parent)) {
-        found.push(
-          withFileTypes ? direntOf(encoded(name, options), inode, parent) : encoded(join(folder, name), options),
-        );
-        if (recursive && inode.kind === "directory") folders.push(join(folder, name));
-      }
-    }
-    return found;
-  });
+const readdir: NodeFunction = (path, encoding, withTypes) => {
+  const entries = onPath("scandir", path, () => entriesAt(path));
+  const names = entries.map(([name]) => encoded(name, encoding));
+  return withTypes ? [names, entries.map(([, inode]) => direntTypeOf(inode))] : names;
+};
 
 const remove = (path: PathLike, check: (inode: Inode) => void): void => {
   const { directory, name, inode } = placeAt(path, false);
@@ -140,10 +106,7 @@ const checkEmpty = (inode: Inode): void => {
 export const unlink = (path: PathLike): void =>
   onPath("unlink", path, () => remove(path, ({ kind }) => (kind === "directory" ? fail("EISDIR") : undefined)));
 
-export const rmdir = (path: PathLike, options?: { readonly recursive?: boolean }): void =>
-  options?.recursive
-    ? refuse("the option recursive of fs.rmdir", "use fs.rm")
-    : onPath("rmdir", path, () => remove(path, checkEmpty));
+export const rmdir = (path: PathLike): void => onPath("rmdir", path, () => remove(path, checkEmpty));
 
 const rename: NodeFunction = (path, dest) =>
   systemCall("rename", path, dest, () => {
@@ -164,26 +127,10 @@ const link: NodeFunction = (path, dest) =>
     create(placeAt(dest, false), inode.kind === "directory" ? fail("EPERM") : inode);
   });
 
-const readlink: NodeFunction = (path, options) =>
+const readlink: NodeFunction = (path, encoding) =>
   onPath("readlink", path, () => {
     const inode = inodeAt(path, false);
-    return inode.kind === "symlink" ? encoded(inode.target, options) : fail("EINVAL");
-  });
-
-const statfs: NodeFunction = (path, options) =>
-  onPath("statfs", path, () => {
-    inodeAt(path);
-    const free = running().files.freePages;
-    const numbers = {
-      type: 0xef53,
-      bsize: pageBytes,
-      blocks: diskPages,
-      bfree: free,
-      bavail: free,
-      files: 1e7,
-      ffree: 1e7,
-    };
-    return options?.bigint === true ? asBigInts(numbers) : numbers;
+    return inode.kind === "symlink" ? encoded(inode.target, encoding) : fail("EINVAL");
   });
 
 /** Programs run as root, so only the right to execute can be missing. */
@@ -210,20 +157,17 @@ const attributeChanges = (
   };
 };
 
-const timeMsOf = (time: Date | number | string): number =>
-  typeof time === "object" ? time.getTime() : Number(time) * 1_000;
-
-export const nameFunctions: { readonly [name: string]: NodeFunction } = {
+export const nameCalls: { readonly [name: string]: NodeFunction } = {
   access,
+  existsSync: (path) => lookUp(path, true) !== undefined,
+  internalModuleStat,
   stat: stat("stat"),
   lstat: stat("lstat"),
-  fstat: (fd, options) => withFile("fstat", fd, ({ inode }) => statsOf(inode, options)),
-  statfs,
+  fstat: (fd, isBig) => withFile("fstat", fd, ({ inode }) => statsOf(inode, isBig)),
+  statfs: (path, isBig) => onPath("statfs", path, () => inodeAt(path) && diskStatsOf(running().files.freePages, isBig)),
   mkdir,
   mkdtemp,
-  readdir: (path, options) => readdir(path, options),
-  opendir: (path, options) =>
-    new Directory(pathText(path), readdir(path, { ...optionsOf(options), withFileTypes: true }, "opendir")),
+  readdir,
   unlink,
   rmdir,
   rename,
@@ -231,18 +175,18 @@ export const nameFunctions: { readonly [name: string]: NodeFunction } = {
   readlink,
   symlink: (target, path) =>
     systemCall("symlink", target, path, () => create(placeAt(path, false), running().files.newLink(pathText(target)))),
-  realpath: (path, options) => onPath("realpath", path, () => inodeAt(path) && encoded(placeAt(path).path, options)),
+  realpath: (path, encoding) => onPath("realpath", path, () => inodeAt(path) && encoded(placeAt(path).path, encoding)),
   ...attributeChanges("chmod", (inode, mode: number) => {
-    inode.permissions = permissionsOf(mode, 0);
+    inode.permissions = mode & 0o7777;
   }),
   ...attributeChanges("chown", (_, uid: number, gid: number) => {
     if (uid > 0 || gid > 0) refuse("a file owner other than root");
   }),
   ...attributeChanges(
     "utimes",
-    (inode, accessed: Date, modified: Date) => {
-      inode.accessedMs = timeMsOf(accessed);
-      inode.modifiedMs = timeMsOf(modified);
+    (inode, accessedSeconds: number, modifiedSeconds: number) => {
+      inode.accessedMs = accessedSeconds * 1_000;
+      inode.modifiedMs = modifiedSeconds * 1_000;
     },
     "utime",
   ),
