@@ -54,6 +54,8 @@ it.each([
   ["process.dlopen", `process.dlopen(module, "./addon.node")`],
   ["process.binding", `process.binding("fs")`],
   ["fs.watch", `require("fs").watch(".")`],
+  ["fs.openAsBlob", `require("fs").openAsBlob("app.cjs")`],
+  ["a signal to the parent process", "process.kill(process.ppid)"],
   ["tty.WriteStream", `new (require("tty").WriteStream)(1)`],
   ["vm.createContext", `require("vm").createContext()`],
   ["script.runInNewContext", `require("vm").createScript("Date.now()").runInNewContext()`],
@@ -225,12 +227,14 @@ it("never changes a real file", async () => {
     fs.renameSync("kept", "renamed");
     fs.mkdirSync("folder");
     fs.promises.writeFile("promised", "a");
+    fs.writeFile("called", "a", () => {});
+    fs.promises.cp("folder", "copied", { recursive: true });
     fs.createWriteStream("streamed").end("a");
     require("net").createServer().listen("socket").unref();`;
   const { status, text } = await runProgram(program, folder);
   expect(status, text).toBe(0);
   expect(readFileSync(join(folder, "kept"), "utf8")).toBe("real");
-  for (const name of ["renamed", "folder", "promised", "streamed", "socket"])
+  for (const name of ["renamed", "folder", "promised", "called", "copied", "streamed", "socket"])
     expect(existsSync(join(folder, name)), name).toBe(false);
 });
 

@@ -35,7 +35,9 @@ type Place = readonly [path: string, line: number, column: number];
 
 const entryOf = (map: SourceMap | undefined, frame: NodeJS.CallSite): Place | undefined => {
   const entry = map?.findEntry(frame.getLineNumber()! - 1, frame.getColumnNumber()! - 1);
-  return entry !== undefined && "originalLine" in entry ? [entry.originalSource, entry.originalLine + 1, entry.originalColumn + 1] : undefined;
+  return entry !== undefined && "originalLine" in entry
+    ? [entry.originalSource, entry.originalLine + 1, entry.originalColumn + 1]
+    : undefined;
 };
 
 const movedTo = (frame: NodeJS.CallSite, [path, line, column]: Place): NodeJS.CallSite => {
@@ -74,12 +76,8 @@ const inSource = (frame: NodeJS.CallSite): NodeJS.CallSite => {
   const path = frame.getFileName() ?? "";
   if (!path.startsWith("/") || path.startsWith(ownFolder)) return frame;
   const { isEnabled = isUsersFile(path) } = current.process === null ? {} : sourceMaps();
-  const entry = isEnabled
-    ? entryOf(
-        outside(() => builtMapAt(path)),
-        frame,
-      )
-    : undefined;
+  const map = isEnabled ? outside(() => builtMapAt(path)) : undefined;
+  const entry = entryOf(map, frame);
   if (entry?.[0] === undefined) return frame;
   const [url, line, column] = entry;
   return movedTo(frame, [url.startsWith("file:///") ? fileURLToPath(url) : url, line, column]);

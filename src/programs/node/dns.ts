@@ -61,11 +61,11 @@ const answerLater = (name: unknown, work: () => void): void => {
 
 const withCallback =
   (query: NodeFunction): NodeFunction =>
-  (...args) => {
-    const done: NodeFunction = args.pop();
+  (name, ...rest) => {
+    const [options, done] = typeof rest[0] === "function" ? [undefined, rest[0]] : rest;
     if (typeof done !== "function") throw wrongType("callback", "function");
-    const ask = query(...args);
-    answerLater(args[0], () => {
+    const ask = query(name, options);
+    answerLater(name, () => {
       let answer: unknown[] | { readonly address: string; readonly family: number };
       try {
         answer = ask();

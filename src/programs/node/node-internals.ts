@@ -165,15 +165,15 @@ export interface FileJob {
   ondone(error: unknown, ...results: unknown[]): void;
 }
 
-/** The native functions under `node:fs`. A call is asynchronous if it gets a request or `kUsePromises`. */
-export const fileBinding: FileBinding = binding("fs") as never;
-
 interface FileBinding {
   readonly FSReqCallback: new () => object;
   readonly kUsePromises: symbol;
   readonly statValues: Float64Array;
   readonly statFsValues: Float64Array;
 }
+
+/** The native functions under `node:fs`. A call is asynchronous if it gets a request or `kUsePromises`. */
+export const fileBinding: FileBinding = binding("fs") as never;
 
 /** The native functions that reach the network or start a process, by what they would make. */
 export const nativeExits = (): readonly (readonly [what: string, owner: object, names: readonly string[]])[] => [

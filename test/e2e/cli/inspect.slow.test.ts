@@ -134,7 +134,10 @@ it("stops in a protocol's handler for longer than a step may take, and gives the
   const pause = (await session.run())!;
   expect(pause.hitBreakpoints).toEqual([breakpoint]);
   // The limit counts CPU time.
-  await session.evaluate(pause, "for (const from = process.cpuUsage(); process.cpuUsage(from).user + process.cpuUsage(from).system < 1.3e6; );");
+  await session.evaluate(
+    pause,
+    "for (const from = process.cpuUsage(); process.cpuUsage(from).user + process.cpuUsage(from).system < 1.3e6; );",
+  );
   expect(await session.run()).toBeUndefined();
   const { status, stdout } = await finished;
   expect([status, violatedIn(stdout).clause]).toEqual([1, clause]);

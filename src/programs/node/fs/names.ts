@@ -45,7 +45,7 @@ const makeDirectory = (path: PathLike, permissions: number): void =>
 const makeDirectories = (path: string, permissions: number): string | undefined => {
   const known = lookUp(path, true);
   if (known?.kind === "directory") return undefined;
-  const lacksParent = known === undefined && lookUp(dirname(path), true) === undefined;
+  const lacksParent = known === undefined && dirname(path) !== path && lookUp(dirname(path), true) === undefined;
   const first = lacksParent ? makeDirectories(dirname(path), permissions) : path;
   // A path that ends in `..` exists as soon as its parent does.
   if (lookUp(path, true)?.kind !== "directory") makeDirectory(path, permissions);

@@ -174,7 +174,8 @@ const scheduledReport = (prepared: Prepared, task: ReplayTask, clock: SearchCloc
 /** Makes the run itself, under a debugger if the task asks for one. */
 const makeRun = <Result>({ setup }: Prepared, task: ReplayTask, pulse: Int32Array, run: () => Result): Result => {
   if (task.inspectPort === undefined) return run();
-  // The first run of programs compiles their files, and makes other runs to plan its faults. Those must hit no breakpoint.
+  // The first run of programs compiles their files. It also makes other runs to plan its faults, in which no breakpoint
+  // should be hit.
   if (blackBoxesOf(setup) !== undefined) run();
   return underDebugger(task.inspectPort, pulse, run);
 };

@@ -7,10 +7,11 @@ const noted =
     console.log(name);
     return usual(...args);
   };
+const { lookup } = dns;
+dns.lookup = noted("lookup", (_, options, done) => lookup("127.0.0.1", options, done));
 const server = http.createServer((_, response) => response.end()).listen(0, "127.0.0.1");
 server.on("listening", () => {
-  const [{ lookup }, url] = [dns, `http://localhost:${server.address().port}`];
-  dns.lookup = noted("lookup", (_, options, done) => lookup("127.0.0.1", options, done));
+  const url = `http://localhost:${server.address().port}`;
   http.globalAgent = new http.Agent();
   http.globalAgent.createConnection = noted("agent", net.connect);
   net.connect = noted("connect", net.connect);
