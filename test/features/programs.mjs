@@ -24,6 +24,26 @@ export const programs = {
       "test/programs/examples/examples.slow.test.ts: an unfenced lock loses",
     ],
   },
+  "programs: what happened in the runs": {
+    works: "test/programs/what-happened.slow.test.ts: has only the outcomes",
+    refuses: "test/programs/what-happened.slow.test.ts: names the wrong port",
+  },
+  "programs: bodies and closes in stories": {
+    works: "src/programs/run/story.test.ts: gives a complete exchange one row",
+    refuses: "src/programs/run/story.test.ts: shows each later piece",
+  },
+  "programs: stacks and source maps": {
+    works: "test/programs/stack-traces.slow.test.ts: a violation names the source's line",
+    refuses: "test/programs/what-happened.slow.test.ts: prints the stack of an exception",
+  },
+  "programs: the kernel's failures": {
+    works: "test/programs/like-linux/simulated.slow.test.ts",
+    refuses: "test/programs/network-faults.slow.test.ts: names the backlog as not tried",
+  },
+  "programs: races with timers": {
+    works: "test/programs/network-faults.slow.test.ts: no delay that is aimed",
+    refuses: "test/programs/network-faults.slow.test.ts: finds with random waits",
+  },
   "programs: lost replies, and stories": {
     works: "test/programs/commands.slow.test.ts: --story draws a run that holds",
     refuses: "test/programs/examples/examples.slow.test.ts: finds the double charge",

@@ -281,6 +281,14 @@ export const tools = {
       "src/tools/checkers/recorded/unread-fields.test.ts: refuses an unknown name",
     ],
   },
+  "quorate replay --inspect": {
+    works: "test/e2e/cli/inspect.slow.test.ts: stops once at each breakpoint",
+    refuses: "test/e2e/cli/inspect.slow.test.ts: refuses a port that is in use",
+  },
+  "counterexamples of histories": {
+    works: "src/tools/checkers/recorded/evidence.test.ts",
+    refuses: "src/cli/commands/verify/check/counterexamples.slow.test.ts",
+  },
   "quorate check": {
     works: ["test/e2e/cli/check.test.ts", "test/e2e/cli/options.slow.test.ts: quorate check"],
     refuses: "test/e2e/cli/check.test.ts: reports invalid input in one sentence",
