@@ -83,7 +83,7 @@ export class OutputRouter {
     const { reporter, cause } = this.#world;
     const event = reporter.event("answer", node, name, args, cause);
     reporter.observe("indication", event, node, "", name, args);
-    this.#world.recorder.witness.indicated(name);
+    this.#world.witness.indicated(name);
     this.#calls.onIndication(node.id, name);
     this.#world.nemesis?.answered(node.id, name);
   }

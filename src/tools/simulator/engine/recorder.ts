@@ -20,7 +20,6 @@ import {
 } from "../../checkers/index.ts";
 import { thrownId } from "../../checkers/properties/thrown-id.ts";
 import { Witness } from "../occurrences/witness.ts";
-import type { Goal } from "../scenario/scenario.ts";
 import { BodyHash } from "./body-hash.ts";
 import { messageWithLine } from "./exception-text.ts";
 
@@ -82,6 +81,9 @@ const sendHash = cachedHash("send");
 /** Hashes states and calls between modules. It caches only strings, so all runs can share this one instance. */
 const insideHash = new BodyHash();
 
+/** It is no field, because the package exports `Recorder`, and the witness is internal. */
+export let witnessOf: (recorder: Recorder) => Witness;
+
 /**
  * Observes a run without influencing it: numbers the events, computes the run hash, keeps the trace, feeds the
  * properties and counts the faults.
@@ -97,7 +99,7 @@ export class Recorder {
   readonly marks: Map<string, number> = new Map();
   /** The events so far; null unless a trace was requested. */
   readonly trace: TraceEvent[] | null;
-  readonly witness: Witness;
+  readonly #witness: Witness;
   readonly #full: boolean;
   readonly #names: readonly string[];
   readonly #topMonitors: readonly Monitor[];
@@ -119,15 +121,10 @@ export class Recorder {
   constructor(
     properties: readonly AnyProperty[],
     site: RunSite,
-    options: {
-      readonly trace: boolean;
-      readonly cover: HashCover;
-      readonly names?: readonly string[];
-      readonly goals?: readonly Goal[] | undefined;
-    },
+    options: { readonly trace: boolean; readonly cover: HashCover; readonly names?: readonly string[] },
   ) {
     this.trace = options.trace ? [] : null;
-    this.witness = new Witness(properties, site.nodes, options.goals);
+    this.#witness = new Witness(properties, site.nodes);
     this.#full = options.cover === "full";
     this.#names = options.names ?? [];
     this.#monitors = properties.map((property) => ({
@@ -148,6 +145,10 @@ export class Recorder {
       },
       violated: (clause, ...events) => this.#violated(clause, events),
     };
+  }
+
+  static {
+    witnessOf = (recorder) => recorder.#witness;
   }
 
   /** Number of recorded events. It stops growing at `close`. */
@@ -185,7 +186,7 @@ export class Recorder {
 
   /** Whether any property or goal inspects node states. */
   get watchesState(): boolean {
-    return this.#inspecting.length > 0 || this.witness.looks;
+    return this.#inspecting.length > 0 || this.#witness.looks;
   }
 
   /** Whether states and calls between modules are currently hashed. */
@@ -316,12 +317,12 @@ export class Recorder {
 
   /** Checks the state invariants after a step or a crash. */
   inspect(look: Inspection): void {
-    this.witness.looked(look);
+    this.#witness.looked(look);
     for (const monitor of this.#inspecting) {
       if (monitor.isViolated) continue;
       this.#current = monitor;
       try {
-        this.witness.returned(
+        this.#witness.returned(
           monitor.property,
           "inspect",
           monitor.property.inspect?.(monitor.state, look, this.#report),
@@ -362,7 +363,7 @@ export class Recorder {
     const { property, state } = monitor;
     try {
       this.#withMonitor(monitor, () =>
-        this.witness.returned(property, "end", property.end?.(state, prospect, this.#report)),
+        this.#witness.returned(property, "end", property.end?.(state, prospect, this.#report)),
       );
     } catch (thrown) {
       const { cause } = thrown as PropertyError;
@@ -421,7 +422,7 @@ export class Recorder {
     // Inlines `#withMonitor` to avoid allocating a closure for every event.
     this.#current = monitor;
     try {
-      this.witness.returned(monitor.property, "on", monitor.property.on(monitor.state, event, this.#report));
+      this.#witness.returned(monitor.property, "on", monitor.property.on(monitor.state, event, this.#report));
     } catch (thrown) {
       throw propertyErrorOf(monitor.property, thrown);
     } finally {

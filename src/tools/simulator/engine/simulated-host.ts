@@ -11,7 +11,7 @@ import type { World } from "./world.ts";
 export const simulatedHost = (world: World, getNode: () => SimulatedNode): WitnessedHost => {
   const { recorder, reporter, agenda } = world;
   return {
-    witness: recorder.witness,
+    witness: world.witness,
     write: (frame, position) => write(world, getNode(), frame, position),
     arm: (box, delay) => arm(world, getNode(), box, delay),
     disarm: (box) => {

@@ -241,7 +241,7 @@ export class Simulation {
       overdue: recorder.undecided,
       trace: trace && (blackBoxesOf(input.setup)?.storyOf(trace) ?? trace),
       plan: this.#plan,
-      ...(this.#boxes ? { caveats: this.#boxes.caveats } : { occurrences: recorder.witness.occurrences }),
+      ...(this.#boxes ? { caveats: this.#boxes.caveats } : { occurrences: this.#world.witness.occurrences }),
     };
   }
 }

@@ -1,5 +1,6 @@
 import { ChannelTable, type Frame, type Message, type NodeId } from "../../../model/index.ts";
 import type { RoundFaults } from "../faults/rounds/round-faults.ts";
+import type { Witness } from "../occurrences/witness.ts";
 import { clientErrors } from "../scenario/setup-shape.ts";
 import { UsageError } from "../scenario/usage-error.ts";
 import { type ClientState, drawFrom, Workload } from "../scenario/workload.ts";
@@ -7,7 +8,7 @@ import type { Agenda } from "./agenda.ts";
 import { agendaOf } from "./create-agenda.ts";
 import { EventReporter } from "./event-reporter.ts";
 import { NodeInspector } from "./node-inspector.ts";
-import { Recorder } from "./recorder.ts";
+import { Recorder, witnessOf } from "./recorder.ts";
 import type { RunInput } from "./run-input.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
 
@@ -28,6 +29,7 @@ export interface World {
   readonly agenda: Agenda;
   readonly nodes: readonly SimulatedNode[];
   readonly recorder: Recorder;
+  readonly witness: Witness;
   readonly inspector: NodeInspector;
   readonly reporter: EventReporter;
   readonly workload: Workload;
@@ -55,14 +57,17 @@ export const createWorld = (input: RunInput, nodes: readonly SimulatedNode[]): W
   const recorder = new Recorder(
     setup.properties,
     { nodes: setup.processes.map((_, id) => id), model, parameters },
-    { trace: input.trace, cover: input.cover, names: setup.processes.map(({ name }) => name), goals: setup.goals },
+    { trace: input.trace, cover: input.cover, names: setup.processes.map(({ name }) => name) },
   );
+  const witness = witnessOf(recorder);
+  witness.lookFor(setup.goals ?? []);
   const channels = new ChannelTable();
   return {
     input,
     agenda,
     nodes,
     recorder,
+    witness,
     inspector: new NodeInspector(nodes, recorder, agenda),
     reporter: new EventReporter(recorder, agenda, channels, setup.roundOf),
     workload: new Workload(scripts, choices),

@@ -30,21 +30,28 @@ const isOutput = (result: unknown, state: object): boolean => {
 
 /** Counts what occurs in one run, or in one exhaustive search. */
 export class Witness implements HandlerWitness {
-  /** Whether `looked` has anything to do. */
-  readonly looks: boolean;
   readonly #counts: Counts = new Map();
   readonly #calls = new Map<ErasedModule, { readonly isTop: boolean; readonly byHandler: Map<object, Calls> }>();
   readonly #indications = new Map<string, number>();
   readonly #nodes: readonly NodeId[];
   readonly #changes: readonly StateChanges[];
-  readonly #goalsLeft: Set<Goal>;
+  readonly #goalsLeft = new Set<Goal>();
 
-  constructor(properties: readonly AnyProperty[], nodes: readonly NodeId[], goals: readonly Goal[] = []) {
+  constructor(properties: readonly AnyProperty[], nodes: readonly NodeId[]) {
     this.#nodes = nodes;
     this.#changes = properties.flatMap((one) => (predicateOf(one) ? new StateChanges(one.id, one.port ?? "") : []));
-    this.#goalsLeft = new Set(goals);
-    for (const { id } of goals) this.#counts.set(`goal ${id}`, 0);
-    this.looks = this.#changes.length + goals.length > 0;
+  }
+
+  lookFor(goals: readonly Goal[]): void {
+    for (const goal of goals) {
+      this.#goalsLeft.add(goal);
+      this.#counts.set(`goal ${goal.id}`, 0);
+    }
+  }
+
+  /** Whether `looked` has anything to do. */
+  get looks(): boolean {
+    return this.#changes.length + this.#goalsLeft.size > 0;
   }
 
   ran(handler: object, instance: Instance, result: unknown, a?: unknown, b?: unknown, c?: unknown): void {
