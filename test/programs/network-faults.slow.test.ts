@@ -29,28 +29,21 @@ const getsOften = (retries: boolean): string => `const agent = new http.Agent({ 
   });
   for (let left = 10; left > 0; left--) {
     const { reason } = await sim.call("get", get);
-    assert(reason === undefined || sim.faults().length > 0, "a healthy server hangs up");
-    await sleep(sim.draw(10_000));
+    assert(reason === undefined, "a healthy server hangs up");
+    await sleep(sim.draw(5_000));
   }`;
 
 it("finds with random waits that a request meets the server's closing of an idle connection", async () => {
-  expect(await search(answers, "", getsOften(false), 100)).toEqual(says(1, "a healthy server hangs up"));
-  expect(await search(answers, "faults: {},", getsOften(true), 20)).toEqual(says(0));
+  const faults = "faults: { delays: 1 },";
+  expect(await search(answers, faults, getsOften(false), 100)).toEqual(says(1, "a healthy server hangs up"));
+  expect(await search(answers, faults, getsOften(true), 20)).toEqual(says(0));
 });
 
-it("a wait of the test is at most 2% late, keeps its order, and is exact outside of the faults", async () => {
-  const test = `const lateMs = async () => {
-      const [startMs, order] = [performance.now(), []];
-      await Promise.all([1_000, 1_000, 1_001].map((ms, at) => sleep(ms).then(() => order.push(at))));
-      assert.deepEqual(order, [0, 1, 2]);
-      return performance.now() - startMs - 1_001;
-    };
-    assert(await lateMs() < 0.1);
-    await sim.call("begin", () => {});
-    const all = [await lateMs(), await lateMs(), await lateMs(), await lateMs()];
-    assert(Math.max(...all) > 1 && Math.max(...all) < 20.1, String(all));
-    await sim.healed();
-    assert(await lateMs() < 0.1);`;
+it("the waits of a test are exact, also while faults are on", async () => {
+  const test = `await sim.call("begin", () => {});
+    const startMs = performance.now();
+    await sleep(4_900);
+    assert(performance.now() - startMs < 4_900.1);`;
   expect(await search("setInterval(() => {}, 7);", "faults: {},", test, 3)).toEqual(says(0));
 });
 

@@ -73,6 +73,15 @@ it("shows the pieces of a stream, and the close that cuts it", async () => {
   expect((await search(feed, back, test, "{}", 1)).text).toMatch(/order-7.*unfinished.*order-7.*closes the connection/);
 });
 
+it("shows the close that cuts a large write in another protocol", async () => {
+  const cutting = `import { createServer } from "node:net";
+    createServer((socket) => { socket.write("x".repeat(6e6)); socket.destroy(); }).listen(80);`;
+  const test = `const socket = (await import("node:net")).connect(80, "api").resume();
+    await sim.call("get", () => new Promise((done) => socket.on("close", done))); assert.fail("short");`;
+  const { text } = await search(cutting, back, test, "{}", 1);
+  expect(text).toMatch(/closes the connection [\d,]+ bytes before the end of.*unfinished: "xxx/);
+});
+
 it("prints the stack of an exception, with its packages", async () => {
   const { status, text } = await searchFiles(
     {

@@ -3,7 +3,7 @@ import { missesBug, outcomeOf } from "../../tools/reports/outcome.ts";
 import type { RunReport } from "../../tools/reports/reports.ts";
 import { missedBugClause } from "../../tools/reports/text/bug-text.ts";
 import { propertyTitle } from "../../tools/reports/text/property-title.ts";
-import { reportJson, reportText, violationText, wasShrunk } from "../../tools/reports/text/report-text.ts";
+import { happenedIn, reportJson, reportText, violationText, wasShrunk } from "../../tools/reports/text/report-text.ts";
 import { plainTerminal } from "../../tools/reports/text/terminal-text.ts";
 import { verdictLines } from "../../tools/reports/text/verdict-text.ts";
 import type { TestCase } from "../terminal/junit.ts";
@@ -24,7 +24,7 @@ const casesOf = (report: RunReport, file: FileArguments | undefined): readonly T
       // Always give the replay string of the shrunk run, however long it is. Unlike a terminal, a file has room for it.
       details:
         violation === undefined
-          ? line
+          ? [line, ...happenedIn(report)].join("\n")
           : violationText({ ...violation, unshrunkReplay: undefined }, plainTerminal, quoted(file)),
     };
   });

@@ -21,7 +21,9 @@ import { audited } from "../../tools/reports/audit/audit.ts";
 import { searchAndReport } from "../../tools/reports/campaign-report.ts";
 import { outcomeOf } from "../../tools/reports/outcome.ts";
 import type { RunReport } from "../../tools/reports/reports.ts";
+import { doubtsIn } from "../../tools/reports/text/occurrences-text.ts";
 import { reportText } from "../../tools/reports/text/report-text.ts";
+import { remarkTexts } from "../../tools/reports/text/summary-text.ts";
 import { painter } from "../../tools/reports/text/terminal-text.ts";
 import { type AnyScenario, prepare, UsageError } from "../../tools/simulator/index.ts";
 import { searchInWorker } from "../../tools/workers/search-in-worker.ts";
@@ -92,7 +94,13 @@ const stepSeconds = 60;
 const verdictsIfHeld = (report: RunReport, file: string): readonly Verdict[] => {
   const { verdicts, scenario } = report;
   const outcome = outcomeOf(report);
-  if (outcome === "holds") return verdicts;
+  if (outcome === "holds") {
+    // A test that passes prints no report.
+    const { summary, occurrences = [] } = report;
+    for (const remark of summary === undefined ? doubtsIn(occurrences) : remarkTexts(summary))
+      process.emitWarning(`${scenario}: ${remark}`, { code: "QUORATE_REMARK" });
+    return verdicts;
+  }
   const failed = verdicts.filter(({ verdict }) => verdict === outcome).map(({ property }) => property);
   const text = reportText(report, { ...drawing, paint: painter(false) }, [shellWord(file)]);
   const what = outcome === "violated" ? "violates" : "leaves undecided";

@@ -319,7 +319,7 @@ export class Connection implements TimedEnd {
   /** Ends this direction. */
   shutDown(): void {
     if (this.state === "open" && !this.#hasSentEnd) {
-      this.conversation?.ended(this.side, "closed");
+      this.conversation?.ended(this.side, "closed", this.unsentBytes);
       this.send({ kind: "fin" });
     }
     this.#hasSentEnd = true;
@@ -328,7 +328,7 @@ export class Connection implements TimedEnd {
   /** As in Linux, closing with unread data resets the connection, and a reset is never retransmitted. */
   close(resets: boolean = this.#inbox.length > 0 || this.state === "connecting"): void {
     if (this.isLive && resets) {
-      this.conversation?.ended(this.side, "reset");
+      this.conversation?.ended(this.side, "reset", this.unsentBytes);
       const isLost = this.state === "connecting" ? this.timer.isSilent : !this.#wire.reaches(this.peer);
       if (isLost) this.#vanish();
       else this.send({ kind: "reset" });

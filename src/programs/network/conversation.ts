@@ -78,16 +78,17 @@ export class Conversation {
     this.#written[side] = end;
   }
 
-  /** The program at `side` will write no more. */
-  ended(side: Side, how: "closed" | "reset"): void {
-    if (this.#hasEnded) return;
+  /** The program at `side` will write no more. The last `unsentBytes` of its last write stay in its memory. */
+  ended(side: Side, how: "closed" | "reset", unsentBytes: number): void {
+    const unsent = this.#cutWrite(side, unsentBytes);
+    if (this.#hasEnded && unsent === undefined) return;
     this.#hasEnded = true;
     const own = this.#unfinished[side];
-    if (how === "closed" && own?.reader.endsWithClose === true) {
+    if (unsent === undefined && how === "closed" && own?.reader.endsWithClose === true) {
       this.#sayPiece(side, own, "", 0, true);
       return this.arrived(side, this.#arrived[side]);
     }
-    const what = this.#cutText(side);
+    const what = unsent ?? this.#cutText(side);
     const data: StoryFacts = { isClose: true };
     const verb = how === "closed" ? "closes" : "resets";
     if (what !== undefined) this.#engine.tell("note", this.#nodes[side], `${verb} the connection ${what}`, { data });
@@ -116,6 +117,18 @@ export class Conversation {
       });
     }
     return lost.length > 0;
+  }
+
+  /** Shortens the writes in flight to what the kernel has taken, and says what is missing. */
+  #cutWrite(side: Side, unsentBytes: number): string | undefined {
+    const [inFlight, end] = [this.#inFlight[side], this.#written[side] - unsentBytes];
+    const at = inFlight.findIndex((said) => said.end > end);
+    if (at < 0) return undefined;
+    const [cut] = inFlight.splice(at) as [Said];
+    const { piece: _, ...data } = cut.data;
+    if (cut.start < end) inFlight.push({ ...cut, end, text: `unfinished: ${cut.text}`, data });
+    this.arrived(side, this.#arrived[side]);
+    return `${counted(unsentBytes, "byte")} before the end of ${cut.data.head ?? cut.text}`;
   }
 
   /** What an end at `side` leaves unfinished, if anything. */

@@ -7,15 +7,10 @@ const busyTurnUs = 1_000;
 /** Before one in this many turns with immediates, a little time passes, so that input can overtake them. */
 const slowTurnEvery = 8;
 
-/** How late a timer may fire: 2% of a wait of a second or more, and at most 100 ms. A busy machine does that too. */
-const slackUsOf = (delayUs: number): number => (delayUs < 1_000_000 ? 0 : Math.min(delayUs / 50, 100_000));
-
 /** The event loop of one process, in virtual time: its clock, timers, immediates, and what keeps it alive. */
 export class EventLoop {
   /** The number of timers, sockets and requests that keep the process alive. */
   holds = 0;
-  /** Chooses when a long wait ends, from now to `latestUs`. Without it, timers are exact. */
-  aim: ((latestUs: number) => number) | undefined;
   readonly #machineUs: () => number;
   readonly #random: Random;
   readonly #timers = new TaskQueue();
@@ -23,8 +18,6 @@ export class EventLoop {
   #immediatesDueUs = 0;
   #localUs = 0;
   #pausedUntilUs = 0;
-  /** A late timer holds back the later ones, so that they keep their order. */
-  #lateUntilUs = 0;
   /** What the kernel has reported during a pause. */
   readonly #input: (() => void)[] = [];
 
@@ -51,7 +44,7 @@ export class EventLoop {
   }
 
   after(delayUs: number, work: () => void): Task {
-    return this.#timers.add(this.nowUs + delayUs, work, slackUsOf(delayUs));
+    return this.#timers.add(this.nowUs + delayUs, work);
   }
 
   soon(work: () => void): Task {
@@ -82,11 +75,7 @@ export class EventLoop {
   /** When the loop has work next, or Infinity. */
   get nextUs(): number {
     if (this.#immediates.length > 0) return Math.max(this.#pausedUntilUs, this.#immediatesDueUs);
-    return Math.max(this.#pausedUntilUs, this.#input.length > 0 ? 0 : this.#nextTimerUs);
-  }
-
-  get #nextTimerUs(): number {
-    return Math.max(this.#lateUntilUs, this.#timers.nextUs);
+    return Math.max(this.#pausedUntilUs, this.#input.length > 0 ? 0 : this.#timers.nextUs);
   }
 
   /**
@@ -99,15 +88,9 @@ export class EventLoop {
       if (this.#immediates.length > 0 && !this.#runImmediates(run, turns)) return;
       const nowUs = this.#machineUs();
       if (this.#immediates.length === 0 && this.nextUs > nowUs) return;
-      while (mayRun() && this.#nextTimerUs <= nowUs) this.#runTimer(run, nowUs);
+      while (mayRun() && this.#timers.nextUs <= nowUs) run(this.#timers.take(nowUs)!);
       while (mayRun() && this.#input.length > 0) this.#input.shift()!();
     }
-  }
-
-  #runTimer(run: (work: () => void) => void, nowUs: number): void {
-    const latestUs = this.#timers.nextUs + this.#timers.takeSlackUs();
-    if (this.aim !== undefined && latestUs > nowUs) this.#lateUntilUs = this.aim(latestUs);
-    else run(this.#timers.take(nowUs)!);
   }
 
   /** Returns false if the immediates have to wait. */

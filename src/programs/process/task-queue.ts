@@ -8,8 +8,6 @@ export interface Task {
 interface QueuedTask extends Task {
   readonly dueUs: number;
   readonly order: number;
-  /** How late it may run. */
-  slackUs: number;
 }
 
 /** Tasks by time, and then in the order of their arrival. */
@@ -18,8 +16,8 @@ export class TaskQueue {
   /** The earliest task, once it has left the heap. It may still be cancelled. */
   #first: QueuedTask | undefined;
 
-  add(dueUs: number, work: () => void, slackUs = 0): Task {
-    const task = { work, dueUs, order: this.#heap.reserve(), slackUs };
+  add(dueUs: number, work: () => void): Task {
+    const task = { work, dueUs, order: this.#heap.reserve() };
     this.#heap.push(dueUs, task, task.order);
     if (this.#first !== undefined && dueUs < this.#first.dueUs) {
       this.#heap.push(this.#first.dueUs, this.#first, this.#first.order);
@@ -43,13 +41,6 @@ export class TaskQueue {
     this.#first = undefined;
     for (const task of tasks) this.#heap.push(task.dueUs, task, task.order);
     return tasks.map(({ dueUs }) => dueUs);
-  }
-
-  /** Returns the slack of the next task, which then has none left. Call it only if a task is due. */
-  takeSlackUs(): number {
-    const { slackUs } = this.#first!;
-    this.#first!.slackUs = 0;
-    return slackUs;
   }
 
   /** Removes the next task, and returns its work if it is due. */

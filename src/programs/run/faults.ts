@@ -3,7 +3,6 @@ import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
 import { damage } from "../disk/damage.ts";
 import type { Connection } from "../network/connection.ts";
 import type { InjectedFault } from "../system.ts";
-import { testNode } from "./calls.ts";
 import { type FaultKind, faultNames, type Occasions, type PlannedFault, triggerOf } from "./fault-plan.ts";
 import { descriptorsMaxUsual, type Machine } from "./machine.ts";
 
@@ -22,9 +21,6 @@ const losingData: ReadonlySet<FaultKind> = new Set(["crashes", ...ofDisks]);
 
 /** How far from its timer an aimed delay ends. The larger offsets leave time for a reply or a disk. */
 const timerOffsetsUs = [1, -1, 300, -300, 3_000, -3_000];
-
-/** How long before a program's timer an aimed wait of the test ends. Its request may pass other hosts first. */
-const leadsUs = [0, 0, 2_500, 5_000];
 
 const secondsText = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(1)} s`);
 
@@ -59,27 +55,7 @@ export class Faults {
   }
 
   begin(): void {
-    if (this.#phase !== "before") return;
-    this.#phase = "on";
-    const test = this.#machines[testNode]!;
-    if (test.process !== null) test.process.loop.aim = (latestUs) => this.#endOfWaitUs(test, latestUs);
-  }
-
-  /** A wait of the test ends late if its next request then meets a program's timer. That counts as no fault. */
-  #endOfWaitUs(test: Machine, latestUs: number): number {
-    const { random } = test;
-    const leadUs = leadsUs[random.below(leadsUs.length)]!;
-    const programs = this.#phase === "on" ? this.#machines.filter((machine) => machine !== test) : [];
-    const endsUs = this.#timesAtTimersUs(programs, -leadUs, latestUs);
-    return endsUs[random.below(endsUs.length)] ?? this.#engine.nowUs();
-  }
-
-  /** The times up to `latestUs` that are `offsetUs` after a pending timer. Random times rarely race with a timer. */
-  #timesAtTimersUs(machines: readonly Machine[], offsetUs: number, latestUs: number): readonly number[] {
-    return machines
-      .flatMap(({ process }) => process?.loop.timersDueBy(latestUs - offsetUs) ?? [])
-      .map((dueUs) => dueUs + offsetUs)
-      .filter((atUs) => atUs > this.#engine.nowUs());
+    if (this.#phase === "before") this.#phase = "on";
   }
 
   /** The faults that can lose data and whose occasion has not come. A test of durability needs one after its last write. */
@@ -174,12 +150,14 @@ export class Faults {
     connection.stall(untilUs);
   }
 
-  /** Half of the delays end right at a pending timer of either process. */
+  /** Half of the delays end right at a pending timer of either process. Random times rarely race with a timer. */
   #aimedMs({ node, draw, durationMsMax }: PlannedFault, { peer }: Connection): number | undefined {
     if (!draw.chance(0.5)) return undefined;
-    const nowUs = this.#engine.nowUs();
-    const ends = [this.#machines[node]!, this.#machines[peer]!];
-    const endsUs = this.#timesAtTimersUs(ends, draw.pick(timerOffsetsUs), nowUs + durationMsMax * 1_000);
+    const [nowUs, offsetUs] = [this.#engine.nowUs(), draw.pick(timerOffsetsUs)];
+    const endsUs = [node, peer]
+      .flatMap((end) => this.#machines[end]!.process?.loop.timersDueBy(nowUs + durationMsMax * 1_000 - offsetUs) ?? [])
+      .map((dueUs) => dueUs + offsetUs)
+      .filter((atUs) => atUs > nowUs);
     return endsUs.length === 0 ? undefined : (draw.pick(endsUs) - nowUs) / 1_000;
   }
 

@@ -26,7 +26,7 @@ const rowsOf = (...steps: readonly Step[]): readonly string[] => {
       conversation.arrived(side, counts[side]!);
       if (arrivingBytes < data.length) conversation.lost(side, "reset");
     } else if (step.startsWith(">")) tell("note", 1, step);
-    else conversation.ended(step === "0 closes" ? 0 : 1, "closed");
+    else conversation.ended(step === "0 closes" ? 0 : 1, "closed", 0);
   }
   const header = { nodes: ["a", "b"].map((name, id) => ({ id, name })) } as unknown as TraceHeader;
   const [, ...lines] = drawStory(storyOf({ header, events }), [], { width: 200 }, 50).trimEnd().split("\n");
@@ -93,6 +93,10 @@ it.each([
     "no answer: reset (order=7)",
   ],
   ['{"level":"warn","message":"no answer","timestamp":"2020"}', "no answer"],
+  [
+    '{"msg":"failed","order":{"id":7},"name":"bob","err":{"code":"E"}}',
+    'failed: {"code":"E"} (order={"id":7}, name=bob)',
+  ],
   ['{"count":1}', '{"count":1}'],
   ["{ count: 1 }", "{ count: 1 }"],
 ])("shows the log line %s", (line, text) => expect(rowsOf(`> ${line}`)).toEqual([`> ${text}`]));

@@ -1,8 +1,10 @@
 // One cell of the matrix of scenarios and system models, in `quorate matrix` and in the studio.
 
 import { type Outcome, type Parameters, type Verdict, worst } from "../checkers/index.ts";
+import { isOwn } from "../checkers/properties/own-property.ts";
 import { thrownId } from "../checkers/properties/thrown-id.ts";
 import { type AnyScenario, type Prepared, prepare } from "../simulator/index.ts";
+import { audited } from "./audit/audit.ts";
 import { neverFaultyIn } from "./never-faulty.ts";
 import { type RandomSearchOptions, randomSearch } from "./random-search.ts";
 
@@ -40,7 +42,8 @@ export const decidingVerdict = (verdicts: readonly Verdict[], outcome: Outcome):
 const searchRandomly = (prepared: Prepared, options: RandomSearchOptions, runsAfter: number): CellResult => {
   const until = { isWanted: (property: string) => property !== thrownId, runsAfter };
   const result = randomSearch(prepared, { ...options, until });
-  const { runs, verdicts } = result;
+  const { runs, seed } = result;
+  const { verdicts } = prepared.setup.properties.some(isOwn) ? audited(result, prepared, { seed, runs }) : result;
   const outcome = worst(verdicts.map(({ verdict }) => verdict));
   return {
     outcome,

@@ -316,11 +316,11 @@ class CulpritShrinker<State, Input, Output> {
     };
   }
 
-  /** The beginning of the longest legal order, up to the first operation that was invoked after the cut. */
+  /** The beginning of the longest legal order, up to the last operation that had returned at the cut. */
   #earlier(suffix: Core): readonly Operation<Input, Output>[] {
     const { longest, order } = this.#violation;
-    const end = longest.order.findIndex((member) => member >= suffix.required[0]!);
-    return longest.order.slice(0, end < 0 ? undefined : end).map((member) => order.operations[member]!);
+    const last = longest.order.findLastIndex((member) => order.returned[member]! < order.invoked[suffix.required[0]!]!);
+    return longest.order.slice(0, last + 1).map((member) => order.operations[member]!);
   }
 
   #isReadOnly(member: number): boolean {

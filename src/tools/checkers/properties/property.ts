@@ -1,4 +1,5 @@
 import { clone, type EventId, equal, type Incarnation, type NodeId, type SystemModel } from "../../../model/index.ts";
+import { refusePromise } from "../../../model/runtime/refuse-promise.ts";
 
 /**
  * A safety property can be violated by a finite run. A liveness property can be violated only by an infinite run, so
@@ -204,8 +205,10 @@ export interface ViewingProperty<S, V> extends Pick<Property<S>, "id" | "text" |
  * Defines a safety property over per-process views. Every host can check it. Unlike a property that inspects all
  * processes at once, it lets the exhaustive search use symmetry and partial-order reduction.
  */
-export const viewing = <S, V>({ id, text, init, view }: ViewingProperty<S, V>): AnyProperty =>
-  property<Viewed<S, V>>({
+export const viewing = <S, V>({ id, text, init, view }: ViewingProperty<S, V>): AnyProperty => {
+  const changed: typeof view.changed = (memory, change, report) =>
+    refusePromise(view.changed(memory, change, report), "its function changed", "a check must end before it returns");
+  return property<Viewed<S, V>>({
     id,
     kind: "safety",
     text,
@@ -216,14 +219,15 @@ export const viewing = <S, V>({ id, text, init, view }: ViewingProperty<S, V>): 
         const before = views[node] ?? null;
         if (equal(before, after)) continue;
         views[node] = clone(after);
-        view.changed(memory, { node, before, after, event: look.event }, report);
+        changed(memory, { node, before, after, event: look.event }, report);
       }
     },
     view: {
       of: (look, node) => view.of(look, node),
-      changed: ({ memory }, change, report) => view.changed(memory, change as ViewChange<V>, report),
+      changed: ({ memory }, change, report) => changed(memory, change as ViewChange<V>, report),
     },
   });
+};
 
 /** Defines a property, inferring the type of its state. */
 export const property = <S>(definition: Property<S>): AnyProperty => definition as unknown as AnyProperty;

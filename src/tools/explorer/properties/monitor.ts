@@ -100,7 +100,7 @@ export class Monitor {
   readonly #clauses = new Map<string, string | null>();
 
   constructor(properties: readonly AnyProperty[], site: RunSite, atoms: Atoms) {
-    this.witness = new Witness(properties, site.nodes);
+    this.witness = new Witness(properties);
     this.#site = site;
     this.#atoms = atoms;
     this.#monitored = properties.map((each) => {
@@ -238,7 +238,6 @@ export class Monitor {
     const whole = `${monitor}/${key}`;
     let found = this.#inspections.get(whole);
     if (found === undefined) {
-      this.witness.looked(inspection);
       const violations: Violation[] = [];
       const image = this.#imageOf(monitor);
       const states = image.states.map((state, at) => {

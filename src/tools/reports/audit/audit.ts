@@ -4,12 +4,15 @@
 import type { Verdict } from "../../checkers/index.ts";
 import { predicateOf } from "../../checkers/properties/invariant.ts";
 import { isOwn } from "../../checkers/properties/own-property.ts";
-import { type Prepared, runOnce } from "../../simulator/index.ts";
+import { sourceAt } from "../../simulator/campaign/run-sources.ts";
+import { searchesByRound } from "../../simulator/faults/rounds/round-runs.ts";
+import { type Prepared, type RunOptions, runOnce } from "../../simulator/index.ts";
 import { type Counts, changeKey, type Occurrences, sumOf } from "../../simulator/occurrences/occurrences.ts";
 import { PropertyAudit } from "./property-audit.ts";
 import { genuineWordsIn, vocabularyDoubts } from "./vocabulary-audit.ts";
 
 const runsMax = 20;
+/** No further run starts once the runs have had this many events together. */
 const eventsMax = 20_000;
 
 /** What a search has found. */
@@ -29,12 +32,15 @@ interface Sample {
 /** Returns the words that correct processes have sent, if the setup has a vocabulary. */
 const runSample = (prepared: Prepared, audits: readonly PropertyAudit[], sample: Sample): ReadonlySet<string> => {
   const { seed = 1, runs = runsMax, beat } = sample;
-  const watched = { ...prepared, setup: { ...prepared.setup, properties: audits.map(({ standIn }) => standIn) } };
-  const options = { eventsMax, cover: "outside", trace: (prepared.setup.vocabulary ?? []).length > 0 } as const;
+  // The real properties stay, because a run lasts as long as they are pending.
+  const properties = [...prepared.setup.properties, ...audits.map(({ standIn }) => standIn)];
+  const watched = { ...prepared, setup: { ...prepared.setup, properties } };
+  const trace = (prepared.setup.vocabulary ?? []).length > 0;
+  const options: RunOptions = { cover: "outside", trace, stopAtViolation: false, whenOwed: () => "broken" };
   const words = new Set<string>();
   for (let at = 0, events = 0; at < Math.min(runs, runsMax) && events < eventsMax; at++) {
-    if (!options.trace && audits.every(({ isOver }) => isOver)) break;
-    const result = runOnce(watched, { kind: "seed", seed: seed + at, edits: [] }, options);
+    if (!trace && audits.every(({ isOver }) => isOver)) break;
+    const result = runOnce(watched, sourceAt(seed, at, searchesByRound(prepared)), options);
     for (const word of result.trace === null ? [] : genuineWordsIn(result.trace)) words.add(word);
     events += result.events;
     beat?.();

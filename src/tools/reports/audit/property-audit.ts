@@ -3,8 +3,10 @@ import type { AnyProperty, Property, Report, RunSite } from "../../checkers/inde
 import { predicateOf } from "../../checkers/properties/invariant.ts";
 import { pathTo, ReadWatch } from "./read-watch.ts";
 
-/** The audit of a property ends once it has copied this many objects. */
+/** An audit needs no further run once it has copied this many objects. */
 const copiesMax = 50_000;
+/** It gives up at this many. A part of a run says nothing about what never occurs. */
+const copiesOfRunMax = 500_000;
 
 const silent: Report = { premise: () => undefined, violated: () => undefined };
 
@@ -21,7 +23,7 @@ export interface MissingField {
 
 /** Runs a property on watched copies of its events and states, to learn what it reads. It decides nothing. */
 export class PropertyAudit {
-  /** The property couldn't work with the copies, so the audit knows nothing. */
+  /** The property couldn't work with the copies, or needed too many, so the audit knows nothing. */
   hasFailed = false;
   /** The fields of the modules' states that it has read. */
   readonly stateFields: Set<string> = new Set();
@@ -45,7 +47,7 @@ export class PropertyAudit {
     const { id, kind, text, port = "" } = property;
     const watch = this.#watch;
     const standIn: Property<{ readonly own: unknown; readonly site: RunSite }> = {
-      id,
+      id: `audit of ${id}`,
       kind,
       text,
       port,
@@ -73,7 +75,8 @@ export class PropertyAudit {
 
   #attempt(action: () => void): void {
     try {
-      if (!this.isOver) action();
+      this.hasFailed ||= this.#watch.copies > copiesOfRunMax;
+      if (!this.hasFailed) action();
     } catch {
       this.hasFailed = true;
     }
@@ -90,7 +93,9 @@ export class PropertyAudit {
       this.#found.add(whole);
       if (path === "state" && !Array.isArray(owner) && Object.hasOwn(owner, name)) this.stateFields.add(name);
     } else if (!this.#missed.has(whole)) {
-      const meant = Array.isArray(owner) ? undefined : Object.keys(owner).find((one) => isTypoOf(name, one));
+      // Deeper down, an object may be a table, whose keys are data.
+      const hasFixedFields = (path === "state" || path === "event") && !/\d/.test(name);
+      const meant = hasFixedFields ? Object.keys(owner).find((one) => isTypoOf(name, one)) : undefined;
       this.#missed.set(whole, { path: whole, meant });
     }
   }

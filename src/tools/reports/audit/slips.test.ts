@@ -5,6 +5,7 @@ import { ownProperty as property } from "../../checkers/properties/own-property.
 import { explore } from "../../explorer/index.ts";
 import { prepare, scenario } from "../../simulator/index.ts";
 import { searchAndReport } from "../campaign-report.ts";
+import { decideCell } from "../cell.ts";
 import { mergeRuns } from "../shards/merge-runs.ts";
 import { reportJson, reportText } from "../text/report-text.ts";
 import { painter } from "../text/terminal-text.ts";
@@ -248,6 +249,67 @@ it("the explorer leaves an invariant undecided if no state changes", () => {
   expect(explore(prepared({ module: ignoring })).verdicts[0]).toMatchObject({
     verdict: "unknown",
     clause: expect.stringContaining("no state of its module ever changed"),
+  });
+});
+
+it("a cell of the matrix is undecided too if its property reads a misspelt field", () => {
+  expect(decideCell(prepared({ properties: [atMostOne((s) => s.isleader)] }), { runs: 5 }, 0).outcome).toBe("unknown");
+});
+
+it("an async init of a property is refused", () => {
+  const setup = { properties: [onElection(() => undefined, { init: async () => ({}) })] };
+  expect(() => reportOf(setup)).toThrow("property P has the async function init");
+});
+
+it("a sampled run lasts as long as a property is pending", () => {
+  const late = election({ timer: { late: (_s: Any, io: Any) => io.up.elected({ term: 1 }) } }, (_s: Any, io: Any) =>
+    io.timers.late.set(3_000),
+  );
+  const waiting = onElection((seen, { args }) => Object.assign(seen, { term: args[0].trem ?? 0 }), {
+    kind: "liveness",
+    pending: (seen: Any) => (seen.term === undefined ? "nobody is elected" : null),
+  });
+  expect(outcomeOf({ module: late, properties: [waiting] })[1]).toContain("P reads event.args[0].trem");
+});
+
+describe("right code holds", () => {
+  const numbered = {
+    ...election(),
+    init: () => ({ port: null, users: { user1: 0 } }),
+    start: (s: Any, io: Any) => void Object.assign(s, { port: 80 + io.self }),
+  };
+  const distinct = invariant<Any>("I", "", (all) => new Set(all.map((s) => s.port)).size === all.length);
+  const quiet = { module: numbered, workload: () => [], properties: [distinct] };
+
+  it("if its state changes only at the start, and is right once all processes have started", () => {
+    const started = { ...quiet, properties: [invariant<Any>("I", "", (all) => all.every((s) => s.port !== null))] };
+    expect([outcomeOf(started)[0], explore(prepared(started)).verdicts[0]!.verdict]).toEqual(["holds", "holds"]);
+  });
+
+  it("if a table lacks a key that is like another", () => {
+    const absent = invariant<Any>("I", "", (all) => all.every((s) => s.users.user2 === undefined));
+    expect(outcomeOf({ ...quiet, properties: [absent] })[0]).toBe("holds");
+  });
+
+  it("if its vocabulary has a certificate with several signers", () => {
+    expect(outcomeOf({ ...quiet, vocabulary: [{ body: { body: 1, signers: [0, 0] } }] })[0]).toBe("holds");
+  });
+
+  it("if it inspects only the process that took a step", () => {
+    const inspect = (_: Any, look: Any, report: Any) => look.state(look.node, "") && report.premise();
+    const plan = [{ kind: "crash", at: 5, node: 0 }];
+    expect(outcomeOf({ ...quiet, plan, f: 1, properties: [onElection(() => undefined, { inspect })] })).toEqual([
+      "holds",
+      expect.stringContaining("P is not checked right after a crash"),
+    ]);
+  });
+
+  it("and its signed messages count as received", () => {
+    const signing = election({}, (s: Any, io: Any, from: number, message: Any) => {
+      s.votedFor = from;
+      if (message.kind === "ask") io.links.send(from, io.sign({ kind: "vote" }));
+    });
+    expect(outcomeOf({ module: signing })).toEqual(["holds", expect.not.stringContaining("Never received")]);
   });
 });
 

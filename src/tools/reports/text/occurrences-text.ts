@@ -8,6 +8,10 @@ const doubtsMax = 4;
 const listed = (items: readonly string[]): string =>
   items.slice(0, namesMax).join(", ") + (items.length > namesMax ? ` and ${items.length - namesMax} more` : "");
 
+/** The sentences about code that probably doesn't do what its author thinks. */
+export const doubtsIn = (occurrences: Occurrences): readonly string[] =>
+  countsOf(occurrences, "doubt").map(([sentence]) => sentence);
+
 const neverLabels = {
   change: "Never changed",
   message: "Never received",
@@ -27,9 +31,7 @@ const tallyOf = (occurrences: Occurrences, subject: Subject): string =>
 
 /** The sentences about code in doubt, and about what never occurred. */
 const neverLines = (occurrences: Occurrences): readonly string[] => [
-  ...countsOf(occurrences, "doubt")
-    .slice(0, doubtsMax)
-    .map(([sentence]) => sentence),
+  ...doubtsIn(occurrences).slice(0, doubtsMax),
   ...Object.entries(neverLabels).flatMap(([subject, label]) => {
     const names = neverOf(occurrences, subject as Subject);
     return names.length === 0 ? [] : `${label}: ${listed(names)}.`;
@@ -48,7 +50,7 @@ export const occurrenceLines = ({ verdicts, occurrences }: Findings, hasCounts: 
 
 /** The same as JSON, without a limit. */
 export const occurrencesJson = (occurrences: Occurrences, hasCounts: boolean): object => ({
-  doubts: countsOf(occurrences, "doubt").map(([sentence]) => sentence),
+  doubts: doubtsIn(occurrences),
   never: {
     changed: neverOf(occurrences, "change"),
     received: neverOf(occurrences, "message"),

@@ -148,14 +148,20 @@ const timeLimitText = ({ runs, runsWanted, violations }: RunReport): readonly st
 export const wasShrunk = ({ wasShrinkingCut, wereShrinkStepsSpent, isReplay, processes }: RunReport): boolean =>
   wasShrinkingCut !== true && wereShrinkStepsSpent !== true && isReplay !== true && processes === undefined;
 
+/** The sentences on what happened in the runs. */
+export const happenedIn = (report: RunReport): readonly string[] =>
+  report.summary === undefined
+    ? occurrenceLines(report, true)
+    : summaryTexts(report.summary, outcomeOf(report) === "violated");
+
 /**
  * The properties of programs mostly have the same cases, and the same reason to be undecided. Each is stated once, which
  * leaves room for what happened in the runs.
  */
 const verdictsText = (report: RunReport, terminal: Terminal): string => {
-  const { verdicts, isOfPrograms, summary } = report;
+  const { verdicts, isOfPrograms } = report;
   if (isOfPrograms !== true)
-    return verdictLines(verdictsShown(report), terminal, wasShrunk(report), occurrenceLines(report, true));
+    return verdictLines(verdictsShown(report), terminal, wasShrunk(report), happenedIn(report));
   const brief = verdicts.map(({ clause, ...verdict }, at): Verdict => {
     const repeatsCases = [verdicts[at - 1], verdict].every(
       (one) => one?.verdict === "holds" && one.exercised === verdict.exercised,
@@ -167,12 +173,7 @@ const verdictsText = (report: RunReport, terminal: Terminal): string => {
       ...(clause !== undefined && !isExplainedLater && { clause }),
     };
   });
-  return verdictLines(
-    brief,
-    terminal,
-    wasShrunk(report),
-    summary && summaryTexts(summary, outcomeOf(report) === "violated"),
-  );
+  return verdictLines(brief, terminal, wasShrunk(report), happenedIn(report));
 };
 
 /** The report as text. */

@@ -32,8 +32,8 @@ const namesMax = 8;
 const outcomesMax = { status: 8, value: 3, error: 16 } as const;
 const otherTexts = { status: "other statuses", value: "other values", error: "other errors" } as const;
 const otherCalls = "other calls";
-/** For each heading. */
-const remarksMax = 100;
+/** For each heading. Most are refuted, such as those on the paths that work. */
+const remarksMax = 2_000;
 
 /** Words with a digit are often ids, which would give each call a name of its own. */
 export const withoutIds = (name: string, placeholder = ""): string =>

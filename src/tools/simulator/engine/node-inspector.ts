@@ -30,6 +30,7 @@ export class NodeInspector implements Inspection {
   readonly #recorder: Recorder;
   readonly #agenda: Agenda;
   readonly #caches: LookupCache[] = [];
+  #isBooting = false;
 
   constructor(nodes: readonly SimulatedNode[], recorder: Recorder, agenda: Agenda) {
     this.#recorder = recorder;
@@ -37,10 +38,18 @@ export class NodeInspector implements Inspection {
     this.#nodes = nodes;
   }
 
+  /** Runs the boots at the start of a run. Until the last one, some processes that count as up have not started. */
+  afterBoots(boot: () => void): void {
+    this.#isBooting = true;
+    boot();
+    this.#isBooting = false;
+    for (const { id, up, behaviour } of this.#nodes) if (up && behaviour === null) this.check(id);
+  }
+
   /** Checks the invariants after a step of `node`, or without a node after a crash. */
   check(node?: NodeId): void {
     const recorder = this.#recorder;
-    if (!recorder.watchesState) return;
+    if (!recorder.watchesState || this.#isBooting) return;
     this.node = node;
     this.event = Math.max(0, recorder.events - 1);
     this.at = this.#agenda.now / microseconds;

@@ -124,7 +124,7 @@ export class Recorder {
     options: { readonly trace: boolean; readonly cover: HashCover; readonly names?: readonly string[] },
   ) {
     this.trace = options.trace ? [] : null;
-    this.#witness = new Witness(properties, site.nodes);
+    this.#witness = new Witness(properties);
     this.#full = options.cover === "full";
     this.#names = options.names ?? [];
     this.#monitors = properties.map((property) => ({
@@ -317,7 +317,7 @@ export class Recorder {
 
   /** Checks the state invariants after a step or a crash. */
   inspect(look: Inspection): void {
-    this.#witness.looked(look);
+    if (this.#witness.looks) this.#witness.looked(look);
     for (const monitor of this.#inspecting) {
       if (monitor.isViolated) continue;
       this.#current = monitor;
@@ -328,7 +328,10 @@ export class Recorder {
           monitor.property.inspect?.(monitor.state, look, this.#report),
         );
       } catch (thrown) {
-        throw propertyErrorOf(monitor.property, thrown);
+        // Properties of earlier releases may expect that a process has just taken a step.
+        if (look.node !== undefined) throw propertyErrorOf(monitor.property, thrown);
+        const why = messageWithLine(thrown);
+        this.#witness.doubt(`${monitor.property.id} is not checked right after a crash, where it throws: ${why}.`);
       } finally {
         this.#current = null;
       }

@@ -166,7 +166,9 @@ export class Simulation {
 
   #loop(endUs: number): RunResult["ended"] {
     const { agenda, recorder, input } = this.#world;
-    for (const node of this.#nodes) this.#inputs.start(node);
+    this.#world.inspector.afterBoots(() => {
+      for (const node of this.#nodes) this.#inputs.start(node);
+    });
     this.#calls.start();
     const { eventsMax, stopAtViolation } = input;
     let polledAtUs = 0;

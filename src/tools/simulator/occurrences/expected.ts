@@ -25,7 +25,8 @@ export const handlersOf = (module: ErasedModule): readonly NamedHandler[] => {
 };
 
 /** Messages are declared only as types, so this finds the kinds that a handler spells out where it sends them. */
-const sentKind = /\.(?:send|broadcast)\([^{;]*\{\s*(?:kind|type):\s*["']([^"'\n]+)["']/g;
+const sentKind =
+  /\.(?:send|broadcast)\((?:[^{};()]|\([^{}()]*\))*(?:io\.sign\()?\{\s*(?:kind|type):\s*["']([^"'\n]+)["']/g;
 
 /** The count 0 for each handler and each kind of message that a setup has, from the top down. */
 export const expectedIn = ({ processes }: Setup): Counts => {

@@ -1,7 +1,7 @@
 import { isObject } from "../../../model/arguments/check-argument.ts";
-import { clone, equal, type NodeId } from "../../../model/index.ts";
+import { equal, type Instance, type NodeId } from "../../../model/index.ts";
 import { prototypeOf } from "../../../model/plain/realm.ts";
-import type { Inspection, Verdict } from "../../checkers/index.ts";
+import type { Verdict } from "../../checkers/index.ts";
 import { type Counts, changeKey, count, type Occurrences } from "./occurrences.ts";
 
 type Fields = { readonly [name: string]: unknown };
@@ -9,34 +9,34 @@ type Fields = { readonly [name: string]: unknown };
 const fieldsOf = (state: unknown): Fields =>
   isObject(state) && prototypeOf(state) === Object.prototype ? state : { "its state": state };
 
-/** Finds the fields of an invariant's module that change after their process has started. */
+/** Finds the fields of an invariant's module that ever differ from what `init` gives. */
 export class StateChanges {
+  readonly path: string;
   readonly #property: string;
-  readonly #path: string;
-  readonly #first = new Map<NodeId, Fields>();
+  readonly #initial = new Map<NodeId, Fields>();
   readonly #changed = new Set<string>();
 
   constructor(property: string, path: string) {
     this.#property = property;
-    this.#path = path;
+    this.path = path;
   }
 
-  see(look: Inspection, node: NodeId): void {
-    const state = look.state(node, this.#path);
-    if (state === undefined) return;
+  see(instance: Instance): void {
+    const [initial, now] = [this.#initialOf(instance), fieldsOf(instance.state)];
     try {
-      this.#compare(node, fieldsOf(state));
+      for (const name in now) if (!this.#changed.has(name) && !equal(initial[name], now[name])) this.#changed.add(name);
+      for (const name in initial) if (!(name in now)) this.#changed.add(name);
     } catch {
       // The run itself reports a state that is not plain data.
       this.#changed.add("its state");
     }
   }
 
-  #compare(node: NodeId, now: Fields): void {
-    const first = this.#first.get(node);
-    if (first === undefined) return void this.#first.set(node, clone(now));
-    for (const name in now) if (!this.#changed.has(name) && !equal(first[name], now[name])) this.#changed.add(name);
-    for (const name in first) if (!(name in now)) this.#changed.add(name);
+  #initialOf({ module, nodes, io }: Instance): Fields {
+    const { self } = io as { readonly self: NodeId };
+    const initial = this.#initial.get(self) ?? fieldsOf(module.init({ self, nodes }));
+    this.#initial.set(self, initial);
+    return initial;
   }
 
   addTo(counts: Counts): void {

@@ -1,5 +1,5 @@
 import { isObject } from "../../../model/arguments/check-argument.ts";
-import type { ErasedModule, Instance, NodeId } from "../../../model/index.ts";
+import type { ErasedModule, Instance } from "../../../model/index.ts";
 import { isError, isMap, isSet } from "../../../model/plain/realm.ts";
 import type { HandlerWitness } from "../../../model/runtime/handler-witness.ts";
 import { refusePromise } from "../../../model/runtime/refuse-promise.ts";
@@ -18,8 +18,10 @@ const kindsMax = 256;
 
 const kindOf = (message: unknown): string | undefined => {
   if (typeof message !== "object" || message === null) return undefined;
-  const kind = (message as { kind?: unknown }).kind ?? (message as { type?: unknown }).type;
-  return typeof kind === "string" ? kind : undefined;
+  const { kind, type, signer, body } = message as { readonly [name: string]: unknown };
+  const tag = kind ?? type;
+  if (typeof tag === "string") return tag;
+  return signer === undefined ? undefined : kindOf(body);
 };
 
 /** Whether a handler's result looks like a new state or like messages. A short arrow function returns other things. */
@@ -33,12 +35,10 @@ export class Witness implements HandlerWitness {
   readonly #counts: Counts = new Map();
   readonly #calls = new Map<ErasedModule, { readonly isTop: boolean; readonly byHandler: Map<object, Calls> }>();
   readonly #indications = new Map<string, number>();
-  readonly #nodes: readonly NodeId[];
   readonly #changes: readonly StateChanges[];
   readonly #goalsLeft = new Set<Goal>();
 
-  constructor(properties: readonly AnyProperty[], nodes: readonly NodeId[]) {
-    this.#nodes = nodes;
+  constructor(properties: readonly AnyProperty[]) {
     this.#changes = properties.flatMap((one) => (predicateOf(one) ? new StateChanges(one.id, one.port ?? "") : []));
   }
 
@@ -51,7 +51,7 @@ export class Witness implements HandlerWitness {
 
   /** Whether `looked` has anything to do. */
   get looks(): boolean {
-    return this.#changes.length + this.#goalsLeft.size > 0;
+    return this.#goalsLeft.size > 0;
   }
 
   ran(handler: object, instance: Instance, result: unknown, a?: unknown, b?: unknown, c?: unknown): void {
@@ -60,8 +60,9 @@ export class Witness implements HandlerWitness {
     const known = calls.get(kind);
     if (known !== undefined) known.times++;
     else if (calls.size < kindsMax) calls.set(kind, { times: 1 });
+    for (const changes of this.#changes) if (changes.path === instance.path) changes.see(instance);
     if (typeof result === "object" && isOutput(result, instance.state))
-      this.#doubt(`Nobody reads the object that a handler of ${instance.module.name} returns: change s, and use io.`);
+      this.doubt(`Nobody reads the object that a handler of ${instance.module.name} returns: change s, and use io.`);
   }
 
   #callsOf(handler: object, { module, path }: Instance): Calls {
@@ -91,15 +92,12 @@ export class Witness implements HandlerWitness {
     if (result === undefined) return;
     refusePromise(result, `its function ${name}`, "a check must end before it returns");
     const what = result === false ? "false" : typeof result === "string" ? "a text" : isError(result) && "an error";
-    if (what) this.#doubt(`The function ${name} of ${id} returned ${what}, but only report.violated is a violation.`);
+    if (what) this.doubt(`The function ${name} of ${id} returned ${what}, but only report.violated is a violation.`);
   }
 
   /** Sees the states after a step or a crash. */
   looked(look: Inspection): void {
-    for (const changes of this.#changes)
-      if (look.node !== undefined) changes.see(look, look.node);
-      else for (const node of this.#nodes) changes.see(look, node);
-    if (this.#goalsLeft.size > 0) for (const goal of this.#goalsLeft) this.#try(goal, look);
+    for (const goal of this.#goalsLeft) this.#try(goal, look);
   }
 
   /** A goal never decides a verdict of random runs, even by throwing. */
@@ -108,12 +106,12 @@ export class Witness implements HandlerWitness {
       if (!goal.reached(look)) return;
       count(this.#counts, `goal ${goal.id}`, 1);
     } catch (thrown) {
-      this.#doubt(`The goal ${goal.id} throws: ${messageWithLine(thrown)}.`);
+      this.doubt(`The goal ${goal.id} throws: ${messageWithLine(thrown)}.`);
     }
     this.#goalsLeft.delete(goal);
   }
 
-  #doubt(sentence: string): void {
+  doubt(sentence: string): void {
     this.#counts.set(`doubt ${sentence}`, 1);
   }
 

@@ -2,6 +2,7 @@ import { warnOfUnknownOptions } from "../../../model/arguments/unknown-options.t
 import { modulesOf } from "../../../model/index.ts";
 import { misspeltField } from "../../../model/text/typo.ts";
 import { callFields, goalFields, moduleFields, processFields, scriptFields, setupFields } from "./known-fields.ts";
+import { asyncError } from "./property-shape.ts";
 import type { Script, Setup } from "./scenario.ts";
 
 /** Programs may keep custom fields on their objects. So only a typo is an error, and any other field gets a warning. */
@@ -21,6 +22,9 @@ export const setupFieldErrors = (setup: Setup): readonly string[] => {
     ...processes.flatMap((process) => fieldErrors("a process", process, processFields)),
     ...[...modules].flatMap((module) => fieldErrors(`the module ${module.name}`, module, moduleFields)),
     ...goals.flatMap((goal) => fieldErrors(`the goal ${goal.id}`, goal, goalFields)),
+    ...goals.flatMap(({ id, reached }) =>
+      [asyncError({ reached }) ?? []].flat().map((error) => `the goal ${id} ${error}`),
+    ),
   ];
 };
 

@@ -30,11 +30,18 @@ const checkError = (property: Fields): string | undefined => {
   return undefined;
 };
 
+/** A promise would count as a state, an obligation or a reached goal. */
+export const asyncError = (owner: object): string | undefined => {
+  const [name] = Object.entries(owner).find(([, one]) => one?.[Symbol.toStringTag] === "AsyncFunction") ?? [];
+  return name && `has the async function ${name}. Remove async and await: a check must end before it returns`;
+};
+
 const errorOf = (property: unknown): string | undefined => {
   const incomplete = "must be made by property({ id, kind, text, init, … })";
   if (!isObject(property)) return incomplete;
   const isComplete = typeof property["id"] === "string" && typeof property["init"] === "function";
-  return typoError(property) ?? (isComplete ? checkError(property) : incomplete);
+  const known = Object.fromEntries(Object.keys(propertyFields).map((name) => [name, property[name]]));
+  return typoError(property) ?? asyncError(known) ?? (isComplete ? checkError(property) : incomplete);
 };
 
 /** Checks the properties of a setup. Returns at most one message for each. */

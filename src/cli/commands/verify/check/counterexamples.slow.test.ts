@@ -179,6 +179,9 @@ const checkCounterexample = async (generator: Generator, length: number, seed: n
   const budget = { ...limits, ...generator.assumptions, initial: generator.initial };
   const { culprit } = holdHistory(history, claim, budget);
   if (culprit === undefined) return false;
+  const reached = culprit.origin?.last.at(-1)?.state;
+  if (reached?.includes("…") === false)
+    expect([seed, length, culprit.before]).toEqual([seed, length, expect.arrayContaining([reached])]);
   const initials = culprit.origin ? culprit.before!.map((state) => initialOf(state, generator)) : [budget.initial];
   for (const [at, part] of partsOf(history, culprit, draw).entries())
     for (const initial of initials) {

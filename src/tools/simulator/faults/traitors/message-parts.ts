@@ -34,8 +34,12 @@ export const signedTypoIn = (message: unknown): string | undefined =>
   placesOf(message)
     .flat()
     .flatMap(({ value }) => {
-      const isHalfRight = isRecord(value) && Object.keys(value).length === 2 && ("signer" in value || "body" in value);
-      return (isHalfRight ? misspeltField(value, { signer: true, body: true }) : undefined) ?? [];
+      const fields = isRecord(value) ? Object.entries(value) : [];
+      const hasSigner = fields.some(([name, one]) => name !== "body" && typeof one === "number");
+      const isHalfRight = fields.length === 2 && fields.some(([name]) => name === "signer" || name === "body");
+      return (
+        (hasSigner && isHalfRight ? misspeltField(value as Fields, { signer: true, body: true }) : undefined) ?? []
+      );
     })[0];
 
 /** A list of the same type as `list`, with other items. */
