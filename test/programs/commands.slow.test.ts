@@ -79,7 +79,9 @@ it("merges shards", () => {
   for (const at of [1, 2])
     writeFileSync(join(cwd, `${at}.json`), run("run", right, "--runs", "40", "--shard", `${at}/2`, "--json").stdout);
   const { status, stdout } = run("merge", "1.json", "2.json");
-  const counts = [.../^ {2}next: .*?\n\n/ms.exec(stdout)![0].matchAll(/×(\d+)/g)].map(([, count]) => Number(count));
+  const counts = [.../^ {2}next: .*?\n(?! {4})/ms.exec(stdout)![0].matchAll(/×(\d+)/g)].map(([, count]) =>
+    Number(count),
+  );
   expect([status, counts.reduce((sum, count) => sum + count)]).toEqual([0, 3 * 40]);
   expect(stdout).toContain("40 random runs");
 });

@@ -153,7 +153,7 @@ it.each([
   ["in the test's last microtask", `${call} [1].forEach(async (one) => assert.equal(one, 2));`],
   ["in a call whose rejection is caught", `${call} await sim.call("get", () => assert.equal(1, 2)).catch(() => {});`],
 ])("is violated by an assertion that fails %s", async (_, test) =>
-  expect(await search(answers, test)).toEqual(says(1, "the test fails")),
+  expect(await search(answers, test)).toEqual(says(1, "Test is violated")),
 );
 
 it("is violated by an uncaught exception whose listener exits, but not by one whose listener goes on", async () => {

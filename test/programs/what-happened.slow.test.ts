@@ -58,6 +58,22 @@ it.each([
   ['await sim.call("buy", () => 1); await buy().catch(() => {});', "No fault strikes during a call"],
 ])("remarks on the test %s", async (test, remark) => expect(await search(api, back, test)).toEqual(says(0, remark)));
 
+it.each([
+  ["return false;", "The test returns a result that nobody reads: false"],
+  ['console.assert(false, "twice");', "A console.assert of the test fails, which only prints: Assertion failed: twice"],
+  ['await fetch("http://back/x");', "GET back/x: 404 ×"],
+])("shows what becomes of `%s`", async (end, text) =>
+  expect(await search(api, back, `${call} ${check} ${end}`, "{}", 3)).toEqual(says(0, text)),
+);
+
+it("shows the changes of names on a disk, and an uncaught exception of the test", async () => {
+  const locking = `import { mkdirSync } from "node:fs";
+    ${server('try { mkdirSync("/tmp/lock"); } catch {} response.end();')}`;
+  const test = `${call} ${call} setImmediate(() => assert.fail("late"));`;
+  const { text } = await search(locking, back, test, "{}", 1);
+  expect(text).toMatch(/The test has an uncaught exception: late.*mkdir lock;.*mkdir lock fails: EEXIST/);
+});
+
 it("names a program that exits", async () =>
   expect(await search(api, "", call, "{}", 1)).toEqual(says(0, "Programs that exit by themselves: back (code 0)")));
 
@@ -79,7 +95,7 @@ it("shows the close that cuts a large write in another protocol", async () => {
   const test = `const socket = (await import("node:net")).connect(80, "api").resume();
     await sim.call("get", () => new Promise((done) => socket.on("close", done))); assert.fail("short");`;
   const { text } = await search(cutting, back, test, "{}", 1);
-  expect(text).toMatch(/closes the connection [\d,]+ bytes before the end of.*unfinished: "xxx/);
+  expect(text).toMatch(/closes the connection [\d,]+ bytes.*unfinished: "xxx/);
 });
 
 it("prints the stack of an exception, with its packages", async () => {

@@ -4,7 +4,7 @@ import { counted } from "../../model/text/numbers.ts";
 import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
 import type { Piece, StoryFacts } from "../../tools/simulator/engine/story-facts.ts";
 import { shortened } from "../shortened.ts";
-import { dataText, frameIn } from "./data-text.ts";
+import { dataText, frameIn, splitText } from "./data-text.ts";
 import { greeting } from "./greeting.ts";
 import { HttpMessage, requestLine, statusLine } from "./http-message.ts";
 
@@ -18,6 +18,10 @@ interface Said {
   readonly start: number;
   readonly end: number;
   readonly send: EventId;
+  /** Its bytes, if a split matters in them. They end where it ends. */
+  readonly payload: string;
+  /** Where it was first split. */
+  split?: string;
 }
 
 /** An HTTP message that has begun. */
@@ -37,6 +41,10 @@ const bodyText = (body: string): string =>
 
 const headersText = ({ headers }: HttpMessage): string =>
   shownHeaders.map((name) => (headers.has(name) ? ` [${name}: ${shortened(headers.get(name)!, 20)}]` : "")).join("");
+
+/** A later piece may be told by its body alone. */
+const withSplit = (data: StoryFacts, split: string): StoryFacts =>
+  data.piece === undefined ? data : { ...data, piece: { ...data.piece, body: `${data.piece.body} ${split}` } };
 
 const pieceText = ({ reader, facts }: Message, { first, isLast, body }: Piece): string => {
   if (first === undefined) return `${facts.head}${headersText(reader)} ${body}`.trimEnd();
@@ -99,9 +107,19 @@ export class Conversation {
     const inFlight = this.#inFlight[side];
     this.#arrived[side] = count;
     while (inFlight.length > 0 && inFlight[0]!.end <= count) {
-      const { send, text, data } = inFlight.shift()!;
-      this.#engine.tell("deliver", this.#nodes[1 - side]!, text, { peer: this.#nodes[side], cause: send, data });
+      const { send, text, data, split } = inFlight.shift()!;
+      const [whole, facts] = split === undefined ? [text, data] : [`${text} ${split}`, withSplit(data, split)];
+      this.#engine.tell("deliver", this.#nodes[1 - side]!, whole, {
+        peer: this.#nodes[side],
+        cause: send,
+        data: facts,
+      });
     }
+    const [next] = inFlight;
+    const at = next === undefined ? 0 : count - (next.end - next.payload.length);
+    if (next === undefined || at <= 0) return;
+    const split = splitText(next.payload, at);
+    if (next.split === undefined || split.includes("character]")) next.split = split;
   }
 
   /** What `side` wrote will never arrive. Returns whether the story had any of it. */
@@ -126,7 +144,7 @@ export class Conversation {
     if (at < 0) return undefined;
     const [cut] = inFlight.splice(at) as [Said];
     const { piece: _, ...data } = cut.data;
-    if (cut.start < end) inFlight.push({ ...cut, end, text: `unfinished: ${cut.text}`, data });
+    if (cut.start < end) inFlight.push({ ...cut, end, payload: "", text: `unfinished: ${cut.text}`, data });
     this.arrived(side, this.#arrived[side]);
     return `${counted(unsentBytes, "byte")} before the end of ${cut.data.head ?? cut.text}`;
   }
@@ -146,21 +164,21 @@ export class Conversation {
   }
 
   /** Tells the next `length` bytes of `side`. */
-  #say(side: Side, length: number, text: string, data: StoryFacts): EventId {
+  #say(side: Side, length: number, text: string, data: StoryFacts, payload = ""): EventId {
     const send = this.#engine.tell("send", this.#nodes[side], text, { peer: this.#nodes[1 - side]!, data });
     const start = this.#written[side];
-    this.#inFlight[side].push({ start, end: start + length, send, text, data });
+    this.#inFlight[side].push({ start, end: start + length, send, text, data, payload });
     return send;
   }
 
-  #sayPlainly(side: Side, length: number, text: string | undefined): void {
-    this.#say(side, length, text ?? `${length} bytes`, text === undefined ? { isBinary: true } : {});
+  #sayPlainly(side: Side, length: number, text: string | undefined, payload = ""): void {
+    this.#say(side, length, text ?? `${length} bytes`, text === undefined ? { isBinary: true } : {}, payload);
   }
 
-  #sayPiece(side: Side, message: Message, body: string, length: number, isLast: boolean): void {
+  #sayPiece(side: Side, message: Message, body: string, length: number, isLast: boolean, payload = ""): void {
     const { first, facts } = message;
     const piece = { isLast, body: bodyText(body), ...(first !== undefined && { first }) };
-    const send = this.#say(side, length, pieceText(message, piece), { ...facts, piece });
+    const send = this.#say(side, length, pieceText(message, piece), { ...facts, piece }, payload);
     message.first ??= send;
     this.#unfinished[side] = isLast ? undefined : message;
   }
@@ -169,12 +187,15 @@ export class Conversation {
   #readHttp(side: Side, data: string): string {
     const message = this.#unfinished[side] ?? (side === 0 ? this.#requestIn(data) : this.#responseIn(data));
     if (message === undefined) {
-      this.#sayPlainly(side, data.length, dataText(data));
+      this.#sayPlainly(side, data.length, dataText(data), data);
       return "";
     }
     const { reader, facts } = message;
     const { body, rest } = reader.read(data);
-    this.#sayPiece(side, message, body, data.length - rest.length, reader.hasEnded);
+    const length = data.length - rest.length;
+    // Node's parser hides a split in the headers.
+    const payload = body === "" ? "" : data.slice(Math.max(0, data.lastIndexOf(body, length - body.length)), length);
+    this.#sayPiece(side, message, body, length, reader.hasEnded, payload);
     const isUpgrade = facts.head.endsWith("→ 101") && /websocket/i.test(reader.headers.get("upgrade") ?? "");
     if (reader.hasEnded && isUpgrade) this.#frames = ["", ""];
     return rest;

@@ -10,10 +10,18 @@ export const dataText = (data: string, lengthMax?: number): string | undefined =
   const text = Buffer.from(data.slice(0, headBytes), "latin1")
     .toString()
     .replace(/(?<=.)\ufffd$|^\ufffd{1,3}(?=.)/gs, "");
-  if (/[^\P{Cc}\t\n\r]|\ufffd/u.test(text)) return undefined;
+  // STOMP ends its frames of text with a NUL.
+  if (/[^\P{Cc}\t\n\r]|\ufffd/u.test(text.replace(/(?<=\n[^\0]*)\0(?=\n*(?:[A-Z]{3}|$))/g, ""))) return undefined;
   return /^[[{]/.test(text)
     ? shortened(text.replace(/\s+/g, " ").trimEnd(), lengthMax)
     : JSON.stringify(shortened(text, lengthMax));
+};
+
+/** Where a segment has ended, since a program may mistake the bytes so far for a whole message. */
+export const splitText = (data: string, at: number): string => {
+  if (/[\x80-\xbf]/.test(data[at]!) && dataText(data) !== undefined) return "[split inside a character]";
+  const before = dataText(data.slice(Math.max(0, at - 12), at).replace(/^[[{]/, ""));
+  return `[split after ${before ?? `byte ${at}`}]`;
 };
 
 const controlFrames: { readonly [opcode: number]: string } = { 8: "close", 9: "ping", 10: "pong" };

@@ -11,6 +11,8 @@ export interface Assertions {
   readonly places: readonly string[];
   /** Whether the file has other tests, to which some of the places may belong. */
   readonly areShared: boolean;
+  /** Whether no word of the file suggests a check. */
+  readonly areMissing: boolean;
 }
 
 const heading = "Assertions that never run";
@@ -29,6 +31,7 @@ export const assertionsIn = (file: string, areShared: boolean): Assertions => {
   return {
     places: lines.flatMap((line, at) => (callsAssert.test(line) ? `${basename(file)}:${at + 1}` : [])),
     areShared,
+    areMissing: !/\b(?:assert|expect|throw|linearizable)\b|from ["']\./.test(text),
   };
 };
 
@@ -47,7 +50,8 @@ const watched = (assert: object, look: () => void): object =>
   });
 
 /** Watches `node:assert` in the running process. Call the returned function if the test passes. */
-export const watchAssertions = ({ places, areShared }: Assertions, remarks: Remarks): (() => void) => {
+export const watchAssertions = ({ places, areShared, areMissing }: Assertions, remarks: Remarks): (() => void) => {
+  if (areMissing) return () => remarks.add("The system's file has no assert, expect or throw");
   if (places.length === 0) return () => undefined;
   const unseen = new Set(places);
   let looks = 0;

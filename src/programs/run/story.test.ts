@@ -7,7 +7,11 @@ import { Conversation } from "../network/conversation.ts";
 import { storyOf } from "./story.ts";
 
 /** A write of the client or the server, which arrives unless a loss follows, or something else that happens. */
-type Step = readonly [side: 0 | 1, data: string, arrivingBytes?: number] | "wait" | `${0 | 1} closes` | `> ${string}`;
+type Step =
+  | readonly [side: 0 | 1, data: string, arrivingBytes?: number | undefined, splitAt?: number]
+  | "wait"
+  | `${0 | 1} closes`
+  | `> ${string}`;
 
 /** The texts of the rows of one connection's story. */
 const rowsOf = (...steps: readonly Step[]): readonly string[] => {
@@ -20,9 +24,10 @@ const rowsOf = (...steps: readonly Step[]): readonly string[] => {
   for (const step of steps) {
     if (step === "wait") at += 100;
     else if (typeof step !== "string") {
-      const [side, data, arrivingBytes = data.length] = step;
+      const [side, data, arrivingBytes = data.length, splitAt] = step;
       conversation.wrote(side, Buffer.from(data, "latin1"));
       counts[side]! += arrivingBytes;
+      if (splitAt !== undefined) conversation.arrived(side, counts[side]! - data.length + splitAt);
       conversation.arrived(side, counts[side]!);
       if (arrivingBytes < data.length) conversation.lost(side, "reset");
     } else if (step.startsWith(">")) tell("note", 1, step);
@@ -65,6 +70,9 @@ it.each<readonly [string, readonly Step[], string]>([
   ["a binary body", [[1, `${sized(3)}\x1f\x8b\x08`]], "GET /x → 200 (3 bytes)"],
   ["a late end", [[1, chunked], "wait", [1, "0\r\n\r\n"]], "end of GET /x"],
   ["a partial loss", [[1, `${sized(3)}abc`, 39]], 'lost, connection reset after 39 of 41 bytes: GET /x → 200 "abc"'],
+  ["a split body", [[1, `${sized(3)}abc`, undefined, 40]], 'GET /x → 200 "abc" [split after "ab"]'],
+  ["no split in the headers", [[1, `${sized(3)}abc`, undefined, 9]], 'GET /x → 200 "abc"'],
+  ["a split character", [[1, `${sized(2)}\xc3\xa9`, undefined, 39]], 'GET /x → 200 "é" [split inside a character]'],
   ["a client that gives up", ["0 closes"], "closes the connection while it waits for GET /x"],
   ["a server that gives up", ["1 closes"], "closes the connection without a reply to GET /x"],
 ])("shows %s", (_, steps, last) => expect(rowsOf(get, ...steps).at(-1)).toBe(last));
@@ -74,6 +82,9 @@ it("tells pipelined requests apart, and shows a range", () =>
     expect.stringContaining("GET /a"),
     expect.stringContaining("GET /b [range: bytes=5-]"),
   ]));
+
+it("shows a frame of STOMP as text", () =>
+  expect(rowsOf([0, "SEND\nto:a\n\nhi\0"])).toEqual(['"SEND\\nto:a\\n\\nhi\\u0000"']));
 
 it("reads the frames of a WebSocket", () =>
   expect(

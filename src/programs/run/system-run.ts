@@ -1,7 +1,7 @@
 import { dirname } from "node:path";
 import { forgetWarnings } from "../../model/arguments/unknown-options.ts";
 import { assert, type EventId, type NodeId } from "../../model/index.ts";
-import { Remarks, withoutIds } from "../../tools/simulator/campaign/box-summary.ts";
+import { Remarks, withoutIds, withTally } from "../../tools/simulator/campaign/box-summary.ts";
 import type { BoxEngine, BoxRun } from "../../tools/simulator/engine/black-box.ts";
 import type { BoxCaveats } from "../../tools/simulator/engine/run-input.ts";
 import type { StoryFacts } from "../../tools/simulator/engine/story-facts.ts";
@@ -14,6 +14,7 @@ import { resetGlobals } from "../node/globals.ts";
 import { canDrain } from "../node/node-internals.ts";
 import { resetShared } from "../node/shared-objects.ts";
 import { type SimulatedProcess, shutdownUsMax } from "../process/simulated-process.ts";
+import { shortened } from "../shortened.ts";
 import type { Exit, System } from "../system.ts";
 import { type Assertions, watchAssertions } from "./assertions.ts";
 import { Calls, testNode } from "./calls.ts";
@@ -24,7 +25,7 @@ import type { Host } from "./hosts.ts";
 import { Machine, type RunSite } from "./machine.ts";
 import type { SystemProperty } from "./properties.ts";
 import { simulatorOf, type TestSite, warmUpUs } from "./simulator.ts";
-import { errorText, framesOf, withPlace } from "./texts.ts";
+import { errorText, framesOf, valueText, withPlace } from "./texts.ts";
 import { Traffic } from "./traffic.ts";
 
 /** What all runs of a system share. */
@@ -54,6 +55,8 @@ const headings = {
   noCheck: "No call or request follows the end of the faults, sim.healed()",
   pending: "Pending when the test returns",
   exits: "Programs that exit by themselves",
+  returns: "The test returns a result that nobody reads",
+  printed: "A console.assert of the test fails, which only prints",
 } as const;
 
 /** One run of a system: its machines, its faults and its test. */
@@ -111,7 +114,7 @@ export class SystemRun implements BoxRun {
       values[engine.choices.below(settingDecision, which, 0, values.length)]!;
     const send: BoxEngine["send"] = (from, to, body) => {
       const segment = body as Segment;
-      this.#traffic.sent(from, to, segment);
+      this.#traffic.sent(from, to, segment, from === testNode && this.#calls.pending.size === 0);
       if (from === testNode && segment.payload.kind === "data") this.#looked();
       engine.send(from, to, segment);
     };
@@ -132,7 +135,7 @@ export class SystemRun implements BoxRun {
       moment: (node) => this.faults.atMoment(node),
       leaveOut: (what) => this.#notTried.add(what),
       escape: (why) => this.#undecided(why),
-      threw: (node, error) => this.#threw(node, error),
+      threw: (node, error) => this.#threw(node, error, "has an uncaught exception"),
       exited: (node, exit, lifeUs) => this.#exited(node, exit, lifeUs),
     };
   }
@@ -141,7 +144,7 @@ export class SystemRun implements BoxRun {
     const why = this.isOver ? this.#escape : "a run reached the limit on events before its end: shorten the test";
     const outcomes = this.#crashLoops.addTo(this.#calls.outcomes, this.#machines, this.faults.hasStruck);
     if (this.faults.hasStruck) this.#remarks.refute(headings.noFault);
-    const summary = { calls: this.#calls.tallies, remarks: this.#remarks.all };
+    const summary = { calls: this.#traffic.replies.reduce(withTally, this.#calls.tallies), remarks: this.#remarks.all };
     return { escape: why, idle: this.#idle, ...outcomes, notTried: [...this.#notTried], summary };
   }
 
@@ -198,7 +201,9 @@ export class SystemRun implements BoxRun {
         crashLoops: this.#crashLoops,
         exitWaiters: this.#exitWaiters,
       };
-      await this.#plan.testOf(exports)(simulatorOf(site));
+      const result: unknown = await this.#plan.testOf(exports)(simulatorOf(site));
+      if (typeof result === "boolean" || typeof result === "string")
+        this.#remarks.add(headings.returns, valueText(result));
       for (const { name } of calls.pending.values()) this.#remarks.add(headings.pending, withoutIds(name), `${name}()`);
       if (site.waits > 0) this.#remarks.add(headings.pending, "sim.healed() or another promise of sim");
       // Node reports an unhandled rejection only once the microtasks have run out.
@@ -235,6 +240,8 @@ export class SystemRun implements BoxRun {
     if (this.#idle !== undefined) return;
     this.#engine.observe(event, testNode, "passed", []);
     this.#remarkOnAssertions?.();
+    const [printed] = /^Assertion failed.*/m.exec(this.#machines[testNode]!.output) ?? [];
+    if (printed !== undefined) this.#remarks.add(headings.printed, "", shortened(printed));
     this.#traffic.passed(this.#machines.flatMap(({ node, name }) => (node === testNode ? [] : name)));
     const { noFault, noOverlap, noCheck } = headings;
     for (const heading of this.faults.hasStruck ? [noOverlap, noCheck] : [noFault]) this.#remarks.add(heading);
@@ -264,14 +271,13 @@ export class SystemRun implements BoxRun {
     check();
   }
 
-  #threw(node: NodeId, error: unknown): void {
+  #threw(node: NodeId, error: unknown, how = "fails"): void {
     const { name, host } = this.#machines[node]!;
     const text = withPlace(errorText(error), error);
     if (node === testNode && !this.isOver) this.testError = text;
     const stack = framesOf(error);
-    if (node === testNode) this.#violate("test", node, `the test fails: ${text}`, { stack });
-    else if (host.mayThrow !== true)
-      this.#violate("exceptions", node, `the host ${name} has an uncaught exception: ${text}`, { stack });
+    if (node === testNode) this.#violate("test", node, `the test ${how}: ${text}`, { stack });
+    else if (host.mayThrow !== true) this.#violate("exceptions", node, `the host ${name} ${how}: ${text}`, { stack });
   }
 
   #exited(node: NodeId, exit: Exit, lifeUs: number): void {

@@ -73,6 +73,13 @@ export const framesOf = (error: unknown): readonly string[] => {
     text: name + shortPath(path!) + place,
     owner: /.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path!)?.[0] ?? at,
   }));
+  // An error of Node's own, such as that of an aborted response, has no other frames.
+  if (frames.length === 0)
+    return (
+      String(Object(error).stack ?? "")
+        .match(/(?<=^\s+at ).*\bnode:.*/gm)
+        ?.slice(0, 3) ?? []
+    );
   const firsts = frames.filter(({ owner }, at) => owner !== frames[at - 1]?.owner);
   return (frames.length > framesMax ? firsts : frames).slice(0, framesMax).map(({ text }) => text);
 };

@@ -13,6 +13,8 @@ interface Row {
   readonly remarks: string[];
 }
 
+/** A fault's request comes before it, and its retry after it. */
+const [rowsBeforeFault, rowsAfterFault] = [3, 4];
 const remarksMax = 4;
 const remarkLengthMax = 160;
 
@@ -92,14 +94,21 @@ const foldsOf = (rows: readonly Row[], marked: ReadonlySet<EventId>, rowsMax: nu
   const firstCall = rows.findIndex(({ event }) => event.kind === "call");
   for (const row of rows.slice(0, Math.max(0, firstCall))) fold(row, "before the first call");
   for (const row of rows) if (storyFactsOf(row.event).isBinary && row.remarks.length === 0) fold(row, "of binary data");
-  for (const row of routineOf(rows, rows[firstCall]?.event.node))
+  const nearFaults = new Set(
+    rows.flatMap(({ event }, at) =>
+      isFault(event) ? rows.slice(Math.max(0, at - rowsBeforeFault), at + 1 + rowsAfterFault) : [],
+    ),
+  );
+  for (const row of routineOf(rows, rows[firstCall]?.event.node).filter((one) => !nearFaults.has(one)))
     fold(row, `of ${oneLine(storyFactsOf(row.event).request ?? row.event.name!)}`);
   for (const row of crashLoopsOf(rows)) fold(row, "of further failed starts");
-  // Up to half of the room is for the latest faults, and the rest for the latest of the other rows.
+  // Up to half of the room is for the latest faults, then for what is near them, and the rest for the latest rows.
   const left = rows.filter((row) => !folds.has(row));
+  const faults = left.filter(({ event }) => isFault(event));
+  const near = left.filter((row) => nearFaults.has(row) && !isFault(row.event));
   const kept = new Set([
     ...left.filter(({ event }) => marked.has(event.id)),
-    ...left.filter(({ event }) => isFault(event)).slice(-rowsMax / 2),
+    ...[...near, ...faults].slice(-rowsMax / 2),
   ]);
   const chosen = rowsThatFit(left, kept, rowsMax);
   for (const row of left) if (!chosen.has(row)) fold(row, "from earlier");

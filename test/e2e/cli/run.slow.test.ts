@@ -42,7 +42,7 @@ describe("quorate run", () => {
     const { scenario, model, parameters, seed, runs, hash, windowMs, verdicts, ...rest } = report(
       ...["run", "links/perfect", "--runs", "20", "--seed", "7", "--set", "n=2", "--set", "loss=0.3"],
     );
-    expect(rest).toEqual({});
+    expect(Object.keys(rest)).toEqual(["occurrences"]);
     expect(Object.keys(windowMs!)).toEqual(["min", "max"]);
     expect({ scenario, model, parameters, seed, runs }).toEqual({
       scenario: "links/perfect",

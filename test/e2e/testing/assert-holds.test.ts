@@ -1,3 +1,5 @@
+import { once } from "node:events";
+import { property } from "quorate";
 import { findScenario } from "quorate/scenarios";
 import { parseReplay, prepare, runOnce } from "quorate/simulate";
 import { assertHolds, type VerdictError } from "quorate/testing";
@@ -35,6 +37,24 @@ describe("assertHolds", () => {
     const { parameters, model, source, property } = parseReplay(replay!);
     const { violations } = runOnce(prepare(links, parameters, model), source, { stopAtViolation: false });
     expect(violations.map((violation) => violation.property)).toContain(property);
+  });
+
+  it("warns of a result that nobody reads, since a test that passes prints no report", async () => {
+    const refusing = property({
+      id: "P",
+      kind: "safety",
+      text: "Nothing happens.",
+      init: () => null,
+      on(_, __, report) {
+        report.premise();
+        return false;
+      },
+    });
+    const warned = once(process, "warning");
+    assertHolds({ ...links, setup: () => ({ ...prepare(links).setup, properties: [refusing] }) }, { runs: 2 });
+    expect(await warned).toMatchObject([
+      { code: "QUORATE_REMARK", message: expect.stringContaining("returned false") },
+    ]);
   });
 
   it("does not pass a scenario in which nothing was checked", () => {

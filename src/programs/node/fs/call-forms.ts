@@ -1,4 +1,5 @@
 // Each system call is written once. This makes the binding's forms of it: synchronous, with a request, with a promise.
+import { basename } from "node:path";
 import { running } from "../../process/simulated-process.ts";
 import { fileBinding } from "../node-internals.ts";
 import { type NodeFunction, wrongType } from "../patch.ts";
@@ -46,7 +47,27 @@ const callNow = (name: string, call: NodeFunction, args: readonly unknown[]): un
 const isRequest = (value: unknown): boolean =>
   value === fileBinding.kUsePromises || value instanceof fileBinding.FSReqCallback;
 
-export const bindingFunction = (name: string, call: NodeFunction): NodeFunction => {
+/** Programs lock and publish files by changing names, so the story shows these calls. */
+const changesNames = /^(?:mkdir|rmdir|rename|unlink|link)$/;
+
+const told =
+  (name: string, call: NodeFunction): NodeFunction =>
+  (...args) => {
+    const paths = args.slice(0, /^(?:rename|link)$/.test(name) ? 2 : 1).map((path) => basename(String(path)));
+    const tell = (outcome = ""): void => running().machine.remark(`${name} ${paths.join(" to ")}${outcome}`);
+    try {
+      const result = call(...args);
+      // A recursive mkdir returns the first folder that it has made, if any.
+      if (name !== "mkdir" || args[2] !== true || result !== undefined) tell();
+      return result;
+    } catch (error) {
+      if (Object(error).syscall !== undefined) tell(` fails: ${Object(error).code}`);
+      throw error;
+    }
+  };
+
+export const bindingFunction = (name: string, plain: NodeFunction): NodeFunction => {
+  const call = changesNames.test(name) ? told(name, plain) : plain;
   const [takesDescriptor, syncs, writes] = [onDescriptor, /^f.*sync$/, /^write/].map((names) => names.test(name));
   return (...given) => {
     if (takesDescriptor) checkDescriptor(given[0]);

@@ -1,6 +1,7 @@
 // Users' files run without a type check, so a property that reads a misspelt field gets `undefined`, and may always
 // hold. Watching every read is slow, so the audit repeats a few runs of a search, beside that search.
 
+import { grouped } from "../../../model/text/numbers.ts";
 import type { Verdict } from "../../checkers/index.ts";
 import { predicateOf } from "../../checkers/properties/invariant.ts";
 import { isOwn } from "../../checkers/properties/own-property.ts";
@@ -8,6 +9,7 @@ import { sourceAt } from "../../simulator/campaign/run-sources.ts";
 import { searchesByRound } from "../../simulator/faults/rounds/round-runs.ts";
 import { type Prepared, type RunOptions, runOnce } from "../../simulator/index.ts";
 import { type Counts, changeKey, type Occurrences, sumOf } from "../../simulator/occurrences/occurrences.ts";
+import { trials } from "./failure-probe.ts";
 import { PropertyAudit } from "./property-audit.ts";
 import { genuineWordsIn, vocabularyDoubts } from "./vocabulary-audit.ts";
 
@@ -50,14 +52,17 @@ const runSample = (prepared: Prepared, audits: readonly PropertyAudit[], sample:
 
 const listed = (items: readonly string[]): string => `${items.slice(0, 3).join(", ")}${items.length > 3 ? ", …" : ""}`;
 
-const doubtsOf = (id: string, { missingFields, absentStrings, neverWaits }: PropertyAudit): readonly string[] => {
+const doubtsOf = (id: string, audit: PropertyAudit): readonly string[] => {
+  const { missingFields, absentStrings, neverWaits } = audit;
   const missing = missingFields.map(({ path }) => path);
   const absent = absentStrings.map((text) => `"${text}"`);
-  return [
+  const doubts = [
     ...(missing.length > 0 ? [`${id} reads ${listed(missing)}, which no sampled run had.`] : []),
     ...(absent.length > 0 ? [`${id} compares with ${listed(absent)}, which no sampled run had.`] : []),
     ...(neverWaits ? [`${id} was never pending in a sampled run, not even for a moment.`] : []),
   ];
+  if (doubts.length > 0 || !audit.neverFails) return doubts;
+  return [`${id} may be unable to fail: it also accepts ${grouped(trials)} runs that were altered at random.`];
 };
 
 const typoClause = ({ missingFields }: PropertyAudit): string | undefined => {

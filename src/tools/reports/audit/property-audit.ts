@@ -1,12 +1,15 @@
 import { isTypoOf } from "../../../model/text/typo.ts";
 import type { AnyProperty, Property, Report, RunSite } from "../../checkers/index.ts";
 import { predicateOf } from "../../checkers/properties/invariant.ts";
+import { FailureProbe } from "./failure-probe.ts";
 import { pathTo, ReadWatch } from "./read-watch.ts";
 
 /** An audit needs no further run once it has copied this many objects. */
 const copiesMax = 50_000;
 /** It gives up at this many. A part of a run says nothing about what never occurs. */
 const copiesOfRunMax = 500_000;
+
+const stringsMax = 30;
 
 const silent: Report = { premise: () => undefined, violated: () => undefined };
 
@@ -29,12 +32,14 @@ export class PropertyAudit {
   readonly stateFields: Set<string> = new Set();
   readonly #property: Property;
   readonly #watch = new ReadWatch((path, name, owner) => this.#read(path, name, owner));
+  readonly #probe: FailureProbe;
   readonly #found = new Set<string>();
   readonly #missed = new Map<string, MissingField>();
   #wasPending = false;
 
   constructor(property: AnyProperty) {
     this.#property = property as unknown as Property;
+    this.#probe = new FailureProbe(this.#property);
   }
 
   get isOver(): boolean {
@@ -51,14 +56,19 @@ export class PropertyAudit {
       kind,
       text,
       port,
-      init: (site) => ({ own: property.init(site), site }),
+      init: (site) => {
+        this.#probe.beginRun(site);
+        return { own: watch.copy(property.init(site), "own"), site };
+      },
       on: ({ own, site }, event) =>
         this.#attempt(() => {
+          this.#probe.seeEvent(event);
           property.on?.(own, watch.copy(event, "event"), silent);
           this.#ask(own, site, event.at);
         }),
       inspect: ({ own, site }, look) =>
         this.#attempt(() => {
+          this.#probe.seeStates(look);
           const watched = Object.create(look, {
             state: { value: (node: number, path: string) => watch.copy(look.state(node, path), "state") },
             ...Object.fromEntries(
@@ -112,6 +122,11 @@ export class PropertyAudit {
     const compared = new Set([...code.matchAll(comparison)].map(([, text]) => text!));
     const isOwn = (text: string): boolean => rest.includes(`"${text}"`) || rest.includes(`'${text}'`);
     return [...compared].filter((text) => !usualStrings.test(text) && !isOwn(text) && !this.#watch.strings.has(text));
+  }
+
+  /** Whether it is a safety property that accepts even altered runs. */
+  get neverFails(): boolean {
+    return this.#probe.neverFails([...this.#watch.strings].slice(0, stringsMax));
   }
 
   /** Whether it is a liveness property that had nothing to wait for, even right after an event. */

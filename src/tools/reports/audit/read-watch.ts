@@ -51,6 +51,12 @@ export class ReadWatch {
         if (typeof name === "string" && !probes.has(name)) this.#onRead(path, name, target);
         return Reflect.get(target, name, receiver);
       },
+      // A field that is only written later on is not missing.
+      set: (target, name, value, receiver) => {
+        const wasSet = Reflect.set(target, name, value, receiver);
+        if (typeof name === "string") this.#onRead(path, name, target);
+        return wasSet;
+      },
     });
   }
 

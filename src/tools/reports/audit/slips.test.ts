@@ -150,6 +150,40 @@ describe("the first ten lines reveal", () => {
       "P reads event.from, event.args[1], event.args[0].view, which",
     ],
     [
+      "a filter without a return",
+      { properties: [atMostOne((s) => void s.isLeader)] },
+      "holds",
+      "I may be unable to fail: it also accepts 1,000 runs that were altered at random.",
+    ],
+    [
+      "a property that forgets to keep what it saw",
+      {
+        properties: [
+          onElection((seen, { node }, report) => void ((seen.first ?? node) !== node && report.violated("two")), {
+            init: () => ({ first: null }),
+          }),
+        ],
+      },
+      "holds",
+      "P may be unable to fail",
+    ],
+    [
+      "the length of a property's own set",
+      {
+        properties: [
+          onElection((seen, { node }) => void seen.all.add(node).length, { init: () => ({ all: new Set() }) }),
+        ],
+      },
+      "holds",
+      "P reads own.all.length",
+    ],
+    [
+      "a workload with one client",
+      { workload: () => [{ node: 1, calls: [{ request: "start", args: [] }] }] },
+      "holds",
+      "Requests only at b.",
+    ],
+    [
       "a liveness property that never waits",
       { properties: [onElection(() => undefined, { kind: "liveness", pending: () => undefined })] },
       "holds",

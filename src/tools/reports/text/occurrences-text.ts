@@ -38,9 +38,13 @@ const neverLines = (occurrences: Occurrences): readonly string[] => [
   }),
 ];
 
-/** What the top modules have handled and indicated. */
-const trafficLine = (occurrences: Occurrences): string =>
-  `Handled: ${tallyOf(occurrences, "input")}. Indicated: ${tallyOf(occurrences, "indication")}.`;
+/** What the top modules have handled and indicated, and where the requests went unless they went everywhere. */
+const trafficLine = (occurrences: Occurrences): string => {
+  const called = countsOf(occurrences, "caller").flatMap(([name, times]) => (times > 0 ? name : []));
+  const isPartial = called.length > 0 && neverOf(occurrences, "caller").length > 0;
+  const requests = isPartial ? `Requests only at ${listed(called)}. ` : "";
+  return `${requests}Handled: ${tallyOf(occurrences, "input")}. Indicated: ${tallyOf(occurrences, "indication")}.`;
+};
 
 /** A counterexample says more than these lines. An exhaustive search computes each step only once, so it has no counts. */
 export const occurrenceLines = ({ verdicts, occurrences }: Findings, hasCounts: boolean): readonly string[] =>
@@ -58,6 +62,7 @@ export const occurrencesJson = (occurrences: Occurrences, hasCounts: boolean): o
     reached: neverOf(occurrences, "goal"),
   },
   ...(hasCounts && {
+    requested: Object.fromEntries(countsOf(occurrences, "caller")),
     handled: Object.fromEntries(countsOf(occurrences, "input")),
     indicated: Object.fromEntries(countsOf(occurrences, "indication")),
   }),

@@ -133,6 +133,7 @@ export class InputRouter {
 
   #request(node: SimulatedNode, request: string, args: readonly unknown[]): void {
     const { reporter } = this.#world;
+    this.#world.witness.requested(node.name);
     const event = reporter.event("call", node, request, args);
     reporter.observe("request", event, node, "", request, args);
     this.#steps.run(node, event, onRequest, { request, args });

@@ -28,11 +28,12 @@ export const handlersOf = (module: ErasedModule): readonly NamedHandler[] => {
 const sentKind =
   /\.(?:send|broadcast)\((?:[^{};()]|\([^{}()]*\))*(?:io\.sign\()?\{\s*(?:kind|type):\s*["']([^"'\n]+)["']/g;
 
-/** The count 0 for each handler and each kind of message that a setup has, from the top down. */
+/** The count 0 for each process, handler and kind of message that a setup has, from the top down. */
 export const expectedIn = ({ processes }: Setup): Counts => {
   const stacks = [...new Set(processes.map(({ stack }) => stack))];
   const modules = new Set(stacks.flatMap((stack) => modulesOf(stack).map(({ module }) => module as ErasedModule)));
   const counts: Counts = new Map();
+  for (const { name } of processes) counts.set(`caller ${name}`, 0);
   for (const module of modules) {
     const handlers = handlersOf(module);
     for (const { key } of handlers) counts.set(key, 0);

@@ -3,10 +3,11 @@
  *
  * - `handler`, `message` (by kind) and `goal`: of the whole stack;
  * - `input` and `indication`: of the top modules;
+ * - `caller`: the requests at a process;
  * - `state`: an invariant's module has changed its state, and `change`: a field of that state has changed;
  * - `doubt`: a sentence about code that probably doesn't do what its author thinks.
  */
-export type Subject = "handler" | "message" | "goal" | "input" | "indication" | "state" | "change" | "doubt";
+export type Subject = "handler" | "message" | "goal" | "input" | "indication" | "caller" | "state" | "change" | "doubt";
 
 type Key = `${Subject} ${string}`;
 

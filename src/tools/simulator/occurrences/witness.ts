@@ -79,6 +79,10 @@ export class Witness implements HandlerWitness {
     return calls;
   }
 
+  requested(process: string): void {
+    count(this.#counts, `caller ${process}`, 1);
+  }
+
   indicated(name: string): void {
     this.#indications.set(name, (this.#indications.get(name) ?? 0) + 1);
   }

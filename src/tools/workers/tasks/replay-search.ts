@@ -13,6 +13,7 @@ import type { RunReport } from "../../reports/reports.ts";
 import { withBoxCaveats } from "../../simulator/campaign/box-verdict.ts";
 import { blackBoxesOf } from "../../simulator/engine/black-box.ts";
 import type { InternalRunResult } from "../../simulator/engine/run-input.ts";
+import { timescaleOf } from "../../simulator/harsh/measure-timescale.ts";
 import {
   countEvents,
   type Prepared,
@@ -172,11 +173,12 @@ const scheduledReport = (prepared: Prepared, task: ReplayTask, clock: SearchCloc
 };
 
 /** Makes the run itself, under a debugger if the task asks for one. */
-const makeRun = <Result>({ setup }: Prepared, task: ReplayTask, pulse: Int32Array, run: () => Result): Result => {
+const makeRun = <Result>(prepared: Prepared, task: ReplayTask, pulse: Int32Array, run: () => Result): Result => {
   if (task.inspectPort === undefined) return run();
-  // The first run of programs compiles their files. It also makes other runs to plan its faults, in which no breakpoint
-  // should be hit.
-  if (blackBoxesOf(setup) !== undefined) run();
+  // A first run makes other runs to plan its faults, in which no breakpoint should be hit. That of programs also compiles
+  // their files.
+  if (blackBoxesOf(prepared.setup) !== undefined) run();
+  else if (prepared.dials.knobs === "harsh") timescaleOf(prepared);
   return underDebugger(task.inspectPort, pulse, run);
 };
 

@@ -16,6 +16,8 @@ export const underDebugger = <Result>(port: number, pulse: Int32Array, run: () =
     debugger;
     return run();
   } finally {
+    // This waits for a debugger that ignores the end of its connection, as `node inspect` does.
+    process.stderr.write("The run has ended. If no report follows, detach the debugger.\n");
     close();
     Atomics.add(pulse, pulseBeat, 1);
     Atomics.store(pulse, pulseState, stateWorking);
