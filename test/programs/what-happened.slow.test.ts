@@ -68,10 +68,12 @@ it.each([
 
 it("shows the changes of names on a disk, and an uncaught exception of the test", async () => {
   const locking = `import { mkdirSync } from "node:fs";
-    ${server('try { mkdirSync("/tmp/lock"); } catch {} response.end();')}`;
+    ${server('try { mkdirSync("/tmp/lock"); for (const n of "abcde") mkdirSync("/tmp/" + n); } catch {} console.log("cause"); response.end();')}`;
   const test = `${call} ${call} setImmediate(() => assert.fail("late"));`;
   const { text } = await search(locking, back, test, "{}", 1);
-  expect(text).toMatch(/The test has an uncaught exception: late.*mkdir lock;.*mkdir lock fails: EEXIST/);
+  expect(text).toMatch(
+    /The test has an uncaught exception: late.*mkdir lock, .*more calls.*> cause.*mkdir lock fails: EEXIST/,
+  );
 });
 
 it("names a program that exits", async () =>

@@ -1,3 +1,4 @@
+import type { StoryFacts } from "../../tools/simulator/engine/story-facts.ts";
 import type { FileSystem } from "../disk/file-system.ts";
 import type { Addresses } from "../network/addresses.ts";
 import type { TcpStack } from "../network/tcp-stack.ts";
@@ -21,7 +22,7 @@ export interface MachineSite {
   moment(): void;
   print(text: string): void;
   /** Adds a remark to the story. */
-  remark(text: string): void;
+  remark(text: string, facts?: StoryFacts): void;
   /** Notes something that the verdict must name as not tried. */
   leaveOut(what: string): void;
   /** Ends the run without a verdict. */

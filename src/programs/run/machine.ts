@@ -2,6 +2,7 @@ import { Buffer } from "node:buffer";
 import { stripVTControlCharacters } from "node:util";
 import { activity, hashWord, type NodeId } from "../../model/index.ts";
 import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
+import type { StoryFacts } from "../../tools/simulator/engine/story-facts.ts";
 import { FileSystem } from "../disk/file-system.ts";
 import { originals, packageFolderOf } from "../disk/originals.ts";
 import type { Addresses } from "../network/addresses.ts";
@@ -227,8 +228,8 @@ export class Machine implements MachineSite {
       if (line.trim() !== "") this.#engine.record("note", this.node, `> ${stripVTControlCharacters(line)}`);
   }
 
-  remark(text: string): void {
-    if (this.#engine.isTracing) this.#engine.tell("note", this.node, text);
+  remark(text: string, data: StoryFacts = {}): void {
+    if (this.#engine.isTracing) this.#engine.tell("note", this.node, text, { data });
   }
 
   moment(): void {

@@ -11,7 +11,7 @@ const idleHosts = "Hosts that never accept a connection";
 const closedPorts = "Ports that never accept a connection";
 const failingRequests = "Requests that only get error statuses";
 
-const headBytes = 1_000;
+const headBytes = 4_000;
 const bodyLengthMax = 40;
 
 /** Watches the segments of every run, for the wiring that never works: hosts, ports and paths. */
@@ -71,12 +71,12 @@ export class Traffic {
       );
   }
 
-  /** A reply is left out if its first segment ends inside a short body. */
+  /** Only the first segment of a reply is read. If that ends inside a short body, the status stands alone. */
   #tally(request: string, status: string, head: string): void {
     const message = new HttpMessage("until close");
     const { body } = message.read(head);
-    if (!message.hasEnded && body.length <= bodyLengthMax) return;
-    const text = `${status} ${body === "" ? "" : (dataText(body, bodyLengthMax) ?? "")}`.trim();
+    const isKnown = message.hasEnded || body.length > bodyLengthMax;
+    const text = `${status} ${!isKnown ? "…" : body === "" ? "" : (dataText(body, bodyLengthMax) ?? "…")}`.trim();
     this.replies = withTally(this.replies, { name: shortened(request), outcomes: [{ kind: "value", text, count: 1 }] });
   }
 

@@ -11,11 +11,14 @@ import { repetitionsIn, rowsThatFit, tallyOf } from "../trace/view/fold-rows.ts"
 interface Row {
   readonly event: TraceEvent;
   readonly remarks: string[];
+  /** The calls that change names on a disk, each with the number of remarks before it. */
+  readonly diskCalls: { readonly text: string; readonly after: number }[];
 }
 
 /** A fault's request comes before it, and its retry after it. */
 const [rowsBeforeFault, rowsAfterFault] = [3, 4];
 const remarksMax = 4;
+const diskCallsMax = 4;
 const remarkLengthMax = 160;
 
 /** A request and its prompt reply as one event: `POST /charge {"order":7} → 200 "ok"`. */
@@ -43,10 +46,11 @@ const rowsOf = (events: readonly TraceEvent[], marked: ReadonlySet<EventId>): re
       const at = rows.findLastIndex((row) => row.event.kind === "deliver");
       rows[at] = { ...rows[at]!, event: withReply(rows[at]!.event, event) };
       actors = [node, peer];
-    } else if (isRemark(event) && !marked.has(id) && last !== undefined && actors.includes(node))
-      last.remarks.push(name);
-    else {
-      rows.push({ event, remarks: [] });
+    } else if (isRemark(event) && !marked.has(id) && last !== undefined && actors.includes(node)) {
+      if (storyFactsOf(event).isDiskCall) last.diskCalls.push({ text: name, after: last.remarks.length });
+      else last.remarks.push(name);
+    } else {
+      rows.push({ event, remarks: [], diskCalls: [] });
       actors = [node];
     }
   }
@@ -101,6 +105,9 @@ const foldsOf = (rows: readonly Row[], marked: ReadonlySet<EventId>, rowsMax: nu
   );
   for (const row of routineOf(rows, rows[firstCall]?.event.node).filter((one) => !nearFaults.has(one)))
     fold(row, `of ${oneLine(storyFactsOf(row.event).request ?? row.event.name!)}`);
+  for (const row of rows)
+    if (storyFactsOf(row.event).isDiskCall && row.remarks.length === 0 && !nearFaults.has(row))
+      fold(row, "of calls on disks");
   for (const row of crashLoopsOf(rows)) fold(row, "of further failed starts");
   // Up to half of the room is for the latest faults, then for what is near them, and the rest for the latest rows.
   const left = rows.filter((row) => !folds.has(row));
@@ -124,14 +131,23 @@ const foldsText = (folds: ReadonlyMap<Row, string>): string => {
   return `\nNot shown: ${counted(folds.size, "row")}. --trace FILE saves them all.\n${list}`;
 };
 
-const remarksOf = ({ remarks }: Row) => {
-  const more =
+/** The remarks, with the calls on disks between them. Those that don't fit are counted. */
+const withDiskCalls = ({ remarks, diskCalls }: Row): readonly string[] => {
+  const shown = diskCalls.slice(0, diskCallsMax);
+  const more = diskCalls.length - shown.length;
+  const textAfter = (count: number): readonly string[] => {
+    const texts = shown.filter(({ after }) => after === count).map(({ text }) => text);
+    const rest = more > 0 && shown.at(-1)!.after === count ? ` and ${counted(more, "more call")}` : "";
+    return texts.length === 0 ? [] : [texts.join(", ") + rest];
+  };
+  const others =
     remarks.length > remarksMax + 1 ? [`and ${remarks.length - remarksMax} more lines`] : remarks.slice(remarksMax);
-  return [...remarks.slice(0, remarksMax), ...more].map((text) => ({
-    text: oneLine(text.slice(0, remarkLengthMax)),
-    isKept: true,
-  }));
+  const kept = [...remarks.slice(0, remarksMax), ...others];
+  return [...kept.flatMap((remark, at) => [...textAfter(at), remark]), ...textAfter(kept.length)];
 };
+
+const remarksOf = (row: Row) =>
+  withDiskCalls(row).map((text) => ({ text: oneLine(text.slice(0, remarkLengthMax)), isKept: true }));
 
 const stackText = (events: readonly TraceEvent[]): string => {
   const frames = events.flatMap((event) => storyFactsOf(event).stack ?? []);

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { property } from "quorate";
+import { invariant, property } from "quorate";
 import { findScenario } from "quorate/scenarios";
 import { parseReplay, prepare, runOnce } from "quorate/simulate";
 import { assertHolds, type VerdictError } from "quorate/testing";
@@ -55,6 +55,15 @@ describe("assertHolds", () => {
     expect(await warned).toMatchObject([
       { code: "QUORATE_REMARK", message: expect.stringContaining("returned false") },
     ]);
+  });
+
+  it("holds although the invariant loops in states that no run reaches", () => {
+    const walk = invariant<object>("I", "It ends.", (all, up) => {
+      while (up.length < 2);
+      return all.length > 0;
+    });
+    const setup = () => ({ ...prepare(links).setup, f: 0, faults: { crashes: 0 }, properties: [walk] });
+    expect(assertHolds({ ...links, setup }, { runs: 2 })[0]!.verdict).toBe("holds");
   });
 
   it("does not pass a scenario in which nothing was checked", () => {

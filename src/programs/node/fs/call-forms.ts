@@ -1,4 +1,5 @@
 // Each system call is written once. This makes the binding's forms of it: synchronous, with a request, with a promise.
+import { constants } from "node:fs";
 import { basename } from "node:path";
 import { running } from "../../process/simulated-process.ts";
 import { fileBinding } from "../node-internals.ts";
@@ -48,13 +49,18 @@ const isRequest = (value: unknown): boolean =>
   value === fileBinding.kUsePromises || value instanceof fileBinding.FSReqCallback;
 
 /** Programs lock and publish files by changing names, so the story shows these calls. */
-const changesNames = /^(?:mkdir|rmdir|rename|unlink|link)$/;
+const changesNames = /^(?:mkdir|rmdir|rename|unlink|link|symlink|open|openFileHandle)$/;
 
 const told =
   (name: string, call: NodeFunction): NodeFunction =>
   (...args) => {
-    const paths = args.slice(0, /^(?:rename|link)$/.test(name) ? 2 : 1).map((path) => basename(String(path)));
-    const tell = (outcome = ""): void => running().machine.remark(`${name} ${paths.join(" to ")}${outcome}`);
+    // Of the calls of `open`, only an exclusive one decides who owns a name.
+    if (name.startsWith("open") && (Number(args[1]) & constants.O_EXCL) === 0) return call(...args);
+    const paths = args.slice(0, /^(?:rename|link|symlink)$/.test(name) ? 2 : 1).map(String);
+    const parts = new Set(paths.map((path) => basename(path))).size < paths.length ? 2 : 1;
+    const names = paths.map((path) => path.split("/").slice(-parts).join("/")).join(" to ");
+    const verb = name.startsWith("open") ? "create" : name;
+    const tell = (outcome = ""): void => running().machine.remark(`${verb} ${names}${outcome}`, { isDiskCall: true });
     try {
       const result = call(...args);
       // A recursive mkdir returns the first folder that it has made, if any.

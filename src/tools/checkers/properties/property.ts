@@ -229,5 +229,11 @@ export const viewing = <S, V>({ id, text, init, view }: ViewingProperty<S, V>): 
   });
 };
 
-/** Defines a property, inferring the type of its state. */
-export const property = <S>(definition: Property<S>): AnyProperty => definition as unknown as AnyProperty;
+/** The `init` of each property of this package. Every copy of a property shares it. */
+export const libraryInits: WeakSet<object> = new WeakSet();
+
+/** Defines a property of this package, inferring the type of its state. */
+export const property = <S>(definition: Property<S>): AnyProperty => {
+  libraryInits.add(definition.init);
+  return definition as unknown as AnyProperty;
+};

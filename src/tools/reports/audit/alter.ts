@@ -4,6 +4,8 @@ import { isMap, isSet, isUint8Array } from "../../../model/plain/realm.ts";
 /** Draws a whole number below its argument. */
 export type Below = (count: number) => number;
 
+const repeatsMax = 300;
+
 export const pick = <T>(items: readonly T[], below: Below): T => items[below(items.length)]!;
 
 /** A list with one item dropped, repeated, moved or changed. */
@@ -16,6 +18,8 @@ export const alteredList = <T>(items: readonly T[], below: Below, change: (item:
       () => items.toSpliced(from, 1),
       () => items.toSpliced(to, 0, item),
       () => items.toSpliced(to, 0, change(item)),
+      // This exceeds the usual bounds on a queue or on retries.
+      () => (below(4) > 0 ? items : items.toSpliced(to, 0, ...Array.from({ length: repeatsMax }, () => item))),
       () => items.toSpliced(from, 1).toSpliced(to, 0, item),
       () => items.with(from, change(item)),
     ],

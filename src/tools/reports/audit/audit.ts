@@ -29,6 +29,8 @@ interface Sample {
   readonly runs?: number;
   /** Is called after each run. */
   readonly beat?: () => void;
+  /** Runs code that may never end, or returns undefined. Without it, no property is probed with altered runs. */
+  readonly withinTime?: (work: () => boolean) => boolean | undefined;
 }
 
 /** Returns the words that correct processes have sent, if the setup has a vocabulary. */
@@ -52,7 +54,7 @@ const runSample = (prepared: Prepared, audits: readonly PropertyAudit[], sample:
 
 const listed = (items: readonly string[]): string => `${items.slice(0, 3).join(", ")}${items.length > 3 ? ", …" : ""}`;
 
-const doubtsOf = (id: string, audit: PropertyAudit): readonly string[] => {
+const doubtsOf = (id: string, audit: PropertyAudit, { withinTime, beat }: Sample): readonly string[] => {
   const { missingFields, absentStrings, neverWaits } = audit;
   const missing = missingFields.map(({ path }) => path);
   const absent = absentStrings.map((text) => `"${text}"`);
@@ -61,7 +63,9 @@ const doubtsOf = (id: string, audit: PropertyAudit): readonly string[] => {
     ...(absent.length > 0 ? [`${id} compares with ${listed(absent)}, which no sampled run had.`] : []),
     ...(neverWaits ? [`${id} was never pending in a sampled run, not even for a moment.`] : []),
   ];
-  if (doubts.length > 0 || !audit.neverFails) return doubts;
+  beat?.();
+  // A walk along pointers may not end in a state that no run can reach.
+  if (doubts.length > 0 || withinTime?.(() => audit.neverFails) !== true) return doubts;
   return [`${id} may be unable to fail: it also accepts ${grouped(trials)} runs that were altered at random.`];
 };
 
@@ -70,7 +74,7 @@ const typoClause = ({ missingFields }: PropertyAudit): string | undefined => {
   return typo && `it reads ${typo.path}, which doesn't exist: write ${typo.meant}`;
 };
 
-/** Adds what the user's properties that hold have read in vain. One that reads a misspelt field becomes undecided. */
+/** Adds what the user's properties that hold have read in vain. One that reads a field in the wrong case becomes undecided. */
 export const audited = <F extends Findings>(findings: F, prepared: Prepared, sample: Sample): F => {
   const holding = new Set(findings.verdicts.flatMap(({ property, verdict }) => (verdict === "holds" ? property : [])));
   const properties = prepared.setup.properties.filter((one) => isOwn(one) && holding.has(one.id));
@@ -82,7 +86,7 @@ export const audited = <F extends Findings>(findings: F, prepared: Prepared, sam
   for (const [property, audit] of audits) {
     if (audit.hasFailed) continue;
     const clause = typoClause(audit);
-    if (clause === undefined) doubts.push(...doubtsOf(property.id, audit));
+    if (clause === undefined) doubts.push(...doubtsOf(property.id, audit, sample));
     else clauses.set(property.id, clause);
     if (predicateOf(property)) for (const field of audit.stateFields) more.set(changeKey(field, property.id), 0);
   }

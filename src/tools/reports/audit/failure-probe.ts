@@ -1,5 +1,5 @@
 // Many slips leave a check that can't fail, whatever the protocol does. Such a check also accepts runs that were
-// altered at random, which nearly every sound one refuses.
+// altered at random, which most sound ones refuse.
 
 import { clone, type NodeId, seeded } from "../../../model/index.ts";
 import { isTypeError } from "../../../model/plain/realm.ts";

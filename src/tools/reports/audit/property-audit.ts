@@ -1,4 +1,3 @@
-import { isTypoOf } from "../../../model/text/typo.ts";
 import type { AnyProperty, Property, Report, RunSite } from "../../checkers/index.ts";
 import { predicateOf } from "../../checkers/properties/invariant.ts";
 import { FailureProbe } from "./failure-probe.ts";
@@ -20,7 +19,7 @@ const usualStrings = /^(?:string|number|boolean|bigint|object|function|undefined
 /** A field that was read, but never existed. */
 export interface MissingField {
   readonly path: string;
-  /** The existing field of which it is a typo. */
+  /** The existing field that differs from it only in case. */
   readonly meant: string | undefined;
 }
 
@@ -103,9 +102,11 @@ export class PropertyAudit {
       this.#found.add(whole);
       if (path === "state" && !Array.isArray(owner) && Object.hasOwn(owner, name)) this.stateFields.add(name);
     } else if (!this.#missed.has(whole)) {
-      // Deeper down, an object may be a table, whose keys are data.
-      const hasFixedFields = (path === "state" || path === "event") && !/\d/.test(name);
-      const meant = hasFixedFields ? Object.keys(owner).find((one) => isTypoOf(name, one)) : undefined;
+      // A field may be optional, such as `error` beside `errors`, and deeper down the keys may be data.
+      const hasFixedFields = path === "state" || path === "event";
+      const meant = hasFixedFields
+        ? Object.keys(owner).find((one) => one.toLowerCase() === name.toLowerCase())
+        : undefined;
       this.#missed.set(whole, { path: whole, meant });
     }
   }

@@ -79,7 +79,12 @@ const reportOf = (setup: Any, nodes?: string, seed = 1) => {
   const ready = prepared(setup, nodes);
   const task = { drawing, code: "test", exhaustive: false };
   const { report } = searchAndReport(ready, { runs: 10, seed, shrinkRunsMax: 20 }, task);
-  return { ...audited(report, ready, { runs: 10 }), scenario: "mine/election", title: "mine/election", seconds: 0 };
+  return {
+    ...audited(report, ready, { runs: 10, withinTime: (work) => work() }),
+    scenario: "mine/election",
+    title: "mine/election",
+    seconds: 0,
+  };
 };
 
 const textOf = (report: ReturnType<typeof reportOf>) => reportText(report, { ...drawing, paint: painter(false) });
@@ -323,6 +328,23 @@ describe("right code holds", () => {
   it("if a table lacks a key that is like another", () => {
     const absent = invariant<Any>("I", "", (all) => all.every((s) => s.users.user2 === undefined));
     expect(outcomeOf({ ...quiet, properties: [absent] })[0]).toBe("holds");
+  });
+
+  it("if an optional field is like another", () => {
+    const absent = invariant<Any>("I", "", (all) => all.every((s) => s.user === undefined && s.ports === undefined));
+    expect(outcomeOf({ ...quiet, properties: [absent] })[0]).toBe("holds");
+  });
+
+  it("if it has no state, and a handler returns null", () => {
+    const module = { ...election({}, (_s: Any, io: Any) => io.up.elected() ?? null), init: () => null };
+    expect(outcomeOf({ module, properties: [onElection(() => undefined)] })[0]).toBe("holds");
+  });
+
+  it("and a generous bound is seen to be able to fail", () => {
+    const few = onElection((seen, _, report) => void (seen.push(1) > 100 && report.violated("many")), {
+      init: () => [],
+    });
+    expect(outcomeOf({ properties: [few] })).toEqual(["holds", expect.not.stringContaining("unable")]);
   });
 
   it("if its vocabulary has a certificate with several signers", () => {

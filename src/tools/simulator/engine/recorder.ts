@@ -18,6 +18,7 @@ import {
   TooHardError,
   withNames,
 } from "../../checkers/index.ts";
+import { predicateOf } from "../../checkers/properties/invariant.ts";
 import { thrownId } from "../../checkers/properties/thrown-id.ts";
 import { Witness } from "../occurrences/witness.ts";
 import { BodyHash } from "./body-hash.ts";
@@ -329,7 +330,7 @@ export class Recorder {
         );
       } catch (thrown) {
         // Properties of earlier releases may expect that a process has just taken a step.
-        if (look.node !== undefined) throw propertyErrorOf(monitor.property, thrown);
+        if (look.node !== undefined || predicateOf(monitor.property)) throw propertyErrorOf(monitor.property, thrown);
         const why = messageWithLine(thrown);
         this.#witness.doubt(`${monitor.property.id} is not checked right after a crash, where it throws: ${why}.`);
       } finally {

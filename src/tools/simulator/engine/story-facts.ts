@@ -23,6 +23,8 @@ export interface StoryFacts {
   readonly isReset?: boolean;
   /** Whether a program ends a connection on which something is unfinished. */
   readonly isClose?: boolean;
+  /** Whether it is a call that changes a name on a disk. Programs make many, so they yield to other remarks. */
+  readonly isDiskCall?: boolean;
   /** For a process that has ended by itself. */
   readonly exitCode?: number;
   /** For a violation by an exception: the first frames of its stack. They are not part of the run's hash. */

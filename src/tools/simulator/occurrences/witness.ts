@@ -25,8 +25,8 @@ const kindOf = (message: unknown): string | undefined => {
 };
 
 /** Whether a handler's result looks like a new state or like messages. A short arrow function returns other things. */
-const isOutput = (result: unknown, state: object): boolean => {
-  if (Object.values(state).includes(result) || isMap(result) || isSet(result)) return false;
+const isOutput = (result: unknown, state: object | null): boolean => {
+  if (result === null || Object.values(state ?? {}).includes(result) || isMap(result) || isSet(result)) return false;
   return isObject(Array.isArray(result) ? result[0] : result);
 };
 

@@ -25,6 +25,7 @@ import type { ExploreReport } from "../../reports/reports.ts";
 import { type Prepared, UsageError } from "../../simulator/index.ts";
 import { withViolation, writeTrace } from "../../trace/index.ts";
 import { type ExploreTask, pulseGenerated, pulseOpen, type SearchNote } from "../search-task.ts";
+import { withinTime } from "../within-time.ts";
 import { bugSearches } from "./bug-searches.ts";
 import type { Loaded } from "./loaded.ts";
 import { makingWorkloads, WorkloadsError } from "./making-workloads.ts";
@@ -248,7 +249,7 @@ const searchPrepared = (
     trace: task.trace ? traceOf(result) : undefined,
     occurrences: result.occurrences,
   };
-  return loaded.file === undefined ? report : audited(report, prepared, { beat: () => clock.beat() });
+  return loaded.file === undefined ? report : audited(report, prepared, { beat: () => clock.beat(), withinTime });
 };
 
 const reductionText = ({ reduction, irreducible }: ExploreResult): string | undefined => {

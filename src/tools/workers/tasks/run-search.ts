@@ -20,6 +20,7 @@ import {
 } from "../../simulator/index.ts";
 import { drawDiagram, withViolation, writeTrace } from "../../trace/index.ts";
 import type { AheadTask, RunTask, SearchNote } from "../search-task.ts";
+import { withinTime } from "../within-time.ts";
 import { type Loaded, lawsFor, statedProperties } from "./loaded.ts";
 import { notingViolations } from "./note-violations.ts";
 import { prepareTask } from "./prepare-task.ts";
@@ -191,7 +192,9 @@ export const searchRuns = (
   const beat = (): void => clock.beat();
   const { result, report: plain, adversary: found } = searchAndReport(prepared, noted, task, { bug, beat });
   const isAudited = loaded.file !== undefined && task.grading === undefined;
-  const report = isAudited ? audited(plain, prepared, { seed: result.seed, runs: result.runs, beat }) : plain;
+  const report = isAudited
+    ? audited(plain, prepared, { seed: result.seed, runs: result.runs, beat, withinTime })
+    : plain;
   const adversary = found?.report;
   const { tellsStory = false } = task;
   const tells = tellsStory !== false && report.verdicts.every(({ verdict }) => verdict === "holds");
