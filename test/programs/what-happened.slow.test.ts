@@ -60,11 +60,28 @@ it.each([
 
 it.each([
   ["return false;", "The test returns a result that nobody reads: false"],
-  ['console.assert(false, "twice");', "A console.assert of the test fails, which only prints: Assertion failed: twice"],
+  ['console.assert(false, "twice");', "An assertion of the test fails, but is only printed: Assertion failed: twice"],
   ['await fetch("http://back/x");', "GET back/x: 404 ×"],
 ])("shows what becomes of `%s`", async (end, text) =>
   expect(await search(api, back, `${call} ${check} ${end}`, "{}", 3)).toEqual(says(0, text)),
 );
+
+it("counts each reply to a check, however it is written and split, and none to a call", async () => {
+  const slow = server('response.write("o"); setTimeout(() => response.end("k"), 20);');
+  const test = `for (const _ of [1, 2]) await sim.call("buy", async () => (await buy()).text());
+    await sim.healed(); assert(await (await fetch("http://api/sum?of=bob")).text());`;
+  expect(await search(slow, back, test, "{}", 30)).toEqual(
+    says(0, 'buy: "ok" ×60 GET api/sum?of=bob: 200 "ok" ×30 30'),
+  );
+});
+
+it("shows writes of one file that overlap", async () => {
+  const saving = `import { writeFileSync } from "node:fs"; import { writeFile } from "node:fs/promises";
+    writeFileSync("/tmp/db", "old");
+    ${server('await Promise.all(["long", "s"].map((text) => writeFile("/tmp/db", text))); response.end();')}`;
+  const { text } = await search(saving, back, `${call} assert.fail("mixed");`, "{}", 1);
+  expect(text.replace(/[│ ]+/g, " ")).toContain("truncate db, truncate db during another write of it, write db (");
+});
 
 it("shows the changes of names on a disk, and an uncaught exception of the test", async () => {
   const locking = `import { mkdirSync } from "node:fs";

@@ -46,6 +46,8 @@ export interface Wire {
   /** Whether a segment that leaves now gets to a host. */
   reaches(to: NodeId): boolean;
   send(to: NodeId, segment: Segment): void;
+  /** Sees each write of the process, before it is cut into segments. */
+  wrote(connection: Connection, bytes: Uint8Array): void;
   /** Lets the segments take effect that have had to wait. */
   advance(connection: Connection): void;
   /** The length of the next segment of a write that has `length` bytes left. */
@@ -278,6 +280,7 @@ export class Connection implements TimedEnd {
       return this.#hasEnded || this.#hasSentEnd ? "EPIPE" : (this.#error ?? "ECONNRESET");
     if (bytes.length === 0) return "done";
     this.conversation?.wrote(this.side, bytes);
+    this.#wire.wrote(this, bytes);
     this.#unsent = bytes;
     return this.flush();
   }

@@ -13,6 +13,8 @@ export interface Network {
   readonly windowBytes: number;
   /** By host. */
   readonly stacks: TcpStack[];
+  /** Sees each write of a process. */
+  wrote(node: NodeId, connection: Connection, bytes: Uint8Array): void;
   /** One in this many segments is split in two; 0 for none. */
   readonly splitEvery: number;
   /** By the number of the connection. Entries are undefined unless the run is traced. */
@@ -62,6 +64,7 @@ export class TcpStack {
       nameOf: (other) => addresses.names[other]!,
       reaches: (to) => this.#cutUntilUs[to]! <= engine.nowUs(),
       send: (to, segment) => engine.send(node, to, segment),
+      wrote: (connection, bytes) => network.wrote(node, connection, bytes),
       advance: (connection) => this.advance(connection),
       cut: (length) => (splitEvery > 0 && random.below(splitEvery) === 0 ? 1 + random.below(length) : length),
     };

@@ -63,6 +63,7 @@ export class Calls {
   isHealed = false;
   /** How the calls have ended. */
   tallies: readonly CallTally[] = [];
+  #running = 0;
   readonly #succeeded = new Map<string, true>();
   readonly #broken = new Map<string, string>();
   readonly #site: CallSite;
@@ -81,6 +82,11 @@ export class Calls {
     return this.#firstFailure === undefined
       ? "the test makes no call, so no fault struck: wrap its requests in sim.call"
       : `no call succeeded. The first to fail was ${this.#firstFailure}`;
+  }
+
+  /** Unlike `pending`, it counts a call from before its work begins. */
+  get isAnyRunning(): boolean {
+    return this.#running > 0;
   }
 
   get hasFailed(): boolean {
@@ -129,7 +135,9 @@ export class Calls {
     else if (typeof Object(inputs[0]).kind === "string")
       this.#site.leaveOut("linearizability, since the system has no field linearizable");
     const checked = fault === undefined ? operation : undefined;
+    this.#running++;
     const outcome = Promise.allSettled([(async () => work())()]).then(([settled]) => {
+      this.#running--;
       this.pending.delete(outcome);
       this.noteActivity();
       this.tallies = withTally(this.tallies, { name: shortened(fullName), outcomes: [outcomeOf(settled)] });

@@ -56,7 +56,7 @@ const headings = {
   pending: "Pending when the test returns",
   exits: "Programs that exit by themselves",
   returns: "The test returns a result that nobody reads",
-  printed: "A console.assert of the test fails, which only prints",
+  printed: "An assertion of the test fails, but is only printed",
 } as const;
 
 /** One run of a system: its machines, its faults and its test. */
@@ -114,8 +114,7 @@ export class SystemRun implements BoxRun {
       values[engine.choices.below(settingDecision, which, 0, values.length)]!;
     const send: BoxEngine["send"] = (from, to, body) => {
       const segment = body as Segment;
-      this.#traffic.sent(from, to, segment, from === testNode && this.#calls.pending.size === 0);
-      if (from === testNode && segment.payload.kind === "data") this.#looked();
+      this.#traffic.sent(from, to, segment);
       engine.send(from, to, segment);
     };
     const network: Network = {
@@ -125,6 +124,10 @@ export class SystemRun implements BoxRun {
       splitEvery: setting(1, [0, 0, 16, 3]),
       conversations: [],
       stacks: [],
+      wrote: (node, connection, bytes) => {
+        if (node === testNode) this.#looked();
+        this.#traffic.wrote(connection, bytes, node === testNode && !this.#calls.isAnyRunning);
+      },
       beforeData: (node, connection) => this.faults.beforeData(node, connection),
     };
     return {
@@ -240,7 +243,7 @@ export class SystemRun implements BoxRun {
     if (this.#idle !== undefined) return;
     this.#engine.observe(event, testNode, "passed", []);
     this.#remarkOnAssertions?.();
-    const [printed] = /^Assertion failed.*/m.exec(this.#machines[testNode]!.output) ?? [];
+    const [printed] = /\b(?:Assertion failed|AssertionError).*/.exec(this.#machines[testNode]!.output) ?? [];
     if (printed !== undefined) this.#remarks.add(headings.printed, "", shortened(printed));
     this.#traffic.passed(this.#machines.flatMap(({ node, name }) => (node === testNode ? [] : name)));
     const { noFault, noOverlap, noCheck } = headings;

@@ -1,7 +1,7 @@
 import { Buffer } from "node:buffer";
 import type { NodeId } from "../../model/index.ts";
 import { type CallTally, type Remarks, withoutIds, withTally } from "../../tools/simulator/campaign/box-summary.ts";
-import type { Segment } from "../network/connection.ts";
+import type { Connection, Segment } from "../network/connection.ts";
 import { dataText } from "../network/data-text.ts";
 import { greeting } from "../network/greeting.ts";
 import { HttpMessage, requestLine, statusLine } from "../network/http-message.ts";
@@ -14,24 +14,34 @@ const failingRequests = "Requests that only get error statuses";
 const headBytes = 4_000;
 const bodyLengthMax = 40;
 
-/** Watches the segments of every run, for the wiring that never works: hosts, ports and paths. */
+/** A request that awaits its reply. For a check, the reply is read until its body shows. */
+interface Exchange {
+  readonly request: string;
+  readonly check: { readonly name: string; readonly reply: HttpMessage; body: string } | undefined;
+  status?: string;
+}
+
+/** Watches the connections of every run, for the wiring that never works: hosts, ports and paths. */
 export class Traffic {
-  /** The replies to the requests that the test makes outside of calls, such as those of its checks. */
-  replies: readonly CallTally[] = [];
+  #replies: readonly CallTally[] = [];
   readonly #names: readonly string[];
   readonly #remarks: Remarks;
   /** By the number of the connection: the host and port that it was opened to, and the request that awaits its reply. */
   readonly #targets = new Map<number, string>();
-  readonly #requests = new Map<number, string>();
-  readonly #checks = new Set<number>();
+  readonly #exchanges = new Map<number, Exchange>();
 
   constructor(names: readonly string[], remarks: Remarks) {
     this.#names = names;
     this.#remarks = remarks;
   }
 
-  /** `isCheck` says that the test sends the segment outside of any call. */
-  sent(from: NodeId, to: NodeId, { key, payload }: Segment, isCheck: boolean): void {
+  /** The replies to the requests that the test makes outside of calls, such as those of its checks. */
+  get replies(): readonly CallTally[] {
+    for (const connection of [...this.#exchanges.keys()]) this.#end(connection);
+    return this.#replies;
+  }
+
+  sent(from: NodeId, to: NodeId, { key, payload }: Segment): void {
     const connection = key >> 1;
     if (payload.kind === "syn" && typeof payload.to.port === "number") {
       const target = `${this.#names[to]}:${payload.to.port}`;
@@ -40,44 +50,46 @@ export class Traffic {
     } else if (payload.kind === "accept" && this.#targets.has(connection)) {
       this.#remarks.refute(closedPorts, this.#targets.get(connection));
       if (from !== to) this.#remarks.refute(idleHosts, this.#names[from]);
-    } else if (payload.kind === "data") {
-      const { buffer, byteOffset, length } = payload.bytes;
-      const head = Buffer.from(buffer, byteOffset, length).toString("latin1", 0, headBytes).replace(greeting, "");
-      if (key % 2 === 1) this.#asked(connection, to, head, isCheck);
-      else this.#answered(connection, head);
     }
+  }
+
+  /** `isCheck` says that the test writes outside of any call. */
+  wrote({ key, side, peer }: Connection, { buffer, byteOffset, length }: Uint8Array, isCheck: boolean): void {
+    if (side === 1 && !this.#exchanges.has(key >> 1)) return;
+    const head = Buffer.from(buffer, byteOffset, length).toString("latin1", 0, headBytes).replace(greeting, "");
+    if (side === 0) this.#asked(key >> 1, peer, head, isCheck);
+    else if (head !== "") this.#answered(key >> 1, head);
   }
 
   #asked(connection: number, server: NodeId, head: string, isCheck: boolean): void {
     const [, method, path] = requestLine.exec(head) ?? [];
     if (path === undefined) return;
-    this.#requests.set(connection, `${method} ${this.#names[server]}${path.split("?")[0]}`);
-    if (isCheck) this.#checks.add(connection);
-    else this.#checks.delete(connection);
+    this.#end(connection);
+    const name = `${method} ${this.#names[server]}${path}`;
+    const check = isCheck ? { name: shortened(name), reply: new HttpMessage("until close"), body: "" } : undefined;
+    this.#exchanges.set(connection, { request: name.split("?")[0]!, check });
   }
 
   #answered(connection: number, head: string): void {
-    const request = this.#requests.get(connection);
-    if (request === undefined) return;
-    const [, status] = statusLine.exec(head) ?? [];
+    const exchange = this.#exchanges.get(connection)!;
+    const status = exchange.status ?? statusLine.exec(head)?.[1];
     if (status === "100") return;
-    this.#requests.delete(connection);
-    if (status !== undefined && this.#checks.has(connection)) this.#tally(request, status, head);
-    if (status !== undefined)
-      this.#remarks.add(
-        failingRequests,
-        withoutIds(request),
-        status < "400" ? null : `${shortened(request)} → ${status}`,
-      );
+    if (status !== undefined) exchange.status = status;
+    const { check } = exchange;
+    if (check === undefined || status === undefined) return this.#end(connection);
+    check.body += check.reply.read(head).body;
+    if (check.reply.hasEnded || check.body.length > bodyLengthMax) this.#end(connection);
   }
 
-  /** Only the first segment of a reply is read. If that ends inside a short body, the status stands alone. */
-  #tally(request: string, status: string, head: string): void {
-    const message = new HttpMessage("until close");
-    const { body } = message.read(head);
-    const isKnown = message.hasEnded || body.length > bodyLengthMax;
-    const text = `${status} ${!isKnown ? "…" : body === "" ? "" : (dataText(body, bodyLengthMax) ?? "…")}`.trim();
-    this.replies = withTally(this.replies, { name: shortened(request), outcomes: [{ kind: "value", text, count: 1 }] });
+  #end(connection: number): void {
+    const { request = "", status, check } = this.#exchanges.get(connection) ?? {};
+    this.#exchanges.delete(connection);
+    if (status === undefined) return;
+    const failure = status < "400" ? null : `${shortened(request)} → ${status}`;
+    this.#remarks.add(failingRequests, withoutIds(request), failure);
+    if (check === undefined) return;
+    const text = check.body === "" ? status : `${status} ${dataText(check.body, bodyLengthMax) ?? "(binary)"}`;
+    this.#replies = withTally(this.#replies, { name: check.name, outcomes: [{ kind: "value", text, count: 1 }] });
   }
 
   /** The test has passed, although these hosts may have got nothing to do. */

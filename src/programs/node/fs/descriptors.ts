@@ -1,7 +1,8 @@
 // The open files of a process, and the system calls on them.
 import { Buffer } from "node:buffer";
 import { constants } from "node:fs";
-import { grouped } from "../../../model/text/numbers.ts";
+import { basename } from "node:path";
+import { counted, grouped } from "../../../model/text/numbers.ts";
 import { pageBytes } from "../../disk/file-contents.ts";
 import type { FileSystem } from "../../disk/file-system.ts";
 import { type DeviceInode, Errno, type FileInode, fail, type Inode, sizeOf } from "../../disk/inode.ts";
@@ -80,6 +81,19 @@ const resize = (files: FileSystem, file: FileInode, size: number): void => {
   files.change(file, (contents) => contents.truncate(size));
 };
 
+const rewrites = (flags: number): boolean => (flags & O_TRUNC) !== 0 && isWritable(flags);
+
+const tell = (text: string): void => running().machine.remark(text, { isDiskCall: true });
+
+/** A file that is rewritten in place is incomplete for a while. The story shows that, and who opens it meanwhile. */
+const tellOpen = (path: PathLike, inode: FileInode, flags: number): void => {
+  const name = basename(pathText(path));
+  const isUnfinished = [...table().values()].some((file) => file.inode === inode && rewrites(file.flags));
+  const overlap = isUnfinished ? " during another write of it" : "";
+  if (rewrites(flags)) tell(`truncate ${name}${overlap}`);
+  else if (isUnfinished) tell(`open ${name} (${counted(sizeOf(inode), "byte")}) during a write of it`);
+};
+
 const inodeToOpen = (path: PathLike, flags: number, permissions: number): Inode => {
   const { files, umask } = running();
   const place = placeAt(path, (flags & (O_NOFOLLOW | O_EXCL)) === 0);
@@ -95,7 +109,8 @@ const inodeToOpen = (path: PathLike, flags: number, permissions: number): Inode 
   if (inode.kind === "device") return inode;
   if (inode.kind !== "file") return fail(inode.kind === "symlink" ? "ELOOP" : "ENXIO");
   if ((flags & O_DIRECTORY) !== 0) fail("ENOTDIR");
-  if ((flags & O_TRUNC) !== 0 && isWritable(flags)) resize(files, inode, 0);
+  if (rewrites(flags)) resize(files, inode, 0);
+  tellOpen(path, inode, flags);
   return inode;
 };
 
@@ -117,7 +132,8 @@ export const withFile = <Result>(name: string, fd: number, call: (file: OpenFile
   systemCall(name, undefined, undefined, () => call(table().get(fd) ?? fail("EBADF")));
 
 export const close = (fd: number): void =>
-  withFile("close", fd, ({ files, inode }) => {
+  withFile("close", fd, ({ files, inode, flags, path }) => {
+    if (inode.kind === "file" && rewrites(flags)) tell(`write ${basename(path)} (${counted(sizeOf(inode), "byte")})`);
     table().delete(fd);
     files.count(inode, "opens", -1);
     if (fd >= firstDescriptor) running().descriptors--;

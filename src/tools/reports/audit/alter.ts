@@ -36,8 +36,8 @@ export const altered = (value: unknown, below: Below, strings: readonly string[]
   if (typeof value === "bigint") return value + 1n;
   if (typeof value === "string") return pick([`${value}'`, ...strings], below);
   if (isMap(value)) return new Map(alteredList([...value], below, ([key, one]) => [key, change(one)]));
-  if (isSet(value)) return new Set([...changeAll(value), below(3)]);
-  if (Array.isArray(value)) return value.length === 0 ? [below(3)] : changeAll(value);
+  if (isSet(value)) return new Set(changeAll(value));
+  if (Array.isArray(value)) return changeAll(value);
   if (isUint8Array(value)) return Uint8Array.of(...value.subarray(0, 100), 0);
   if (!isObject(value)) return pick([0, 1, ...strings], below);
   const names = Object.keys(value);

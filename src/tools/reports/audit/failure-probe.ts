@@ -76,8 +76,9 @@ export class FailureProbe {
       pick([() => own, other, () => same, () => altered(own, below, strings)], below)(),
     );
     const isUp = nodes.map(() => below(8) > 0);
+    // No two processes share an object, so a comparison by identity must not succeed here either.
     return !holds(
-      mixed.filter((_, at) => isUp[at]),
+      mixed.filter((_, at) => isUp[at]).map((state) => clone(state)),
       nodes.filter((_, at) => isUp[at]),
     );
   }
@@ -103,7 +104,7 @@ export class FailureProbe {
       },
     };
     const state = this.#property.init(site);
-    for (const event of run) this.#property.on?.(state, event, report);
+    for (const event of run) this.#property.on?.(state, { ...event, args: clone(event.args) }, report);
     this.#property.end?.(state, { correct: site.nodes, at: run.at(-1)?.at ?? 0, healed: true }, report);
     return isViolated;
   }

@@ -173,6 +173,12 @@ describe("the first ten lines reveal", () => {
       "P may be unable to fail",
     ],
     [
+      "a comparison of two sets by identity",
+      { properties: [invariant<Any>("I", "", ([one, other]) => one?.votes !== (other?.votes ?? null))] },
+      "holds",
+      "I may be unable to fail",
+    ],
+    [
       "the length of a property's own set",
       {
         properties: [

@@ -25,6 +25,7 @@ const neverOf = (occurrences: Occurrences, subject: Subject): readonly string[] 
 const tallyOf = (occurrences: Occurrences, subject: Subject): string =>
   listed(
     countsOf(occurrences, subject)
+      .filter(([, times]) => times > 0)
       .toSorted(([one, a], [other, b]) => b - a || (one < other ? -1 : 1))
       .map(([name, times]) => `${name} ×${grouped(times)}`),
   ) || "nothing";
@@ -43,7 +44,9 @@ const trafficLine = (occurrences: Occurrences): string => {
   const called = countsOf(occurrences, "caller").flatMap(([name, times]) => (times > 0 ? name : []));
   const isPartial = called.length > 0 && neverOf(occurrences, "caller").length > 0;
   const requests = isPartial ? `Requests only at ${listed(called)}. ` : "";
-  return `${requests}Handled: ${tallyOf(occurrences, "input")}. Indicated: ${tallyOf(occurrences, "indication")}.`;
+  const silent = neverOf(occurrences, "indication");
+  const never = silent.length === 0 ? "" : `; never ${listed(silent)}`;
+  return `${requests}Handled: ${tallyOf(occurrences, "input")}. Indicated: ${tallyOf(occurrences, "indication")}${never}.`;
 };
 
 /** A counterexample says more than these lines. An exhaustive search computes each step only once, so it has no counts. */

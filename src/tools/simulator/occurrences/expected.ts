@@ -28,17 +28,25 @@ export const handlersOf = (module: ErasedModule): readonly NamedHandler[] => {
 const sentKind =
   /\.(?:send|broadcast)\((?:[^{};()]|\([^{}()]*\))*(?:io\.sign\()?\{\s*(?:kind|type):\s*["']([^"'\n]+)["']/g;
 
-/** The count 0 for each process, handler and kind of message that a setup has, from the top down. */
+const indicated = /\.up\.(\w+)\(/g;
+
+const codeOf = (module: ErasedModule | undefined): string =>
+  module === undefined
+    ? ""
+    : [module.start, module.whenever, module.settled, ...handlersOf(module).map(({ handler }) => handler)].join(";");
+
+/** The count 0 for each process, handler, kind of message and indication that a setup has, from the top down. */
 export const expectedIn = ({ processes }: Setup): Counts => {
   const stacks = [...new Set(processes.map(({ stack }) => stack))];
   const modules = new Set(stacks.flatMap((stack) => modulesOf(stack).map(({ module }) => module as ErasedModule)));
   const counts: Counts = new Map();
   for (const { name } of processes) counts.set(`caller ${name}`, 0);
   for (const module of modules) {
-    const handlers = handlersOf(module);
-    for (const { key } of handlers) counts.set(key, 0);
-    const code = [module.start, module.whenever, module.settled, ...handlers.map(({ handler }) => handler)].join(";");
-    for (const [, kind] of code.matchAll(sentKind)) counts.set(`message ${kind}`, 0);
+    for (const { key } of handlersOf(module)) counts.set(key, 0);
+    for (const [, kind] of codeOf(module).matchAll(sentKind)) counts.set(`message ${kind}`, 0);
   }
+  for (const stack of stacks)
+    for (const [, name] of codeOf(modulesOf(stack)[0]?.module as ErasedModule | undefined).matchAll(indicated))
+      counts.set(`indication ${name}`, 0);
   return counts;
 };

@@ -109,13 +109,14 @@ const reachOf = (reach: NonNullable<ExploreReport["reach"]>, { paint, width }: T
 /** The report as text. */
 export const exploreText = (report: ExploreReport, terminal: Terminal, file?: string): string => {
   const { verdicts, violations, growing, reach } = report;
-  const parts = [headOf(report, terminal), countsOf(report, terminal)];
+  const parts = [headOf(report, terminal)];
   if (report.bug !== undefined) parts.push(bugText(report.bug, terminal));
   if (reach !== undefined) parts.push(reachOf(reach, terminal));
   const shown = report.wasBugMissed === true ? verdicts.filter(({ verdict }) => verdict !== "holds") : verdicts;
   if (shown.length > 0) parts.push(verdictLines(shown, terminal, true, occurrenceLines(report, false)));
   if (report.wasBugMissed === true)
     parts.push(missedBugText("Raise the bounds or --seconds, or try `quorate run`.", terminal));
+  parts.push(countsOf(report, terminal));
   if (growing.length > 0) parts.push(growthOf(report, terminal));
   if (reach?.outcome === "reached") parts.push(...violations.map(({ diagram }) => diagram.trimEnd()));
   else
