@@ -27,9 +27,8 @@ export {
   TooHardError,
   type ViewChange,
   type ViewingProperty,
-  viewing,
 } from "../tools/checkers/index.ts";
-export { ownProperty as property } from "../tools/checkers/properties/own-property.ts";
+export { ownProperty as property, ownViewing as viewing } from "../tools/checkers/properties/own-property.ts";
 
 // Histories of operations, and specifications of the objects that they use.
 

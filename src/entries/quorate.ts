@@ -100,9 +100,8 @@ export {
   type Report,
   TooHardError,
   type ViewingProperty,
-  viewing,
 } from "../tools/checkers/index.ts";
-export { ownProperty as property } from "../tools/checkers/properties/own-property.ts";
+export { ownProperty as property, ownViewing as viewing } from "../tools/checkers/properties/own-property.ts";
 
 // Histories of operations, and the objects that they have to behave like.
 

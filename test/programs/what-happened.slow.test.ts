@@ -75,6 +75,14 @@ it("counts each reply to a check, however it is written and split, and none to a
   );
 });
 
+it("names a wrong version of an API, also behind early hints", async () => {
+  const hinting = server(`response.writeEarlyHints({ link: "</a>; rel=preload" });
+    response.writeHead(request.url === "/v1" ? 200 : 404).end();`);
+  const test = `const { get } = await import("node:http");
+    for (const path of ["v1", "v2"]) await sim.call(path, () => new Promise((done) => get("http://api/" + path, done)));`;
+  expect(await search(hinting, back, test, "{}", 1)).toEqual(says(0, "only get error statuses: GET api/v2 → 404"));
+});
+
 it("shows writes of one file that overlap", async () => {
   const saving = `import { writeFileSync } from "node:fs"; import { writeFile } from "node:fs/promises";
     writeFileSync("/tmp/db", "old");

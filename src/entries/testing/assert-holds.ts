@@ -28,7 +28,6 @@ import { painter } from "../../tools/reports/text/terminal-text.ts";
 import { type AnyScenario, prepare, UsageError } from "../../tools/simulator/index.ts";
 import { searchInWorker } from "../../tools/workers/search-in-worker.ts";
 import type { RunTask } from "../../tools/workers/search-task.ts";
-import { withinTime } from "../../tools/workers/within-time.ts";
 
 /** Options of `assertHolds`. None depends on time, so the result is the same on every machine. */
 export interface AssertHoldsOptions {
@@ -125,7 +124,7 @@ const assertScenario = (scenario: AnyScenario, options: AssertHoldsOptions): rea
   const startMs = performance.now();
   const task = { drawing, code: codeVersion(), exhaustive: false };
   const { report } = searchAndReport(prepared, { runs, seed, shrinkRunsMax, code: task.code }, task);
-  const found = audited(report, prepared, { seed, runs, withinTime });
+  const found = audited(report, prepared, { seed, runs });
   return verdictsIfHeld({ ...found, scenario: id, title, seconds: (performance.now() - startMs) / 1_000 }, file);
 };
 

@@ -1,6 +1,6 @@
 import { Buffer } from "node:buffer";
 import type { NodeId } from "../../model/index.ts";
-import { type CallTally, type Remarks, withoutIds, withTally } from "../../tools/simulator/campaign/box-summary.ts";
+import { type CallTally, type Remarks, withTally } from "../../tools/simulator/campaign/box-summary.ts";
 import type { Connection, Segment } from "../network/connection.ts";
 import { dataText } from "../network/data-text.ts";
 import { greeting } from "../network/greeting.ts";
@@ -10,6 +10,9 @@ import { shortened } from "../shortened.ts";
 const idleHosts = "Hosts that never accept a connection";
 const closedPorts = "Ports that never accept a connection";
 const failingRequests = "Requests that only get error statuses";
+
+/** Numbers, and long words with a digit. `v2` and `api1` are no ids. */
+const ids = /\b(?:\d+|(?=[a-z]*\d)[a-z\d]{6,})\b/gi;
 
 const headBytes = 4_000;
 const bodyLengthMax = 40;
@@ -73,7 +76,8 @@ export class Traffic {
   #answered(connection: number, head: string): void {
     const exchange = this.#exchanges.get(connection)!;
     const status = exchange.status ?? statusLine.exec(head)?.[1];
-    if (status === "100") return;
+    // Any other status below 200 is followed by the real one.
+    if (status !== undefined && status < "200" && status !== "101") return;
     if (status !== undefined) exchange.status = status;
     const { check } = exchange;
     if (check === undefined || status === undefined) return this.#end(connection);
@@ -86,7 +90,7 @@ export class Traffic {
     this.#exchanges.delete(connection);
     if (status === undefined) return;
     const failure = status < "400" ? null : `${shortened(request)} → ${status}`;
-    this.#remarks.add(failingRequests, withoutIds(request), failure);
+    this.#remarks.add(failingRequests, request.replace(ids, ""), failure);
     if (check === undefined) return;
     const text = check.body === "" ? status : `${status} ${dataText(check.body, bodyLengthMax) ?? "(binary)"}`;
     this.#replies = withTally(this.#replies, { name: check.name, outcomes: [{ kind: "value", text, count: 1 }] });

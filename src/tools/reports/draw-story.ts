@@ -133,7 +133,9 @@ const foldsText = (folds: ReadonlyMap<Row, string>): string => {
 
 /** The remarks, with the calls on disks between them. Those that don't fit are counted. */
 const withDiskCalls = ({ remarks, diskCalls }: Row): readonly string[] => {
-  const shown = diskCalls.slice(0, diskCallsMax);
+  const shown = diskCalls
+    .slice(0, diskCallsMax)
+    .map(({ text, after }) => ({ text, after: Math.min(after, remarksMax + 1) }));
   const more = diskCalls.length - shown.length;
   const textAfter = (count: number): readonly string[] => {
     const texts = shown.filter(({ after }) => after === count).map(({ text }) => text);

@@ -1,14 +1,25 @@
 import { runInNewContext } from "node:vm";
+import { pulseBeat, pulseState, stateUntimed, stateWorking } from "./worker-pool.ts";
 
-/** Less than the shortest time after which a step counts as endless. */
 const timeoutMs = 800;
 
-/** Runs users' code on input for which it need not end. Returns undefined if it had to be stopped. */
-export const withinTime = <Result>(work: () => Result): Result | undefined => {
+/**
+ * Runs users' code on invented input, in a worker. It need not end there, so it has a time limit of its own in place of
+ * that of a step, and the result is then undefined. What it prints is of no run, and is dropped.
+ */
+export const withinTime = <Result>(pulse: Int32Array, work: () => Result): Result | undefined => {
+  const streams = [process.stdout, process.stderr];
+  const writes = streams.map(({ write }) => write);
+  for (const stream of streams) stream.write = () => true;
+  Atomics.store(pulse, pulseState, stateUntimed);
   try {
     return runInNewContext("work()", { work }, { timeout: timeoutMs });
   } catch (thrown) {
     if (Object(thrown).code === "ERR_SCRIPT_EXECUTION_TIMEOUT") return undefined;
     throw thrown;
+  } finally {
+    for (const [at, stream] of streams.entries()) stream.write = writes[at]!;
+    Atomics.add(pulse, pulseBeat, 1);
+    Atomics.store(pulse, pulseState, stateWorking);
   }
 };

@@ -9,10 +9,10 @@ export const pulseState = 2;
 export const pulseOwn = 3;
 const pulseWords = 12;
 
-/** The states of a task. While a debugger may pause it, it has no time limit. */
+/** The states of a task. It has no time limit while a debugger may pause it, or while it has one of its own. */
 export const stateWorking = 0;
 export const stateLoading = 1;
-export const stateDebugged = 2;
+export const stateUntimed = 2;
 
 /** Shared memory for one task, initialised to 0. */
 export const makePulse = (): Int32Array => new Int32Array(new SharedArrayBuffer(4 * pulseWords));
@@ -218,7 +218,7 @@ export class WorkerPool {
       // This is read first, because a task beats before it changes its state.
       const state = Atomics.load(task.pulse, pulseState);
       const beat = Atomics.load(task.pulse, pulseBeat);
-      if (beat !== member.beat || state === stateDebugged) {
+      if (beat !== member.beat || state === stateUntimed) {
         member.beat = beat;
         member.heardAt = now;
         member.computedMs = 0;

@@ -57,13 +57,12 @@ describe("assertHolds", () => {
     ]);
   });
 
-  it("holds although the invariant loops in states that no run reaches", () => {
-    const walk = invariant<object>("I", "It ends.", (all, up) => {
-      while (up.length < 2);
-      return all.length > 0;
-    });
-    const setup = () => ({ ...prepare(links).setup, f: 0, faults: { crashes: 0 }, properties: [walk] });
-    expect(assertHolds({ ...links, setup }, { runs: 2 })[0]!.verdict).toBe("holds");
+  it("shows a property only the states of real runs", () => {
+    const sizes = new Set<number>();
+    const seeing = invariant<object>("I", "It sees all.", (all) => sizes.add(all.length).size > 0);
+    const setup = () => ({ ...prepare(links).setup, f: 0, faults: { crashes: 0 }, properties: [seeing] });
+    assertHolds({ ...links, setup }, { runs: 2 });
+    expect(sizes.size).toBe(1);
   });
 
   it("does not pass a scenario in which nothing was checked", () => {

@@ -29,7 +29,8 @@ interface Sample {
   readonly runs?: number;
   /** Is called after each run. */
   readonly beat?: () => void;
-  /** Runs code that may never end, or returns undefined. Without it, no property is probed with altered runs. */
+  /** Runs code that may never end, or returns undefined. Only a worker has it, so only there are properties
+   * probed with altered runs: in a user's own thread, their side effects would reach the user's test. */
   readonly withinTime?: (work: () => boolean) => boolean | undefined;
 }
 
@@ -66,7 +67,7 @@ const doubtsOf = (id: string, audit: PropertyAudit, { withinTime, beat }: Sample
   beat?.();
   // A walk along pointers may not end in a state that no run can reach.
   if (doubts.length > 0 || withinTime?.(() => audit.neverFails) !== true) return doubts;
-  return [`${id} may be unable to fail: it also accepts ${grouped(trials)} runs that were altered at random.`];
+  return [`${id} may be unable to fail: none of ${grouped(trials)} runs that were altered at random violates it.`];
 };
 
 const typoClause = ({ missingFields }: PropertyAudit): string | undefined => {
@@ -78,16 +79,18 @@ const typoClause = ({ missingFields }: PropertyAudit): string | undefined => {
 export const audited = <F extends Findings>(findings: F, prepared: Prepared, sample: Sample): F => {
   const holding = new Set(findings.verdicts.flatMap(({ property, verdict }) => (verdict === "holds" ? property : [])));
   const properties = prepared.setup.properties.filter((one) => isOwn(one) && holding.has(one.id));
-  if (holding.size === 0) return findings;
+  // A counterexample says more than an audit.
+  if (holding.size === 0 || findings.verdicts.some(({ verdict }) => verdict === "violated")) return findings;
   const audits = new Map(properties.map((property) => [property, new PropertyAudit(property)]));
   const doubts = [...vocabularyDoubts(prepared.setup, runSample(prepared, [...audits.values()], sample))];
   const more: Counts = new Map();
   const clauses = new Map<string, string>();
   for (const [property, audit] of audits) {
-    if (audit.hasFailed) continue;
     const clause = typoClause(audit);
-    if (clause === undefined) doubts.push(...doubtsOf(property.id, audit, sample));
-    else clauses.set(property.id, clause);
+    if (clause !== undefined) clauses.set(property.id, clause);
+    else if (audit.hasFailed)
+      doubts.push(`What ${property.id} reads could not be watched, so check its types with tsc.`);
+    else doubts.push(...doubtsOf(property.id, audit, sample));
     if (predicateOf(property)) for (const field of audit.stateFields) more.set(changeKey(field, property.id), 0);
   }
   for (const doubt of doubts) more.set(`doubt ${doubt}`, 1);

@@ -76,6 +76,7 @@ export class FailureProbe {
       pick([() => own, other, () => same, () => altered(own, below, strings)], below)(),
     );
     const isUp = nodes.map(() => below(8) > 0);
+    if (!isUp.includes(true)) return false;
     // No two processes share an object, so a comparison by identity must not succeed here either.
     return !holds(
       mixed.filter((_, at) => isUp[at]).map((state) => clone(state)),

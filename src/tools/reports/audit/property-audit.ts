@@ -25,7 +25,7 @@ export interface MissingField {
 
 /** Runs a property on watched copies of its events and states, to learn what it reads. It decides nothing. */
 export class PropertyAudit {
-  /** The property couldn't work with the copies, or needed too many, so the audit knows nothing. */
+  /** The property couldn't work with the copies, or needed too many, so the audit is incomplete. */
   hasFailed = false;
   /** The fields of the modules' states that it has read. */
   readonly stateFields: Set<string> = new Set();
@@ -57,7 +57,7 @@ export class PropertyAudit {
       port,
       init: (site) => {
         this.#probe.beginRun(site);
-        return { own: watch.copy(property.init(site), "own"), site };
+        return { own: this.#attempt(() => watch.copy(property.init(site), "own")), site };
       },
       on: ({ own, site }, event) =>
         this.#attempt(() => {
@@ -77,18 +77,20 @@ export class PropertyAudit {
           property.inspect?.(own, watched, silent);
           this.#ask(own, site, look.at);
         }),
-      end: ({ own }, prospect) => this.#attempt(() => property.end?.(own, prospect, silent)),
+      end: ({ own }, prospect) => void this.#attempt(() => property.end?.(own, prospect, silent)),
     };
     return standIn as unknown as AnyProperty;
   }
 
-  #attempt(action: () => void): void {
+  /** Nothing in an audit may end the search. */
+  #attempt(action: () => unknown): unknown {
     try {
       this.hasFailed ||= this.#watch.copies > copiesOfRunMax;
-      if (!this.hasFailed) action();
+      if (!this.hasFailed) return action();
     } catch {
       this.hasFailed = true;
     }
+    return undefined;
   }
 
   /** A search asks for obligations only after the faults, when most are met. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { network, stack } from "../../../model/index.ts";
 import { at, invariant } from "../../checkers/index.ts";
-import { ownProperty as property } from "../../checkers/properties/own-property.ts";
+import { ownViewing, ownProperty as property } from "../../checkers/properties/own-property.ts";
 import { explore } from "../../explorer/index.ts";
 import { prepare, scenario } from "../../simulator/index.ts";
 import { searchAndReport } from "../campaign-report.ts";
@@ -158,7 +158,7 @@ describe("the first ten lines reveal", () => {
       "a filter without a return",
       { properties: [atMostOne((s) => void s.isLeader)] },
       "holds",
-      "I may be unable to fail: it also accepts 1,000 runs that were altered at random.",
+      "I may be unable to fail: none of 1,000 runs that were altered at random violates it.",
     ],
     [
       "a property that forgets to keep what it saw",
@@ -171,6 +171,36 @@ describe("the first ten lines reveal", () => {
       },
       "holds",
       "P may be unable to fail",
+    ],
+    [
+      "a comparison the wrong way round",
+      { properties: [invariant<Any>("I", "", (all) => new Set(all.map((s) => s.role)).size >= 1)] },
+      "holds",
+      "I may be unable to fail",
+    ],
+    [
+      "a misspelt field of a view",
+      {
+        properties: [
+          ownViewing({
+            id: "V",
+            text: "",
+            init: () => null,
+            view: {
+              of: (look, node) => [(look.state(node, "") as Any)?.isleader ?? false],
+              changed: (_, __, report) => report.premise(),
+            },
+          }),
+        ],
+      },
+      "unknown",
+      "write isLeader",
+    ],
+    [
+      "that a property with a cycle in its state could not be watched",
+      { properties: [onElection(() => undefined, { init: () => ((root: Any) => Object.assign(root, { root }))({}) })] },
+      "holds",
+      "What P reads could not be watched",
     ],
     [
       "a comparison of two sets by identity",

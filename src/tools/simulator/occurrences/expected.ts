@@ -26,7 +26,7 @@ export const handlersOf = (module: ErasedModule): readonly NamedHandler[] => {
 
 /** Messages are declared only as types, so this finds the kinds that a handler spells out where it sends them. */
 const sentKind =
-  /\.(?:send|broadcast)\((?:[^{};()]|\([^{}()]*\))*(?:io\.sign\()?\{\s*(?:kind|type):\s*["']([^"'\n]+)["']/g;
+  /\.(?:send|broadcast)\((?:[^{};()]|\([^{}()]*\))*(?:io\.sign\()?\{\s*(?:kind|type(?![^{}]*\bkind\b)):\s*["']([^"'\n]+)["']/g;
 
 const indicated = /\.up\.(\w+)\(/g;
 

@@ -18,7 +18,8 @@ export const setupFieldErrors = (setup: Setup): readonly string[] => {
   const stacks = [...new Set(processes.map(({ stack }) => stack))];
   const modules = new Set(stacks.flatMap((stack) => modulesOf(stack).map(({ module }) => module)));
   return [
-    ...fieldErrors("`bounds`", bounds, setupFields.bounds as object),
+    // The warnings on the setup cover its bounds.
+    ...[misspeltField(bounds, setupFields.bounds as object) ?? []].flat().map((typo) => `\`bounds\` ${typo}`),
     ...processes.flatMap((process) => fieldErrors("a process", process, processFields)),
     ...[...modules].flatMap((module) => fieldErrors(`the module ${module.name}`, module, moduleFields)),
     ...goals.flatMap((goal) => fieldErrors(`the goal ${goal.id}`, goal, goalFields)),

@@ -249,7 +249,9 @@ const searchPrepared = (
     trace: task.trace ? traceOf(result) : undefined,
     occurrences: result.occurrences,
   };
-  return loaded.file === undefined ? report : audited(report, prepared, { beat: () => clock.beat(), withinTime });
+  return loaded.file === undefined
+    ? report
+    : audited(report, prepared, { beat: () => clock.beat(), withinTime: (work) => withinTime(pulse, work) });
 };
 
 const reductionText = ({ reduction, irreducible }: ExploreResult): string | undefined => {

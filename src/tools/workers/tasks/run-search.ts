@@ -193,7 +193,12 @@ export const searchRuns = (
   const { result, report: plain, adversary: found } = searchAndReport(prepared, noted, task, { bug, beat });
   const isAudited = loaded.file !== undefined && task.grading === undefined;
   const report = isAudited
-    ? audited(plain, prepared, { seed: result.seed, runs: result.runs, beat, withinTime })
+    ? audited(plain, prepared, {
+        seed: result.seed,
+        runs: result.runs,
+        beat,
+        withinTime: (work) => withinTime(pulse, work),
+      })
     : plain;
   const adversary = found?.report;
   const { tellsStory = false } = task;

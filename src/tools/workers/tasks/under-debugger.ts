@@ -1,6 +1,6 @@
 import { close, open, url, waitForDebugger } from "node:inspector";
 import { usage } from "../../errors/cli-error.ts";
-import { pulseBeat, pulseState, stateDebugged, stateWorking } from "../worker-pool.ts";
+import { pulseBeat, pulseState, stateUntimed, stateWorking } from "../worker-pool.ts";
 
 /**
  * Waits for a debugger on a port of the loopback address, and shows it one run. The debugger talks to this thread
@@ -9,7 +9,7 @@ import { pulseBeat, pulseState, stateDebugged, stateWorking } from "../worker-po
 export const underDebugger = <Result>(port: number, pulse: Int32Array, run: () => Result): Result => {
   open(port, "127.0.0.1");
   if (url() === undefined) throw usage(`the debugger can't listen on port ${port}: name a free one, or --inspect=0.`);
-  Atomics.store(pulse, pulseState, stateDebugged);
+  Atomics.store(pulse, pulseState, stateUntimed);
   try {
     waitForDebugger();
     // biome-ignore lint/suspicious/noDebugger: The files are loaded, so the user can set breakpoints in them now.
