@@ -15,8 +15,11 @@ import { type EtcdSocketServer, openEtcdServer } from "./etcd-socket-server.ts";
 
 /** Time for the last responses to leave when the replica stops. */
 const closeMsMax = 500;
-/** How long a planned stop goes on accepting connections. Node takes one in each iteration of the event loop. */
-const acceptMsMax = 200;
+/**
+ * A planned stop goes on accepting the connections that wait in the kernel. Node takes one in each iteration of the
+ * event loop, and those are slow on a busy machine. The time limit leaves half of the stop for the calls.
+ */
+const [acceptsMax, acceptMsMax] = [512, 1_500];
 /** Idle time after which TCP probes whether the client's machine still exists. */
 const keepAliveMs = 30_000;
 
@@ -69,8 +72,8 @@ export class EtcdListener {
 
   /** Stops listening, but first accepts the connections that wait in the kernel, which would otherwise be reset. */
   async drain(): Promise<void> {
-    const untilMs = performance.now() + acceptMsMax;
-    for (let quiet = 0; quiet < 2 && performance.now() < untilMs; ) {
+    const [untilMs, acceptedMax] = [performance.now() + acceptMsMax, this.#accepted + acceptsMax * this.#gates.length];
+    for (let quiet = 0; quiet < 2 && this.#accepted < acceptedMax && performance.now() < untilMs; ) {
       const accepted = this.#accepted;
       await nextIteration();
       quiet = this.#accepted === accepted ? quiet + 1 : 0;
