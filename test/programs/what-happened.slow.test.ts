@@ -88,7 +88,9 @@ it("shows writes of one file that overlap", async () => {
     writeFileSync("/tmp/db", "old");
     ${server('await Promise.all(["long", "s"].map((text) => writeFile("/tmp/db", text))); response.end();')}`;
   const { text } = await search(saving, back, `${call} assert.fail("mixed");`, "{}", 1);
-  expect(text.replace(/[│ ]+/g, " ")).toContain("truncate db, truncate db during another write of it, write db (");
+  expect(text.replace(/[│ ]+/g, " ")).toMatch(
+    /truncate db, truncate db during another write of it, (?=.*\(4 bytes\))(?=.*\(1 byte\))/,
+  );
 });
 
 it("shows the changes of names on a disk, and an uncaught exception of the test", async () => {

@@ -42,10 +42,6 @@ const bodyText = (body: string): string =>
 const headersText = ({ headers }: HttpMessage): string =>
   shownHeaders.map((name) => (headers.has(name) ? ` [${name}: ${shortened(headers.get(name)!, 20)}]` : "")).join("");
 
-/** A later piece may be told by its body alone. */
-const withSplit = (data: StoryFacts, split: string): StoryFacts =>
-  data.piece === undefined ? data : { ...data, piece: { ...data.piece, body: `${data.piece.body} ${split}` } };
-
 const pieceText = ({ reader, facts }: Message, { first, isLast, body }: Piece): string => {
   if (first === undefined) return `${facts.head}${headersText(reader)} ${body}`.trimEnd();
   return `${isLast ? "end" : "more"} of ${facts.request} ${body}`.trimEnd();
@@ -108,12 +104,9 @@ export class Conversation {
     this.#arrived[side] = count;
     while (inFlight.length > 0 && inFlight[0]!.end <= count) {
       const { send, text, data, split } = inFlight.shift()!;
-      const [whole, facts] = split === undefined ? [text, data] : [`${text} ${split}`, withSplit(data, split)];
-      this.#engine.tell("deliver", this.#nodes[1 - side]!, whole, {
-        peer: this.#nodes[side],
-        cause: send,
-        data: facts,
-      });
+      const receiver = this.#nodes[1 - side]!;
+      this.#engine.tell("deliver", receiver, text, { peer: this.#nodes[side], cause: send, data });
+      if (split !== undefined) this.#engine.tell("note", receiver, split);
     }
     const [next] = inFlight;
     const at = next === undefined ? 0 : count - (next.end - next.payload.length);
@@ -125,10 +118,11 @@ export class Conversation {
   /** What `side` wrote will never arrive. Returns whether the story had any of it. */
   lost(side: Side, connection: "closed" | "reset" | "gone"): boolean {
     const lost = this.#inFlight[side].splice(0);
+    const how = connection === "closed" ? "already closed by the receiver" : connection;
     for (const { send, text, data, start, end } of lost) {
       const count = this.#arrived[side] - start;
       const after = count > 0 ? ` after ${count} of ${end - start} bytes` : "";
-      this.#engine.tell("drop", this.#nodes[1 - side]!, `lost, connection ${connection}${after}: ${text}`, {
+      this.#engine.tell("drop", this.#nodes[1 - side]!, `lost, connection ${how}${after}: ${text}`, {
         peer: this.#nodes[side],
         cause: send,
         data: { ...data, isReset: connection === "reset" },

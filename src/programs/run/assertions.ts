@@ -24,6 +24,9 @@ const importsAssert =
 /** Leaves out comments, and the assertions that are meant not to be reached. */
 const callsAssert = /^(?!\s*\/?\*)(?:(?!\/\/ ).)*?(?<![\w.])assert(?:\.(?!fail\b)[a-z]\w*)*\((?!false\b)/;
 
+/** A check may also be in a file that this one imports, or have a name that is imported from `node:assert`. */
+const suggestsCheck = /\b(?:assert|expect)[.(]|\b(?:throw|linearizable)\b|from ["']\.|\} from ["'](?:node:)?assert/;
+
 export const assertionsIn = (file: string, areShared: boolean): Assertions => {
   const text = readFileSync(file, "utf8");
   // With a source map, stack traces have the lines of another file.
@@ -31,7 +34,7 @@ export const assertionsIn = (file: string, areShared: boolean): Assertions => {
   return {
     places: lines.flatMap((line, at) => (callsAssert.test(line) ? `${basename(file)}:${at + 1}` : [])),
     areShared,
-    areMissing: !/\b(?:assert|expect|throw|linearizable)\b|from ["']\./.test(text),
+    areMissing: !suggestsCheck.test(text),
   };
 };
 

@@ -70,12 +70,15 @@ it.each<readonly [string, readonly Step[], string]>([
   ["a binary body", [[1, `${sized(3)}\x1f\x8b\x08`]], "GET /x → 200 (3 bytes)"],
   ["a late end", [[1, chunked], "wait", [1, "0\r\n\r\n"]], "end of GET /x"],
   ["a partial loss", [[1, `${sized(3)}abc`, 39]], 'lost, connection reset after 39 of 41 bytes: GET /x → 200 "abc"'],
-  ["a split body", [[1, `${sized(3)}abc`, undefined, 40]], 'GET /x → 200 "abc" [split after "ab"]'],
+  ["a split body", [[1, `${sized(3)}abc`, undefined, 40]], '↳ [split after "ab"]'],
   ["no split in the headers", [[1, `${sized(3)}abc`, undefined, 9]], 'GET /x → 200 "abc"'],
-  ["a split character", [[1, `${sized(2)}\xc3\xa9`, undefined, 39]], 'GET /x → 200 "é" [split inside a character]'],
+  ["a split character", [[1, `${sized(2)}\xc3\xa9`, undefined, 39]], "↳ [split inside a character]"],
   ["a client that gives up", ["0 closes"], "closes the connection while it waits for GET /x"],
   ["a server that gives up", ["1 closes"], "closes the connection without a reply to GET /x"],
 ])("shows %s", (_, steps, last) => expect(rowsOf(get, ...steps).at(-1)).toBe(last));
+
+it("gives a late reply its own row", () =>
+  expect(rowsOf(get, "wait", "wait", [1, sized(0)])).toEqual(["GET /x", "GET /x → 200"]));
 
 it("tells pipelined requests apart, and shows a range", () =>
   expect(rowsOf([0, "GET /a HTTP/1.1\r\n\r\nGET /b HTTP/1.1\r\nRange: bytes=5-\r\n\r\n"]).slice(-2)).toEqual([

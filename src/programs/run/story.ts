@@ -3,6 +3,8 @@ import { storyFactsOf } from "../../tools/simulator/engine/story-facts.ts";
 import { joinPieces } from "./join-pieces.ts";
 import { logLineText } from "./log-line.ts";
 
+const promptMsMax = 100;
+
 const isTold = ({ kind, path }: TraceEvent): boolean => path === storyPath || kind === "fault" || kind === "pause";
 
 /** Whether two events are the starts of a request and of its response, and neither is marked as unfinished. */
@@ -30,7 +32,8 @@ const withPromptReplies = (events: readonly TraceEvent[]): readonly TraceEvent[]
     steps.flatMap((request, at) => {
       const [send, reply] = [steps[at + 1], steps[at + 2]];
       const answers = request.kind === "deliver" && reply?.kind === "deliver" && reply.cause === send?.id;
-      return answers && reply.node === request.peer && isResponseTo(request, reply) ? [send, reply] : [];
+      const isPrompt = answers && reply.at - request.at <= promptMsMax;
+      return isPrompt && reply.node === request.peer && isResponseTo(request, reply) ? [send, reply] : [];
     }),
   );
   return events.map((event) => (replies.has(event) ? { ...event, path: promptReplyPath } : event));

@@ -102,6 +102,7 @@ const inodeToOpen = (path: PathLike, flags: number, permissions: number): Inode 
     if (pathText(path).endsWith("/")) fail("EISDIR");
     const file = files.newFile(permissions & ~umask);
     create(place, file);
+    if (rewrites(flags) && (flags & O_EXCL) === 0) tell(`create ${basename(pathText(path))}`);
     return file;
   }
   if (inode === undefined) return fail("ENOENT");
@@ -132,8 +133,9 @@ export const withFile = <Result>(name: string, fd: number, call: (file: OpenFile
   systemCall(name, undefined, undefined, () => call(table().get(fd) ?? fail("EBADF")));
 
 export const close = (fd: number): void =>
-  withFile("close", fd, ({ files, inode, flags, path }) => {
-    if (inode.kind === "file" && rewrites(flags)) tell(`write ${basename(path)} (${counted(sizeOf(inode), "byte")})`);
+  withFile("close", fd, ({ files, inode, flags, path, position }) => {
+    if (inode.kind === "file" && rewrites(flags))
+      tell(`write ${basename(path)} (${counted(position || sizeOf(inode), "byte")})`);
     table().delete(fd);
     files.count(inode, "opens", -1);
     if (fd >= firstDescriptor) running().descriptors--;
