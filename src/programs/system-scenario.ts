@@ -73,8 +73,10 @@ const checkSettings = (given: SystemModel, settings: object): void => {
     throw new UsageError("programs have one system model: change the system's faults instead");
 };
 
-export const systemScenario = (id: string, plan: SystemPlan): AnyScenario => {
-  const budget = plan.faults ?? faultsDefault;
+export const systemScenario = (id: string, given: SystemPlan): AnyScenario => {
+  const budget = given.faults ?? faultsDefault;
+  const unused = faultKinds.filter((kind) => !budget[kind]);
+  const plan = { ...given, notTried: unused.length === 0 ? [] : [`faults without a budget: ${unused.join(", ")}`] };
   const used = faultKinds.filter((kind) => Boolean(budget[kind]));
   let occasions: Occasions | undefined;
   const start: StartBoxes = (engine) => {

@@ -71,7 +71,7 @@ it("counts each reply to a check, however it is written and split, and none to a
   const test = `for (const _ of [1, 2]) await sim.call("buy", async () => (await buy()).text());
     await sim.healed(); assert(await (await fetch("http://api/sum?of=bob")).text());`;
   expect(await search(slow, back, test, "{}", 30)).toEqual(
-    says(0, 'buy: "ok" ×60 GET api/sum?of=bob: 200 "ok" ×30 30'),
+    says(0, 'buy: "ok" ×60 GET api/sum?of=bob: 200 "ok" ×30 Not tried'),
   );
 });
 

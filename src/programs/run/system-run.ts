@@ -34,6 +34,8 @@ export interface SystemPlan extends Pick<System, "faults" | "timeoutMs" | "linea
   /** Finds the test among the exports of the system's file, which each run evaluates anew. */
   testOf(exports: Namespace): System["test"];
   readonly assertions?: Assertions | undefined;
+  /** What every verdict has to name as not tried. */
+  readonly notTried?: readonly string[];
 }
 
 /** The name of the decisions that vary the network and the disks from run to run. Alternative 0 is the plainest. */
@@ -72,7 +74,7 @@ export class SystemRun implements BoxRun {
   readonly #calls: Calls;
   readonly #exitWaiters: TestSite["exitWaiters"] = new Map();
   readonly #crashLoops = new CrashLoops();
-  readonly #notTried = new Set<string>();
+  readonly #notTried: Set<string>;
   readonly #remarks = new Remarks();
   readonly #traffic: Traffic;
   #remarkOnAssertions: (() => void) | undefined;
@@ -87,6 +89,7 @@ export class SystemRun implements BoxRun {
     this.#plan = plan;
     this.#timeoutMs = plan.timeoutMs ?? timeoutMsDefault;
     this.#engine = engine;
+    this.#notTried = new Set(plan.notTried);
     this.#traffic = new Traffic(
       hosts.map(({ name }) => name),
       this.#remarks,
