@@ -54,7 +54,8 @@ const bash = (commands: string): Promise<string> => {
     QUORATE_PASSWORD: "unused without access control",
     PACKAGE: resolve("."),
   };
-  return outputOf("bash", ["-e", "-o", "pipefail", "-c", script], { cwd: folder, env });
+  // An outermost bash whose stdin is a socket would read ~/.bashrc in place of BASH_ENV.
+  return outputOf("bash", ["--norc", "-e", "-o", "pipefail", "-c", script], { cwd: folder, env });
 };
 
 const execute = (heading: string, edit = (commands: string) => commands): Promise<string> => {
