@@ -55,7 +55,7 @@ it("gives each host a name and an address, and a cluster its replicas and its fi
 it("has one crash, partition, reset, delay and pause by default", async () => {
   // A single run of a program that does nothing meets no fault, so the report lists them all.
   const { text } = await search("", "hosts: { api: { run } }", "");
-  const [, untried] = /never injected: (.*?) 1 random run/.exec(text)!;
+  const [, untried] = /never injected: (.*?); faults without a budget/.exec(text)!;
   expect(untried).toBe("crash, full partition, reset, delay, pause");
 });
 
