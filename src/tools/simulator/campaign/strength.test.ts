@@ -63,6 +63,14 @@ describe("a verdict from random runs", () => {
     expect(verdict.clause).toMatch(/^faults that were never injected: .*clock-step/);
   });
 
+  it("no write needs to be lost if only processes that never write may crash", () => {
+    const model: SystemModel = { ...asynchronous, nodes: "crash-recovery" };
+    const script = calls(0, ["write", 1], ["tell", 1, "a"]);
+    const scenario = talking(model, [script], { f: 1, faults: { candidates: [1] } }, [violatedAfter(99, 99)]);
+    const [verdict] = runCampaign(prepare(scenario), { cover: "outside", runs: 20 }).verdicts;
+    expect([verdict!.verdict, verdict!.clause]).toEqual(["holds", undefined]);
+  });
+
   it("a crash-stop scenario that does not declare f is tested with one crash", () => {
     expect(verdictOf(asynchronous, {}, { runs: 10 }, violatedAfter(0, 1)).verdict).toBe("violated");
     expect(verdictOf(asynchronous, { f: 0 }, { runs: 10 }, violatedAfter(0, 1)).verdict).toBe("holds");

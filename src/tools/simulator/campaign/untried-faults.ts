@@ -19,7 +19,8 @@ const writeFaults: ReadonlySet<string> = new Set(["unsynced write lost", "step t
 export const untriedFaults = (prepared: Prepared, totals: CampaignTotals): readonly string[] =>
   declaredFaults(prepared).filter((fault) => {
     if (totals.faultCounts.has(fault)) return false;
-    if (writeFaults.has(fault)) return totals.writes.some((count) => count > 0);
+    const isVictim = (node: number): boolean => prepared.setup.faults?.candidates?.includes(node) ?? true;
+    if (writeFaults.has(fault)) return totals.writes.some((count, node) => count > 0 && isVictim(node));
     return totals.deliveries > 0 || !messageFaults.has(fault);
   });
 
