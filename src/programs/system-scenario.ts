@@ -75,9 +75,9 @@ const checkSettings = (given: SystemModel, settings: object): void => {
 
 export const systemScenario = (id: string, given: SystemPlan): AnyScenario => {
   const budget = given.faults ?? faultsDefault;
-  const unused = faultKinds.filter((kind) => !budget[kind]);
+  const used = faultKinds.filter((kind) => budget[kind]);
+  const unused = faultKinds.filter((kind) => !used.includes(kind));
   const plan = { ...given, notTried: unused.length === 0 ? [] : [`faults without a budget: ${unused.join(", ")}`] };
-  const used = faultKinds.filter((kind) => Boolean(budget[kind]));
   let occasions: Occasions | undefined;
   const start: StartBoxes = (engine) => {
     if (used.length === 0) return new SystemRun(plan, engine, []);

@@ -167,6 +167,10 @@ export const tools = {
     works: ["src/tools/explorer/explore.test.ts", "src/tools/explorer/reference/published-counts.test.ts"],
     refuses: "src/tools/explorer/explore.test.ts: reports an exception in a handler",
   },
+  "explorer: the same verdicts as the simulator": {
+    works: "src/tools/explorer/agrees-with-runs.slow.test.ts",
+    refuses: "src/tools/explorer/agrees-with-runs.slow.test.ts",
+  },
   "explorer: symmetry and reduction": {
     works: [
       "src/tools/explorer/reductions/symmetry.test.ts",

@@ -6,7 +6,7 @@ import type { Piece, StoryFacts } from "../../tools/simulator/engine/story-facts
 import { shortened } from "../shortened.ts";
 import { dataText, frameIn, splitText } from "./data-text.ts";
 import { greeting } from "./greeting.ts";
-import { HttpMessage, requestLine, statusLine } from "./http-message.ts";
+import { HttpMessage, isInterim, requestLine, statusLine } from "./http-message.ts";
 
 type Side = 0 | 1;
 
@@ -206,8 +206,7 @@ export class Conversation {
   #responseIn(data: string): Message | undefined {
     const [, status] = statusLine.exec(data) ?? [];
     if (status === undefined) return undefined;
-    // After 101 the connection speaks another protocol. Any other status below 200 is followed by the real one.
-    const request = (status < "200" && status !== "101" ? this.#requests[0] : this.#requests.shift()) ?? "HTTP";
+    const request = (isInterim(status) ? this.#requests[0] : this.#requests.shift()) ?? "HTTP";
     const hasNoBody = /^(1..|204|304) |^... HEAD |^2.. CONNECT /.test(`${status} ${request}`);
     const reader = new HttpMessage(hasNoBody ? "none" : "until close");
     return { reader, facts: { request, head: `${request} → ${status}`, isResponse: true } };

@@ -1,6 +1,9 @@
 export const requestLine: RegExp = /^([A-Z]+) (\S+) HTTP\/1\.[01]\r\n/;
 export const statusLine: RegExp = /^HTTP\/1\.[01] (\d{3})/;
 
+/** After 101 the connection speaks another protocol. Any other status below 200 is followed by the real one. */
+export const isInterim = (status: string): boolean => status < "200" && status !== "101";
+
 /** What one write adds to a message. The texts have one character for each byte. */
 export interface Reading {
   readonly body: string;

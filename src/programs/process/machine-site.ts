@@ -15,6 +15,8 @@ export interface MachineSite {
   readonly descriptorsMax: number;
   /** The longest time that a sync of its disk takes. */
   readonly syncUsMax: number;
+  /** Whether the run has a story. */
+  readonly isTracing: boolean;
   nowUs(): number;
   /** The wall clock minus `nowUs`. */
   wallOffsetUs(): number;

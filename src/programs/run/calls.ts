@@ -55,15 +55,14 @@ const remedy = "If it is meant to fail, catch the error inside the call";
 
 /** The calls that a test makes through `sim.call`. */
 export class Calls {
-  /** Oldest first. */
-  readonly pending: Map<Promise<unknown>, PendingCall> = new Map();
+  /** Oldest first, each with its outcome. A call is pending from before its work begins, and has no outcome yet then. */
+  readonly pending: Map<PendingCall, Promise<unknown> | undefined> = new Map();
   /** When a call last began or ended. */
   activeAtUs = 0;
   /** Whether `sim.healed` has resolved. */
   isHealed = false;
   /** How the calls have ended. */
   tallies: readonly CallTally[] = [];
-  #running = 0;
   readonly #succeeded = new Map<string, true>();
   readonly #broken = new Map<string, string>();
   readonly #site: CallSite;
@@ -82,11 +81,6 @@ export class Calls {
     return this.#firstFailure === undefined
       ? "the test makes no call, so no fault struck: wrap its requests in sim.call"
       : `no call succeeded. The first to fail was ${this.#firstFailure}`;
-  }
-
-  /** Unlike `pending`, it counts a call from before its work begins. */
-  get isAnyRunning(): boolean {
-    return this.#running > 0;
   }
 
   get hasFailed(): boolean {
@@ -135,10 +129,9 @@ export class Calls {
     else if (typeof Object(inputs[0]).kind === "string")
       this.#site.leaveOut("linearizability, since the system has no field linearizable");
     const checked = fault === undefined ? operation : undefined;
-    this.#running++;
+    this.pending.set(call, undefined);
     const outcome = Promise.allSettled([(async () => work())()]).then(([settled]) => {
-      this.#running--;
-      this.pending.delete(outcome);
+      this.pending.delete(call);
       this.noteActivity();
       this.tallies = withTally(this.tallies, { name: shortened(fullName), outcomes: [outcomeOf(settled)] });
       this.#site.ended(call);
@@ -146,7 +139,7 @@ export class Calls {
       else this.#rejected(call, settled.reason, checked?.number);
       return settled;
     });
-    this.pending.set(outcome, call);
+    this.pending.set(call, outcome);
     return outcome;
   }
 

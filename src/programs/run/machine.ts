@@ -46,6 +46,7 @@ export class Machine implements MachineSite {
   readonly tcp: TcpStack;
   readonly random: Random;
   readonly syncUsMax: number;
+  readonly isTracing: boolean;
   descriptorsMax: number = descriptorsMaxUsual;
   /** Null while no program runs. */
   process: SimulatedProcess | null = null;
@@ -76,6 +77,7 @@ export class Machine implements MachineSite {
     this.node = node;
     this.addresses = addresses;
     this.syncUsMax = run.syncUsMax;
+    this.isTracing = engine.isTracing;
     this.#seed = engine.choices.below("entropy", node, 0, 2 ** 32);
     this.random = new Random(this.#seed);
     this.tcp = new TcpStack(run.network, node, this.random, this);
@@ -229,7 +231,7 @@ export class Machine implements MachineSite {
   }
 
   remark(text: string, data: StoryFacts = {}): void {
-    if (this.#engine.isTracing) this.#engine.tell("note", this.node, text, { data });
+    if (this.isTracing) this.#engine.tell("note", this.node, text, { data });
   }
 
   moment(): void {

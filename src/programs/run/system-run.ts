@@ -129,7 +129,7 @@ export class SystemRun implements BoxRun {
       stacks: [],
       wrote: (node, connection, bytes) => {
         if (node === testNode) this.#looked();
-        this.#traffic.wrote(connection, bytes, node === testNode && !this.#calls.isAnyRunning);
+        this.#traffic.wrote(connection, bytes, node === testNode && this.#calls.pending.size === 0);
       },
       beforeData: (node, connection) => this.faults.beforeData(node, connection),
     };
@@ -150,7 +150,10 @@ export class SystemRun implements BoxRun {
     const why = this.isOver ? this.#escape : "a run reached the limit on events before its end: shorten the test";
     const outcomes = this.#crashLoops.addTo(this.#calls.outcomes, this.#machines, this.faults.hasStruck);
     if (this.faults.hasStruck) this.#remarks.refute(headings.noFault);
-    const summary = { calls: this.#traffic.replies.reduce(withTally, this.#calls.tallies), remarks: this.#remarks.all };
+    const summary = {
+      calls: this.#traffic.finish().reduce(withTally, this.#calls.tallies),
+      remarks: this.#remarks.all,
+    };
     return { escape: why, idle: this.#idle, ...outcomes, notTried: [...this.#notTried], summary };
   }
 
@@ -210,10 +213,10 @@ export class SystemRun implements BoxRun {
       const result: unknown = await this.#plan.testOf(exports)(simulatorOf(site));
       if (typeof result === "boolean" || typeof result === "string")
         this.#remarks.add(headings.returns, valueText(result));
-      for (const { name } of calls.pending.values()) this.#remarks.add(headings.pending, withoutIds(name), `${name}()`);
+      for (const { name } of calls.pending.keys()) this.#remarks.add(headings.pending, withoutIds(name), `${name}()`);
       if (site.waits > 0) this.#remarks.add(headings.pending, "sim.healed() or another promise of sim");
       // Node reports an unhandled rejection only once the microtasks have run out.
-      do await Promise.all([...calls.pending.keys()]).then(() => new Promise((done) => setImmediate(done)));
+      do await Promise.all(calls.pending.values()).then(() => new Promise((done) => setImmediate(done)));
       while (calls.pending.size > 0);
       // One hold is that of `#watchTime`. A failed call often leaves others behind, such as the timer of a retry.
       if (test.loop.holds > 1 && !calls.hasFailed) this.#remarks.add(headings.pending, "a request or timer of its own");
@@ -263,7 +266,7 @@ export class SystemRun implements BoxRun {
     test.loop.holds++;
     calls.noteActivity();
     const check = (): void => {
-      const [oldest] = calls.pending.values();
+      const [oldest] = calls.pending.keys();
       const leftUs =
         Math.max(oldest?.atUs ?? calls.activeAtUs, this.faults.lastEndUs) + timeoutMs * 1_000 - this.#engine.nowUs();
       if (leftUs > 0) return void this.#machines[testNode]!.after(Math.ceil(leftUs), check);

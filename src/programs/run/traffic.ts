@@ -4,7 +4,7 @@ import { type CallTally, type Remarks, withTally } from "../../tools/simulator/c
 import type { Connection, Segment } from "../network/connection.ts";
 import { dataText } from "../network/data-text.ts";
 import { greeting } from "../network/greeting.ts";
-import { HttpMessage, requestLine, statusLine } from "../network/http-message.ts";
+import { HttpMessage, isInterim, requestLine, statusLine } from "../network/http-message.ts";
 import { shortened } from "../shortened.ts";
 
 const idleHosts = "Hosts that never accept a connection";
@@ -38,8 +38,8 @@ export class Traffic {
     this.#remarks = remarks;
   }
 
-  /** The replies to the requests that the test makes outside of calls, such as those of its checks. */
-  get replies(): readonly CallTally[] {
+  /** Ends all exchanges. Returns the replies to the requests that the test makes outside of calls, such as those of its checks. */
+  finish(): readonly CallTally[] {
     for (const connection of [...this.#exchanges.keys()]) this.#end(connection);
     return this.#replies;
   }
@@ -76,8 +76,7 @@ export class Traffic {
   #answered(connection: number, head: string): void {
     const exchange = this.#exchanges.get(connection)!;
     const status = exchange.status ?? statusLine.exec(head)?.[1];
-    // Any other status below 200 is followed by the real one.
-    if (status !== undefined && status < "200" && status !== "101") return;
+    if (status !== undefined && isInterim(status)) return;
     if (status !== undefined) exchange.status = status;
     const { check } = exchange;
     if (check === undefined || status === undefined) return this.#end(connection);

@@ -1,10 +1,9 @@
 // Each system call is written once. This makes the binding's forms of it: synchronous, with a request, with a promise.
-import { constants } from "node:fs";
-import { basename } from "node:path";
 import { running } from "../../process/simulated-process.ts";
 import { fileBinding } from "../node-internals.ts";
 import { type NodeFunction, wrongType } from "../patch.ts";
 import { isSynchronous } from "./descriptors.ts";
+import { told } from "./disk-story.ts";
 
 type Done = (error: unknown, ...result: unknown[]) => void;
 
@@ -48,32 +47,8 @@ const callNow = (name: string, call: NodeFunction, args: readonly unknown[]): un
 const isRequest = (value: unknown): boolean =>
   value === fileBinding.kUsePromises || value instanceof fileBinding.FSReqCallback;
 
-/** Programs lock and publish files by changing names, so the story shows these calls. */
-const changesNames = /^(?:mkdir|rmdir|rename|unlink|link|symlink|open|openFileHandle)$/;
-
-const told =
-  (name: string, call: NodeFunction): NodeFunction =>
-  (...args) => {
-    // Of the calls of `open`, only an exclusive one decides who owns a name.
-    if (name.startsWith("open") && (Number(args[1]) & constants.O_EXCL) === 0) return call(...args);
-    const paths = args.slice(0, /^(?:rename|link|symlink)$/.test(name) ? 2 : 1).map(String);
-    const parts = new Set(paths.map((path) => basename(path))).size < paths.length ? 2 : 1;
-    const names = paths.map((path) => path.split("/").slice(-parts).join("/")).join(" to ");
-    const verb = name.startsWith("open") ? "create" : name;
-    const tell = (outcome = ""): void => running().machine.remark(`${verb} ${names}${outcome}`, { isDiskCall: true });
-    try {
-      const result = call(...args);
-      // A recursive mkdir returns the first folder that it has made, if any.
-      if (name !== "mkdir" || args[2] !== true || result !== undefined) tell();
-      return result;
-    } catch (error) {
-      if (Object(error).syscall !== undefined) tell(` fails: ${Object(error).code}`);
-      throw error;
-    }
-  };
-
 export const bindingFunction = (name: string, plain: NodeFunction): NodeFunction => {
-  const call = changesNames.test(name) ? told(name, plain) : plain;
+  const call = told(name, plain);
   const [takesDescriptor, syncs, writes] = [onDescriptor, /^f.*sync$/, /^write/].map((names) => names.test(name));
   return (...given) => {
     if (takesDescriptor) checkDescriptor(given[0]);

@@ -1,14 +1,14 @@
 // The open files of a process, and the system calls on them.
 import { Buffer } from "node:buffer";
 import { constants } from "node:fs";
-import { basename } from "node:path";
-import { counted, grouped } from "../../../model/text/numbers.ts";
+import { grouped } from "../../../model/text/numbers.ts";
 import { pageBytes } from "../../disk/file-contents.ts";
 import type { FileSystem } from "../../disk/file-system.ts";
 import { type DeviceInode, Errno, type FileInode, fail, type Inode, sizeOf } from "../../disk/inode.ts";
 import type { Place } from "../../disk/path-walk.ts";
 import { perProcess, running } from "../../process/simulated-process.ts";
 import { systemError } from "../patch.ts";
+import { tellRewriting } from "./disk-story.ts";
 
 const { O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_DSYNC, O_DIRECTORY, O_NOFOLLOW } = constants;
 
@@ -83,15 +83,10 @@ const resize = (files: FileSystem, file: FileInode, size: number): void => {
 
 const rewrites = (flags: number): boolean => (flags & O_TRUNC) !== 0 && isWritable(flags);
 
-const tell = (text: string): void => running().machine.remark(text, { isDiskCall: true });
-
-/** A file that is rewritten in place is incomplete for a while. The story shows that, and who opens it meanwhile. */
-const tellOpen = (path: PathLike, inode: FileInode, flags: number): void => {
-  const name = basename(pathText(path));
-  const isUnfinished = [...table().values()].some((file) => file.inode === inode && rewrites(file.flags));
-  const overlap = isUnfinished ? " during another write of it" : "";
-  if (rewrites(flags)) tell(`truncate ${name}${overlap}`);
-  else if (isUnfinished) tell(`open ${name} (${counted(sizeOf(inode), "byte")}) during a write of it`);
+const tellOpen = (path: string, inode: FileInode, flags: number): void => {
+  const overlaps = [...table().values()].some((file) => file.inode === inode && rewrites(file.flags));
+  if (rewrites(flags)) tellRewriting(path, { kind: "truncate", overlaps });
+  else if (overlaps) tellRewriting(path, { kind: "open", bytes: sizeOf(inode) });
 };
 
 const inodeToOpen = (path: PathLike, flags: number, permissions: number): Inode => {
@@ -102,7 +97,7 @@ const inodeToOpen = (path: PathLike, flags: number, permissions: number): Inode 
     if (pathText(path).endsWith("/")) fail("EISDIR");
     const file = files.newFile(permissions & ~umask);
     create(place, file);
-    if (rewrites(flags) && (flags & O_EXCL) === 0) tell(`create ${basename(pathText(path))}`);
+    if (rewrites(flags) && (flags & O_EXCL) === 0) tellRewriting(pathText(path), { kind: "create" });
     return file;
   }
   if (inode === undefined) return fail("ENOENT");
@@ -111,7 +106,7 @@ const inodeToOpen = (path: PathLike, flags: number, permissions: number): Inode 
   if (inode.kind !== "file") return fail(inode.kind === "symlink" ? "ELOOP" : "ENXIO");
   if ((flags & O_DIRECTORY) !== 0) fail("ENOTDIR");
   if (rewrites(flags)) resize(files, inode, 0);
-  tellOpen(path, inode, flags);
+  if (running().machine.isTracing) tellOpen(pathText(path), inode, flags);
   return inode;
 };
 
@@ -135,7 +130,7 @@ export const withFile = <Result>(name: string, fd: number, call: (file: OpenFile
 export const close = (fd: number): void =>
   withFile("close", fd, ({ files, inode, flags, path, position }) => {
     if (inode.kind === "file" && rewrites(flags))
-      tell(`write ${basename(path)} (${counted(position || sizeOf(inode), "byte")})`);
+      tellRewriting(path, { kind: "write", bytes: position || sizeOf(inode) });
     table().delete(fd);
     files.count(inode, "opens", -1);
     if (fd >= firstDescriptor) running().descriptors--;

@@ -1,12 +1,16 @@
 import type { NodeId } from "../../../model/index.ts";
 import { ownProperty } from "./own-property.ts";
-import type { AnyProperty, Property } from "./property.ts";
+import type { AnyProperty, Inspection, Property } from "./property.ts";
 
 export type Predicate = (states: readonly unknown[], nodes: readonly NodeId[]) => unknown;
 
 /** The predicate of a property that `invariant` has made. It is kept with `inspect`, which every copy shares. */
 export const predicateOf = ({ inspect }: { readonly inspect?: unknown }): Predicate | undefined =>
   (inspect as { readonly holds?: Predicate } | undefined)?.holds;
+
+/** The processes whose states an invariant sees: those that are up, and have the module. */
+export const nodesWithState = (look: Inspection, all: readonly NodeId[], path: string): readonly NodeId[] =>
+  all.filter((node) => look.state(node, path) !== undefined);
 
 /**
  * A state invariant, checked after every step and crash. `holds` gets the state of the module at `path` (default: the top
@@ -23,7 +27,7 @@ export const invariant = <State>(
   const inspect: Own["inspect"] = function (this: Own | undefined, all, look, report) {
     // `at` moves a property to another module.
     const port = this?.port ?? path;
-    const nodes = all.filter((node) => look.state(node, port) !== undefined);
+    const nodes = nodesWithState(look, all, port);
     if (nodes.length === 0) return;
     report.premise();
     const verdict: unknown = holds(

@@ -205,10 +205,13 @@ export interface ViewingProperty<S, V> extends Pick<Property<S>, "id" | "text" |
  * Defines a safety property over per-process views. Every host can check it. Unlike a property that inspects all
  * processes at once, it lets the exhaustive search use symmetry and partial-order reduction.
  */
-export const viewing = <S, V>({ id, text, init, view }: ViewingProperty<S, V>): AnyProperty => {
+export const viewing = <S, V>(definition: ViewingProperty<S, V>): AnyProperty => property(inspecting(definition));
+
+/** Turns a property over views into one that inspects the processes. */
+export const inspecting = <S, V>({ id, text, init, view }: ViewingProperty<S, V>): Property<Viewed<S, V>> => {
   const changed: typeof view.changed = (memory, change, report) =>
     refusePromise(view.changed(memory, change, report), "its function changed", "a check must end before it returns");
-  return property<Viewed<S, V>>({
+  return {
     id,
     kind: "safety",
     text,
@@ -226,8 +229,11 @@ export const viewing = <S, V>({ id, text, init, view }: ViewingProperty<S, V>): 
       of: (look, node) => view.of(look, node),
       changed: ({ memory }, change, report) => changed(memory, change as ViewChange<V>, report),
     },
-  });
+  };
 };
+
+/** For running a property only for its state, or for what it reads. */
+export const silentReport: Report = { premise: () => undefined, violated: () => undefined };
 
 /** The `init` of each property of this package. Every copy of a property shares it. */
 export const libraryInits: WeakSet<object> = new WeakSet();

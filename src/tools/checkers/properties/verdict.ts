@@ -56,3 +56,10 @@ export const worst = (outcomes: readonly Outcome[]): Outcome => {
   if (outcomes.includes("violated")) return "violated";
   return outcomes.includes("unknown") ? "unknown" : "holds";
 };
+
+/** The same verdict, but undecided for this reason. What was not tried qualifies only a property that holds. */
+export const undecided = ({ notTried: _, ...verdict }: Verdict, clause: string): Verdict => ({
+  ...verdict,
+  verdict: "unknown",
+  clause,
+});

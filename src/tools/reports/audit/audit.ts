@@ -1,10 +1,12 @@
 // Users' files run without a type check, so a property that reads a misspelt field gets `undefined`, and may always
 // hold. Watching every read is slow, so the audit repeats a few runs of a search, beside that search.
 
+import { abridged } from "../../../model/text/lists.ts";
 import { grouped } from "../../../model/text/numbers.ts";
 import type { Verdict } from "../../checkers/index.ts";
 import { predicateOf } from "../../checkers/properties/invariant.ts";
 import { isOwn } from "../../checkers/properties/own-property.ts";
+import { undecided } from "../../checkers/properties/verdict.ts";
 import { sourceAt } from "../../simulator/campaign/run-sources.ts";
 import { searchesByRound } from "../../simulator/faults/rounds/round-runs.ts";
 import { type Prepared, type RunOptions, runOnce } from "../../simulator/index.ts";
@@ -13,6 +15,7 @@ import { trials } from "./failure-probe.ts";
 import { PropertyAudit } from "./property-audit.ts";
 import { genuineWordsIn, vocabularyDoubts } from "./vocabulary-audit.ts";
 
+const namesMax = 3;
 const runsMax = 20;
 /** No further run starts once the runs have had this many events together. */
 const eventsMax = 20_000;
@@ -53,15 +56,13 @@ const runSample = (prepared: Prepared, audits: readonly PropertyAudit[], sample:
   return words;
 };
 
-const listed = (items: readonly string[]): string => `${items.slice(0, 3).join(", ")}${items.length > 3 ? ", …" : ""}`;
-
 const doubtsOf = (id: string, audit: PropertyAudit, { withinTime, beat }: Sample): readonly string[] => {
   const { missingFields, absentStrings, neverWaits } = audit;
   const missing = missingFields.map(({ path }) => path);
   const absent = absentStrings.map((text) => `"${text}"`);
   const doubts = [
-    ...(missing.length > 0 ? [`${id} reads ${listed(missing)}, which no sampled run had.`] : []),
-    ...(absent.length > 0 ? [`${id} compares with ${listed(absent)}, which no sampled run had.`] : []),
+    ...(missing.length > 0 ? [`${id} reads ${abridged(missing, namesMax)}, which no sampled run had.`] : []),
+    ...(absent.length > 0 ? [`${id} compares with ${abridged(absent, namesMax)}, which no sampled run had.`] : []),
     ...(neverWaits ? [`${id} was never pending in a sampled run, not even for a moment.`] : []),
   ];
   beat?.();
@@ -81,7 +82,8 @@ export const audited = <F extends Findings>(findings: F, prepared: Prepared, sam
   const properties = prepared.setup.properties.filter((one) => isOwn(one) && holding.has(one.id));
   // A counterexample says more than an audit.
   if (holding.size === 0 || findings.verdicts.some(({ verdict }) => verdict === "violated")) return findings;
-  const audits = new Map(properties.map((property) => [property, new PropertyAudit(property)]));
+  const isProbed = sample.withinTime !== undefined;
+  const audits = new Map(properties.map((property) => [property, new PropertyAudit(property, isProbed)]));
   const doubts = [...vocabularyDoubts(prepared.setup, runSample(prepared, [...audits.values()], sample))];
   const more: Counts = new Map();
   const clauses = new Map<string, string>();
@@ -95,9 +97,8 @@ export const audited = <F extends Findings>(findings: F, prepared: Prepared, sam
   }
   for (const doubt of doubts) more.set(`doubt ${doubt}`, 1);
   const verdicts = findings.verdicts.map((verdict): Verdict => {
-    const { notTried: _, ...rest } = verdict;
     const clause = clauses.get(verdict.property);
-    return clause === undefined ? verdict : { ...rest, verdict: "unknown", clause };
+    return clause === undefined ? verdict : undecided(verdict, clause);
   });
   return { ...findings, verdicts, occurrences: sumOf([findings.occurrences, [...more]]) };
 };

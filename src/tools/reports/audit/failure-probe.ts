@@ -4,7 +4,7 @@
 import { clone, type NodeId, seeded } from "../../../model/index.ts";
 import { isTypeError } from "../../../model/plain/realm.ts";
 import type { Inspection, Property, PropertyEvent, RunSite } from "../../checkers/index.ts";
-import { type Predicate, predicateOf } from "../../checkers/properties/invariant.ts";
+import { nodesWithState, type Predicate, predicateOf } from "../../checkers/properties/invariant.ts";
 import { altered, alteredList, type Below, pick } from "./alter.ts";
 
 export const trials = 1_000;
@@ -44,7 +44,7 @@ export class FailureProbe {
     if (predicateOf(this.#property) === undefined || this.#moments.length >= momentsMax) return;
     if (++this.#steps < (this.#moments.length * this.#moments.length) / 8) return;
     const { port = "" } = this.#property;
-    const nodes = this.#runs.at(-1)!.site.nodes.filter((node) => look.state(node, port) !== undefined);
+    const nodes = nodesWithState(look, this.#runs.at(-1)!.site.nodes, port);
     if (nodes.length > 0) this.#moments.push({ nodes, states: nodes.map((node) => clone(look.state(node, port))) });
   }
 

@@ -1,5 +1,6 @@
-import type { AnyProperty, Property, Report, RunSite } from "../../checkers/index.ts";
+import type { AnyProperty, Property, RunSite } from "../../checkers/index.ts";
 import { predicateOf } from "../../checkers/properties/invariant.ts";
+import { silentReport } from "../../checkers/properties/property.ts";
 import { FailureProbe } from "./failure-probe.ts";
 import { pathTo, ReadWatch } from "./read-watch.ts";
 
@@ -9,8 +10,6 @@ const copiesMax = 50_000;
 const copiesOfRunMax = 500_000;
 
 const stringsMax = 30;
-
-const silent: Report = { premise: () => undefined, violated: () => undefined };
 
 const comparison = /(?:[!=]==?|\bcase)\s*["']([^"'\n]+)["']/g;
 /** Results of `typeof`, and kinds of events that a scenario need not have. */
@@ -31,14 +30,14 @@ export class PropertyAudit {
   readonly stateFields: Set<string> = new Set();
   readonly #property: Property;
   readonly #watch = new ReadWatch((path, name, owner) => this.#read(path, name, owner));
-  readonly #probe: FailureProbe;
+  readonly #probe: FailureProbe | undefined;
   readonly #found = new Set<string>();
   readonly #missed = new Map<string, MissingField>();
   #wasPending = false;
 
-  constructor(property: AnyProperty) {
+  constructor(property: AnyProperty, isProbed: boolean) {
     this.#property = property as unknown as Property;
-    this.#probe = new FailureProbe(this.#property);
+    this.#probe = isProbed ? new FailureProbe(this.#property) : undefined;
   }
 
   get isOver(): boolean {
@@ -56,28 +55,28 @@ export class PropertyAudit {
       text,
       port,
       init: (site) => {
-        this.#probe.beginRun(site);
+        this.#probe?.beginRun(site);
         return { own: this.#attempt(() => watch.copy(property.init(site), "own")), site };
       },
       on: ({ own, site }, event) =>
         this.#attempt(() => {
-          this.#probe.seeEvent(event);
-          property.on?.(own, watch.copy(event, "event"), silent);
+          this.#probe?.seeEvent(event);
+          property.on?.(own, watch.copy(event, "event"), silentReport);
           this.#ask(own, site, event.at);
         }),
       inspect: ({ own, site }, look) =>
         this.#attempt(() => {
-          this.#probe.seeStates(look);
+          this.#probe?.seeStates(look);
           const watched = Object.create(look, {
             state: { value: (node: number, path: string) => watch.copy(look.state(node, path), "state") },
             ...Object.fromEntries(
               (["record", "log", "durableLog"] as const).map((name) => [name, { value: look[name]?.bind(look) }]),
             ),
           });
-          property.inspect?.(own, watched, silent);
+          property.inspect?.(own, watched, silentReport);
           this.#ask(own, site, look.at);
         }),
-      end: ({ own }, prospect) => void this.#attempt(() => property.end?.(own, prospect, silent)),
+      end: ({ own }, prospect) => void this.#attempt(() => property.end?.(own, prospect, silentReport)),
     };
     return standIn as unknown as AnyProperty;
   }
@@ -129,7 +128,7 @@ export class PropertyAudit {
 
   /** Whether it is a safety property that accepts even altered runs. */
   get neverFails(): boolean {
-    return this.#probe.neverFails([...this.#watch.strings].slice(0, stringsMax));
+    return this.#probe?.neverFails([...this.#watch.strings].slice(0, stringsMax)) ?? false;
   }
 
   /** Whether it is a liveness property that had nothing to wait for, even right after an event. */

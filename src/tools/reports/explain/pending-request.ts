@@ -1,14 +1,13 @@
 // Finds the request behind a pending obligation. A liveness property reports no events, so its fold is repeated.
 
 import type { EventId, Trace, TraceEvent } from "../../../model/index.ts";
-import { type Property, type PropertyEvent, type Report, withNames } from "../../checkers/index.ts";
+import { type Property, type PropertyEvent, withNames } from "../../checkers/index.ts";
+import { silentReport } from "../../checkers/properties/property.ts";
 import { isTreason } from "../../trace/view/lies.ts";
 import { isAtPort } from "./marks.ts";
 
 /** The maximum number of events that all repetitions together pass to the property. */
 const workMax = 100_000;
-
-const silent: Report = { premise: () => undefined, violated: () => undefined };
 
 const kindAt = (event: TraceEvent, port: string): PropertyEvent["kind"] | undefined => {
   const { kind } = event;
@@ -57,7 +56,7 @@ export const pendingRequest = (
     beat();
     try {
       const state = property.init({ nodes: ids, model, parameters });
-      for (const event of observed) if (event !== omitted) property.on?.(state, event, silent);
+      for (const event of observed) if (event !== omitted) property.on?.(state, event, silentReport);
       const pending = property.pending?.(state, { correct, at: trace.events.at(-1)?.at ?? 0, healed: true });
       return withNames(pending ?? "", names) === clause;
     } catch {

@@ -1,3 +1,4 @@
+import { abridged } from "../../../model/text/lists.ts";
 import { grouped } from "../../../model/text/numbers.ts";
 import { countsOf, type Occurrences, type Subject } from "../../simulator/occurrences/occurrences.ts";
 import type { Findings } from "../audit/audit.ts";
@@ -5,8 +6,7 @@ import type { Findings } from "../audit/audit.ts";
 const namesMax = 6;
 const doubtsMax = 4;
 
-const listed = (items: readonly string[]): string =>
-  items.slice(0, namesMax).join(", ") + (items.length > namesMax ? ` and ${items.length - namesMax} more` : "");
+const listed = (items: readonly string[]): string => abridged(items, namesMax);
 
 /** The sentences about code that probably doesn't do what its author thinks. */
 export const doubtsIn = (occurrences: Occurrences): readonly string[] =>

@@ -1,5 +1,6 @@
 // What changes in a campaign of black boxes, whose determinism the simulator can't enforce.
 import type { Verdict } from "../../checkers/index.ts";
+import { undecided } from "../../checkers/properties/verdict.ts";
 import type { BlackBoxes } from "../engine/black-box.ts";
 import type { BoxCaveats, InternalRunResult, RunResult } from "../engine/run-input.ts";
 import { joinSummaries } from "./box-summary.ts";
@@ -42,10 +43,7 @@ export const withBoxCaveats = (verdict: Verdict, caveats: BoxCaveats | undefined
     .filter((one) => succeeded[one] !== true)
     .sort();
   const why = caveats.escape ?? (verdict.exercised === 0 ? caveats.idle : undefined) ?? (name && broken[name]);
-  if (why !== undefined) {
-    const { notTried: _, ...rest } = verdict;
-    return { ...rest, verdict: "unknown", clause: why };
-  }
+  if (why !== undefined) return undecided(verdict, why);
   const notTried = [verdict.notTried ?? [], caveats.notTried].flat().join("; ");
   return verdict.verdict === "holds" && notTried !== "" ? { ...verdict, notTried } : verdict;
 };

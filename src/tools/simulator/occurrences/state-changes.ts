@@ -1,13 +1,12 @@
-import { isObject } from "../../../model/arguments/check-argument.ts";
 import { equal, type Instance, type NodeId } from "../../../model/index.ts";
-import { prototypeOf } from "../../../model/plain/realm.ts";
 import type { Verdict } from "../../checkers/index.ts";
+import { undecided } from "../../checkers/properties/verdict.ts";
+import { fieldsOf } from "../../trace/view/envelopes.ts";
 import { type Counts, changeKey, count, type Occurrences } from "./occurrences.ts";
 
 type Fields = { readonly [name: string]: unknown };
 
-const fieldsOf = (state: unknown): Fields =>
-  isObject(state) && prototypeOf(state) === Object.prototype ? state : { "its state": state };
+const stateFieldsOf = (state: unknown): Fields => fieldsOf(state) ?? { "its state": state };
 
 /** Finds the fields of an invariant's module that ever differ from what `init` gives. */
 export class StateChanges {
@@ -22,7 +21,7 @@ export class StateChanges {
   }
 
   see(instance: Instance): void {
-    const [initial, now] = [this.#initialOf(instance), fieldsOf(instance.state)];
+    const [initial, now] = [this.#initialOf(instance), stateFieldsOf(instance.state)];
     try {
       for (const name in now) if (!this.#changed.has(name) && !equal(initial[name], now[name])) this.#changed.add(name);
       for (const name in initial) if (!(name in now)) this.#changed.add(name);
@@ -34,7 +33,7 @@ export class StateChanges {
 
   #initialOf({ module, nodes, io }: Instance): Fields {
     const { self } = io as { readonly self: NodeId };
-    const initial = this.#initial.get(self) ?? fieldsOf(module.init({ self, nodes }));
+    const initial = this.#initial.get(self) ?? stateFieldsOf(module.init({ self, nodes }));
     this.#initial.set(self, initial);
     return initial;
   }
@@ -49,6 +48,5 @@ export class StateChanges {
 export const unlessUnchanged = (verdict: Verdict, occurrences: Occurrences): Verdict => {
   const isUnchanged = occurrences.some(([key, times]) => times === 0 && key === `state ${verdict.property}`);
   if (verdict.verdict !== "holds" || !isUnchanged) return verdict;
-  const { notTried: _, ...rest } = verdict;
-  return { ...rest, verdict: "unknown", clause: "no state of its module ever changed, so it had nothing to check" };
+  return undecided(verdict, "no state of its module ever changed, so it had nothing to check");
 };

@@ -12,6 +12,7 @@ import {
   type PropertyEvent,
   property,
   type Report,
+  silentReport,
 } from "../../../../tools/checkers/properties/property.ts";
 
 interface Request {
@@ -109,8 +110,6 @@ const endsTruthfully = (path: string): AnyProperty =>
     },
   });
 
-const silent: Report = { premise: () => undefined, violated: () => undefined };
-
 const endsEventually = (path: string): AnyProperty =>
   property<readonly Requests[]>({
     id: "LogAnswers",
@@ -120,7 +119,7 @@ const endsEventually = (path: string): AnyProperty =>
     init: ({ nodes }) => nodes.map(noRequests),
     on(all, event, report) {
       if (event.kind === "request" && requestNames.includes(event.name)) report.premise();
-      follow(all, event, silent);
+      follow(all, event, silentReport);
     },
     pending(all, { correct }) {
       const waiting = correct.flatMap((node) =>
