@@ -98,14 +98,24 @@ export const words = [readFileSync(new URL("a.txt", import.meta.url)), readFileS
     expect(new Set(stdout.match(/\\u001b.*?m/g))).toEqual(new Set(["\\u001b[8m"]));
   });
 
-  it("a misspelt field gives one warning, and the search runs", () => {
+  const runWith = (field: string) => {
     const path = project({
-      "mine.ts": quotingScenario.replace("faults:", "windowMS: 5, faults:"),
+      "mine.ts": quotingScenario.replace("faults:", `${field}: 5, faults:`),
       "words.ts": 'export const words = "a";',
     });
-    const { status, stderr } = quorate(["run", path, "--runs", "20", "--shard", "1/1"]);
-    expect(stderr.match(/"windowMS" is ignored.*"windowMs"/g)).toHaveLength(1);
+    return quorate(["run", path, "--runs", "20", "--shard", "1/1"]);
+  };
+
+  it("an unknown field gives one warning, and the search runs", () => {
+    const { status, stderr } = runWith("colour");
+    expect(stderr.match(/"colour" is ignored/g)).toHaveLength(1);
     expect(status).toBe(1);
+  });
+
+  it("a field whose name is nearly right is refused", () => {
+    const { status, stderr } = runWith("windowMS");
+    expect(stderr).toMatch(/windowMS.*windowMs/s);
+    expect(status).toBe(64);
   });
 
   it("a specification in CommonJS loads the same way", () => {
