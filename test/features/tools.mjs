@@ -168,8 +168,8 @@ export const tools = {
     refuses: "src/tools/explorer/explore.test.ts: reports an exception in a handler",
   },
   "explorer: the same verdicts as the simulator": {
-    works: "src/tools/explorer/agrees-with-runs.slow.test.ts",
-    refuses: "src/tools/explorer/agrees-with-runs.slow.test.ts",
+    works: "src/tools/explorer/agrees-with-runs.slow.test.ts: random runs keep",
+    refuses: "src/tools/explorer/agrees-with-runs.slow.test.ts: confirms each counterexample",
   },
   "explorer: symmetry and reduction": {
     works: [

@@ -38,7 +38,7 @@ export class Traffic {
     this.#remarks = remarks;
   }
 
-  /** Ends all exchanges. Returns the replies to the requests that the test makes outside of calls, such as those of its checks. */
+  /** Ends all exchanges. Returns the replies to the requests that the test made outside of calls. */
   finish(): readonly CallTally[] {
     for (const connection of [...this.#exchanges.keys()]) this.#end(connection);
     return this.#replies;

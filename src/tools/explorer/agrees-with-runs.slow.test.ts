@@ -82,22 +82,29 @@ const stepOf = ({ kind, node = 0, peer = 0, name = "", data }: TraceEvent, at: n
   return kind === "recover" ? [{ ms, step: "recover", process }] : [];
 };
 
-it("the simulator and the explorer refute the same invariants of generated protocols", () => {
+const explored = fixedAndFreshSeeds(80, 0).map((seed) => {
+  const prepared = generated(seed);
+  const { counterexamples, complete } = explore(prepared, { crashesMax: 1, timers: "free" });
+  return { seed, prepared, complete, found: counterexamples.get("I") };
+});
+
+it("random runs keep each invariant of a generated protocol that the explorer proves", () => {
+  const proved = explored.filter(({ found }) => found === undefined);
+  expect(proved).not.toEqual([]);
+  for (const { seed, prepared, complete } of proved) {
+    const [byRuns] = runCampaign(prepared, { runs: 10, shrinkRunsMax: 0 }).verdicts;
+    expect([seed, complete, byRuns!.verdict === "violated"]).toEqual([seed, true, false]);
+  }
+});
+
+it("the simulator confirms each counterexample of the explorer", () => {
   const lastSteps = new Set<string>();
-  for (const seed of fixedAndFreshSeeds(80, 0)) {
-    const prepared = generated(seed);
-    const { counterexamples, complete } = explore(prepared, { crashesMax: 1, timers: "free" });
-    const found = counterexamples.get("I");
-    if (found === undefined) {
-      const [byRuns] = runCampaign(prepared, { runs: 10, shrinkRunsMax: 0 }).verdicts;
-      expect([seed, complete, byRuns!.verdict === "violated"]).toEqual([seed, true, false]);
-      lastSteps.add("no violation");
-      continue;
-    }
+  for (const { seed, prepared, found } of explored) {
+    if (found === undefined) continue;
     const steps = found.trace.events.flatMap(stepOf);
     const { violations } = runSteps(prepared, { steps, decisions: [] }, false).result;
     expect([seed, violations.map(({ property }) => property)]).toEqual([seed, ["I"]]);
     lastSteps.add(steps.at(-1)?.step ?? "boot");
   }
-  expect([...lastSteps]).toEqual(expect.arrayContaining(["boot", "call", "fault", "receive", "timer", "no violation"]));
+  expect([...lastSteps]).toEqual(expect.arrayContaining(["boot", "call", "fault", "receive", "timer"]));
 });

@@ -85,19 +85,19 @@ const rewrites = (flags: number): boolean => (flags & O_TRUNC) !== 0 && isWritab
 
 const tellOpen = (path: string, inode: FileInode, flags: number): void => {
   const overlaps = [...table().values()].some((file) => file.inode === inode && rewrites(file.flags));
-  if (rewrites(flags)) tellRewriting(path, { kind: "truncate", overlaps });
-  else if (overlaps) tellRewriting(path, { kind: "open", bytes: sizeOf(inode) });
+  if (rewrites(flags)) tellRewriting("truncate", path, undefined, overlaps ? " during another write of it" : "");
+  else if (overlaps) tellRewriting("open", path, sizeOf(inode), " during a write of it");
 };
 
 const inodeToOpen = (path: PathLike, flags: number, permissions: number): Inode => {
-  const { files, umask } = running();
+  const { files, umask, machine } = running();
   const place = placeAt(path, (flags & (O_NOFOLLOW | O_EXCL)) === 0);
   const { inode } = place;
   if ((flags & O_CREAT) !== 0 && (inode === undefined || (flags & O_EXCL) !== 0)) {
     if (pathText(path).endsWith("/")) fail("EISDIR");
     const file = files.newFile(permissions & ~umask);
     create(place, file);
-    if (rewrites(flags) && (flags & O_EXCL) === 0) tellRewriting(pathText(path), { kind: "create" });
+    if (machine.isTracing && rewrites(flags) && (flags & O_EXCL) === 0) tellRewriting("create", pathText(path));
     return file;
   }
   if (inode === undefined) return fail("ENOENT");
@@ -106,7 +106,7 @@ const inodeToOpen = (path: PathLike, flags: number, permissions: number): Inode 
   if (inode.kind !== "file") return fail(inode.kind === "symlink" ? "ELOOP" : "ENXIO");
   if ((flags & O_DIRECTORY) !== 0) fail("ENOTDIR");
   if (rewrites(flags)) resize(files, inode, 0);
-  if (running().machine.isTracing) tellOpen(pathText(path), inode, flags);
+  if (machine.isTracing) tellOpen(pathText(path), inode, flags);
   return inode;
 };
 
@@ -129,8 +129,8 @@ export const withFile = <Result>(name: string, fd: number, call: (file: OpenFile
 
 export const close = (fd: number): void =>
   withFile("close", fd, ({ files, inode, flags, path, position }) => {
-    if (inode.kind === "file" && rewrites(flags))
-      tellRewriting(path, { kind: "write", bytes: position || sizeOf(inode) });
+    if (running().machine.isTracing && inode.kind === "file" && rewrites(flags))
+      tellRewriting("write", path, position || sizeOf(inode));
     table().delete(fd);
     files.count(inode, "opens", -1);
     if (fd >= firstDescriptor) running().descriptors--;

@@ -36,15 +36,6 @@ export const told = (name: string, call: NodeFunction): NodeFunction => {
   };
 };
 
-/** A step in the rewriting of a file. `overlaps` says that another descriptor is rewriting the file. */
-type Rewriting =
-  | { readonly kind: "create" }
-  | { readonly kind: "truncate"; readonly overlaps: boolean }
-  | { readonly kind: "open" | "write"; readonly bytes: number };
-
-export const tellRewriting = (path: string, step: Rewriting): void => {
-  if (!running().machine.isTracing) return;
-  const size = "bytes" in step ? ` (${counted(step.bytes, "byte")})` : "";
-  const overlap = step.kind === "truncate" && step.overlaps ? " during another write of it" : "";
-  tell(`${step.kind} ${basename(path)}${size}${step.kind === "open" ? " during a write of it" : overlap}`);
-};
+/** Tells a step in the rewriting of a file, such as `open data.json (0 bytes) during a write of it`. */
+export const tellRewriting = (verb: string, path: string, bytes?: number, overlap = ""): void =>
+  tell(`${verb} ${basename(path)}${bytes === undefined ? "" : ` (${counted(bytes, "byte")})`}${overlap}`);

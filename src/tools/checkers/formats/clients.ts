@@ -1,3 +1,4 @@
+import { abridged } from "../../../model/text/lists.ts";
 import type { HistoryEvent } from "./history-event.ts";
 import { contentText } from "./key-names.ts";
 import type { SourceText } from "./source-text.ts";
@@ -74,10 +75,9 @@ const isClient = (candidate: Candidate, all: Iterable<Candidate>): boolean => {
 const noteOn = (ignored: readonly Candidate[]): readonly string[] => {
   if (ignored.length === 0) return [];
   const events = ignored.reduce((sum, { events: count }) => sum + count, 0);
-  const names = ignored.slice(0, 3).map(({ name }) => name);
-  const more = ignored.length > names.length ? ` and ${ignored.length - names.length} more` : "";
+  const names = ignored.map(({ name }) => name);
   const what = events === 1 ? "1 event" : `${events} events`;
-  return [`${what} of ${names.join(", ")}${more} ignored: not client operations`];
+  return [`${what} of ${abridged(names, 3)} ignored: not client operations`];
 };
 
 /**

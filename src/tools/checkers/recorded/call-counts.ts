@@ -1,3 +1,4 @@
+import { abridged } from "../../../model/text/lists.ts";
 import { counted } from "../../../model/text/numbers.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
@@ -59,7 +60,6 @@ const fieldsShownMax = 20;
 
 /** A sentence that names unread fields, each with the number of records that have it. */
 export const unreadText = (fields: NonNullable<RecordedHistory["unreadFields"]> = []): string => {
-  const shown = fields.slice(0, fieldsShownMax).map(({ name, count }) => `${name} (${counted(count, "record")})`);
-  const more = fields.length > shown.length ? ` and ${fields.length - shown.length} more` : "";
-  return `Fields not read: ${fields.length === 0 ? "none" : shown.join(", ")}${more}.`;
+  const names = fields.map(({ name, count }) => `${name} (${counted(count, "record")})`);
+  return `Fields not read: ${fields.length === 0 ? "none" : abridged(names, fieldsShownMax)}.`;
 };

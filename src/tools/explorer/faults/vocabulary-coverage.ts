@@ -1,4 +1,5 @@
 import { describe, encode, type Signed } from "../../../model/index.ts";
+import { abridged } from "../../../model/text/lists.ts";
 import { isRecord, isSigned, mapChildren, placesOf, rootOf } from "../../simulator/faults/traitors/message-parts.ts";
 import { verifySymbolically } from "../../simulator/index.ts";
 import type { Exploration } from "../exploration.ts";
@@ -81,10 +82,9 @@ const misfitText = (example: CarriedMessage | undefined): string =>
 const listOf = (entries: readonly Entry[], why: string): readonly string[] => {
   const [first] = entries;
   if (first === undefined) return [];
-  const shown = entries.slice(0, listedMax).map(({ at }) => at);
-  const more = entries.length > listedMax ? ` and ${entries.length - listedMax} more` : "";
+  const places = entries.map(({ at }) => String(at));
   const items = entries.length === 1 ? "item" : "items";
-  return [`${items} ${shown.join(", ")}${more} ${why} (item ${first.at} is ${describe(first.body, shownMax)})`];
+  return [`${items} ${abridged(places, listedMax)} ${why} (item ${first.at} is ${describe(first.body, shownMax)})`];
 };
 
 const idleIn = (entries: readonly Entry[]): Omissions => {

@@ -1,4 +1,5 @@
 // What happened in runs of programs, in a few sentences. They state facts, and leave their meaning to the reader.
+import { abridged } from "../../../model/text/lists.ts";
 import { grouped } from "../../../model/text/numbers.ts";
 import { type BoxSummary, type CallOutcome, type CallTally, isOther } from "../../simulator/campaign/box-summary.ts";
 
@@ -10,8 +11,7 @@ export const remarkTexts = ({ remarks }: BoxSummary): readonly string[] => {
   const standing = remarks.filter(({ item }) => item !== null);
   return [...new Set(standing.map(({ heading }) => heading))].map((heading) => {
     const items = standing.flatMap((remark) => (remark.heading === heading && remark.item ? remark.item : []));
-    const more = items.length > itemsShownMax ? ` and ${items.length - itemsShownMax} more` : "";
-    return items.length === 0 ? `${heading}.` : `${heading}: ${items.slice(0, itemsShownMax).join(", ")}${more}`;
+    return items.length === 0 ? `${heading}.` : `${heading}: ${abridged(items, itemsShownMax)}`;
   });
 };
 

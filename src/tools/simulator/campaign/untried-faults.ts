@@ -1,4 +1,5 @@
 import { declaredFaults } from "../faults/declared-faults.ts";
+import { isCandidate } from "../faults/fault.ts";
 import { crashesRecover } from "../faults/fault-plan.ts";
 import { faultyRound, searchesByRound } from "../faults/rounds/round-runs.ts";
 import type { Prepared } from "../scenario/prepare.ts";
@@ -19,8 +20,8 @@ const writeFaults: ReadonlySet<string> = new Set(["unsynced write lost", "step t
 export const untriedFaults = (prepared: Prepared, totals: CampaignTotals): readonly string[] =>
   declaredFaults(prepared).filter((fault) => {
     if (totals.faultCounts.has(fault)) return false;
-    const isVictim = (node: number): boolean => prepared.setup.faults?.candidates?.includes(node) ?? true;
-    if (writeFaults.has(fault)) return totals.writes.some((count, node) => count > 0 && isVictim(node));
+    if (writeFaults.has(fault))
+      return totals.writes.some((count, node) => count > 0 && isCandidate(prepared.setup.faults, node));
     return totals.deliveries > 0 || !messageFaults.has(fault);
   });
 

@@ -5,7 +5,7 @@ import { microseconds } from "../engine/virtual-time.ts";
 import type { World } from "../engine/world.ts";
 import type { SimulatedNetwork } from "../network/simulated-network.ts";
 import { DiskDamage } from "./disk-damage.ts";
-import type { Fault } from "./fault.ts";
+import { type Fault, isCandidate } from "./fault.ts";
 import { crashesRecover } from "./fault-plan.ts";
 
 /**
@@ -262,8 +262,7 @@ export class FaultInjector {
   }
 
   #canCrash(node: SimulatedNode): boolean {
-    const { candidates } = this.#world.input.setup.faults ?? {};
-    return node.up && node.behaviour === null && (candidates === undefined || candidates.includes(node.id));
+    return node.up && node.behaviour === null && isCandidate(this.#world.input.setup.faults, node.id);
   }
 
   /**

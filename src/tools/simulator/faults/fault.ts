@@ -185,3 +185,7 @@ export interface FaultBudget {
    */
   readonly writes?: "whole" | "separate";
 }
+
+/** Whether the budget lets the node crash, pause or be Byzantine. */
+export const isCandidate = (budget: FaultBudget | undefined, node: NodeId): boolean =>
+  budget?.candidates?.includes(node) ?? true;

@@ -1,7 +1,7 @@
 import type { NodeId } from "../../../model/index.ts";
 import { microseconds } from "../engine/virtual-time.ts";
 import type { World } from "../engine/world.ts";
-import type { Fault } from "../faults/fault.ts";
+import { type Fault, isCandidate } from "../faults/fault.ts";
 import { clockStepMsMaxDefault, stallFactor } from "../faults/fault-plan.ts";
 import type { Draw, Setup } from "../scenario/scenario.ts";
 import { drawCut, type MessageBlocks } from "./message-blocks.ts";
@@ -91,7 +91,7 @@ export class Attacker {
 
   #isCandidate(node: NodeId): boolean {
     const { input, nodes } = this.#world;
-    return nodes[node]!.behaviour === null && (input.setup.faults?.candidates?.includes(node) ?? true);
+    return nodes[node]!.behaviour === null && isCandidate(input.setup.faults, node);
   }
 
   #crash(draw: Draw, { at, until, node }: Span, fate: "may recover" | "stays down"): void {

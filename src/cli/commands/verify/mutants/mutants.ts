@@ -1,6 +1,7 @@
 import { type Command, Option } from "commander";
 import { knownBugs } from "../../../../course/lab/catalog/bugs.ts";
 import { mutants as allMutants } from "../../../../course/lab/index.ts";
+import { abridged } from "../../../../model/text/lists.ts";
 import { counted } from "../../../../model/text/numbers.ts";
 import { type Outcome, worst } from "../../../../tools/checkers/index.ts";
 import { exitCodeOf, exitInterrupted } from "../../../../tools/errors/exit-code.ts";
@@ -268,9 +269,6 @@ export const mutantsPresentation = (reports: readonly MutantReport[], markdown: 
 
 const namesMax = 20;
 
-const listed = (ids: readonly string[]): string =>
-  ids.slice(0, namesMax).join(", ") + (ids.length > namesMax ? ` and ${ids.length - namesMax} more` : "");
-
 export const mutants = async (ids: readonly string[], flags: MutantsFlags): Promise<number> => {
   checkOutputFile(flags.junit);
   const chosen = ids.length === 0 ? allMutants : ids.map(mutantOf);
@@ -287,7 +285,7 @@ export const mutants = async (ids: readonly string[], flags: MutantsFlags): Prom
   const limit =
     flags.seconds === undefined ? "a search was lost" : `${flags.seconds} s were not enough, raise --seconds`;
   const why = interrupted ? "interrupted" : limit;
-  if (open.length > 0) complain(`quorate: ${why}: undecided: ${listed(open)}.`);
+  if (open.length > 0) complain(`quorate: ${why}: undecided: ${abridged(open, namesMax)}.`);
   return interrupted ? exitInterrupted : exitCodeOf(presentation.outcome);
 };
 
