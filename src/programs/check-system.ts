@@ -13,7 +13,9 @@ import {
 import { describe } from "../model/index.ts";
 import { nearest } from "../model/text/nearest.ts";
 import { UsageError } from "../tools/simulator/index.ts";
-import type { ClusterHosts, ProgramHost, System, SystemFaults } from "./system.ts";
+import { fixedPostgresSettings } from "./databases/postgres.ts";
+import { fixedRedisSettings } from "./databases/redis.ts";
+import type { ClusterHosts, PostgresOptions, ProgramHost, RedisOptions, System, SystemFaults } from "./system.ts";
 
 type Fields<Shape> = { readonly [Name in keyof Required<Shape>]: Expected };
 
@@ -48,6 +50,28 @@ const programFields: Fields<ProgramHost> = {
 };
 
 const clusterFields: Fields<ClusterHosts> = { cluster: wholeNumber(1, 9) };
+
+const sqlName = optional({
+  words: "a name of 1 to 63 letters, digits, dots, hyphens or underscores",
+  accepts: (value) => typeof value === "string" && /^[\w.-]{1,63}$/.test(value),
+});
+
+const settings = optional({
+  words: "an object from names of settings to strings, numbers or booleans",
+  accepts: (value) =>
+    isObject(value) &&
+    Object.entries(value).every(
+      ([name, one]) => /^\w[\w.-]*$/.test(name) && /^(?:string|number|boolean)$/.test(typeof one),
+    ),
+});
+
+const postgresFields: Fields<PostgresOptions> = { user: sqlName, database: sqlName, init: optional(aPath), settings };
+const redisFields: Fields<RedisOptions> = { settings };
+
+const databases = [
+  { kind: "postgres", fields: postgresFields, fixed: fixedPostgresSettings },
+  { kind: "redis", fields: redisFields, fixed: fixedRedisSettings },
+];
 
 const faultFields: Fields<SystemFaults> = {
   crashes: budget,
@@ -93,6 +117,18 @@ const check = (where: string, value: unknown, fields: { readonly [name: string]:
       throw new UsageError(`${name} of ${where} must be ${words}, not ${describe(value[name])}`);
 };
 
+const checkHost = (where: string, host: unknown): void => {
+  const database = databases.find(({ kind }) => kind in Object(host));
+  if (database === undefined) return check(where, host, "cluster" in Object(host) ? clusterFields : programFields);
+  const { kind, fields, fixed } = database;
+  check(where, host, { [kind]: anObject });
+  const options: RedisOptions = Object(host)[kind];
+  check(`${kind} of ${where}`, options, fields);
+  const plain = (name: string): string => name.toLowerCase().replaceAll("-", "_");
+  const taken = Object.keys(options.settings ?? {}).find((name) => fixed.map(plain).includes(plain(name)));
+  if (taken !== undefined) throw new UsageError(`${where} can't set ${taken}, which the simulation decides: remove it`);
+};
+
 /** Checks the second argument of `sim.start`. */
 export const checkChanges = (changes: unknown): void => check("the argument of sim.start", changes, changeFields);
 
@@ -107,6 +143,6 @@ export const checkSystem = ({ kind: _, ...definition }: System & { readonly kind
       throw new UsageError(
         `"${name}" can't name a host: use a DNS name in lower case, other than "test" and "localhost"`,
       );
-    check(`the host ${name}`, host, isObject(host) && "cluster" in host ? clusterFields : programFields);
+    checkHost(`the host ${name}`, host);
   }
 };

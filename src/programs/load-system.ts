@@ -1,11 +1,12 @@
 import { realpathSync } from "node:fs";
-import { basename } from "node:path";
+import { basename, dirname } from "node:path";
 import { usage } from "../tools/errors/cli-error.ts";
 import { type Scenario, UsageError } from "../tools/simulator/index.ts";
 import { registerLoader } from "../tools/user-files/import-user-file.ts";
 import { callLoader } from "../tools/user-files/loader-calls.ts";
 import type { Loaded } from "../tools/workers/tasks/loaded.ts";
 import { checkSystem } from "./check-system.ts";
+import { type Database, prepareDatabase } from "./databases/prepare-database.ts";
 import type { Namespace } from "./modules/namespaces.ts";
 import { loadSharedModules } from "./modules/shared-modules.ts";
 import { installSimulation } from "./node/install.ts";
@@ -51,7 +52,14 @@ const describeSystem = (file: string, wanted: string | undefined) => {
       systemsIn(exports).get(name)!.test(sim);
   const isShared = [...systems.values()].some(({ test }) => String(test) !== String(system.test));
   const assertions = isShared && !String(system.test).includes("assert") ? undefined : assertionsIn(file, isShared);
-  return { name, plan: { ...system, hosts: hostsOf(file, system), testOf, assertions } };
+  return { name, system, plan: { ...system, hosts: hostsOf(file, system), testOf, assertions } };
+};
+
+const prepareDatabases = async (file: string, hosts: System["hosts"]): Promise<ReadonlyMap<string, Database>> => {
+  const databases = new Map<string, Database>();
+  for (const [name, host] of Object.entries(hosts))
+    if ("postgres" in host || "redis" in host) databases.set(name, await prepareDatabase(name, host, dirname(file)));
+  return databases;
 };
 
 /** Loads a file that exports a system. From then on, this thread can simulate programs. */
@@ -60,12 +68,15 @@ export const loadSystem = async (path: string, wanted: string | undefined): Prom
   await loadSharedModules();
   registerLoader();
   installSimulation();
-  const { name, plan } = await inNewTurn(() => describeSystem(file, wanted)).catch((thrown: unknown) => {
+  const { name, system, plan } = await inNewTurn(() => describeSystem(file, wanted)).catch((thrown: unknown) => {
     throw thrown instanceof UsageError ? usage(`${path} cannot be loaded: ${thrown.message}`) : thrown;
   });
   const hash = callLoader("hash", file, [...new Set(plan.hosts.map(({ run }) => run))]);
+  const databases = await prepareDatabases(file, system.hosts);
+  const hosts = plan.hosts.map((host) => ({ ...host, database: databases.get(host.name) }));
   const id = name === "default" ? basename(path) : `${basename(path)}#${name}`;
   // Node's own HTTP code runs inside, so another version of Node may give another run.
-  const replayId = `file:${hash}-node${Number.parseInt(process.versions.node, 10)}`;
-  return { scenario: systemScenario(id, plan) as unknown as Scenario, replayId, file: path, enclosureOf };
+  const node = `node${Number.parseInt(process.versions.node, 10)}`;
+  const replayId = [`file:${hash}`, node, ...[...databases.values()].map((database) => database.id)].join("-");
+  return { scenario: systemScenario(id, { ...plan, hosts }) as unknown as Scenario, replayId, file: path, enclosureOf };
 };

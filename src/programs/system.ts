@@ -23,6 +23,27 @@ export interface ClusterHosts {
   readonly cluster: number;
 }
 
+/** The options of a real Postgres server. It listens on port 5432, and accepts any password. */
+export interface PostgresOptions {
+  /** A superuser, beside `postgres`. Default: `postgres`. */
+  readonly user?: string;
+  /** Default: the user's name. */
+  readonly database?: string;
+  /** A script for `psql`, relative to the system's file, such as the output of `pg_dump`. Each run starts from its result. */
+  readonly init?: string;
+  /** As in `postgresql.conf`. */
+  readonly settings?: { readonly [name: string]: string | number | boolean };
+}
+
+/** The options of a real Redis or Valkey server. It listens on port 6379, and accepts any password. */
+export interface RedisOptions {
+  /** As in `redis.conf`. */
+  readonly settings?: { readonly [name: string]: string | number | boolean };
+}
+
+/** A machine that runs a real database server. It needs Linux, the server and a C compiler. */
+export type DatabaseHost = { readonly postgres: PostgresOptions } | { readonly redis: RedisOptions };
+
 /** The most faults of each kind in one run. */
 export interface SystemFaults {
   /** The process is killed. Its connections close, and all that it wrote stays. */
@@ -96,7 +117,7 @@ export interface Simulator {
 /** Hosts, a budget of faults, and a test. */
 export interface System {
   /** By host name. They start in this order, 100 ms apart. */
-  readonly hosts: { readonly [name: string]: ProgramHost | ClusterHosts };
+  readonly hosts: { readonly [name: string]: ProgramHost | ClusterHosts | DatabaseHost };
   /** Default: one crash, partition, reset, delay and pause. */
   readonly faults?: SystemFaults;
   /** How long a call may take after the latest fault. Default: 120,000. */

@@ -5,6 +5,7 @@ import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
 import type { Piece, StoryFacts } from "../../tools/simulator/engine/story-facts.ts";
 import { shortened } from "../shortened.ts";
 import { dataText, frameIn, splitText } from "./data-text.ts";
+import type { Dialogue, Statement, Utterance } from "./dialogue.ts";
 import { greeting } from "./greeting.ts";
 import { HttpMessage, isInterim, requestLine, statusLine } from "./http-message.ts";
 
@@ -48,8 +49,9 @@ const pieceText = ({ reader, facts }: Message, { first, isLast, body }: Piece): 
 };
 
 /**
- * Tells the story of one connection: a message for each write, with HTTP for each piece of a request or a response, and
- * with WebSocket for each frame. Handshakes, acknowledgements and the segments of a write don't appear.
+ * Tells the story of one connection: a message for each write, with HTTP for each piece of a request or a response,
+ * with WebSocket for each frame, and with a database for each statement and result.
+ * Handshakes, acknowledgements and the segments of a write don't appear.
  */
 export class Conversation {
   readonly #engine: BoxEngine;
@@ -65,21 +67,43 @@ export class Conversation {
   #frames: [string, string] | undefined;
   /** Only the first end is told. The other side's end follows from it. */
   #hasEnded = false;
+  #dialogue: Dialogue | undefined;
+  readonly #statements = new WeakMap<Statement, EventId>();
 
   constructor(engine: BoxEngine, client: NodeId, server: NodeId) {
     this.#engine = engine;
     this.#nodes = [client, server];
   }
 
+  /** Call it before the first write. */
+  follow(dialogue: Dialogue): void {
+    this.#dialogue = dialogue;
+  }
+
   wrote(side: Side, bytes: Uint8Array): void {
     const end = this.#written[side] + bytes.length;
+    if (this.#dialogue === undefined) this.#readText(side, bytes, end);
+    else for (const utterance of this.#dialogue.read(side, Buffer.from(bytes))) this.#sayUtterance(side, utterance);
+    this.#written[side] = end;
+  }
+
+  #sayUtterance(side: Side, { text, details = "", start, end, statement }: Utterance): void {
+    this.#written[side] = start;
+    if (statement === undefined) return this.#sayPlainly(side, end - start, text);
+    const { head: request } = statement;
+    const facts = { request, head: request };
+    if (side === 0)
+      this.#statements.set(statement, this.#say(side, end - start, text + details, { ...facts, statement: text }));
+    else this.#say(side, end - start, `${request} → ${text}`, { ...facts, resultOf: this.#statements.get(statement)! });
+  }
+
+  #readText(side: Side, bytes: Uint8Array, end: number): void {
     const all = Buffer.from(bytes).toString("latin1");
     let rest = all.startsWith(greeting) ? all.slice(greeting.length) : all;
     while (rest !== "") {
       this.#written[side] = end - rest.length;
       rest = this.#frames === undefined ? this.#readHttp(side, rest) : this.#readFrame(side, rest, this.#frames);
     }
-    this.#written[side] = end;
   }
 
   /** The program at `side` will write no more. The last `unsentBytes` of its last write stay in its memory. */
@@ -145,6 +169,7 @@ export class Conversation {
 
   /** What an end at `side` leaves unfinished, if anything. */
   #cutText(side: Side): string | undefined {
+    if (this.#dialogue !== undefined) return this.#dialogue.unfinished;
     const cut = this.#unfinished[side] ?? this.#unfinished[1 - side];
     if (cut !== undefined) {
       const { missingBytes } = cut.reader;

@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { builtFile } from "../../tools/package/built-files.ts";
 import { UsageError } from "../../tools/simulator/index.ts";
 import { unknownText } from "../check-system.ts";
+import type { Database } from "../databases/prepare-database.ts";
 import type { ClusterHosts, ProgramHost, System } from "../system.ts";
 
 /** A file that a disk has from the start. */
@@ -20,6 +21,8 @@ export interface Host extends ProgramHost {
   /** The name under which the system lists it, which for a replica is its cluster's. */
   readonly group: string;
   readonly files: readonly ProvidedFile[];
+  /** The server that it runs in place of a program. Its `run` is then the system's file. */
+  readonly database?: Database | undefined;
 }
 
 const testHostName = "test";
@@ -65,9 +68,11 @@ const programOf = (name: string, host: ProgramHost, folder: string): Host => {
 export const hostsOf = (file: string, { hosts, faults }: Pick<System, "hosts" | "faults">): readonly Host[] => {
   const listed = Object.entries(hosts);
   const shared = listed.flatMap(([name, host]) => ("cluster" in host ? clusterFile(name, host) : []));
-  const all = listed.flatMap(([name, host]) =>
-    "cluster" in host ? replicasOf(name, host) : programOf(name, host, dirname(file)),
-  );
+  const all = listed.flatMap(([name, host]) => {
+    if ("cluster" in host) return replicasOf(name, host);
+    if ("run" in host) return programOf(name, host, dirname(file));
+    return { name, group: name, run: file, files: [] };
+  });
   const twice = all.find(({ name }, at) => all.findIndex((other) => other.name === name) !== at);
   if (twice !== undefined) throw new UsageError(`two hosts are called ${twice.name}: rename one`);
   const known = [...new Set(all.flatMap(({ name, group }) => [group, name]))];

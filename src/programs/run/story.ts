@@ -1,6 +1,7 @@
 import { promptReplyPath, storyPath, type Trace, type TraceEvent } from "../../model/index.ts";
 import { storyFactsOf } from "../../tools/simulator/engine/story-facts.ts";
 import { joinPieces } from "./join-pieces.ts";
+import { joinStatements } from "./join-statements.ts";
 import { logLineText } from "./log-line.ts";
 
 const promptMsMax = 100;
@@ -42,5 +43,5 @@ const withPromptReplies = (events: readonly TraceEvent[]): readonly TraceEvent[]
 /** Keeps of a run what the hosts have told, and the faults. Segments and timers are left out. */
 export const storyOf = ({ header, events }: Trace): Trace => ({
   header,
-  events: withPromptReplies(joinPieces(withoutLastCloses(events.filter(isTold).map(withLogMessage)))),
+  events: withPromptReplies(joinStatements(joinPieces(withoutLastCloses(events.filter(isTold).map(withLogMessage))))),
 });

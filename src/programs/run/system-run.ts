@@ -5,6 +5,8 @@ import { Remarks, withoutIds, withTally } from "../../tools/simulator/campaign/b
 import type { BoxEngine, BoxRun } from "../../tools/simulator/engine/black-box.ts";
 import type { BoxCaveats } from "../../tools/simulator/engine/run-input.ts";
 import type { StoryFacts } from "../../tools/simulator/engine/story-facts.ts";
+import { DatabaseProcess } from "../databases/database-process.ts";
+import type { Database } from "../databases/prepare-database.ts";
 import { modules } from "../modules/module-set.ts";
 import type { Namespace } from "../modules/namespaces.ts";
 import { Addresses } from "../network/addresses.ts";
@@ -77,6 +79,8 @@ export class SystemRun implements BoxRun {
   readonly #notTried: Set<string>;
   readonly #remarks = new Remarks();
   readonly #traffic: Traffic;
+  /** By the name of each database host that has started. */
+  readonly #databaseConnections = new Map<string, number>();
   #remarkOnAssertions: (() => void) | undefined;
   #escape: string | undefined;
   #idle: string | undefined;
@@ -180,7 +184,18 @@ export class SystemRun implements BoxRun {
     forgetWarnings();
   }
 
+  #launchDatabase(process: SimulatedProcess, database: Database): void {
+    const [{ name }, counts] = [process.machine, this.#databaseConnections];
+    const isFirstStart = !counts.has(name);
+    if (isFirstStart) counts.set(name, 0);
+    this.#notTried.add(`lost writes, full or damaged disks and descriptor limits on ${name}, whose disk is real`);
+    const nextName = (): string => `#${counts.set(name, counts.get(name)! + 1).get(name)}`;
+    new DatabaseProcess(process, database, isFirstStart, nextName);
+  }
+
   #launch(process: SimulatedProcess): void {
+    const { database } = this.#plan.hosts[process.machine.node]!;
+    if (database !== undefined) return this.#launchDatabase(process, database);
     const isTest = process.machine.node === testNode;
     const { assertions } = this.#plan;
     if (isTest) this.#watchTime(process);

@@ -20,6 +20,7 @@ const [rowsBeforeFault, rowsAfterFault] = [3, 4];
 const remarksMax = 4;
 const diskCallsMax = 4;
 const remarkLengthMax = 160;
+const statementLengthMax = 90;
 
 /** A request and its prompt reply as one event: `POST /charge {"order":7} → 200 "ok"`. */
 const withReply = (request: TraceEvent, reply: TraceEvent): TraceEvent => {
@@ -29,6 +30,15 @@ const withReply = (request: TraceEvent, reply: TraceEvent): TraceEvent => {
     name: request.name + reply.name!.slice(line.length),
     data: { ...storyFactsOf(request), head },
   };
+};
+
+/** A row cuts a long text. So the parameters and the result of a long statement become its first remark. */
+const rowOf = (event: TraceEvent): Row => {
+  const { kind, name = "" } = event;
+  const { statement = name } = storyFactsOf(event);
+  if (kind !== "deliver" || name === statement || name.length <= statementLengthMax)
+    return { event, remarks: [], diskCalls: [] };
+  return { event: { ...event, name: statement }, remarks: [name.slice(statement.length).trim()], diskCalls: [] };
 };
 
 const isRemark = (event: TraceEvent): boolean =>
@@ -50,7 +60,7 @@ const rowsOf = (events: readonly TraceEvent[], marked: ReadonlySet<EventId>): re
       if (storyFactsOf(event).isDiskCall) last.diskCalls.push({ text: name, after: last.remarks.length });
       else last.remarks.push(name);
     } else {
-      rows.push({ event, remarks: [], diskCalls: [] });
+      rows.push(rowOf(event));
       actors = [node];
     }
   }
@@ -169,7 +179,8 @@ export const drawStory = (
   const rows = rowsOf(told, marked);
   const folds = foldsOf(rows, marked, rowsMax);
   const shown = rows.filter((row) => !folds.has(row));
-  const sends = told.filter(({ kind }) => kind === "send");
+  // A statement appears once, where it takes effect.
+  const sends = told.filter((event) => event.kind === "send" && storyFactsOf(event).statement === undefined);
   const drawn = [...shown.map(({ event }) => event), ...sends].sort((one, other) => one.id - other.id);
   const diagram = drawAnnotated(
     { header, events: drawn },

@@ -11,12 +11,16 @@ export interface Piece {
 
 /** The `data` of an event of a story: what its text says, for the code that chooses the rows. */
 export interface StoryFacts {
-  /** For an HTTP message: the method and path of the request. */
+  /** For an HTTP message: the method and path of the request. For a database: the start of the statement. */
   readonly request?: string;
   readonly isResponse?: boolean;
   /** For an HTTP message: its text without the body, as in `GET /items → 200`. */
   readonly head?: string;
   readonly piece?: Piece;
+  /** For a statement to a database: its text without its parameters and its result. */
+  readonly statement?: string;
+  /** For the result of a statement: the statement's send. */
+  readonly resultOf?: EventId;
   /** Whether a message is binary data, which tells a reader nothing. */
   readonly isBinary?: boolean;
   /** Whether a message was lost because its connection was reset. */

@@ -1,0 +1,136 @@
+import { Buffer } from "node:buffer";
+import type { Connection } from "../network/connection.ts";
+import { outside, type SimulatedProcess } from "../process/simulated-process.ts";
+import type { Task } from "../process/task-queue.ts";
+import type { Exit } from "../system.ts";
+import type { Client, Relay } from "./database.ts";
+import { type Database, failureText } from "./prepare-database.ts";
+
+/** A server that takes this much real time for one event is taken to hang. */
+const secondsMax = 30;
+
+/** The signals with which a test can end a server or make it reload. */
+const signals = ["SIGTERM", "SIGINT", "SIGQUIT", "SIGHUP"];
+
+/** The simulated connection, as the server sees it. It takes any amount of data, so the server never waits for room. */
+const clientOf = (
+  { machine, loop }: SimulatedProcess,
+  connection: Connection,
+  name: string,
+): Client & { flush(): void } => {
+  const unsent: (Buffer | null)[] = [];
+  const flush = (): void => {
+    while (connection.owner !== null && connection.flush() !== "pending" && unsent.length > 0) {
+      const bytes = unsent.shift()!;
+      machine.moment();
+      if (connection.owner === null) return;
+      if (bytes === null) connection.close();
+      else connection.write(bytes);
+    }
+  };
+  const send = (bytes: Buffer | null): void => {
+    unsent.push(bytes);
+    loop.poll(flush);
+  };
+  return { name, write: send, end: () => send(null), flush };
+};
+
+/** One start of a real server, as the process of a simulated host. */
+export class DatabaseProcess {
+  readonly #process: SimulatedProcess;
+  readonly #database: Database;
+  readonly #relay: Relay;
+  #timer: Task = { work: null };
+  #timerUs = Number.POSITIVE_INFINITY;
+
+  /** `nextName` names the connections of this host, through all its starts. */
+  constructor(process: SimulatedProcess, database: Database, isFirstStart: boolean, nextName: () => string) {
+    const { machine, loop, events } = process;
+    const { server, supervisor } = database;
+    this.#process = process;
+    this.#database = database;
+    this.#relay = server.relay(supervisor, (text) => machine.remark(text));
+    loop.holds++;
+    for (const name of signals)
+      events.on(name, () => this.#step(() => supervisor.signal(name === "SIGTERM" ? server.stopSignal : name)));
+    const accept = (connection: Connection): void => {
+      const name = nextName();
+      connection.conversation?.follow(server.dialogue(name));
+      loop.poll(() => this.#step(() => this.#accept(connection, name)));
+    };
+    machine.tcp.listen({ address: "::", port: server.port, accept });
+    this.#step(() => {
+      if (isFirstStart) supervisor.restore();
+      // This also kills the previous start. Nobody has given it a turn since its crash.
+      supervisor.start({
+        seed: process.random.word(),
+        syncUsMax: machine.syncUsMax,
+        secondsMax,
+        nowUs: () => machine.nowUs(),
+        wallOffsetUs: () => machine.wallOffsetUs(),
+        exited: (exit) => this.#exited(exit),
+      });
+    });
+  }
+
+  #step(work: () => void): void {
+    const process = this.#process;
+    if (!process.isAlive) return;
+    outside(() => {
+      try {
+        work();
+        if (process.isAlive) this.#relay.settled?.();
+      } catch (thrown) {
+        this.#fail((thrown as Error).message);
+      }
+    });
+    this.#setTimer();
+  }
+
+  #setTimer(): void {
+    const [{ loop }, { supervisor }] = [this.#process, this.#database];
+    if (supervisor.nextUs === this.#timerUs) return;
+    this.#timer.work = null;
+    this.#timerUs = supervisor.nextUs;
+    if (this.#timerUs < Number.POSITIVE_INFINITY)
+      this.#timer = loop.after(Math.max(0, this.#timerUs - loop.nowUs), () => this.#step(() => supervisor.tick()));
+  }
+
+  #fail(what: string): void {
+    const { machine } = this.#process;
+    machine.escape(failureText(machine.name, this.#database, what));
+  }
+
+  #exited(exit: Exit): void {
+    if (exit.code !== 0) this.#fail(exit.code === null ? `is ended by ${exit.signal}` : `exits with ${exit.code}`);
+    this.#process.end(exit);
+  }
+
+  #accept(connection: Connection, name: string): void {
+    const { server } = this.#database;
+    const { loop } = this.#process;
+    const client = clientOf(this.#process, connection, name);
+    let hasEnded = false;
+    const readAll = (): void => {
+      for (let read = connection.read(); read !== null && connection.owner !== null; read = connection.read()) {
+        if (typeof read !== "string") link.write(Buffer.from(read.buffer, read.byteOffset, read.length));
+        else if (read === "EOF" && connection.isLive) {
+          if (!hasEnded) link.end();
+          hasEnded = true;
+          return;
+        } else {
+          connection.close();
+          return link.close();
+        }
+      }
+    };
+    connection.timer.setKeepAlive(server.keepAlive);
+    connection.owner = {
+      connected: () => undefined,
+      readable: () => loop.poll(() => this.#step(readAll)),
+      writable: () => loop.poll(() => this.#step(client.flush)),
+    };
+    const link = this.#relay.connect(client);
+    readAll();
+  }
+}

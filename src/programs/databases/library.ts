@@ -1,0 +1,45 @@
+// Compiles the library in `turns/` at first use.
+import { createHash, randomUUID } from "node:crypto";
+import { chmodSync, existsSync, readdirSync, readFileSync, renameSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { missing } from "../../tools/errors/cli-error.ts";
+import { manifestUrl } from "../../tools/package/built-files.ts";
+import { cacheFolder } from "../cache-folder.ts";
+import { runTool } from "./tools.ts";
+
+const flags = ["-std=gnu11", "-O2", "-shared", "-fPIC", "-pthread", "-fvisibility=hidden", "-U_FORTIFY_SOURCE"];
+
+const compile = async (sources: readonly string[], library: string): Promise<void> => {
+  // Workers may compile at the same time.
+  const draft = `${library}.${randomUUID()}`;
+  await runTool("cc", [...flags, ...sources, "-o", draft, "-ldl"]).catch(({ message }: Error) => {
+    const cause = message.endsWith("ENOENT") ? "but there is no cc" : `but cc fails (${message})`;
+    throw missing(`postgres and redis hosts need a C compiler and glibc, ${cause}: apt install gcc libc6-dev.`);
+  });
+  // The server may run as another user.
+  chmodSync(draft, 0o755);
+  renameSync(draft, library);
+};
+
+const libraryFolder = (): string => {
+  try {
+    return cacheFolder("libraries");
+  } catch (thrown) {
+    throw missing(`there is no cache folder (${(thrown as Error).message}): set XDG_CACHE_HOME to a writable one.`);
+  }
+};
+
+/** The path of the compiled library. */
+export const compiledLibrary = async (): Promise<string> => {
+  const folder = fileURLToPath(new URL("src/programs/databases/turns", manifestUrl));
+  const files = readdirSync(folder).flatMap((name) => (/\.[ch]$/.test(name) ? join(folder, name) : []));
+  // Containers with other versions of libc may share the cache.
+  const system = existsSync("/etc/os-release") ? ["/etc/os-release"] : [];
+  const hash = createHash("sha256").update(`${process.arch} ${flags}`);
+  for (const file of [...files, ...system]) hash.update(readFileSync(file));
+  const library = join(libraryFolder(), `turns-${hash.digest("hex").slice(0, 16)}.so`);
+  const sources = files.filter((file) => file.endsWith(".c"));
+  if (!existsSync(library)) await compile(sources, library);
+  return library;
+};

@@ -1,0 +1,46 @@
+import { epochMs } from "../../tools/simulator/engine/node-clock.ts";
+import type { Exit } from "../system.ts";
+import type { Supervisor } from "./supervisor.ts";
+
+/** The server's clock starts this long before that of any run. */
+const leadUs = 86_400e6;
+const waitUsMax = 3_600e6;
+
+/** One start of a server outside of any run, to prepare its data. Time passes only while somebody waits for it. */
+export class OfflineServer {
+  readonly #supervisor: Supervisor;
+  #nowUs = 0;
+  #exit: Exit | undefined;
+
+  constructor(supervisor: Supervisor) {
+    this.#supervisor = supervisor;
+    supervisor.start({
+      seed: 0,
+      syncUsMax: 1,
+      secondsMax: 600,
+      nowUs: () => this.#nowUs,
+      wallOffsetUs: () => epochMs * 1_000 - leadUs,
+      exited: (exit) => {
+        this.#exit = exit;
+      },
+    });
+    // It has started by then.
+    this.waitUntil(() => this.#supervisor.nextUs > 1e6);
+  }
+
+  waitUntil(isDone: () => boolean): void {
+    const untilUs = this.#nowUs + waitUsMax;
+    while (this.#exit === undefined && !isDone()) {
+      this.#nowUs = this.#supervisor.nextUs;
+      if (this.#nowUs > untilUs) throw new Error("waits for over an hour");
+      this.#supervisor.tick();
+    }
+    if (this.#exit !== undefined && this.#exit.code !== 0) throw new Error("exits with an error");
+  }
+
+  /** Shuts it down cleanly, so that no run begins with a recovery. */
+  stop(): void {
+    this.#supervisor.signal("SIGINT");
+    this.waitUntil(() => false);
+  }
+}

@@ -1,0 +1,175 @@
+import type { Buffer } from "node:buffer";
+import { abridged } from "../../model/text/lists.ts";
+import { counted } from "../../model/text/numbers.ts";
+import type { Dialogue, Statement, Utterance } from "../network/dialogue.ts";
+import { shortened } from "../shortened.ts";
+import { type PostgresMessage, PostgresReader, stringsIn, valuesIn } from "./postgres-messages.ts";
+import { valueText } from "./value-text.ts";
+
+/** A parsed query. The server names its columns once, for all its executions. */
+interface Query {
+  readonly sql: string;
+  columns?: readonly string[];
+}
+
+/** A message of the client that the server has yet to finish. */
+type Request =
+  | { readonly kind: "describe"; readonly query: Query | undefined }
+  | { readonly kind: "sync" }
+  | { readonly kind: "query" | "execute"; readonly query: Query; readonly statement: Statement | undefined };
+
+type Said = Omit<Utterance, "start" | "end">;
+
+const sqlLengthMax = 160;
+const [valuesMax, rowsMax, resultsMax] = [6, 2, 4];
+
+/** Drivers ask for the types when they connect. */
+const isHandshake = (sql: string): boolean => /^select .* from (?:pg_catalog\.)?pg_type\b/i.test(sql);
+
+const oneLine = (sql: string): string =>
+  sql
+    .replace(/^\s*--.*/gm, "")
+    .replace(/\s+/g, " ")
+    .trim();
+
+const errorText = (body: Buffer): string => {
+  const field = (letter: string): string | undefined =>
+    stringsIn(body)
+      .find((text) => text[0] === letter)
+      ?.slice(1);
+  return `${field("V")} ${field("C")}: ${field("M")}`;
+};
+
+const columnsIn = (body: Buffer): readonly string[] => {
+  let at = 2;
+  return Array.from({ length: body.readUInt16BE() }, () => {
+    const [from, to] = [at, body.indexOf(0, at)];
+    at = to + 19;
+    return body.toString("utf8", from, to);
+  });
+};
+
+/** Tells each statement with its parameters, and its result. */
+export class PostgresDialogue implements Dialogue {
+  readonly #name: string;
+  readonly #readers = [new PostgresReader(), new PostgresReader()] as const;
+  readonly #counts: [number, number] = [0, 0];
+  readonly #prepared = new Map<string, Query>();
+  readonly #portals = new Map<string, { readonly query: Query; readonly values: readonly string[] }>();
+  #requests: Request[] = [];
+  #lastSql = "";
+  #rows: string[] = [];
+  #rowCount = 0;
+  #results: string[] = [];
+  #isInTransaction = false;
+
+  constructor(name: string) {
+    this.#name = name;
+  }
+
+  get unfinished(): string | undefined {
+    const [statement] = this.#requests.flatMap((request) => ("statement" in request && request.statement) || []);
+    if (statement !== undefined) return `before the result of ${statement.head}`;
+    return this.#isInTransaction ? `${this.#name} in a transaction` : undefined;
+  }
+
+  read(side: 0 | 1, bytes: Buffer): readonly Utterance[] {
+    // Only the answer to a request for TLS is no whole message.
+    const isLetter = side === 1 && bytes.length === 1;
+    if (isLetter) this.#counts[side]++;
+    return (isLetter ? [] : this.#readers[side].read(bytes)).flatMap((message) => {
+      const start = this.#counts[side];
+      const end = start + message.bytes.length;
+      this.#counts[side] = end;
+      return (side === 0 ? this.#asked(message) : this.#answered(message)).map((said) => ({ ...said, start, end }));
+    });
+  }
+
+  #asked({ type, body }: PostgresMessage): readonly Said[] {
+    const [first = "", second = ""] = /^[QPBED]$/.test(type) ? stringsIn(body, 2) : [];
+    if (type === "Q") return this.#run("query", { sql: oneLine(first) }, []);
+    if (type === "P") {
+      this.#lastSql = oneLine(second);
+      this.#prepared.set(first, { sql: this.#lastSql });
+    }
+    if (type === "B") this.#bind(first, this.#prepared.get(second) ?? { sql: `EXECUTE ${second}` }, body);
+    if (type === "S") this.#requests.push({ kind: "sync" });
+    if (type === "D") {
+      const query = first[0] === "S" ? this.#prepared.get(first.slice(1)) : this.#portals.get(first.slice(1))?.query;
+      this.#requests.push({ kind: "describe", query });
+    }
+    if (type !== "E") return [];
+    const { query = { sql: `FETCH ${first}` }, values = [] } = this.#portals.get(first) ?? {};
+    return this.#run("execute", query, values);
+  }
+
+  #bind(portal: string, query: Query, body: Buffer): void {
+    const formatsAt = body.indexOf(0, body.indexOf(0) + 1) + 1;
+    try {
+      const values = valuesIn(body, formatsAt + 2 + 2 * body.readUInt16BE(formatsAt)).map(valueText);
+      this.#portals.set(portal, { query, values });
+    } catch {
+      // The server will say what is wrong with the message.
+      this.#portals.set(portal, { query, values: [] });
+    }
+  }
+
+  #run(kind: "query" | "execute", query: Query, values: readonly string[]): readonly Said[] {
+    const { sql } = query;
+    const statement = isHandshake(sql) ? undefined : { head: `${this.#name} ${/\w*/.exec(sql)![0].toUpperCase()}` };
+    this.#requests.push({ kind, query, statement });
+    const details = values.length === 0 ? "" : ` [${abridged(values, valuesMax)}]`;
+    return statement ? [{ text: `${this.#name} ${shortened(sql, sqlLengthMax)}`, details, statement }] : [];
+  }
+
+  #answered({ type, body }: PostgresMessage): readonly Said[] {
+    const [request] = this.#requests;
+    const query = request?.kind === "sync" ? undefined : request?.query;
+    if (type === "A")
+      return [{ text: `${this.#name} gets NOTIFY ${shortened(stringsIn(body.subarray(4), 2).join(" "))}`.trim() }];
+    if (type === "T" && query !== undefined) query.columns = columnsIn(body);
+    if (/^[Tn]$/.test(type) && request?.kind === "describe") this.#requests.shift();
+    if (type === "D" && this.#rowCount++ < rowsMax) {
+      const values = valuesIn(body, 0).map((value, at) => `${query?.columns?.[at] ?? at + 1}=${valueText(value)}`);
+      this.#rows.push(abridged(values, valuesMax));
+    }
+    if (type === "E") return this.#fail(errorText(body));
+    if (/^[CIs]$/.test(type)) this.#results.push(this.#resultText(stringsIn(body, 1)[0]!, query?.sql ?? ""));
+    if (type === "Z") this.#isInTransaction = String(body) !== "I";
+    return type === "Z" || (/^[CIs]$/.test(type) && request?.kind === "execute") ? this.#finish(type === "Z") : [];
+  }
+
+  /** The tag of a failed COMMIT is ROLLBACK. */
+  #resultText(tag: string, sql: string): string {
+    const [rows, count] = [this.#rows, this.#rowCount];
+    [this.#rows, this.#rowCount] = [[], 0];
+    if (count === 1 && rows[0] !== "") return rows[0]!;
+    if (count > 0 && rows[0] !== "")
+      return `${counted(count, "row")}: (${rows.join("), (")})${count > rowsMax ? ", …" : ""}`;
+    const [changed] = /\d+$/.exec(tag) ?? [];
+    if (changed !== undefined) return counted(Number(changed), "row");
+    return tag === "ROLLBACK" && !/^(?:rollback|abort)/i.test(sql) ? "ROLLBACK" : "ok";
+  }
+
+  /** Ends the first request, or with `isReady` all up to the end of their batch. After an error, the rest is skipped. */
+  #finish(isReady: boolean): readonly Said[] {
+    const count = isReady ? this.#requests.findIndex(({ kind }) => kind === "sync" || kind === "query") + 1 : 1;
+    return this.#requests.splice(0, count).flatMap((request) => {
+      if (!("statement" in request)) return [];
+      const results = this.#results.splice(0).filter((text, at, all) => text !== "ok" || all.indexOf(text) === at);
+      const text = results.length === 0 ? "skipped" : results.slice(-resultsMax).join("; ");
+      return request.statement ? { text, statement: request.statement } : [];
+    });
+  }
+
+  #fail(error: string): readonly Said[] {
+    [this.#rows, this.#rowCount] = [[], 0];
+    const isParsing = this.#requests[0]?.kind === "describe";
+    while (this.#requests[0]?.kind === "describe") this.#requests.shift();
+    const [request] = this.#requests;
+    if (request === undefined || request.kind === "sync")
+      return [{ text: `${this.#name} ${isParsing ? `${shortened(this.#lastSql, sqlLengthMax)} → ` : ""}${error}` }];
+    this.#results.push(error);
+    return request.kind === "execute" || !error.startsWith("ERROR") ? this.#finish(false) : [];
+  }
+}

@@ -1,0 +1,80 @@
+// Lets `psql` work on a server that takes turns. The result must not depend on real time, so the server gets one whole
+// message at a time, and its time passes only while psql waits for it.
+import type { Buffer } from "node:buffer";
+import { createHash, type Hash } from "node:crypto";
+import { once } from "node:events";
+import { closeSync, openSync } from "node:fs";
+import { createServer, type Socket } from "node:net";
+import type { OfflineServer } from "./offline-server.ts";
+import { PostgresReader } from "./postgres-messages.ts";
+import type { Link, Supervisor } from "./supervisor.ts";
+import { runTool } from "./tools.ts";
+
+/** The messages of psql after which it waits, and those of the server after which it goes on. */
+const [awaiting, releasing] = [/^(?:startup|[QScf])$/, /^[ZG]$/];
+
+const serve = (socket: Socket, supervisor: Supervisor, server: OfflineServer, hash: Hash): Link => {
+  const [fromClient, fromServer] = [new PostgresReader(), new PostgresReader()];
+  let isWaiting = false;
+  const link = supervisor.connect({
+    write(bytes) {
+      if (fromServer.read(bytes).some(({ type }) => releasing.test(type))) isWaiting = false;
+      socket.write(bytes);
+    },
+    end() {
+      isWaiting = false;
+      socket.end();
+    },
+  });
+  const pass = (piece: Buffer): void => {
+    for (const { type, bytes } of fromClient.read(piece)) {
+      // After \connect, the end of the old connection races with the new one.
+      if (type === "X") return;
+      hash.update(bytes);
+      isWaiting = awaiting.test(type) && socket.writable;
+      link.write(bytes);
+      server.waitUntil(() => !isWaiting);
+    }
+  };
+  socket.on("data", (piece) => {
+    try {
+      pass(piece);
+    } catch {
+      // psql reports the lost connection, and the server's log has the cause.
+      socket.destroy();
+    }
+  });
+  return link;
+};
+
+/** Runs psql, and returns a hash of all that it has sent. That covers the files which a script includes. */
+export const runPsql = async (
+  psql: { readonly program: string; readonly args: readonly string[]; readonly folder: string },
+  supervisor: Supervisor,
+  server: OfflineServer,
+): Promise<string> => {
+  const hash = createHash("sha256");
+  let latest: Link | undefined;
+  const listener = createServer((socket) => {
+    latest?.close();
+    latest = serve(
+      socket.on("error", () => undefined),
+      supervisor,
+      server,
+      hash,
+    );
+  });
+  // The path of a socket has at most 107 bytes.
+  const fd = openSync(supervisor.folder, "r");
+  const PGHOST = `/proc/${process.pid}/fd/${fd}`;
+  try {
+    await once(listener.listen(`${PGHOST}/.s.PGSQL.5432`), "listening");
+    const env = { PGHOST, PGPORT: "5432", PGUSER: "postgres", PGCLIENTENCODING: "UTF8", PGPASSFILE: `${PGHOST}/none` };
+    const flags = ["--no-psqlrc", "--quiet", "--output=/dev/null", "--set=ON_ERROR_STOP=1"];
+    await runTool(psql.program, [...flags, ...psql.args], { cwd: psql.folder, env });
+  } finally {
+    listener.close();
+    closeSync(fd);
+  }
+  return hash.digest("hex");
+};

@@ -1,0 +1,125 @@
+import { existsSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { missing, usage } from "../../tools/errors/cli-error.ts";
+import type { PostgresOptions } from "../system.ts";
+import type { Server, Settings } from "./database.ts";
+import { OfflineServer } from "./offline-server.ts";
+import { PostgresDialogue } from "./postgres-dialogue.ts";
+import { runPsql } from "./postgres-init.ts";
+import { PostgresRelay } from "./postgres-relay.ts";
+import { accessRemedy, type Supervisor, serverUser } from "./supervisor.ts";
+import { findProgram, runTool } from "./tools.ts";
+
+const testedMajors = [15, 18];
+
+/** These make a start cheap, and keep idle processes asleep. A host may change them. */
+const defaults: Settings = {
+  shared_buffers: "8MB",
+  max_files_per_process: 64,
+  autovacuum: "off",
+  jit: "off",
+  max_worker_processes: 0,
+  max_logical_replication_workers: 0,
+  max_wal_senders: 0,
+  bgwriter_delay: 10_000,
+  wal_init_zero: "off",
+  wal_recycle: "off",
+  log_checkpoints: "off",
+  log_line_prefix: "",
+};
+
+/** The simulation depends on these. */
+const fixed: Settings = {
+  listen_addresses: "",
+  port: 5432,
+  unix_socket_directories: ".",
+  shared_memory_type: "mmap",
+  dynamic_shared_memory_type: "mmap",
+  huge_pages: "off",
+  wal_sync_method: "fdatasync",
+  recovery_init_sync_method: "syncfs",
+  logging_collector: "off",
+  log_destination: "stderr",
+  update_process_title: "off",
+};
+
+export const fixedPostgresSettings: readonly string[] = [
+  ...Object.keys(fixed),
+  ...["io_method", "data_directory", "config_file", "hba_file", "ident_file", "external_pid_file", "ssl"],
+];
+
+const initdbFlags = [
+  "--username=postgres",
+  "--auth=trust",
+  "--encoding=UTF8",
+  "--no-locale",
+  "--no-sync",
+  "--wal-segsize=1",
+];
+
+const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`;
+
+/** As in Postgres's container image, the user is a superuser, and the database has the user's name by default. */
+const psqlArgs = (
+  { user = "postgres", database = user }: PostgresOptions,
+  init: string | undefined,
+): readonly string[] => [
+  ...(user === "postgres" ? [] : [`--command=CREATE ROLE ${quoted(user)} SUPERUSER LOGIN`]),
+  ...(database === "postgres" ? [] : [`--command=CREATE DATABASE ${quoted(database)} OWNER ${quoted(user)}`]),
+  `--command=\\connect ${quoted(database)} ${quoted(user)}`,
+  ...(init === undefined ? [] : [`--file=${init}`]),
+];
+
+const prepare = async (
+  program: string,
+  options: PostgresOptions,
+  folder: string,
+  supervisor: Supervisor,
+): Promise<string> => {
+  const init = options.init === undefined ? undefined : resolve(folder, options.init);
+  if (init !== undefined && !existsSync(init)) throw usage(`init is ${options.init}, but there is no file ${init}.`);
+  const [initdb, psql] = ["initdb", "psql"].map((name) => findProgram([name], "postgresql", program)) as [
+    string,
+    string,
+  ];
+  const place = { ...serverUser, cwd: supervisor.folder, env: { TZ: "UTC" } };
+  await runTool(initdb, [...initdbFlags, "--pgdata=data"], place).catch(({ message }: Error) => {
+    throw missing(`${initdb} fails (${message}): ${accessRemedy}.`);
+  });
+  const server = new OfflineServer(supervisor);
+  const command = { program: psql, args: psqlArgs(options, init), folder: init === undefined ? folder : dirname(init) };
+  const hash = await runPsql(command, supervisor, server).catch(({ message }: Error) => {
+    server.waitUntil(() => true);
+    throw usage(`${options.init ?? "psql"} fails:\n${message}`);
+  });
+  server.stop();
+  return hash;
+};
+
+/** `folder` is that of the system's file. */
+export const findPostgres = async (options: PostgresOptions, folder: string): Promise<Server> => {
+  const program = findProgram(["postgres"], "postgresql");
+  const [version = "?"] = /\d+[.a-z]*\d*/.exec(await runTool(program, ["--version"])) ?? [];
+  const major = Number.parseInt(version, 10);
+  const settings: Settings = { ...defaults, ...options.settings, ...fixed, ...(major >= 18 && { io_method: "sync" }) };
+  const keepAlive = (name: string, ofLinux: number): number =>
+    Number.parseInt(String(settings[`tcp_keepalives_${name}`]), 10) || ofLinux;
+  return {
+    program,
+    args: ["-D", ".", ...Object.entries(settings).map(([name, value]) => `--${name}=${value}`)],
+    socket: ".s.PGSQL.5432",
+    version: `postgres ${version}`,
+    isTested: testedMajors.includes(major),
+    port: 5432,
+    // After SIGTERM, Postgres waits for all clients to leave.
+    stopSignal: "SIGINT",
+    keepAlive: {
+      idleUs: keepAlive("idle", 7_200) * 1e6,
+      intervalUs: keepAlive("interval", 75) * 1e6,
+      count: keepAlive("count", 9),
+    },
+    prepare: (supervisor) => prepare(program, options, folder, supervisor),
+    relay: (supervisor, remark) => new PostgresRelay(supervisor, remark),
+    dialogue: (name) => new PostgresDialogue(name),
+  };
+};

@@ -1,0 +1,40 @@
+import { createHash } from "node:crypto";
+import { CliError, usage } from "../../tools/errors/cli-error.ts";
+import type { DatabaseHost } from "../system.ts";
+import type { Server } from "./database.ts";
+import { compiledLibrary } from "./library.ts";
+import { findPostgres } from "./postgres.ts";
+import { findRedis } from "./redis.ts";
+import { Supervisor } from "./supervisor.ts";
+import { checkPlatform } from "./tools.ts";
+
+/** A server whose data is ready. All runs of this thread share it, one after the other. */
+export interface Database {
+  readonly server: Server;
+  readonly supervisor: Supervisor;
+  /** For replay strings: the server's version, and a hash of `init`. */
+  readonly id: string;
+}
+
+/** Says what has gone wrong with a server, and adds its log. */
+export const failureText = (name: string, { server, supervisor }: Omit<Database, "id">, what: string): string => {
+  const version = `${server.version}${server.isTested ? "" : ", an untested version"}`;
+  return `the host ${name} (${version}) ${what}. Its log ends with:\n${supervisor.log}`;
+};
+
+/** `folder` is that of the system's file. */
+export const prepareDatabase = async (name: string, host: DatabaseHost, folder: string): Promise<Database> => {
+  checkPlatform(process.platform);
+  const server = await ("postgres" in host ? findPostgres(host.postgres, folder) : findRedis(host.redis));
+  const supervisor = await Supervisor.spawn(server, await compiledLibrary());
+  try {
+    // Once this returns, the supervisor has made the data folder.
+    supervisor.kill();
+    const hash = createHash("sha256").update(await server.prepare(supervisor));
+    supervisor.keep();
+    return { server, supervisor, id: `${server.version.replace(/[^\w.]/g, "")}-${hash.digest("hex").slice(0, 4)}` };
+  } catch (thrown) {
+    if (thrown instanceof CliError) throw new CliError(thrown.exitCode, `the host ${name}: ${thrown.message}`);
+    throw usage(failureText(name, { server, supervisor }, (thrown as Error).message));
+  }
+};

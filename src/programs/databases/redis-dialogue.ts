@@ -1,0 +1,84 @@
+import type { Buffer } from "node:buffer";
+import { abridged } from "../../model/text/lists.ts";
+import type { Dialogue, Statement, Utterance } from "../network/dialogue.ts";
+import { shortened } from "../shortened.ts";
+import { nameOf, type RedisMessage, RedisReader, sizeOf, wordsOf } from "./redis-messages.ts";
+import { valueText } from "./value-text.ts";
+
+type Said = Omit<Utterance, "start" | "end">;
+
+const [wordsMax, valuesMax] = [10, 6];
+
+/** What drivers send when they connect. */
+const handshake = /^(?:HELLO|AUTH|CLIENT|INFO|COMMAND)$/;
+const subscribing = /^[PS]?(?:UN)?SUBSCRIBE$/;
+
+/** The text of the value at `cursor.at`, which moves past it. */
+const replyText = (reply: RedisMessage, cursor = { at: 0 }): string => {
+  const token = reply[cursor.at++]!;
+  const { type, value } = token;
+  if (type === "_" || (type === "*" && String(value) === "-1")) return "nil";
+  if (type === "-" || type === "!") return shortened(String(value), 100);
+  if (!"*~>%".includes(type)) return valueText(value);
+  const values = Array.from({ length: sizeOf(token) }, () => replyText(reply, cursor));
+  return `[${abridged(values, valuesMax)}]`;
+};
+
+/** Tells each command with its reply. */
+export class RedisDialogue implements Dialogue {
+  readonly #name: string;
+  readonly #readers = [new RedisReader(), new RedisReader()] as const;
+  readonly #counts: [number, number] = [0, 0];
+  /** The commands without a reply. Those of the handshake are undefined. */
+  readonly #pending: (Statement | undefined)[] = [];
+  #hasBegun = false;
+  #hasSubscribed = false;
+
+  constructor(name: string) {
+    this.#name = name;
+  }
+
+  get unfinished(): string | undefined {
+    const statement = this.#pending.find((one) => one !== undefined);
+    return statement && `before the result of ${statement.head}`;
+  }
+
+  read(side: 0 | 1, bytes: Buffer): readonly Utterance[] {
+    return this.#readers[side].read(bytes).flatMap((message) => {
+      const start = this.#counts[side];
+      const end = message.reduce((sum, token) => sum + token.bytes.length, start);
+      this.#counts[side] = end;
+      if (message[0]!.type === "greeting") return [];
+      const said = side === 0 ? this.#asked(message) : this.#answered(message);
+      return said === undefined ? [] : { ...said, start, end };
+    });
+  }
+
+  #asked(command: RedisMessage): Said | undefined {
+    const name = nameOf(command);
+    if (name === "") return undefined;
+    this.#hasBegun ||= !handshake.test(name) && name !== "SELECT";
+    if (!this.#hasBegun) return void this.#pending.push(undefined);
+    const [, ...words] = wordsOf(command);
+    const shown = words.slice(0, wordsMax).map(valueText);
+    const text = [this.#name, name, ...shown, ...(words.length > wordsMax ? ["…"] : [])].join(" ");
+    // Such a command gets a confirmation for each channel, in place of a reply.
+    if (subscribing.test(name)) {
+      this.#hasSubscribed = true;
+      return { text };
+    }
+    const statement = { head: `${this.#name} ${name}` };
+    this.#pending.push(statement);
+    return { text, statement };
+  }
+
+  #answered(reply: RedisMessage): Said | undefined {
+    const first = String(reply[1]?.value ?? "").toUpperCase();
+    const isNews = this.#hasSubscribed && (subscribing.test(first) || /^[PS]?MESSAGE$/.test(first));
+    if (isNews && subscribing.test(first)) return undefined;
+    if (isNews || reply[0]!.type === ">" || this.#pending.length === 0)
+      return { text: `${this.#name} gets ${replyText(reply)}` };
+    const statement = this.#pending.shift();
+    return statement && { text: replyText(reply), statement };
+  }
+}

@@ -1,0 +1,271 @@
+// Talks to `turns/supervisor.c`, synchronously. Each command returns once the whole server waits.
+import { Buffer } from "node:buffer";
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import * as fs from "node:fs";
+import { constants, tmpdir } from "node:os";
+import { join } from "node:path";
+import { activity } from "../../model/index.ts";
+import { missing } from "../../tools/errors/cli-error.ts";
+import type { Exit } from "../system.ts";
+import { lastLines } from "./tools.ts";
+
+const commands = ["keep", "restore", "start", "kill", "signal", "tick", "connect", "write", "end", "close"] as const;
+const answers = ["idle", "busy", "data", "ended", "exited"] as const;
+const [commandBytes, answerBytes] = [32, 12];
+const connectionsMax = 1_024;
+const busyAnswersPerSecond = 4;
+const logBytesMax = 4_000;
+const nothing = Buffer.alloc(0);
+
+/** Postgres refuses to run as root, and no server needs to. */
+export const serverUser: { readonly uid?: number; readonly gid?: number } =
+  process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
+
+/** How to start a server. It runs in its data folder, and listens on the Unix socket `socket` in there. */
+export interface Launch {
+  readonly program: string;
+  readonly args: readonly string[];
+  readonly socket: string;
+}
+
+/** What one start of a server takes from its surroundings, and tells them. */
+export interface Surroundings {
+  readonly seed: number;
+  readonly syncUsMax: number;
+  /** The real time that the server may take for one command. */
+  readonly secondsMax: number;
+  nowUs(): number;
+  wallOffsetUs(): number;
+  exited(exit: Exit): void;
+}
+
+/** One end of a connection, as the other end sees it. */
+export interface Peer {
+  write(bytes: Buffer): void;
+  /** No more bytes follow. */
+  end(): void;
+}
+
+/** The server's end. */
+export interface Link extends Peer {
+  close(): void;
+}
+
+const idle: Surroundings = {
+  seed: 0,
+  syncUsMax: 1,
+  secondsMax: 600,
+  nowUs: () => 0,
+  wallOffsetUs: () => 0,
+  exited() {},
+};
+
+const exitOf = (status: number): Exit => {
+  const [signal = null] = Object.entries(constants.signals).find(([, number]) => number === (status & 0x7f)) ?? [];
+  return { code: (status & 0x7f) === 0 ? status >> 8 : null, signal };
+};
+
+/** Opens a file that has no name any more. The pipes of `spawn` can't be read synchronously, so these are FIFOs. */
+const openNameless = (path: string, modes: readonly string[]): readonly number[] => {
+  const fds = modes.map((mode) => fs.openSync(path, mode, 0o600));
+  fs.unlinkSync(path);
+  return fds;
+};
+
+const openPipe = (path: string): { readonly read: number; readonly write: number } => {
+  // Opening one end waits for the other, unless both are open already.
+  const [both, read, write] = openNameless(path, ["r+", "r", "w"]) as [number, number, number];
+  fs.closeSync(both);
+  return { read, write };
+};
+
+/** Runs one server at a time. It ends with this thread, and removes its folder. */
+export class Supervisor {
+  /** Private. It has the folders `template` and `data`. */
+  readonly folder: string;
+  /** When the server has work next, or Infinity. */
+  nextUs: number = Number.POSITIVE_INFINITY;
+  /** Whether a process of the server waits for its disk. */
+  isSyncing = false;
+  readonly #commands: number;
+  readonly #answers: number;
+  readonly #log: number;
+  #surroundings = idle;
+  #peers: (Peer | undefined)[] = [];
+  #buffer = Buffer.alloc(1 << 16);
+  /** What the server has done, and its peers have not seen yet. A peer may react with a further command. */
+  readonly #news: (() => void)[] = [];
+  #isTelling = false;
+  #failure: string | undefined;
+
+  private constructor(folder: string, commandsFd: number, answersFd: number, logFd: number) {
+    this.folder = folder;
+    this.#commands = commandsFd;
+    this.#answers = answersFd;
+    this.#log = logFd;
+  }
+
+  static async spawn({ program, args, socket }: Launch, library: string): Promise<Supervisor> {
+    const folder = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), "quorate-database-")));
+    execFileSync("mkfifo", ["-m", "600", "down", "up"], { cwd: folder });
+    const [down, up] = [openPipe(join(folder, "down")), openPipe(join(folder, "up"))];
+    const [log] = openNameless(join(folder, "log"), ["a+"]) as [number];
+    if (serverUser.uid !== undefined) fs.chownSync(folder, serverUser.uid, serverUser.gid!);
+    // The server's user may have no way to the library's folder, so it gets a descriptor.
+    const theirs = [down.read, up.write, fs.openSync(library, "r")];
+    const env = { LD_PRELOAD: "/proc/self/fd/5", QUORATE_FOLDER: folder, QUORATE_SOCKET: `data/${socket}`, TZ: "UTC" };
+    try {
+      const child = spawn(program, args, {
+        ...serverUser,
+        cwd: folder,
+        env,
+        detached: true,
+        stdio: ["ignore", log, log, ...theirs],
+      });
+      await once(child, "spawn");
+      child.unref();
+    } catch (thrown) {
+      fs.rmdirSync(folder);
+      throw missing(`${program} can't be started (${(thrown as Error).message}): ${accessRemedy}.`);
+    } finally {
+      for (const fd of theirs) fs.closeSync(fd);
+    }
+    return new Supervisor(folder, down.write, up.read, log);
+  }
+
+  /** The end of what the server has logged since the data was restored. */
+  get log(): string {
+    const bytes = Buffer.alloc(logBytesMax);
+    const from = Math.max(0, fs.fstatSync(this.#log).size - bytes.length);
+    return lastLines(bytes.toString("utf8", 0, fs.readSync(this.#log, bytes, 0, bytes.length, from)));
+  }
+
+  /** Makes the data the template. */
+  keep(): void {
+    this.#reset("keep", idle);
+  }
+
+  /** Makes the data equal to the template. */
+  restore(): void {
+    if (this.#failure === undefined) fs.ftruncateSync(this.#log);
+    this.#reset("restore", idle);
+  }
+
+  /** Kills the server. Its files stay. */
+  kill(): void {
+    this.#reset("kill", idle);
+  }
+
+  start(surroundings: Surroundings): void {
+    this.#reset("start", surroundings);
+  }
+
+  signal(name: string): void {
+    this.#ask("signal", constants.signals[name as NodeJS.Signals]);
+  }
+
+  /** Lets the server see the time. */
+  tick(): void {
+    this.#ask("tick");
+  }
+
+  connect(peer: Peer): Link {
+    const peers = this.#peers;
+    const number = peers.includes(undefined) ? peers.indexOf(undefined) : peers.length;
+    if (number >= connectionsMax) throw new Error(`has over ${connectionsMax} connections, which is the limit`);
+    peers[number] = peer;
+    const ask = (command: "write" | "end" | "close", bytes?: Buffer): void => {
+      if (this.#peers[number] !== peer) return;
+      if (command === "close") peers[number] = undefined;
+      this.#ask(command, number, bytes);
+    };
+    this.#ask("connect", number);
+    return { write: (bytes) => ask("write", bytes), end: () => ask("end"), close: () => ask("close") };
+  }
+
+  #reset(command: "keep" | "restore" | "kill" | "start", surroundings: Surroundings): void {
+    this.#surroundings = surroundings;
+    this.#peers = [];
+    this.#news.length = 0;
+    this.#ask(command, surroundings.seed);
+  }
+
+  /** Throws if the server hangs or the supervisor has ended, and from then on at once. */
+  #ask(command: (typeof commands)[number], number = 0, bytes: Buffer = nothing): void {
+    if (this.#failure !== undefined) throw new Error(this.#failure);
+    const { syncUsMax, nowUs, wallOffsetUs } = this.#surroundings;
+    const head = Buffer.alloc(commandBytes);
+    for (const [at, word] of [commands.indexOf(command), number, bytes.length, syncUsMax].entries())
+      head.writeInt32LE(word | 0, 4 * at);
+    head.writeDoubleLE(nowUs(), 16);
+    head.writeDoubleLE(wallOffsetUs(), 24);
+    try {
+      fs.writeFileSync(this.#commands, Buffer.concat([head, bytes]));
+      this.#readAnswers();
+    } catch (thrown) {
+      this.#failure = Object(thrown).code === "EPIPE" ? supervisorEnded : (thrown as Error).message;
+      fs.closeSync(this.#commands);
+      throw new Error(this.#failure);
+    }
+    this.#tell();
+  }
+
+  #readAnswers(): void {
+    const { secondsMax } = this.#surroundings;
+    let [from, to, busyCount] = [0, 0, 0];
+    const take = (length: number): Buffer => {
+      if (from + length > this.#buffer.length) {
+        this.#buffer = Buffer.concat([this.#buffer.subarray(from, to)], Math.max(length, this.#buffer.length));
+        [from, to] = [0, to - from];
+      }
+      while (to < from + length) {
+        const count = fs.readSync(this.#answers, this.#buffer, to, this.#buffer.length - to, null);
+        if (count === 0) throw new Error(supervisorEnded);
+        to += count;
+      }
+      from += length;
+      return this.#buffer.subarray(from - length, from);
+    };
+    for (;;) {
+      const head = take(answerBytes);
+      const [kind, number] = [answers[head.readInt32LE(0)]!, head.readInt32LE(4)];
+      const bytes = take(head.readInt32LE(8));
+      if (kind === "idle") return this.#noteIdle(number === 1, bytes.readDoubleLE());
+      activity.beat();
+      if (kind !== "busy") this.#news.push(this.#newsOf(kind, number, Buffer.from(bytes)));
+      else if (++busyCount > secondsMax * busyAnswersPerSecond)
+        throw new Error(`computes for over ${secondsMax} real seconds, or waits in a way that is not simulated`);
+    }
+  }
+
+  #noteIdle(isSyncing: boolean, nextUs: number): void {
+    this.isSyncing = isSyncing;
+    this.nextUs = nextUs < 0 ? Number.POSITIVE_INFINITY : nextUs;
+  }
+
+  #newsOf(kind: "data" | "ended" | "exited", number: number, bytes: Buffer): () => void {
+    if (kind === "exited") return () => this.#surroundings.exited(exitOf(number));
+    const peer = this.#peers[number];
+    if (kind === "data") return () => peer?.write(bytes);
+    this.#peers[number] = undefined;
+    return () => peer?.end();
+  }
+
+  #tell(): void {
+    if (this.#isTelling) return;
+    this.#isTelling = true;
+    try {
+      while (this.#news.length > 0) this.#news.shift()!();
+    } finally {
+      this.#isTelling = false;
+    }
+  }
+}
+
+const supervisorEnded = "has lost its supervisor";
+
+export const accessRemedy: string =
+  serverUser.uid === undefined
+    ? "check that you may run it"
+    : `as root, servers run as user ${serverUser.uid}, who must be able to reach them and ${tmpdir()}`;

@@ -1,0 +1,77 @@
+// Time and randomness, which come from the simulator.
+#include "turns.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <sys/random.h>
+#include <sys/time.h>
+#include <time.h>
+
+// SplitMix64.
+uint64_t draw(void) {
+  uint64_t bits = world->random += 0x9e3779b97f4a7c15;
+  bits = (bits ^ bits >> 30) * 0xbf58476d1ce4e5b9;
+  bits = (bits ^ bits >> 27) * 0x94d049bb133111eb;
+  return bits ^ bits >> 31;
+}
+
+// A reading takes a microsecond, so that a busy wait ends. One of a coarse clock doesn't, because jemalloc reads it at
+// times that depend on addresses.
+REPLACED int clock_gettime(clockid_t clock, struct timespec *time) {
+  if (!self) return REAL(clock_gettime)(clock, time);
+  if (clock != CLOCK_MONOTONIC_COARSE && clock != CLOCK_REALTIME_COARSE) world->now_us++;
+  int64_t us = world->now_us + (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ? world->wall_offset_us : 0);
+  *time = (struct timespec){us / 1000000, us % 1000000 * 1000};
+  return 0;
+}
+
+REPLACED int gettimeofday(struct timeval *time, void *zone) {
+  struct timespec exact;
+  clock_gettime(CLOCK_REALTIME, &exact);
+  *time = (struct timeval){exact.tv_sec, exact.tv_nsec / 1000};
+  if (zone) memset(zone, 0, sizeof(struct timezone));
+  return 0;
+}
+
+REPLACED time_t time(time_t *out) {
+  struct timespec exact;
+  clock_gettime(CLOCK_REALTIME, &exact);
+  if (out) *out = exact.tv_sec;
+  return exact.tv_sec;
+}
+
+REPLACED int setitimer(__itimer_which_t which, const struct itimerval *timer, struct itimerval *old) {
+  if (!self) return REAL(setitimer)(which, timer, old);
+  require(which == ITIMER_REAL && !old && !timerisset(&timer->it_interval), "this kind of timer is not simulated");
+  int64_t us = timer->it_value.tv_sec * 1000000 + timer->it_value.tv_usec;
+  self->alarm_us = us == 0 ? NEVER : world->now_us + us;
+  return 0;
+}
+
+REPLACED ssize_t getrandom(void *bytes, size_t count, unsigned flags) {
+  if (!self) return REAL(getrandom)(bytes, count, flags);
+  for (size_t at = 0; at < count; at++) ((unsigned char *)bytes)[at] = draw();
+  return (ssize_t)count;
+}
+
+// OpenSSL and libuuid mix further sources into their random bytes, such as the real id of the thread.
+REPLACED int RAND_bytes(unsigned char *bytes, int count) { return getrandom(bytes, count, 0) == count; }
+REPLACED int RAND_status(void) { return 1; }
+REPLACED void uuid_generate_random(unsigned char uuid[16]) {
+  RAND_bytes(uuid, 16);
+  uuid[6] = (uuid[6] & 0x0f) | 0x40;
+  uuid[8] = (uuid[8] & 0x3f) | 0x80;
+}
+
+static ssize_t read_random(void *cookie, char *bytes, size_t count) {
+  (void)cookie;
+  return getrandom(bytes, count, 0);
+}
+
+REPLACED FILE *fopen64(const char *path, const char *mode) {
+  if (self && strcmp(path, "/dev/urandom") == 0)
+    return fopencookie(NULL, "r", (cookie_io_functions_t){.read = read_random});
+  // A server that finds a steady processor clock here would read that one.
+  return REAL(fopen64)(self && strcmp(path, "/proc/cpuinfo") == 0 ? "/dev/null" : path, mode);
+}
+REPLACED FILE *fopen(const char *path, const char *mode) { return fopen64(path, mode); }

@@ -1,0 +1,67 @@
+// The story shows a statement and its result in one row, unless the result is late or lost.
+import type { EventId, TraceEvent } from "../../model/index.ts";
+import { storyFactsOf } from "../../tools/simulator/engine/story-facts.ts";
+
+const promptMsMax = 100;
+
+/** The start of a transaction that has no effect before its first statement. */
+const begin = /^(#\d+ )((?:begin|start transaction)\b[^;]*);? → ok$/i;
+
+const isFault = ({ kind }: TraceEvent): boolean => ["crash", "fault", "pause"].includes(kind);
+
+/** An event whose change is null is left out. */
+type Changes = Map<EventId | undefined, Pick<TraceEvent, "name" | "data"> | null>;
+
+const changed = (events: readonly TraceEvent[], changes: Changes): readonly TraceEvent[] =>
+  events.flatMap((event) => (changes.get(event.id) === null ? [] : { ...event, ...changes.get(event.id) }));
+
+const withResults = (events: readonly TraceEvent[]): readonly TraceEvent[] => {
+  /** By their send. Those before a fault are forgotten. */
+  const arrivals = new Map<EventId | undefined, TraceEvent>();
+  /** By the send of a result: how long its statement took, if another one arrived meanwhile. */
+  const overlapsMs = new Map<EventId | undefined, number>();
+  const changes: Changes = new Map();
+  let latest: TraceEvent | undefined;
+  for (const event of events) {
+    const { id, kind, cause, at, name = "" } = event;
+    const { statement, resultOf, request = "" } = storyFactsOf(event);
+    if (isFault(event)) arrivals.clear();
+    if (kind === "deliver" && statement !== undefined) {
+      arrivals.set(cause, event);
+      latest = event;
+    }
+    const asked = resultOf === undefined ? undefined : arrivals.get(resultOf);
+    if (asked === undefined || at - asked.at > promptMsMax) continue;
+    if (kind === "send" && latest!.at > asked.at) overlapsMs.set(id, at - asked.at);
+    if (kind !== "deliver") continue;
+    const late = overlapsMs.has(cause) ? ` (after ${overlapsMs.get(cause)!.toFixed(1)} ms)` : "";
+    const joined = { name: asked.name + name.slice(request.length) + late };
+    changes.set(asked.id, joined).set(asked.cause, joined).set(id, null).set(cause, null);
+  }
+  return changed(events, changes);
+};
+
+/** Puts a BEGIN into the row of the next statement of its connection. */
+const withBegins = (events: readonly TraceEvent[]): readonly TraceEvent[] => {
+  const begins = new Map<string, TraceEvent>();
+  const changes: Changes = new Map();
+  for (const event of events) {
+    const { id, kind, node, cause, at, name = "" } = event;
+    const facts = storyFactsOf(event);
+    if (isFault(event)) begins.clear();
+    if (kind !== "deliver" || facts.statement === undefined) continue;
+    const connection = `${node} ${name.split(" ", 1)}`;
+    const previous = begins.get(connection);
+    begins.delete(connection);
+    if (begin.test(name)) begins.set(connection, event);
+    else if (previous !== undefined && at - previous.at <= promptMsMax) {
+      const [, number, sql] = begin.exec(previous.name!)!;
+      const withBegin = (text: string): string => `${number}${sql}; ${text.slice(number!.length)}`;
+      const change = { name: withBegin(name), data: { ...facts, statement: withBegin(facts.statement) } };
+      changes.set(id, change).set(cause, change).set(previous.id, null).set(previous.cause, null);
+    }
+  }
+  return changed(events, changes);
+};
+
+export const joinStatements = (events: readonly TraceEvent[]): readonly TraceEvent[] => withBegins(withResults(events));
