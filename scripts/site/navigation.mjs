@@ -30,6 +30,7 @@ const sections = [
       "long-searches",
       "processes",
       "programs",
+      "databases",
       "debugging",
       "histories",
     ],

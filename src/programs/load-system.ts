@@ -6,7 +6,7 @@ import { registerLoader } from "../tools/user-files/import-user-file.ts";
 import { callLoader } from "../tools/user-files/loader-calls.ts";
 import type { Loaded } from "../tools/workers/tasks/loaded.ts";
 import { checkSystem } from "./check-system.ts";
-import { type Database, prepareDatabase } from "./databases/prepare-database.ts";
+import { prepareDatabases } from "./databases/prepare-database.ts";
 import type { Namespace } from "./modules/namespaces.ts";
 import { loadSharedModules } from "./modules/shared-modules.ts";
 import { installSimulation } from "./node/install.ts";
@@ -55,13 +55,6 @@ const describeSystem = (file: string, wanted: string | undefined) => {
   return { name, system, plan: { ...system, hosts: hostsOf(file, system), testOf, assertions } };
 };
 
-const prepareDatabases = async (file: string, hosts: System["hosts"]): Promise<ReadonlyMap<string, Database>> => {
-  const databases = new Map<string, Database>();
-  for (const [name, host] of Object.entries(hosts))
-    if ("postgres" in host || "redis" in host) databases.set(name, await prepareDatabase(name, host, dirname(file)));
-  return databases;
-};
-
 /** Loads a file that exports a system. From then on, this thread can simulate programs. */
 export const loadSystem = async (path: string, wanted: string | undefined): Promise<Loaded> => {
   const file = realpathSync(path);
@@ -72,7 +65,7 @@ export const loadSystem = async (path: string, wanted: string | undefined): Prom
     throw thrown instanceof UsageError ? usage(`${path} cannot be loaded: ${thrown.message}`) : thrown;
   });
   const hash = callLoader("hash", file, [...new Set(plan.hosts.map(({ run }) => run))]);
-  const databases = await prepareDatabases(file, system.hosts);
+  const databases = await prepareDatabases(system.hosts, dirname(file));
   const hosts = plan.hosts.map((host) => ({ ...host, database: databases.get(host.name) }));
   const id = name === "default" ? basename(path) : `${basename(path)}#${name}`;
   // Node's own HTTP code runs inside, so another version of Node may give another run.

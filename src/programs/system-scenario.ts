@@ -1,11 +1,12 @@
 // A system of programs as a scenario of the simulator.
 import { network, type SystemModel } from "../model/index.ts";
+import { listed } from "../model/text/lists.ts";
 import { admitRun, withBoxCaveats } from "../tools/simulator/campaign/box-verdict.ts";
 import { type BlackBoxes, blackBoxes } from "../tools/simulator/engine/black-box.ts";
 import { hostBoxes, type StartBoxes } from "../tools/simulator/engine/box-host.ts";
 import type { InternalRunResult } from "../tools/simulator/engine/run-input.ts";
 import { type AnyScenario, prepare, runOnce, type Setup, scenario, UsageError } from "../tools/simulator/index.ts";
-import { drawFaults, faultKinds, faultNames, faultsDefault, type Occasions } from "./run/fault-plan.ts";
+import { drawFaults, type FaultKind, faultKinds, faultNames, faultsDefault, type Occasions } from "./run/fault-plan.ts";
 import { propertiesOf } from "./run/properties.ts";
 import { drawDecision } from "./run/simulator.ts";
 import { storyOf } from "./run/story.ts";
@@ -73,11 +74,19 @@ const checkSettings = (given: SystemModel, settings: object): void => {
     throw new UsageError("programs have one system model: change the system's faults instead");
 };
 
+const notTriedOf = ({ hosts }: SystemPlan, used: readonly FaultKind[]): readonly string[] => {
+  const unused = faultKinds.filter((kind) => !used.includes(kind));
+  const servers = listed(hosts.flatMap(({ name, database }) => (database === undefined ? [] : name)));
+  return [
+    ...(unused.length === 0 ? [] : [`faults without a budget: ${unused.join(", ")}`]),
+    ...(servers === "" ? [] : [`lost writes, full or damaged disks and descriptor limits on ${servers}`]),
+  ];
+};
+
 export const systemScenario = (id: string, given: SystemPlan): AnyScenario => {
   const budget = given.faults ?? faultsDefault;
   const used = faultKinds.filter((kind) => budget[kind]);
-  const unused = faultKinds.filter((kind) => !used.includes(kind));
-  const plan = { ...given, notTried: unused.length === 0 ? [] : [`faults without a budget: ${unused.join(", ")}`] };
+  const plan = { ...given, notTried: notTriedOf(given, used) };
   let occasions: Occasions | undefined;
   const start: StartBoxes = (engine) => {
     if (used.length === 0) return new SystemRun(plan, engine, []);

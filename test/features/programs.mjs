@@ -1,6 +1,8 @@
 // `quorate/programs`: ordinary Node programs under the simulator.
 import { tests } from "./tests.mjs";
 
+const databases = "test/programs/databases.slow.test.ts";
+
 export const programs = {
   "programs: verdicts": {
     works: "test/programs/verdicts.slow.test.ts",
@@ -31,6 +33,22 @@ export const programs = {
   "programs: bodies and closes in stories": {
     works: "src/programs/run/story.test.ts: gives a complete exchange one row",
     refuses: "src/programs/run/story.test.ts: shows each later piece",
+  },
+  "programs: Postgres": {
+    works: tests(databases, "Postgres follows the virtual clock", "Postgres repeats", "init takes"),
+    refuses: tests(databases, "finds a lost update", "finds the commit whose reply", "an asynchronous commit"),
+  },
+  "programs: Redis": {
+    works: tests(databases, "Redis follows the virtual clock", "Redis repeats"),
+    refuses: tests(databases, "finds a command that"),
+  },
+  "programs: database servers that fail or stay": {
+    works: tests(databases, "nothing is left after", "a server can't reach"),
+    refuses: tests(databases, "refuses", "is undecided if"),
+  },
+  "programs: statements in stories": {
+    works: "src/programs/databases/dialogues.test.ts: pairs",
+    refuses: tests(databases, "names the holder"),
   },
   "programs: stacks and source maps": {
     works: "test/programs/stack-traces.slow.test.ts: a violation names the source's line",

@@ -23,7 +23,7 @@ function blocksOf(markdown: string): readonly Block[] {
     // A block inside a list item is indented.
     const text = indented.replaceAll(new RegExp(`^${indent}`, "gm"), "");
     const [language = "", ...rest] = info.trim().split(" ");
-    const named = /^name=([\w.-]+\.ts)$/.exec(rest.join(" "))?.[1];
+    const named = /^name=([\w.-]+\.(?:ts|sql))$/.exec(rest.join(" "))?.[1];
     const line = markdown.slice(0, match.index).split("\n").length;
     return { language, file: named ?? `block${index + 1}.ts`, line, text, isOutput: rest[0] === "output" };
   });
@@ -208,10 +208,12 @@ function checkBlock(folder: string, block: Block, blocks: readonly Block[]): rea
     case "bash":
     // The one Python block is run by test/e2e/maelstrom/long-runs.slow.test.ts.
     case "python":
+    // A host's `init` runs it.
+    case "sql":
     case "mermaid":
       return [];
     default:
-      return [`has the language "${block.language}": use ts, diff, sh, bash, json, python, mermaid or text`];
+      return [`has the language "${block.language}": use ts, diff, sh, bash, json, sql, python, mermaid or text`];
   }
 }
 
@@ -230,7 +232,8 @@ export function checkPage(page: string, { runsPrograms = true } = {}): readonly 
   const blocks = blocksOf(markdown);
   const folder = folderFor(page);
   const code = blocks.filter(({ language }) => language === "ts");
-  for (const { file, text } of code) writeFileSync(join(folder, file), text);
+  for (const { file, text } of blocks.filter(({ language }) => language === "ts" || language === "sql"))
+    writeFileSync(join(folder, file), text);
   const compiled = code.length === 0 ? { status: 0, output: "" } : run([tsc, "-p", "."], folder);
   const checked = runsPrograms ? blocks : [];
   const findings = [

@@ -133,6 +133,7 @@ export class PostgresDialogue implements Dialogue {
       const values = valuesIn(body, 0).map((value, at) => `${query?.columns?.[at] ?? at + 1}=${valueText(value)}`);
       this.#rows.push(abridged(values, valuesMax));
     }
+    if (type === "N" && errorText(body).startsWith("WARNING")) this.#results.push(errorText(body));
     if (type === "E") return this.#fail(errorText(body));
     if (/^[CIs]$/.test(type)) this.#results.push(this.#resultText(stringsIn(body, 1)[0]!, query?.sql ?? ""));
     if (type === "Z") this.#isInTransaction = String(body) !== "I";

@@ -8,7 +8,7 @@ import { PostgresDialogue } from "./postgres-dialogue.ts";
 import { runPsql } from "./postgres-init.ts";
 import { PostgresRelay } from "./postgres-relay.ts";
 import { accessRemedy, type Supervisor, serverUser } from "./supervisor.ts";
-import { findProgram, runTool } from "./tools.ts";
+import { findTool, runTool } from "./tools.ts";
 
 const testedMajors = [15, 18];
 
@@ -78,10 +78,7 @@ const prepare = async (
 ): Promise<string> => {
   const init = options.init === undefined ? undefined : resolve(folder, options.init);
   if (init !== undefined && !existsSync(init)) throw usage(`init is ${options.init}, but there is no file ${init}.`);
-  const [initdb, psql] = ["initdb", "psql"].map((name) => findProgram([name], "postgresql", program)) as [
-    string,
-    string,
-  ];
+  const [initdb, psql] = ["initdb", "psql"].map((name) => findTool([name], "postgresql", program)) as [string, string];
   const place = { ...serverUser, cwd: supervisor.folder, env: { TZ: "UTC" } };
   await runTool(initdb, [...initdbFlags, "--pgdata=data"], place).catch(({ message }: Error) => {
     throw missing(`${initdb} fails (${message}): ${accessRemedy}.`);
@@ -98,7 +95,7 @@ const prepare = async (
 
 /** `folder` is that of the system's file. */
 export const findPostgres = async (options: PostgresOptions, folder: string): Promise<Server> => {
-  const program = findProgram(["postgres"], "postgresql");
+  const program = findTool(["postgres"], "postgresql");
   const [version = "?"] = /\d+[.a-z]*\d*/.exec(await runTool(program, ["--version"])) ?? [];
   const major = Number.parseInt(version, 10);
   const settings: Settings = { ...defaults, ...options.settings, ...fixed, ...(major >= 18 && { io_method: "sync" }) };

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { CliError, usage } from "../../tools/errors/cli-error.ts";
-import type { DatabaseHost } from "../system.ts";
+import type { DatabaseHost, System } from "../system.ts";
 import type { Server } from "./database.ts";
 import { compiledLibrary } from "./library.ts";
 import { findPostgres } from "./postgres.ts";
@@ -22,11 +22,14 @@ export const failureText = (name: string, { server, supervisor }: Omit<Database,
   return `the host ${name} (${version}) ${what}. Its log ends with:\n${supervisor.log}`;
 };
 
-/** `folder` is that of the system's file. */
-export const prepareDatabase = async (name: string, host: DatabaseHost, folder: string): Promise<Database> => {
+/** Those of the system that this thread has loaded last. It searches one system at a time. */
+const supervisors: Supervisor[] = [];
+
+const prepareDatabase = async (name: string, host: DatabaseHost, folder: string): Promise<Database> => {
   checkPlatform(process.platform);
   const server = await ("postgres" in host ? findPostgres(host.postgres, folder) : findRedis(host.redis));
   const supervisor = await Supervisor.spawn(server, await compiledLibrary());
+  supervisors.push(supervisor);
   try {
     // Once this returns, the supervisor has made the data folder.
     supervisor.kill();
@@ -37,4 +40,16 @@ export const prepareDatabase = async (name: string, host: DatabaseHost, folder: 
     if (thrown instanceof CliError) throw new CliError(thrown.exitCode, `the host ${name}: ${thrown.message}`);
     throw usage(failureText(name, { server, supervisor }, (thrown as Error).message));
   }
+};
+
+/** By host name. `folder` is that of the system's file. */
+export const prepareDatabases = async (
+  hosts: System["hosts"],
+  folder: string,
+): Promise<ReadonlyMap<string, Database>> => {
+  for (const supervisor of supervisors.splice(0)) supervisor.close();
+  const databases = new Map<string, Database>();
+  for (const [name, host] of Object.entries(hosts))
+    if ("postgres" in host || "redis" in host) databases.set(name, await prepareDatabase(name, host, folder));
+  return databases;
 };

@@ -5,7 +5,7 @@ import { OfflineServer } from "./offline-server.ts";
 import { RedisDialogue } from "./redis-dialogue.ts";
 import { redisRelay } from "./redis-relay.ts";
 import type { Supervisor } from "./supervisor.ts";
-import { findProgram, runTool } from "./tools.ts";
+import { findTool, runTool } from "./tools.ts";
 
 const tested = /^(?:redis [78]|valkey [89])\./;
 
@@ -36,7 +36,7 @@ const prepare = async (supervisor: Supervisor): Promise<string> => {
 const textOf = (value: Settings[string]): string => (value === true ? "yes" : value === false ? "no" : String(value));
 
 export const findRedis = async (options: RedisOptions): Promise<Server> => {
-  const program = findProgram(["redis-server", "valkey-server"], "redis-server");
+  const program = findTool(["redis-server", "valkey-server"], "redis-server");
   const [, name = "redis", number = "?"] = /(\w+) server v=(\S+)/i.exec(await runTool(program, ["--version"])) ?? [];
   const version = `${name.toLowerCase()} ${number}`;
   const settings: Settings = { maxclients: 1_000, "tcp-keepalive": 300, ...options.settings, ...fixed };

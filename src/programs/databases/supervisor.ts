@@ -1,14 +1,13 @@
 // Talks to `turns/supervisor.c`, synchronously. Each command returns once the whole server waits.
 import { Buffer } from "node:buffer";
-import { execFileSync, spawn } from "node:child_process";
-import { once } from "node:events";
 import * as fs from "node:fs";
 import { constants, tmpdir } from "node:os";
 import { join } from "node:path";
 import { activity } from "../../model/index.ts";
+import { startedProgram } from "../../tools/child-processes/start-program.ts";
 import { missing } from "../../tools/errors/cli-error.ts";
 import type { Exit } from "../system.ts";
-import { lastLines } from "./tools.ts";
+import { lastLines, runTool } from "./tools.ts";
 
 const commands = ["keep", "restore", "start", "kill", "signal", "tick", "connect", "write", "end", "close"] as const;
 const answers = ["idle", "busy", "data", "ended", "exited"] as const;
@@ -80,7 +79,7 @@ const openPipe = (path: string): { readonly read: number; readonly write: number
   return { read, write };
 };
 
-/** Runs one server at a time. It ends with this thread, and removes its folder. */
+/** Runs one server at a time. It ends with `close` or with this thread, and removes its folder. */
 export class Supervisor {
   /** Private. It has the folders `template` and `data`. */
   readonly folder: string;
@@ -108,7 +107,7 @@ export class Supervisor {
 
   static async spawn({ program, args, socket }: Launch, library: string): Promise<Supervisor> {
     const folder = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), "quorate-database-")));
-    execFileSync("mkfifo", ["-m", "600", "down", "up"], { cwd: folder });
+    await runTool("mkfifo", ["-m", "600", "down", "up"], { cwd: folder });
     const [down, up] = [openPipe(join(folder, "down")), openPipe(join(folder, "up"))];
     const [log] = openNameless(join(folder, "log"), ["a+"]) as [number];
     if (serverUser.uid !== undefined) fs.chownSync(folder, serverUser.uid, serverUser.gid!);
@@ -116,14 +115,13 @@ export class Supervisor {
     const theirs = [down.read, up.write, fs.openSync(library, "r")];
     const env = { LD_PRELOAD: "/proc/self/fd/5", QUORATE_FOLDER: folder, QUORATE_SOCKET: `data/${socket}`, TZ: "UTC" };
     try {
-      const child = spawn(program, args, {
+      const child = await startedProgram(program, args, {
         ...serverUser,
         cwd: folder,
         env,
         detached: true,
         stdio: ["ignore", log, log, ...theirs],
       });
-      await once(child, "spawn");
       child.unref();
     } catch (thrown) {
       fs.rmdirSync(folder);
@@ -184,6 +182,17 @@ export class Supervisor {
     return { write: (bytes) => ask("write", bytes), end: () => ask("end"), close: () => ask("close") };
   }
 
+  close(): void {
+    this.#end(supervisorEnded);
+    fs.closeSync(this.#answers);
+    fs.closeSync(this.#log);
+  }
+
+  #end(failure: string): void {
+    if (this.#failure === undefined) fs.closeSync(this.#commands);
+    this.#failure ??= failure;
+  }
+
   #reset(command: "keep" | "restore" | "kill" | "start", surroundings: Surroundings): void {
     this.#surroundings = surroundings;
     this.#peers = [];
@@ -204,8 +213,7 @@ export class Supervisor {
       fs.writeFileSync(this.#commands, Buffer.concat([head, bytes]));
       this.#readAnswers();
     } catch (thrown) {
-      this.#failure = Object(thrown).code === "EPIPE" ? supervisorEnded : (thrown as Error).message;
-      fs.closeSync(this.#commands);
+      this.#end(Object(thrown).code === "EPIPE" ? supervisorEnded : (thrown as Error).message);
       throw new Error(this.#failure);
     }
     this.#tell();

@@ -1,8 +1,12 @@
 // The programs of this machine that database hosts need.
-import { type ExecFileOptions, execFile } from "node:child_process";
+import type { SpawnOptions } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { delimiter, dirname, join, resolve } from "node:path";
+import { text } from "node:stream/consumers";
 import { activity } from "../../model/index.ts";
+import { programAt } from "../../tools/child-processes/find-program.ts";
+import { startedProgram } from "../../tools/child-processes/start-program.ts";
 import { missing, usage } from "../../tools/errors/cli-error.ts";
 
 const variable = "QUORATE_DATABASE_PATH";
@@ -37,9 +41,11 @@ const searchedFolders = (): readonly string[] => {
 };
 
 /** Finds a program by any of its names. One in the folder of the program `beside` comes first. */
-export const findProgram = (names: readonly string[], packageName: string, beside?: string): string => {
+export const findTool = (names: readonly string[], packageName: string, beside?: string): string => {
   const folders = [...(beside === undefined ? [] : [dirname(realpathSync(beside))]), ...searchedFolders()];
-  const path = folders.flatMap((folder) => names.map((name) => join(folder, name))).find(existsSync);
+  const path = folders
+    .flatMap((folder) => names.map((name) => join(folder, name)))
+    .find((one) => programAt(one) !== undefined);
   if (path !== undefined) return path;
   throw missing(
     `${names.join(" or ")} is not installed: install it (apt install ${packageName}), or name its folder in ${variable}.`,
@@ -47,19 +53,22 @@ export const findProgram = (names: readonly string[], packageName: string, besid
 };
 
 /** Resolves with what a program prints, or rejects with its complaint. The watchdog of the worker keeps waiting. */
-export const runTool = (program: string, args: readonly string[], options: ExecFileOptions = {}): Promise<string> =>
-  new Promise((done, fail) => {
-    const beats = setInterval(() => activity.beat(), 250);
-    const all = { ...options, encoding: "utf8", timeout: toolMsMax, maxBuffer: 1 << 28 } as const;
-    execFile(program, args, all, (error, stdout, stderr) => {
-      clearInterval(beats);
-      if (error === null) done(stdout);
-      else
-        fail(
-          new Error(error.killed ? `it takes over ${toolMsMax / 60_000} minutes` : lastLines(stderr) || error.message),
-        );
-    }).stdin!.end();
+export const runTool = async (
+  program: string,
+  args: readonly string[],
+  options: SpawnOptions = {},
+): Promise<string> => {
+  const child = await startedProgram(program, args, {
+    ...options,
+    stdio: ["ignore", "pipe", "pipe"],
+    timeout: toolMsMax,
   });
+  const beats = setInterval(() => activity.beat(), 250);
+  const ends = Promise.all([text(child.stdout!), text(child.stderr!), once(child, "close")]);
+  const [stdout, stderr, [code]] = await ends.finally(() => clearInterval(beats));
+  if (code === 0) return stdout;
+  throw new Error(child.killed ? `it takes over ${toolMsMax / 60_000} minutes` : lastLines(stderr));
+};
 
 const linesMax = 8;
 

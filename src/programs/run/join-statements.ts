@@ -7,7 +7,12 @@ const promptMsMax = 100;
 /** The start of a transaction that has no effect before its first statement. */
 const begin = /^(#\d+ )((?:begin|start transaction)\b[^;]*);? → ok$/i;
 
-const isFault = ({ kind }: TraceEvent): boolean => ["crash", "fault", "pause"].includes(kind);
+/** Forgets the deliveries whose connection a fault may hit. */
+const forgetHit = <Key>(deliveries: Map<Key, TraceEvent>, { kind, node }: TraceEvent): void => {
+  if (kind !== "crash" && kind !== "pause" && kind !== "fault") return;
+  for (const [key, delivery] of deliveries)
+    if (kind === "fault" || node === delivery.node || node === delivery.peer) deliveries.delete(key);
+};
 
 /** An event whose change is null is left out. */
 type Changes = Map<EventId | undefined, Pick<TraceEvent, "name" | "data"> | null>;
@@ -16,7 +21,7 @@ const changed = (events: readonly TraceEvent[], changes: Changes): readonly Trac
   events.flatMap((event) => (changes.get(event.id) === null ? [] : { ...event, ...changes.get(event.id) }));
 
 const withResults = (events: readonly TraceEvent[]): readonly TraceEvent[] => {
-  /** By their send. Those before a fault are forgotten. */
+  /** By their send. */
   const arrivals = new Map<EventId | undefined, TraceEvent>();
   /** By the send of a result: how long its statement took, if another one arrived meanwhile. */
   const overlapsMs = new Map<EventId | undefined, number>();
@@ -25,7 +30,7 @@ const withResults = (events: readonly TraceEvent[]): readonly TraceEvent[] => {
   for (const event of events) {
     const { id, kind, cause, at, name = "" } = event;
     const { statement, resultOf, request = "" } = storyFactsOf(event);
-    if (isFault(event)) arrivals.clear();
+    forgetHit(arrivals, event);
     if (kind === "deliver" && statement !== undefined) {
       arrivals.set(cause, event);
       latest = event;
@@ -48,7 +53,7 @@ const withBegins = (events: readonly TraceEvent[]): readonly TraceEvent[] => {
   for (const event of events) {
     const { id, kind, node, cause, at, name = "" } = event;
     const facts = storyFactsOf(event);
-    if (isFault(event)) begins.clear();
+    forgetHit(begins, event);
     if (kind !== "deliver" || facts.statement === undefined) continue;
     const connection = `${node} ${name.split(" ", 1)}`;
     const previous = begins.get(connection);

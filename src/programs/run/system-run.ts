@@ -6,7 +6,7 @@ import type { BoxEngine, BoxRun } from "../../tools/simulator/engine/black-box.t
 import type { BoxCaveats } from "../../tools/simulator/engine/run-input.ts";
 import type { StoryFacts } from "../../tools/simulator/engine/story-facts.ts";
 import { DatabaseProcess } from "../databases/database-process.ts";
-import type { Database } from "../databases/prepare-database.ts";
+import { type Database, failureText } from "../databases/prepare-database.ts";
 import { modules } from "../modules/module-set.ts";
 import type { Namespace } from "../modules/namespaces.ts";
 import { Addresses } from "../network/addresses.ts";
@@ -158,7 +158,17 @@ export class SystemRun implements BoxRun {
       calls: this.#traffic.finish().reduce(withTally, this.#calls.tallies),
       remarks: this.#remarks.all,
     };
-    return { escape: why, idle: this.#idle, ...outcomes, notTried: [...this.#notTried], summary };
+    const logs = this.#plan.hosts.flatMap(({ name, database }) =>
+      database ? failureText(name, database, "may be the cause") : [],
+    );
+    return {
+      escape: why,
+      suspects: logs.join("\n"),
+      idle: this.#idle,
+      ...outcomes,
+      notTried: [...this.#notTried],
+      summary,
+    };
   }
 
   /** Identical hosts that start at the same instant would stay in step, which real ones never do. */
@@ -188,7 +198,6 @@ export class SystemRun implements BoxRun {
     const [{ name }, counts] = [process.machine, this.#databaseConnections];
     const isFirstStart = !counts.has(name);
     if (isFirstStart) counts.set(name, 0);
-    this.#notTried.add(`lost writes, full or damaged disks and descriptor limits on ${name}, whose disk is real`);
     const nextName = (): string => `#${counts.set(name, counts.get(name)! + 1).get(name)}`;
     new DatabaseProcess(process, database, isFirstStart, nextName);
   }

@@ -60,7 +60,7 @@ export const codeParts: readonly string[] = [
 
 /** Tests don't run in a search. Lessons, their pictures and the views of a state only show a run. */
 const isCode = (name: string): boolean =>
-  name.endsWith(".ts") && !/\.(test|test-d|lesson|playground|picture|views)\.ts$/.test(name);
+  /\.(ts|c|h)$/.test(name) && !/\.(test|test-d|lesson|playground|picture|views)\.ts$/.test(name);
 
 const modulesIn = (path: string): string[] => {
   if (!statSync(path).isDirectory()) return [path];

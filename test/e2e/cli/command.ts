@@ -60,8 +60,12 @@ export const quorateHere = async (args: readonly string[], { env = {} }: RunIn =
 export const startQuorate = (
   args: readonly string[],
   nodeOptions: readonly string[] = [],
+  env: RunIn["env"] = {},
 ): { readonly child: ChildProcess; readonly finished: Promise<Finished> } => {
-  const child = spawn(process.execPath, [...nodeOptions, command, ...args], { stdio: ["ignore", "pipe", "pipe"] });
+  const child = spawn(process.execPath, [...nodeOptions, command, ...args], {
+    stdio: ["ignore", "pipe", "pipe"],
+    env: { ...process.env, ...env },
+  });
   let stdout = "";
   let stderr = "";
   child.stdout.on("data", (chunk: Buffer) => {

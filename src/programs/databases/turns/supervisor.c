@@ -75,12 +75,11 @@ static _Noreturn void clean_up(void) {
   _exit(0);
 }
 
-void require(bool condition, const char *what) {
-  if (condition) return;
+_Noreturn void fail(const char *what) {
   dprintf(STDERR_FILENO, "quorate: %s (%s)\n", what, strerror(errno));
   if (!self && folder) clean_up();
   // The whole server must end, or the run would go on without one of its processes.
-  if (world) REAL(kill)(world->tasks->real_pid, SIGKILL);
+  if (self) REAL(kill)(world->tasks->real_pid, SIGKILL);
   _exit(1);
 }
 

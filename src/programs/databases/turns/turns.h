@@ -55,5 +55,9 @@ pid_t fork_task(void);
 int signal_process(pid_t pid, int number);
 void remove_tree(int folder, const char *name);
 void restore_tree(int from, int to, const char *from_name, const char *to_name);
-// Ends the process with the reason in the server's log, unless the condition holds.
-void require(bool condition, const char *what);
+// Ends the server, with the reason in its log.
+_Noreturn void fail(const char *what);
+
+static inline void require(bool condition, const char *what) {
+  if (!condition) fail(what);
+}

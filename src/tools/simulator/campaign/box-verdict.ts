@@ -23,7 +23,8 @@ const notTriedMax = 12;
 const ifRepeatable = (result: InternalRunResult, again: RunResult, seed: number): InternalRunResult => {
   if (again.hash === result.hash) return result;
   const seen = result.violations[0] === undefined ? "" : ` The first time, ${result.violations[0].clause}`;
-  const why = `seed ${seed} gave two different runs, so something escapes the simulation.${seen}`;
+  const { suspects = "" } = result.caveats!;
+  const why = `seed ${seed} gave two different runs, so something escapes the simulation.${seen}${suspects && `\nAlso, ${suspects}`}`;
   return { ...result, violations: [], caveats: joinCaveats(result.caveats, { escape: why, notTried: [] }) };
 };
 

@@ -122,6 +122,8 @@ export interface RunResult {
 export interface BoxCaveats {
   /** Why the run decides nothing, such as a function that can't be simulated. */
   readonly escape?: string | undefined;
+  /** What to add if the run does not repeat, such as the logs of real servers. */
+  readonly suspects?: string | undefined;
   /** Why the properties had nothing to check. */
   readonly idle?: string | undefined;
   /** The names of the calls and hosts that have worked. */

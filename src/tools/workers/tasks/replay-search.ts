@@ -44,6 +44,11 @@ const checkUnchanged = ({ replayId }: Loaded, { scenario, replay, anyway }: Repl
   for (const [at, file] of [scenario, scenario.upgradeFrom].entries()) {
     const [hash, wanted] = [hashesIn(replayId)[at], hashesIn(replay.scenario)[at]];
     if (file === undefined || hash === wanted) continue;
+    // After the hash of a system come the versions of Node and of its database servers.
+    if (hash?.split("-", 1)[0] === wanted?.split("-", 1)[0])
+      throw usage(
+        `this run had another Node, database server or init (${wanted}, and here ${hash}): use the same, or add --anyway.`,
+      );
     throw usage(
       `${basename(file.path)} has changed since this run (with its imports, its hash is ${hash}, the string has ${wanted}): restore it, or add --anyway to run it as it is now.`,
     );

@@ -1,0 +1,89 @@
+import { expect, it } from "vitest";
+import type { Dialogue } from "../network/dialogue.ts";
+import { Random } from "../process/random.ts";
+import { PostgresDialogue } from "./postgres-dialogue.ts";
+import { messageOf, PostgresReader } from "./postgres-messages.ts";
+import { RedisDialogue } from "./redis-dialogue.ts";
+import { bytesOf, RedisReader } from "./redis-messages.ts";
+import { checkPlatform } from "./tools.ts";
+
+const told = (dialogue: Dialogue, side: 0 | 1, bytes: Buffer): string[] =>
+  dialogue
+    .read(side, bytes)
+    .map(({ text, details = "", statement }) =>
+      side === 1 && statement ? `${statement.head} → ${text}` : text + details,
+    );
+
+const messages = (...texts: string[]): Buffer => Buffer.concat(texts.map((text) => messageOf(text[0]!, text.slice(1))));
+
+it("pairs pipelined statements with their results, and skips the rest of a batch after an error", () => {
+  const dialogue = new PostgresDialogue("#1");
+  const run = (sql: string) => [`P\0${sql}\0\0\0`, "B\0\0\0\0\0\x01\0\0\0\x017\0\0", "DP\0", "E\0\0\0\0\0"];
+  const asked = messages(...run("UPDATE a"), ...run("INSERT b"), ...run("DELETE c"), "S", "QCOMMIT\0");
+  expect(told(dialogue, 0, asked)).toEqual(["#1 UPDATE a [7]", "#1 INSERT b [7]", "#1 DELETE c [7]", "#1 COMMIT"]);
+  expect(dialogue.unfinished).toBe("before the result of #1 UPDATE");
+  const error = "EVERROR\0C23505\0Mduplicate key\0\0";
+  expect(
+    told(dialogue, 1, messages("1", "2", "n", "CUPDATE 2\0", "1", "2", "n", error, "ZE", "CROLLBACK\0", "ZI")),
+  ).toEqual([
+    "#1 UPDATE → 2 rows",
+    "#1 INSERT → ERROR 23505: duplicate key",
+    "#1 DELETE → skipped",
+    "#1 COMMIT → ROLLBACK",
+  ]);
+  expect(dialogue.unfinished).toBeUndefined();
+});
+
+it("pairs Redis's replies past the handshake and published messages", () => {
+  const dialogue = new RedisDialogue("#1");
+  const asked = "AUTH secret\r\nSUBSCRIBE news\r\n*2\r\n$3\r\nget\r\n$3\r\na b\r\nHGETALL h\r\n";
+  expect(told(dialogue, 0, Buffer.from(asked))).toEqual(["#1 SUBSCRIBE news", "#1 GET 'a b'", "#1 HGETALL h"]);
+  const replies =
+    "+OK\r\n>3\r\n+subscribe\r\n+news\r\n:1\r\n$-1\r\n>3\r\n+message\r\n+news\r\n+hi\r\n%1\r\n+k\r\n*1\r\n:7\r\n";
+  expect(told(dialogue, 1, Buffer.from(replies))).toEqual([
+    "#1 GET → nil",
+    "#1 gets [message, news, hi]",
+    "#1 HGETALL → [k, [7]]",
+  ]);
+});
+
+const readers = {
+  Postgres: {
+    whole: [messageOf("", "\0\x03\0\0user\0a\0\0"), messageOf("Q", "SELECT 1\0"), messageOf("S", "")],
+    reader:
+      (reader = new PostgresReader()) =>
+      (piece: Buffer) =>
+        reader.read(piece).map(({ bytes }) => bytes),
+  },
+  Redis: {
+    whole: ["*2\r\n$4\r\na\r\nb\r\n*1\r\n$0\r\n\r\n", "PING\r\n", "*-1\r\n"].map((text) => Buffer.from(text)),
+    reader:
+      (reader = new RedisReader()) =>
+      (piece: Buffer) =>
+        reader.read(piece).map(bytesOf),
+  },
+};
+
+it.each(Object.entries(readers))(
+  "the reader for %s finds the same messages wherever the bytes are split",
+  (_, { whole, reader }) => {
+    const all = Buffer.concat(whole);
+    for (let at = 0; at <= all.length; at++)
+      expect([all.subarray(0, at), all.subarray(at)].flatMap(reader())).toEqual(whole);
+    expect([...all].map((byte) => Buffer.of(byte)).flatMap(reader())).toEqual(whole);
+  },
+);
+
+it.each(Object.entries(readers))("the reader for %s passes on damaged bytes unchanged", (_, { whole, reader }) => {
+  const random = new Random(1);
+  for (let count = 0; count < 500; count++) {
+    const all = Buffer.concat(whole);
+    all[random.below(all.length)] = random.below(256);
+    const passed = Buffer.concat(reader()(all));
+    expect(passed).toEqual(all.subarray(0, passed.length));
+  }
+});
+
+it.each(["darwin", "win32"])("refuses database hosts on %s, with the remedy", (platform) =>
+  expect(() => checkPlatform(platform)).toThrow("on Linux, in WSL 2 or in a container"),
+);

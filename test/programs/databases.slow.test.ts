@@ -1,0 +1,254 @@
+import { once } from "node:events";
+import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { quorate, startQuorate } from "../e2e/cli/command.ts";
+import { firstSeed, runsOf } from "../support/scale.ts";
+import { testFolder } from "./like-node.ts";
+import { sharedWorker } from "./shared-worker.ts";
+
+const searchFiles = sharedWorker(1);
+
+/** The projects of the tests have no packages but quorate. */
+const pathOf = (name: string): string => JSON.stringify(createRequire(import.meta.url).resolve(name));
+
+const systemText = (host: string, test: string, faults = "{}"): string => `import assert from "node:assert";
+import { setTimeout as sleep } from "node:timers/promises";
+import { system } from "quorate/programs";
+const connect = async (url = "postgres://postgres@db") => {
+  const client = new (await import(${pathOf("pg")})).Client(url).on("error", () => {});
+  await client.connect();
+  return client;
+};
+const redis = async (url = "redis://db") => new (await import(${pathOf("ioredis")})).Redis(url).on("error", () => {});
+const value = async (db, sql) => Object.values((await db.query(sql)).rows[0])[0];
+const takes = async (ms, work) => {
+  const from = Date.now();
+  const result = await work().catch((error) => error.code);
+  assert(Date.now() - from >= ms && Date.now() - from < ms + 150, "it takes " + (Date.now() - from));
+  return result;
+};
+export default system({ hosts: { db: ${host} }, faults: ${faults}, async test(sim) { ${test} } });`;
+
+const [postgres, redis] = ["{ postgres: {} }", "{ redis: {} }"];
+const withTable = '{ postgres: { init: "./init.sql" } }';
+const init = "CREATE TABLE t (n int); INSERT INTO t VALUES (0);";
+
+const search = (host: string, test: string, { faults = "{}", runs = 3, files = {} } = {}) =>
+  searchFiles({ "system.mjs": systemText(host, test, faults), "init.sql": init, ...files }, runs);
+
+const says = (status: number, ...texts: string[]) => ({
+  status,
+  text: expect.toSatisfy((text: string) => texts.every((part) => text.includes(part)), texts.join(" … ")),
+});
+const call = 'await sim.call("end", () => 1);';
+
+const project = (host: string, test: string, faults?: string): string => {
+  const cwd = testFolder();
+  writeFileSync(join(cwd, "system.mjs"), systemText(host, test, faults));
+  writeFileSync(join(cwd, "init.sql"), `${init} CREATE TABLE seeded AS SELECT now(), gen_random_uuid();`);
+  return cwd;
+};
+
+it("Postgres follows the virtual clock, and the verdict names the faults that don't reach it", async () => {
+  const test = `const [a, b] = [await connect(), await connect("postgres://postgres@db?sslmode=no-verify")];
+    assert(Math.abs((await value(a, "SELECT now()")) - Date.now()) < 20);
+    await takes(60_000, () => a.query("SELECT pg_sleep(60)"));
+    await a.query("SELECT pg_advisory_lock(1)");
+    assert.equal(await takes(3_000, () => b.query("SET lock_timeout = 3000; SELECT pg_advisory_lock(1)")), "55P03");
+    await a.query("LISTEN news");
+    await Promise.all([new Promise((done) => a.once("notification", done)), b.query("NOTIFY news")]);
+    assert.equal((await a.query("SELECT $1::text AS big", ["x".repeat(600_000)])).rows[0].big.length, 600_000);
+    await a.query("CREATE DATABASE other"); ${call}`;
+  expect(await search(postgres, test)).toEqual(says(0, "full or damaged disks and descriptor limits on db"));
+});
+
+it("Redis follows the virtual clock, and takes any user, password and TLS", async () => {
+  const test = `const [a, b] = [await redis("redis://:secret@db"), await redis("rediss://app:secret@db")];
+    assert.equal(await a.auth("other"), "OK");
+    await b.set("k", "v", "PX", 1_000);
+    await takes(2_000, () => a.blpop("list", 2));
+    assert.equal(await a.get("k"), null);
+    assert.doesNotMatch(await a.info(), /used_memory/);
+    assert.deepEqual(await sim.stop("db"), { code: 0, signal: null }); ${call}`;
+  expect(await search(redis, test)).toEqual(says(0));
+});
+
+it("init takes a dump with COPY and includes, and each run starts from its data", async () => {
+  const files = {
+    "init.sql": "\ufeffCREATE TABLE t (name text);\r\nALTER TABLE t OWNER TO postgres;\r\n\\i rows.sql\r\n",
+    "rows.sql": "COPY t (name) FROM stdin;\ncafé\ntea\n\\.\n",
+  };
+  const test = `const db = await connect("postgres://my-app:any@db/Shop");
+    assert.equal(await value(db, "SELECT string_agg(name, ' ') FROM t"), "café tea");
+    await db.query("DROP TABLE t; CREATE TABLE u (); CHECKPOINT"); ${call}`;
+  const host = '{ postgres: { user: "my-app", database: "Shop", init: "./init.sql" } }';
+  expect(await search(host, test, { files })).toEqual(says(0));
+});
+
+const add = (
+  lock: string,
+): string => `await Promise.all([await connect(), await connect()].map((db) => sim.call("add", async () => {
+    await db.query("BEGIN");
+    await db.query("UPDATE t SET n = $1", [1 + (await value(db, "SELECT n FROM t${lock}"))]);
+    await db.query("COMMIT");
+  })));
+  assert.equal(await value(await connect(), "SELECT n FROM t"), 2);`;
+
+it("finds a lost update, which FOR UPDATE repairs", async () => {
+  expect(await search(withTable, add(""))).toEqual(says(1, "#1 BEGIN; SELECT n FROM t → n=0", "$1 [1] → 1 row"));
+  expect(await search(withTable, add(" FOR UPDATE"), { runs: 10 })).toEqual(says(0));
+});
+
+it("names the holder of a lock for which a statement waits forever", async () => {
+  const test = `const [a, b] = [await connect(), await connect()];
+    await a.query("BEGIN; LOCK t");
+    await sim.call("read", () => b.query("TABLE t"));`;
+  expect(await search(withTable, test, { runs: 1 })).toEqual(says(1, "#2 waits for a lock held by #1"));
+});
+
+it("finds the commit whose reply is lost", async () => {
+  const test = `const db = await connect();
+    await db.query("BEGIN; UPDATE t SET n = 1");
+    const { status } = await sim.call("commit", () => db.query("COMMIT"));
+    await sim.healed();
+    assert.equal(await value(await connect(), "SELECT n FROM t"), status === "fulfilled" ? 1 : 0);`;
+  const found = await search(withTable, test, { faults: "{ resets: 1 }", runs: 30 });
+  expect(found).toEqual(says(1, "lost, connection reset: #1 COMMIT → ok"));
+});
+
+it("an asynchronous commit is lost in a crash, and a synchronous one is recovered", async () => {
+  const test = (
+    setting: string,
+  ) => `await (await connect()).query("SET synchronous_commit = ${setting}; UPDATE t SET n = 1");
+    await sim.stop("db", "SIGKILL");
+    await sim.start("db");
+    await sleep(1_000);
+    await sim.call("read", async () => assert.equal(await value(await connect(), "SELECT n FROM t"), 1));`;
+  expect(await search(withTable, test("off"))).toEqual(says(1, "SELECT n FROM t → n=0"));
+  expect(await search(withTable, test("on"))).toEqual(says(0));
+});
+
+it("finds a command that the driver sends twice", async () => {
+  const test = `const db = await redis();
+    await db.ping();
+    await sim.call("add", async () => assert.equal(await db.incr("n"), 1));`;
+  const found = await search(redis, test, { faults: "{ resets: 1 }", runs: 30 });
+  expect(found).toEqual(says(1, "lost, connection reset: #1 INCR → 1", "#2 INCR n → 2"));
+});
+
+const racing = {
+  Postgres: [
+    withTable,
+    `await (await connect()).query('CREATE EXTENSION "uuid-ossp"');
+    const sql = "UPDATE t SET n = n + 1 RETURNING n, clock_timestamp(), random(), uuid_generate_v4(), pg_backend_pid(), (SELECT s::text FROM seeded s)";
+    await Promise.all([1, 2, 3].map(() => sim.call("add", async () => (await connect()).query(sql))));
+    await sim.healed();
+    await (await connect()).query(sql);`,
+  ],
+  Redis: [
+    "{ redis: { settings: { appendonly: true } } }",
+    `const db = await redis();
+    await db.sadd("set", Array.from({ length: 200 }, (_, at) => "m" + at));
+    await sim.call("work", () => Promise.all([db.spop("set"), db.bgrewriteaof(), db.xadd("s", "*", "k", "v"), db.unlink("set")]));
+    await sim.healed();
+    await Promise.all([db.time(), db.info(), db.xrange("s", "-", "+")]);`,
+  ],
+} as const;
+
+it.each(Object.entries(racing))("%s repeats its runs on one and two workers, with crashes", (_, [host, test]) => {
+  const cwd = project(host, test, "{ crashes: 1, resets: 1, pauses: 1, clockSteps: 1, durationMsMax: 500 }");
+  const hashWith = (workers: string) => {
+    const seeds = ["--seed", `${firstSeed}`, "--runs", `${runsOf(20, 1_000)}`];
+    const { status, stdout, stderr } = quorate(["run", "system.mjs", ...seeds, "--workers", workers], { cwd });
+    expect(status, stdout + stderr).toBe(0);
+    return /hash (\w+)/.exec(stdout)![1];
+  };
+  expect(hashWith("2")).toBe(hashWith("1"));
+});
+
+it("a replay string works until init changes", () => {
+  const cwd = project(withTable, add(""));
+  const { stdout } = quorate(["run", "system.mjs", "--runs", "3", "--shrink-steps", "1"], { cwd });
+  const replay = ["replay", /replay (run-\w+)/.exec(stdout)![1]!, "system.mjs"];
+  expect(quorate(replay, { cwd }).stdout).toContain("Test is violated");
+  writeFileSync(join(cwd, "init.sql"), init);
+  expect(quorate(replay, { cwd }).stderr.replace(/\s+/g, " ")).toContain("another Node, database server or init");
+});
+
+it("a server can't reach a real port", async () => {
+  let connections = 0;
+  const real = createServer(() => connections++).listen(0, "127.0.0.1");
+  onTestFinished(() => void real.close());
+  await once(real, "listening");
+  const test = `const db = await redis();
+    await db.set("k", "v");
+    await assert.rejects(db.migrate("127.0.0.1", ${Object(real.address()).port}, "k", 0, 1_000), /IOERR/); ${call}`;
+  expect([await search(redis, test), connections]).toEqual([says(0), 0]);
+});
+
+it("is undecided if a server exits with an error, and shows its log", async () => {
+  const host = '{ redis: { settings: { "enable-debug-command": "yes", "crash-log-enabled": "no" } } }';
+  const test = `await sim.call("end", async () => (await redis()).call("DEBUG", "ASSERT"));`;
+  expect(await search(host, test)).toEqual(
+    says(2, "the host db (", "Its log ends with:", "is ended by SIGABRT", "Suspect RAM error"),
+  );
+});
+
+it("is undecided if a result shows the real machine", async () => {
+  const test = `await sim.call("read", async () => (await connect()).query("SELECT pg_read_file('/proc/self/stat')"));`;
+  expect(await search(postgres, test)).toEqual(says(2, "gave two different runs", "ready to accept connections"));
+});
+
+it.each([
+  ['{ postgres: { databse: "x" } }', 'Did you mean "database"?'],
+  ['{ postgres: {}, run: "./x.js" }', 'has no field "run"'],
+  ['{ postgres: { settings: { Listen_Addresses: "*" } } }', "can't set Listen_Addresses"],
+  ["{ redis: { settings: { port: 1 } } }", "can't set port"],
+  ['{ postgres: { init: "./none.sql" } }', "there is no file"],
+  ['{ postgres: { init: "./system.mjs" } }', "system.mjs:1: ERROR:  syntax error"],
+  ["{ postgres: { settings: { work_mme: 1 } } }", 'unrecognized configuration parameter "work_mme"'],
+  ['{ redis: { settings: { apendonly: "yes" } } }', "apendonly"],
+])("refuses %s", async (host, text) => expect(await search(host, call)).toEqual(says(64, text)));
+
+it("refuses to run without the server or a compiler, with the remedy", () => {
+  const cwd = project(redis, call);
+  const complaint = () =>
+    quorate(["run", "system.mjs"], {
+      cwd,
+      env: { PATH: join(cwd, "bin"), XDG_CACHE_HOME: cwd, QUORATE_DATABASE_PATH: "" },
+    }).stderr.replace(/\s+/g, " ");
+  expect(complaint()).toContain(
+    "redis-server or valkey-server is not installed: install it (apt install redis-server)",
+  );
+  mkdirSync(join(cwd, "bin"));
+  writeFileSync(join(cwd, "bin/redis-server"), "#!/bin/sh\n", { mode: 0o755 });
+  expect(complaint()).toContain("there is no cc: apt install gcc libc6-dev");
+});
+
+const processesIn = (folder: string): string[] =>
+  readdirSync("/proc").filter((pid) => {
+    try {
+      return readlinkSync(`/proc/${pid}/cwd`).startsWith(folder);
+    } catch {
+      return false;
+    }
+  });
+
+it.each(["SIGINT", "SIGKILL"] as const)("nothing is left after %s, even of a server that computes", async (signal) => {
+  const TMPDIR = mkdtempSync(join(tmpdir(), "quorate-test-"));
+  onTestFinished(() => rmSync(TMPDIR, { recursive: true }));
+  chmodSync(TMPDIR, 0o1777);
+  const endless = "CREATE TABLE t (); CHECKPOINT; COPY t TO PROGRAM 'touch ../busy'; DO $$ BEGIN LOOP END LOOP; END $$";
+  const cwd = project(postgres, `await (await connect()).query(${JSON.stringify(endless)});`);
+  const { child, finished } = startQuorate(["run", join(cwd, "system.mjs"), "--workers", "1"], [], { TMPDIR });
+  const folders = () => readdirSync(TMPDIR).filter((name) => name.startsWith("quorate-database-"));
+  await expect.poll(() => folders().flatMap((name) => readdirSync(join(TMPDIR, name)))).toContain("busy");
+  expect(processesIn(TMPDIR)).not.toEqual([]);
+  child.kill(signal);
+  await finished;
+  await expect.poll(() => [...folders(), ...processesIn(TMPDIR)]).toEqual([]);
+});
