@@ -1,5 +1,6 @@
 import { searchPool } from "./search-pool.ts";
-import { type AheadTask, pulseRuns, type RunTask, type Team } from "./search-task.ts";
+import { type AheadTask, phaseShrinking, pulsePhase, pulseRuns, type RunTask, type Team } from "./search-task.ts";
+import { pulseBeat, type WorkerPool } from "./worker-pool.ts";
 
 const lookEveryMs = 100;
 /**
@@ -8,44 +9,52 @@ const lookEveryMs = 100;
  */
 const aloneMsMax = 1_000;
 
+type Pool = Pick<WorkerPool, "run" | "close">;
+
 /**
- * Starts the workers that compute runs ahead of a campaign, once the campaign has run for a while. The workers end when
- * the campaign stops making progress, because their CPU time would otherwise count against the time limit of the
- * campaign's slow step. Returns a function that ends them.
+ * Starts the workers that compute runs ahead of a campaign, once the campaign has run for a while. The workers end
+ * during a slow step of the campaign, because their CPU time would otherwise count against that step's time limit, and
+ * during long shrinking. New workers start once the campaign goes on. Returns a function that ends them for good.
  */
 export const addWorkers = (
   run: RunTask,
   team: Team,
   campaign: Int32Array,
   stepSeconds: number,
+  newPool: (size: number) => Pool = searchPool,
 ): (() => Promise<void>) => {
-  const pool = searchPool(team.workers - 1);
   const tickets = new BigInt64Array(new SharedArrayBuffer(8));
+  let pool: Pool | undefined;
+  let ended: Promise<unknown> = Promise.resolve();
+  let [seenBeat, busyMs, stalledMs, startAtMs] = [0, 0, 0, aloneMsMax];
   const start = (): void => {
+    pool = newPool(team.workers - 1);
     for (let worker = 0; worker < team.workers - 1; worker++) {
       const task: AheadTask = { kind: "ahead", scenario: run.scenario, run, team, worker, tickets, campaign };
       // Ignore a worker's failure: the campaign computes that run itself, and reports the failure.
       pool.run(task, { silenceMsMax: Number.POSITIVE_INFINITY }).catch(() => {});
     }
   };
-  let ended: Promise<void> | undefined;
-  const end = (): Promise<void> => {
-    clearInterval(timer);
-    ended ??= pool.close();
-    return ended;
+  const stop = (): void => {
+    if (pool === undefined) return;
+    ended = Promise.all([ended, pool.close()]);
+    // Back off: if slow steps are frequent, new workers would end before they have loaded.
+    [pool, busyMs, startAtMs] = [undefined, 0, 2 * startAtMs];
   };
-  let seen = 0;
-  let busyMs = 0;
-  let stalledMs = 0;
   const timer = setInterval(() => {
-    const runs = Atomics.load(campaign, pulseRuns);
-    if (runs === 0) return;
-    stalledMs = runs === seen ? stalledMs + lookEveryMs : 0;
-    seen = runs;
-    if (stalledMs > (stepSeconds * 1_000) / 4) return void end();
-    if (stalledMs > 0) return;
+    if (Atomics.load(campaign, pulseRuns) === 0) return;
+    const beat = Atomics.load(campaign, pulseBeat);
+    const isSearching = beat !== seenBeat && Atomics.load(campaign, pulsePhase) !== phaseShrinking;
+    seenBeat = beat;
+    stalledMs = isSearching ? 0 : stalledMs + lookEveryMs;
+    if (stalledMs > (stepSeconds * 1_000) / 4) stop();
+    if (!isSearching || pool !== undefined) return;
     busyMs += lookEveryMs;
-    if (busyMs === aloneMsMax) start();
+    if (busyMs >= startAtMs) start();
   }, lookEveryMs);
-  return end;
+  return async () => {
+    clearInterval(timer);
+    stop();
+    await ended;
+  };
 };
