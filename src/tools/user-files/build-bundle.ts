@@ -9,6 +9,7 @@ import { withEsbuild } from "./esbuild-service.ts";
 import { libraryImports, libraryPath } from "./library-imports.ts";
 import { moduleLocations } from "./module-locations.ts";
 import { mayImport } from "./module-path.ts";
+import { installedPackageOf, packageSources } from "./package-sources.ts";
 
 /** A user's file and its imports as one ES module for a browser. */
 export interface Bundle {
@@ -30,6 +31,17 @@ const optionalImports: Plugin = {
       return errors.length === 0 ? undefined : { external: true };
     }),
 };
+
+/** Ends the graph at the files that `isLeaf` accepts, if they are imported by the name of a package. */
+const endingAt = (isLeaf: (path: string) => boolean): Plugin => ({
+  name: "ending-at",
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /^[^.]/ }, async ({ path, kind, resolveDir, importer, pluginData: isProbe }) => {
+      if (isProbe === true || kind === "entry-point") return undefined;
+      const found = await bundler.resolve(path, { kind, resolveDir, importer, pluginData: true });
+      return isLeaf(found.path) ? { path: found.path, external: true } : undefined;
+    }),
+});
 
 const optionsFor = (path: string, platform: Platform) =>
   ({
@@ -63,23 +75,30 @@ const inputsOf = ({ inputs, outputs }: Metafile): readonly string[] => {
 
 const inputPath = (entry: string, name: string): string => resolve(dirname(entry), name.replace(/ with \{.*\}$/, ""));
 
-/**
- * The files that a file imports statically. `targets` are the files to which aliases and package names resolve, which
- * the sources alone do not show.
- */
-const staticGraph = async (path: string): Promise<Record<"files" | "targets", readonly string[]>> => {
+interface StaticGraph {
+  readonly files: readonly string[];
+  /** The files to which aliases and package names resolve, which the sources alone do not show. */
+  readonly targets: readonly string[];
+}
+
+/** The files that a file imports statically. A leaf is only a target, and its own imports are not followed. */
+const staticGraph = async (path: string, isLeaf: (path: string) => boolean): Promise<StaticGraph> => {
+  const options = optionsFor(path, "node");
   const { metafile } = await withEsbuild(({ build }) =>
-    build({ ...optionsFor(path, "node"), loader: { ".node": "empty" } }),
+    build({ ...options, plugins: [...options.plugins, endingAt(isLeaf)], loader: { ".node": "empty" } }),
   );
   const fileOf = (name: string): string => inputPath(path, name);
   const names = inputsOf(metafile);
   const imports = names.flatMap((name) => metafile.inputs[name]?.imports ?? []);
-  const named = imports.filter(({ external, original = "." }) => external !== true && !original.startsWith("."));
+  const named = imports.filter(({ path: target, external, original = "." }) =>
+    external === true ? isLeaf(target) : !original.startsWith("."),
+  );
   return { files: names.map(fileOf), targets: named.map((target) => fileOf(target.path)) };
 };
 
 /** A file and all that it imports by literal paths in Node, whether or not those imports run. */
-export const staticFiles = async (path: string): Promise<readonly string[]> => (await staticGraph(path)).files;
+export const staticFiles = async (path: string): Promise<readonly string[]> =>
+  (await staticGraph(path, () => false)).files;
 
 /**
  * Whether a file counts towards the hash. Native addons don't, since they differ between platforms, and neither does
@@ -91,26 +110,38 @@ const isUsersCode = (path: string): boolean =>
   pathToFileURL(path).href !== manifestUrl.href &&
   libraryPath(path, "") === undefined;
 
-/** The hash of a file, its static imports, and the other files that it loaded when it ran. */
-export const hashOfProgram = async (path: string, loaded: readonly string[]): Promise<string> => {
-  // If the bundler refuses the program, go on without its static imports, because Node may still be able to run it.
-  const graph = await staticGraph(path).catch(() => ({ files: [path], targets: [] }));
+/**
+ * The hash of a file, its static imports, and the other files that it loaded when it ran. `entries` have not run, so
+ * all their static imports count too. Of another installed package, all code counts.
+ */
+export const hashOfProgram = async (
+  path: string,
+  loaded: readonly string[],
+  entries: readonly string[] = [],
+): Promise<string> => {
+  const [folder, own] = [dirname(path), installedPackageOf(path)];
+  const isForeign = (file: string): boolean => ![undefined, own].includes(installedPackageOf(file));
+  const isRead = (file: string): boolean => !isForeign(file) && isUsersCode(file);
+  // If the bundler refuses a file, go on without its static imports, because Node may still be able to run it.
+  const graphOf = (file: string) => staticGraph(file, isForeign).catch(() => ({ files: [file], targets: [] }));
+  const graph = await graphOf(path);
   const known = new Set(graph.files);
-  const read = (files: Iterable<string>) =>
-    [...files].filter(isUsersCode).map((file) => readSource(dirname(path), file));
-  // No hook sees the imports of an ES module that was loaded by `require`, so ask the bundler for them.
   const reached = new Set<string>();
-  for (const file of loaded.filter((one) => !known.has(one) && isUsersCode(one))) {
-    if (!reached.has(file) && mayImport(readSource(dirname(path), file).text))
-      for (const imported of await staticFiles(file).catch(() => [])) reached.add(imported);
+  for (const file of [...entries, ...loaded].filter((one) => !known.has(one))) {
+    // No hook sees the imports of an ES module that was loaded by `require`, so ask the bundler for them.
+    if (!reached.has(file) && isRead(file) && (entries.includes(file) || mayImport(readSource(folder, file).text))) {
+      const { files, targets } = await graphOf(file);
+      for (const imported of [...files, ...targets]) reached.add(imported);
+    }
     reached.add(file);
   }
+  const read = (files: readonly string[]) => files.filter(isRead).map((file) => readSource(folder, file));
   const others = read([...reached].filter((file) => !known.has(file)));
   others.sort((one, other) => (one.name + one.text < other.name + other.text ? -1 : 1));
-  const targets = graph.targets
-    .filter(isUsersCode)
-    .map((file) => ({ name: sourceName(dirname(path), file), text: "" }));
-  return sourceHash([...read(known), ...others, ...targets]);
+  const targets = graph.targets.filter(isUsersCode).map((file) => ({ name: sourceName(folder, file), text: "" }));
+  const foreign = [...known, ...graph.targets, ...reached].filter((file) => isForeign(file) && isUsersCode(file));
+  const packages = packageSources(foreign.map((file) => installedPackageOf(file)!));
+  return sourceHash([...read([...known]), ...others, ...targets, ...packages]);
 };
 
 const absoluteMap = (text: string, folder: string): SourceMapPayload => {

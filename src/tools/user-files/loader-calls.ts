@@ -7,8 +7,8 @@ export interface LoaderCalls {
   begin(isReplica: boolean): null;
   /** The warnings since `begin`. */
   warnings(): readonly string[];
-  /** The hash of a file, its static imports, these required files, and all that was imported since `begin`. */
-  hash(path: string, required: readonly string[]): string;
+  /** The hash of a file and `entries`, their static imports, these required files, and all imports since `begin`. */
+  hash(path: string, required: readonly string[], entries?: readonly string[]): string;
   /** Throws the first error that the bundler finds. */
   diagnose(path: string): null;
   resolveRequire(specifier: string, importer: string): string | null;

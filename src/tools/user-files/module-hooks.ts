@@ -117,7 +117,7 @@ const handlers = (context: Context, next: Next): Handlers => ({
     return null;
   },
   warnings: async () => [...current.warnings],
-  hash: (path, required) => hashOfProgram(path, [...current.paths, ...required]),
+  hash: (path, required, entries) => hashOfProgram(path, [...current.paths, ...required], entries),
   diagnose: (path) => staticFiles(path).then(() => null),
   resolveRequire: async (specifier, importer) =>
     (await resolveAsTypeScript(specifier, importer, "require-call").catch(() => null)) ?? null,
