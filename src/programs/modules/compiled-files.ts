@@ -1,4 +1,5 @@
 // Finds and compiles the files of programs, once in a thread. Call these functions outside of any process.
+import { realpathSync, statSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -11,6 +12,7 @@ import { isUsersFile } from "../../tools/user-files/library-imports.ts";
 import { callLoader } from "../../tools/user-files/loader-calls.ts";
 import { isInPackage } from "../../tools/user-files/module-path.ts";
 import { type NodeFunction, refusing } from "../node/patch.ts";
+import { compileCached } from "./cached-compiler.ts";
 import { wantsDecoratorMetadata } from "./decorator-metadata.ts";
 import { remembered } from "./remembered.ts";
 import { scriptNameOf } from "./stack-traces.ts";
@@ -92,7 +94,7 @@ export const compiledFile: (path: string) => CompiledFile | RefusedFile = rememb
   announce(path, text);
   if (path.endsWith(".json")) return { kind: "json", value: jsonValueOf(text) };
   const plain = { kind: "commonjs", code: text.replace(/^#!/, "//") } as const;
-  const file = mayNeedCompiler(path, text) ? callLoader("compileForPrograms", path) : plain;
+  const file = mayNeedCompiler(path, text) ? compileCached(path) : plain;
   if (!wantsDecoratorMetadata(path, file.code)) return functionOf(path, file);
   const what = `the option emitDecoratorMetadata for ${basename(path)}`;
   return { kind: "refused", what, remedy: "compile the program with tsc, and run the output" };
@@ -109,14 +111,26 @@ export const resolvedRequire: (specifier: string, importer: string) => string = 
   (specifier: string, importer: string) => builtinPath(specifier) ?? createRequire(importer).resolve(specifier),
 );
 
+/** Node resolves `--import` and `--require` as if a file in the working folder had named them. */
+export const preloaderIn = (folder: string): string => join(folder, "[preload]");
+
 /** What an import names. A file is evaluated once for each query. */
 export interface ImportTarget {
   readonly path: string;
   readonly query: string;
 }
 
+/** Most imports of a package name a file beside them. To ask the loader's thread for each would take seconds. */
+const neighbourOf = (specifier: string, importer: string): string | undefined => {
+  if (!isInPackage(importer) || !/^\.\.?\/[\w./-]+\.[cm]?js$/.test(specifier)) return undefined;
+  const path = join(dirname(importer), specifier);
+  return statSync(path, { throwIfNoEntry: false })?.isFile() ? realpathSync.native(path) : undefined;
+};
+
 export const resolvedImport: (specifier: string, importer: string) => ImportTarget = remembered(
   (specifier: string, importer: string) => {
+    const neighbour = neighbourOf(specifier, importer);
+    if (neighbour !== undefined) return { path: neighbour, query: "" };
     const url = builtinPath(specifier) ?? callLoader("resolveImport", specifier, pathToFileURL(importer).href);
     if (!url.startsWith("file:")) return { path: url, query: "" };
     return { path: fileURLToPath(url), query: url.replace(/^[^?#]*/, "") };
