@@ -18,6 +18,8 @@ it.each([
   [{ hosts: { test: { run: "a.ts" } } }, /can't name a host/],
   [{ hosts: { localhost: { run: "a.ts" } } }, /can't name a host/],
   [{ hosts: { shop: { run: "a.ts", args: [1] } } }, /args of the host shop must be an array of strings/],
+  [{ hosts: { shop: { run: "a.ts", cwd: 1 } } }, /cwd of the host shop must be/],
+  [{ hosts: { shop: { run: "a.ts", nodeOptions: "-r x" } } }, /nodeOptions of the host shop must be an array/],
   [{ hosts: { shop: { run: "a.ts", restart: "no" } } }, /"always", "on-failure" or "never"/],
   [{ hosts: { store: { cluster: 10 } } }, /from 1 to 9/],
   [{ faults: { pauses: 101 } }, /from 0 to 100/],

@@ -40,6 +40,8 @@ const changeFields: Fields<Pick<ProgramHost, "args" | "env">> = {
 const programFields: Fields<ProgramHost> = {
   run: aPath,
   ...changeFields,
+  cwd: optional(aPath),
+  nodeOptions: optional(texts),
   disk: optional({ words: 'an absolute path, such as "/data"', accepts: (value) => /^\/./.test(String(value)) }),
   restart: optional({
     words: '"always", "on-failure" or "never"',

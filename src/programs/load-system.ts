@@ -64,7 +64,8 @@ export const loadSystem = async (path: string, wanted: string | undefined): Prom
   const { name, system, plan } = await inNewTurn(() => describeSystem(file, wanted)).catch((thrown: unknown) => {
     throw thrown instanceof UsageError ? usage(`${path} cannot be loaded: ${thrown.message}`) : thrown;
   });
-  const hash = callLoader("hash", file, [...new Set(plan.hosts.map(({ run }) => run))]);
+  const entries = plan.hosts.flatMap(({ run, startup }) => [run, ...(startup?.realFiles ?? [])]);
+  const hash = callLoader("hash", file, [], entries);
   const databases = await prepareDatabases(system.hosts, dirname(file));
   const hosts = plan.hosts.map((host) => ({ ...host, database: databases.get(host.name) }));
   const id = name === "default" ? basename(path) : `${basename(path)}#${name}`;

@@ -7,6 +7,10 @@ export interface ProgramHost {
   readonly args?: readonly string[];
   /** The program's whole environment. It inherits nothing from yours. */
   readonly env?: { readonly [name: string]: string };
+  /** The working folder, relative to the system's file. Default: the folder of that file. */
+  readonly cwd?: string;
+  /** Node's options `--import`, `--require`, `-r`, `--env-file` and `--env-file-if-exists`, with paths from `cwd`. */
+  readonly nodeOptions?: readonly string[];
   /** A folder that exists from the start. If it is set, only files in it get damaged. */
   readonly disk?: string;
   /** Whether the program starts again a second after it has ended by itself. Default: `on-failure`. */

@@ -12,6 +12,22 @@ export const programs = {
     works: "src/programs/check-system.test.ts: accepts programs and clusters",
     refuses: "src/programs/check-system.test.ts: refuses",
   },
+  "programs: the working folder and Node's options": {
+    works: tests("test/programs/startup.slow.test.ts", "starts as on Node", "a host", "the code hash"),
+    refuses: "test/programs/startup.slow.test.ts: refuses",
+  },
+  "programs: the cache of compiled files": {
+    works: ["src/programs/modules/disk-cache.test.ts: keeps", "test/programs/startup.slow.test.ts: a second command"],
+    refuses: "src/programs/modules/disk-cache.test.ts: never",
+  },
+  "programs: packages in the code hash": {
+    works: "src/tools/user-files/package-sources.test.ts: ignores",
+    refuses: "src/tools/user-files/package-sources.test.ts: changes with",
+  },
+  "programs: further workers beside long runs": {
+    works: "src/tools/workers/more-workers.test.ts: keeps",
+    refuses: "src/tools/workers/more-workers.test.ts: ends",
+  },
   "programs: hosts, faults and the methods of sim": {
     works: "test/programs/simulator.slow.test.ts",
     refuses: "test/programs/simulator.slow.test.ts: is undecided after",

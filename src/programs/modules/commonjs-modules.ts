@@ -49,6 +49,11 @@ const findFrom = (specifier: string, [folder = "/", ...others]: readonly string[
   }
 };
 
+const newModule = (id: string, filename: string, parent: CommonJsModule | null): CommonJsModule => {
+  const path = dirname(filename);
+  return { id, filename, path, parent, children: [], paths: [...searchFolders(path)], exports: {}, loaded: false };
+};
+
 export class CommonJsModules {
   readonly cache: { [path: string]: CommonJsModule } = Object.create(null);
   /** The value of `require.extensions`. A handler does no harm until a file needs it. */
@@ -92,10 +97,14 @@ export class CommonJsModules {
     return module.exports;
   }
 
+  /** Does what `--require` does. The module gets a parent, since some modules take the lack of one for being main. */
+  preload(specifier: string, importer: string): void {
+    this.require(find(specifier, importer), newModule("internal/preload", importer, null));
+  }
+
   #add(filename: string, parent: CommonJsModule | null): CommonJsModule {
-    const [isMain, path] = [filename === running().command.file, dirname(filename)];
-    const [id, paths] = [isMain ? "." : filename, [...searchFolders(path)]];
-    const module: CommonJsModule = { id, filename, path, parent, children: [], paths, exports: {}, loaded: false };
+    const isMain = filename === running().command.file;
+    const module = newModule(isMain ? "." : filename, filename, parent);
     if (isMain) this.main = module;
     if (isMain) Object.assign(running().events, { mainModule: module });
     module.require = this.requireOf(filename, module);

@@ -41,13 +41,24 @@ const isOriginal = (path: string, bytes: Buffer): boolean => {
   }
 };
 
+const bytesOf = (inode: FileInode): Buffer => {
+  const bytes = Buffer.alloc(sizeOf(inode));
+  running().machine.files.contentsOf(inode).read(bytes, 0);
+  return bytes;
+};
+
+/** The text of a file on the host's disk, if there is one. */
+export const textOnHost = (path: string): string | undefined => {
+  const inode = inodeAt(path);
+  return inode && bytesOf(inode).toString();
+};
+
 const lookUp = (path: string): HostFile => {
   if (isUntouched(path)) return { kind: "original" };
   const inode = inodeAt(path);
   if (inode === undefined) return { kind: "missing" };
   if (inode.original?.path === path) return { kind: "original" };
-  const bytes = Buffer.alloc(sizeOf(inode));
-  running().machine.files.contentsOf(inode).read(bytes, 0);
+  const bytes = bytesOf(inode);
   return isOriginal(path, bytes) ? { kind: "original" } : { kind: "written", text: bytes.toString() };
 };
 

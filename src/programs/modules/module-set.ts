@@ -7,7 +7,8 @@ import { builtin } from "../node/node-internals.ts";
 import { refuse, refusing } from "../node/patch.ts";
 import { outside, perProcess, running } from "../process/simulated-process.ts";
 import { CommonJsModules, noHooks } from "./commonjs-modules.ts";
-import { type CompiledFile, compiledFile } from "./compiled-files.ts";
+import { type CompiledFile, compiledFile, preloaderIn } from "./compiled-files.ts";
+import { loadEnvFiles } from "./env-files.ts";
 import { EsModules } from "./es-modules.ts";
 import { hostFileAt } from "./host-files.ts";
 import { exportValue, type Namespace, newNamespace } from "./namespaces.ts";
@@ -67,6 +68,13 @@ const moduleModule = (commonJs: CommonJsModules, es: EsModules): object => {
   return Module;
 };
 
+const preloadedBy = (option: "require" | "import"): readonly string[] =>
+  running().command.startup?.options.flatMap(({ kind, value }) => (kind === option ? value : [])) ?? [];
+
+const inTurn = async (steps: readonly (() => Promise<unknown>)[]): Promise<void> => {
+  for (const step of steps) await step();
+};
+
 class ModuleSet {
   readonly #commonJs: CommonJsModules = new CommonJsModules({
     fileAt,
@@ -91,17 +99,22 @@ class ModuleSet {
     return this.#moduleModule;
   }
 
-  /** Evaluates the program's first file. If that succeeds, `loaded` gets its exports. */
+  /** Evaluates the preloaded modules, and then the program's first file. If that succeeds, `loaded` gets its exports. */
   start(loaded: (exports: Namespace) => void): void {
     const process = running();
     const path = process.command.file;
-    if (fileAt(path)?.kind !== "module") {
+    const preloader = preloaderIn(process.folder);
+    loadEnvFiles();
+    for (const specifier of preloadedBy("require")) this.#commonJs.preload(specifier, preloader);
+    const imports = preloadedBy("import").map((specifier) => () => this.#es.importerOf(preloader)(specifier));
+    if (imports.length === 0 && fileAt(path)?.kind !== "module") {
       const namespace = newNamespace();
       exportValue(namespace, this.#commonJs.require(path, null));
       return loaded(namespace);
     }
     process.isLoading = true;
-    const imported = this.#es.import({ path, query: "" }).finally(() => {
+    const importMain = () => this.#es.import({ path, query: "" });
+    const imported = (imports.length === 0 ? importMain() : inTurn(imports).then(importMain)).finally(() => {
       process.isLoading = false;
     });
     imported.then(

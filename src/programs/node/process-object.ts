@@ -191,8 +191,9 @@ export const simulateProcess = (getBuiltinModule: (name: string) => unknown): ((
     ppid: parentPid,
     [Symbol.toStringTag]: "process",
   };
-  return perProcess(({ events, command: { file, args, env, pid } }) => {
-    const own = { argv: [real.execPath, file, ...args], execArgv: [], env: environmentOf(env), pid };
+  return perProcess(({ events, command: { file, args, env, startup, pid } }) => {
+    const execArgv = [...(startup?.execArgv ?? [])];
+    const own = { argv: [real.execPath, file, ...args], execArgv, env: environmentOf(env), pid };
     events.on("warning", printWarning).on("newListener", checkListener);
     return Object.defineProperties(Object.assign(events, common, own), { ...getters, exitCode: exitCodeProperty() });
   });

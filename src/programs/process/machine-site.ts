@@ -33,12 +33,30 @@ export interface MachineSite {
   exited(exit: Exit): void;
 }
 
+/** One of Node's own options. */
+export interface NodeOption {
+  readonly kind: "import" | "require" | "env-file" | "env-file-if-exists";
+  readonly value: string;
+}
+
+/** A host's `cwd` and `nodeOptions`, after they were checked. */
+export interface Startup {
+  readonly folder: string;
+  readonly execArgv: readonly string[];
+  readonly options: readonly NodeOption[];
+  /** The files that the options name, for the code hash. */
+  readonly realFiles: readonly string[];
+  /** The host's disk needs a copy of these. */
+  readonly realFolders: readonly string[];
+}
+
 /** How a process is started. */
 export interface Command {
   readonly file: string;
   readonly args: readonly string[];
   readonly env: { readonly [name: string]: string };
   readonly folder: string;
+  readonly startup?: Startup | undefined;
   readonly pid: number;
   readonly seed: number;
 }

@@ -6,6 +6,8 @@ import { builtFile } from "../../tools/package/built-files.ts";
 import { UsageError } from "../../tools/simulator/index.ts";
 import { unknownText } from "../check-system.ts";
 import type { Database } from "../databases/prepare-database.ts";
+import { startupOf } from "../node-options.ts";
+import type { Startup } from "../process/machine-site.ts";
 import type { ClusterHosts, ProgramHost, System } from "../system.ts";
 
 /** A file that a disk has from the start. */
@@ -23,6 +25,7 @@ export interface Host extends ProgramHost {
   readonly files: readonly ProvidedFile[];
   /** The server that it runs in place of a program. Its `run` is then the system's file. */
   readonly database?: Database | undefined;
+  readonly startup?: Startup;
 }
 
 const testHostName = "test";
@@ -61,7 +64,7 @@ const replicasOf = (group: string, host: ClusterHosts): readonly Host[] => {
 const programOf = (name: string, host: ProgramHost, folder: string): Host => {
   const path = resolve(folder, host.run);
   if (!existsSync(path)) throw new UsageError(`the host ${name} runs ${host.run}, but there is no file ${path}`);
-  return { ...host, name, group: name, run: realpathSync(path), files: [] };
+  return { ...host, name, group: name, run: realpathSync(path), files: [], startup: startupOf(name, host, folder) };
 };
 
 /** The hosts of the system in `file`. The first one runs the test. */

@@ -17,7 +17,7 @@ import type { Host } from "./hosts.ts";
 /** What a machine needs of its run. */
 export interface RunSite {
   readonly network: Network;
-  /** The folder of the system's file, in which programs start. */
+  /** The folder of the system's file, in which programs start by default. */
   readonly folder: string;
   readonly syncUsMax: number;
   /** Evaluates the program of a new process, which is current. */
@@ -96,7 +96,8 @@ export class Machine implements MachineSite {
     });
     for (const folder of ["/tmp", "/root", this.host.disk ?? "/"]) files.provide(folder);
     for (const { folder, name, text } of this.host.files) files.provideFile(folder, name, Buffer.from(text));
-    files.mount(packageFolderOf(this.#run.folder));
+    for (const folder of [this.#run.folder, ...(this.host.startup?.realFolders ?? [])])
+      files.mount(packageFolderOf(folder));
     return files;
   }
 
@@ -171,7 +172,9 @@ export class Machine implements MachineSite {
     const { args = [], env = {} } = this.#command;
     const [pid, seed] = [100 + this.#starts, hashWord(this.#seed, this.#starts)];
     if (this.#starts++ > 0) this.#engine.record("recover", this.node, "starts again");
-    const process = new SimulatedProcess(this, { file: this.host.run, args, env, folder: this.#run.folder, pid, seed });
+    const { run: file, startup } = this.host;
+    const folder = startup?.folder ?? this.#run.folder;
+    const process = new SimulatedProcess(this, { file, args, env, folder, startup, pid, seed });
     this.#pendingStart = null;
     this.process = process;
     this.exit = null;

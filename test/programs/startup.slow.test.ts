@@ -1,0 +1,155 @@
+import { spawnSync } from "node:child_process";
+import { readdirSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { quorate } from "../e2e/cli/command.ts";
+import { type Files, writeFiles } from "../support/project.ts";
+import { testFolder } from "./like-node.ts";
+import { sharedWorker } from "./shared-worker.ts";
+
+const search = sharedWorker(1);
+
+const report = `const { A, B, C, OWN } = process.env;
+console.log("main", JSON.stringify([process.execArgv, process.argv.slice(2), A, B, C, OWN, globalThis.loads]));
+console.log(process.cwd().split("/").at(-1));
+process.nextTick(() => console.log("tick"));
+Promise.resolve().then(() => console.log("microtask"));`;
+
+const service: Files = {
+  "app/package.json": "{}",
+  "app/.env": "A=first\nB=first # a comment\nOWN=file",
+  "app/more.env": 'export B="second\\nline"\r\nC=\r\n',
+  "app/src/main.cjs": `${report} console.log(require.main === module, require("../early.cjs"));`,
+  "app/src/main.mjs": `import "../slow.mjs"; ${report}`,
+  "app/early.cjs": `console.log("early", process.env.A, require.main, module.parent?.id);
+    module.exports = globalThis.loads = (globalThis.loads ?? 0) + 1;`,
+  "app/slow.mjs": 'console.log("slow"); await new Promise((go) => setTimeout(go, 5)); console.log("slow ends");',
+  "app/quick.mjs": 'console.log("quick");',
+  "app/exits.mjs": "process.exit(3);",
+  "app/hangs.mjs": "await new Promise(() => {});",
+  "app/node_modules/both/package.json": '{ "exports": { "import": "./a.mjs", "require": "./b.cjs" } }',
+  "app/node_modules/both/a.mjs": 'import "./c.mjs"; console.log("imported");',
+  "app/node_modules/both/b.cjs": 'console.log("required");',
+  "app/node_modules/both/c.mjs": 'console.log("its neighbour");',
+};
+
+/** A system whose host `api` has ended once when `check` runs. */
+const systemWith = (host: object, check = ""): string => `import assert from "node:assert";
+import fs from "node:fs";
+import { system } from "quorate/programs";
+export default system({ hosts: { api: { restart: "never", ...${JSON.stringify(host)} } }, faults: {},
+  async test(sim) {
+    const { value: { code } } = await sim.call("exit", () => sim.exited("api"));
+    ${check}
+  } });`;
+
+const searchService = (host: object, check = "", files: Files = {}) =>
+  search(
+    { ...service, ...files, "system.mjs": systemWith({ run: "app/src/main.cjs", cwd: "app", ...host }, check) },
+    2,
+  );
+
+it.each([
+  ["main.cjs", "--import ./slow.mjs --import=./quick.mjs -r ./early.cjs --env-file .env --env-file=more.env"],
+  ["main.mjs", "--import both --require=both --require ./early.cjs --import ./slow.mjs --import node:os"],
+  ["main.cjs", "--env-file=more.env --env-file-if-exists .env -r ./early.cjs -r ./early.cjs"],
+  ["main.cjs", "--import ./exits.mjs --import ./quick.mjs"],
+  ["main.mjs", "--import ./hangs.mjs"],
+])("%s starts as on Node with %s", async (name, options) => {
+  const [folder, nodeOptions, env] = [testFolder(), options.split(" "), { OWN: "env" }];
+  writeFiles(folder, service);
+  const real = spawnSync(process.execPath, [...nodeOptions, `src/${name}`, "arg"], { cwd: join(folder, "app"), env });
+  const check = `assert.deepEqual([code, sim.output("api")], ${JSON.stringify([real.status, String(real.stdout)])});`;
+  const { status, text } = await searchService({ run: `app/src/${name}`, args: ["arg"], nodeOptions, env }, check);
+  expect(status, text).toBe(0);
+});
+
+it("a host reads its env files at each start, from its own disk", async () => {
+  const check = `const restart = async (change) => {
+      sim.onDisk("api", change);
+      await sim.start("api");
+      return (await sim.exited("api")).code;
+    };
+    assert.match(sim.output("api"), /^local.env not found. Continuing without it.*"first"/s);
+    await restart(() => fs.writeFileSync("app/local.env", "A=written"));
+    assert.match(sim.output("api"), /"written"/);
+    assert.equal(await restart(() => fs.rmSync("app/.env")), 9);`;
+  const nodeOptions = ["--env-file=.env", "--env-file-if-exists=local.env"];
+  const { status, text } = await searchService({ nodeOptions }, check);
+  expect(status, text).toBe(0);
+});
+
+it("a host with NODE_OPTIONS has its preloads named as not tried", async () =>
+  expect((await searchService({ env: { NODE_OPTIONS: "--import ./quick.mjs" } })).text).toContain(
+    "the modules that NODE_OPTIONS preloads on api (move them to nodeOptions)",
+  ));
+
+it.each([
+  [{ cwd: "ap" }, /starts in ap, but there is no folder .*relative to the system's file/],
+  [{ cwd: "app/.env" }, /there is no folder/],
+  [{ nodeOptions: ["--inspect"] }, /--inspect, which is not simulated: remove it/],
+  [{ nodeOptions: ["--import ./quick.mjs"] }, /as two strings/],
+  [{ nodeOptions: ["-r=./early.cjs"] }, /as two strings/],
+  [{ nodeOptions: ["main.js"] }, /not an option: put the program's file into run/],
+  [{ nodeOptions: ["--import", "-r", "./early.cjs"] }, /--import without a value/],
+  [{ nodeOptions: ["--env-file="] }, /--env-file without a value/],
+  [{ nodeOptions: ["--env-file=no.env"] }, /there is no file .*app\/no.env.*--env-file-if-exists/],
+  [{ nodeOptions: ["--import", "./no.mjs"] }, /--import .\/no.mjs, which can't be resolved from .*app /],
+  [{ nodeOptions: ["-r", "early.cjs"] }, /--require early.cjs, which can't be resolved.*starts with .\//],
+])("refuses %j", async (host, message) =>
+  expect(await searchService(host)).toEqual({ status: 64, text: expect.stringMatching(message) }),
+);
+
+it("refuses an env file that changes the time zone", async () => {
+  const files = { "app/.env": "TZ=Pacific/Chatham" };
+  const { text } = await searchService({ nodeOptions: ["--env-file=.env"] }, "", files);
+  expect(text).toContain("start quorate with TZ=Pacific/Chatham");
+});
+
+/** Valid as both kinds of module. It prints the type of a plain call's `this`, which tells them apart. */
+const printing = (word: string): string =>
+  `console.log("${word}", (function () { return typeof this; })()); const later = () => import("node:os");`;
+
+/** Its system is in `test/`, and always fails with the output of its program. */
+const project: Files = {
+  ".env": "A=1",
+  "main.js": 'console.log(require("node:fs").readFileSync(".env", "utf8"));',
+  "early.cjs": 'require("./inner.cjs");',
+  "inner.cjs": "",
+  "setup.mjs": 'import "words";',
+  "node_modules/words/package.json": '{ "type": "module" }',
+  "node_modules/words/index.js": printing("old"),
+  "test/system.mjs": systemWith(
+    { run: "../main.js", cwd: "..", nodeOptions: ["--env-file=.env", "-r", "./early.cjs", "--import", "./setup.mjs"] },
+    'assert.fail(sim.output("api").replaceAll("\\n", ";"));',
+  ),
+};
+
+const violationIn = (cwd: string, files: Files): { readonly clause: string; readonly replay: string } => {
+  writeFiles(cwd, files);
+  const args = ["run", "test/system.mjs", "--runs", "1", "--shrink-steps", "1", "--workers", "1", "--json"];
+  return JSON.parse(quorate(args, { cwd, env: { XDG_CACHE_HOME: join(cwd, "cache") } }).stdout).verdicts[0];
+};
+
+it("the code hash covers env files, preloaded files and their imports", () => {
+  const cwd = testFolder();
+  const { clause, replay } = violationIn(cwd, project);
+  expect(clause).toContain("old undefined;A=1;");
+  for (const name of [".env", "inner.cjs", "node_modules/words/index.js"]) {
+    writeFiles(cwd, { ...project, [name]: "// changed" });
+    expect(quorate(["replay", replay, "test/system.mjs"], { cwd }).stderr, name).toContain("has changed");
+  }
+});
+
+it("a second command uses the cached files, unless a file or the type of its package has changed", () => {
+  const cwd = testFolder();
+  const folder = join(cwd, "cache/quorate/compiled");
+  const entries = () => readdirSync(folder).map((name) => statSync(join(folder, name)).ino);
+  const first = violationIn(cwd, project);
+  const written = entries();
+  expect(written).not.toEqual([]);
+  expect([violationIn(cwd, {}).replay, entries()]).toEqual([first.replay, written]);
+  const changed = { "node_modules/words/index.js": printing("new") };
+  expect(violationIn(cwd, changed).clause).toContain("new undefined");
+  expect(violationIn(cwd, { "node_modules/words/package.json": "{}" }).clause).toContain("new object");
+});
