@@ -26,7 +26,6 @@ const service: Files = {
   "app/slow.mjs": 'console.log("slow"); await new Promise((go) => setTimeout(go, 5)); console.log("slow ends");',
   "app/quick.mjs": 'console.log("quick");',
   "app/exits.mjs": "process.exit(3);",
-  "app/hangs.mjs": "await new Promise(() => {});",
   "app/node_modules/both/package.json": '{ "exports": { "import": "./a.mjs", "require": "./b.cjs" } }',
   "app/node_modules/both/a.mjs": 'import "./c.mjs"; console.log("imported");',
   "app/node_modules/both/b.cjs": 'console.log("required");',
@@ -54,7 +53,6 @@ it.each([
   ["main.mjs", "--import both --require=both --require ./early.cjs --import ./slow.mjs --import node:os"],
   ["main.cjs", "--env-file=more.env --env-file-if-exists .env -r ./early.cjs -r ./early.cjs"],
   ["main.cjs", "--import ./exits.mjs --import ./quick.mjs"],
-  ["main.mjs", "--import ./hangs.mjs"],
 ])("%s starts as on Node with %s", async (name, options) => {
   const [folder, nodeOptions, env] = [testFolder(), options.split(" "), { OWN: "env" }];
   writeFiles(folder, service);

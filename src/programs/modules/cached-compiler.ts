@@ -18,9 +18,9 @@ const cacheBytesMax = 128 << 20;
 const cache = remembered(() => new DiskCache("compiled", cacheBytesMax));
 
 const compilerVersions = remembered((): readonly string[] => {
-  const require = createRequire(manifestUrl);
-  const { version } = require("./package.json");
-  return [version, codeVersion(), require("esbuild/package.json").version, process.versions.node];
+  const manifests = [manifestUrl, createRequire(manifestUrl).resolve("esbuild/package.json")];
+  const versions = manifests.map((manifest) => JSON.parse(readFileSync(manifest, "utf8")).version);
+  return [...versions, codeVersion(), process.versions.node];
 });
 
 /** Some manifests are large, and apply to hundreds of files. */
