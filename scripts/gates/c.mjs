@@ -8,7 +8,7 @@ const library = join(root, "src/programs/databases/turns");
 const cwd = process.argv[2] ?? library;
 const files = readdirSync(cwd).filter((name) => /\.[ch]$/.test(name));
 const sources = files.filter((name) => name.endsWith(".c"));
-const flags = ["-std=gnu11", "-O2", "-U_FORTIFY_SOURCE", "-Wall", "-Wextra", "-Wshadow", "-Werror"];
+const flags = ["-std=gnu11", "-O2", "-U_FORTIFY_SOURCE", "-Wall", "-Wextra", "-Wshadow"];
 
 const passes = ([program, ...args]) => {
   const { status, error } = spawnSync(program, args, { cwd, stdio: "inherit" });
@@ -17,7 +17,7 @@ const passes = ([program, ...args]) => {
 };
 
 const checks = [
-  ["cc", ...flags, "-shared", "-fPIC", "-o", "/dev/null", ...sources],
+  ["cc", ...flags, "-Werror", "-shared", "-fPIC", "-o", "/dev/null", ...sources],
   ["clang-format", `--style=file:${library}/.clang-format`, "--dry-run", "--Werror", ...files],
   ["clang-tidy", `--config-file=${library}/.clang-tidy`, "--quiet", ...sources, "--", ...flags],
 ];

@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -251,4 +252,13 @@ it.each(["SIGINT", "SIGKILL"] as const)("nothing is left after %s, even of a ser
   child.kill(signal);
   await finished;
   await expect.poll(() => [...folders(), ...processesIn(TMPDIR)]).toEqual([]);
+});
+
+it("the gate for C rejects a warning, a wrong format and a fault that the linter finds", () => {
+  const { status, stdout, stderr } = spawnSync(process.execPath, ["scripts/gates/c.mjs", "test/repository/gates/c"], {
+    encoding: "utf8",
+  });
+  expect({ status, text: stdout + stderr }).toEqual(
+    says(1, "unused parameter", "clang-format-violations", "NullDereference"),
+  );
 });

@@ -21,6 +21,7 @@ const remarksMax = 4;
 const diskCallsMax = 4;
 const remarkLengthMax = 160;
 const statementLengthMax = 90;
+const subjectLengthMax = 60;
 
 /** A request and its prompt reply as one event: `POST /charge {"order":7} → 200 "ok"`. */
 const withReply = (request: TraceEvent, reply: TraceEvent): TraceEvent => {
@@ -70,11 +71,23 @@ const rowsOf = (events: readonly TraceEvent[], marked: ReadonlySet<EventId>): re
 const isFault = (event: TraceEvent): boolean =>
   ["crash", "recover", "fault", "pause"].includes(event.kind) || storyFactsOf(event).isReset === true;
 
+const withoutConnection = (text: string): string => text.replace(/^#\d+ /, "");
+
 const sortOf = (event: TraceEvent): string => {
   const { name = "" } = event;
-  const { head, request = "" } = storyFactsOf(event);
+  const { head, request = "", statement } = storyFactsOf(event);
+  // A poll is routine only while its result stays the same. Its parameters may hold the time.
+  if (statement !== undefined)
+    return withoutConnection(statement) + (/ → .*/.exec(name.slice(statement.length))?.[0] ?? "");
   // What precedes the request says which piece it is, or that the message is unfinished.
   return head === undefined ? name : name.slice(0, name.indexOf(request)) + head;
+};
+
+const subjectOf = (event: TraceEvent): string => {
+  const { statement, request } = storyFactsOf(event);
+  return oneLine(
+    statement === undefined ? (request ?? event.name!) : withoutConnection(statement).slice(0, subjectLengthMax),
+  );
 };
 
 /** The rows of messages between programs that are repetitions, apart from their bodies, and have no remark. */
@@ -114,7 +127,7 @@ const foldsOf = (rows: readonly Row[], marked: ReadonlySet<EventId>, rowsMax: nu
     ),
   );
   for (const row of routineOf(rows, rows[firstCall]?.event.node).filter((one) => !nearFaults.has(one)))
-    fold(row, `of ${oneLine(storyFactsOf(row.event).request ?? row.event.name!)}`);
+    fold(row, `of ${subjectOf(row.event)}`);
   for (const row of rows)
     if (storyFactsOf(row.event).isDiskCall && row.remarks.length === 0 && !nearFaults.has(row))
       fold(row, "of calls on disks");

@@ -1,0 +1,1 @@
+int first(int unused){ int *none = 0; return *none; }
