@@ -199,6 +199,26 @@ it("is undecided if a server exits with an error, and shows its log", async () =
   );
 });
 
+it("a server that never waits again leaves the verdict undecided", async () => {
+  const test = `await sim.call("loop", async () => (await connect()).query("DO $$ BEGIN LOOP END LOOP; END $$"));`;
+  expect(await search(postgres, test)).toEqual(says(2, "computes for over 30 real seconds", "Its log ends with:"));
+});
+
+it.each([
+  ["a script", "is a script", (path: string) => writeFileSync(path, "#!/bin/sh\n", { mode: 0o755 })],
+  [
+    "linked statically",
+    "does not load",
+    (path: string) => spawnSync("cc", ["-static", "-xc", "-", "-o", path], { input: "int main(void) {}" }),
+  ],
+])("refuses a server that is %s, since it would run without the library", (_, text, create) => {
+  const cwd = project(redis, call);
+  create(join(cwd, "redis-server"));
+  expect(
+    quorate(["run", "system.mjs"], { cwd, env: { QUORATE_DATABASE_PATH: cwd } }).stderr.replace(/\s+/g, " "),
+  ).toContain(text);
+});
+
 it("is undecided if a result shows the real machine", async () => {
   const test = `await sim.call("read", async () => (await connect()).query("SELECT pg_read_file('/proc/self/stat')"));`;
   expect(await search(postgres, test)).toEqual(says(2, "gave two different runs", "ready to accept connections"));

@@ -1,7 +1,8 @@
 // Compiles the library in `turns/` at first use.
+import { Buffer } from "node:buffer";
 import { createHash, randomUUID } from "node:crypto";
-import { chmodSync, existsSync, readdirSync, readFileSync, renameSync } from "node:fs";
-import { join } from "node:path";
+import { chmodSync, closeSync, existsSync, openSync, readdirSync, readFileSync, readSync, renameSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { missing } from "../../tools/errors/cli-error.ts";
 import { manifestUrl } from "../../tools/package/built-files.ts";
@@ -28,6 +29,25 @@ const libraryFolder = (): string => {
   } catch (thrown) {
     throw missing(`there is no cache folder (${(thrown as Error).message}): set XDG_CACHE_HOME to a writable one.`);
   }
+};
+
+const isScript = (program: string): boolean => {
+  const [start, fd] = [Buffer.alloc(2), openSync(program, "r")];
+  readSync(fd, start);
+  closeSync(fd);
+  return String(start) === "#!";
+};
+
+/** A server that started without the library would never answer, and never end. Without a supervisor, the library exits. */
+export const checkPreloading = async (program: string, library: string): Promise<void> => {
+  if (isScript(program))
+    throw missing(`${program} is a script: name the folder of the server itself in QUORATE_DATABASE_PATH.`);
+  const options = { cwd: dirname(library), env: { LD_PRELOAD: `./${basename(library)}` } };
+  const complaint = await runTool(program, ["--version"], options).then(() => "", String);
+  if (!complaint.includes("only quorate can preload"))
+    throw missing(
+      `${program} does not load ${library}: use a server that is linked dynamically with glibc, and an XDG_CACHE_HOME that is not mounted with noexec.`,
+    );
 };
 
 /** The path of the compiled library. */

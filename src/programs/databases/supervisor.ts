@@ -7,6 +7,7 @@ import { activity } from "../../model/index.ts";
 import { startedProgram } from "../../tools/child-processes/start-program.ts";
 import { missing } from "../../tools/errors/cli-error.ts";
 import type { Exit } from "../system.ts";
+import { checkPreloading } from "./library.ts";
 import { lastLines, runTool } from "./tools.ts";
 
 const commands = ["keep", "restore", "start", "kill", "signal", "tick", "connect", "write", "end", "close"] as const;
@@ -106,6 +107,7 @@ export class Supervisor {
   }
 
   static async spawn({ program, args, socket }: Launch, library: string): Promise<Supervisor> {
+    await checkPreloading(program, library);
     const folder = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), "quorate-database-")));
     await runTool("mkfifo", ["-m", "600", "down", "up"], { cwd: folder });
     const [down, up] = [openPipe(join(folder, "down")), openPipe(join(folder, "up"))];
