@@ -13,9 +13,17 @@ const parts = new Map([
   ["roles", ["roles"]],
   ["memory", ["service", "--keys", "1000000"]],
   ["restart", ["service", "--log-mb", "1000"]],
-  ...["time-to-bug", "simulator", "programs", "explorer", "checkers", "maelstrom", "studio", "package"].map(
-    (name): [string, string[]] => [name, [name]],
-  ),
+  ...[
+    "time-to-bug",
+    "simulator",
+    "programs",
+    "databases",
+    "explorer",
+    "checkers",
+    "maelstrom",
+    "studio",
+    "package",
+  ].map((name): [string, string[]] => [name, [name]]),
 ]);
 
 interface Report {

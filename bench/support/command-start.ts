@@ -15,9 +15,9 @@ const baseline = { name: "0.4.0", commit: "2356397" };
 const { NODE_EXTRA_CA_CERTS: _, ...env } = process.env;
 
 /** The CPU time of a Node process with all its threads. Node can't tell that of a child, so the shell measures it. */
-const cpuMsOf = (args: readonly string[]): number => {
+export const cpuMsOf = (args: readonly string[], variables: NodeJS.ProcessEnv = {}): number => {
   const script = 'TIMEFORMAT="%3U %3S"; time "$@" >/dev/null';
-  const options = { env: { ...env, LC_NUMERIC: "C" }, encoding: "utf8" } as const;
+  const options = { env: { ...env, ...variables, LC_NUMERIC: "C" }, encoding: "utf8" } as const;
   const { status, stderr } = spawnSync("bash", ["-c", script, "bash", process.execPath, ...args], options);
   // Exit code 2 is an unknown verdict, which ten runs may well give.
   if (status !== 0 && status !== 2) throw new Error(`node ${args.join(" ")} failed: ${stderr}`);

@@ -91,7 +91,8 @@ export const systemScenario = (id: string, given: SystemPlan): AnyScenario => {
   const start: StartBoxes = (engine) => {
     if (used.length === 0) return new SystemRun(plan, engine, []);
     occasions ??= countOccasions(plan);
-    return new SystemRun(plan, engine, drawFaults(engine.choices, budget, occasions, victimsOf(plan)));
+    const planned = drawFaults(engine.choices, budget, occasions, (kind) => victimsOf(plan, kind));
+    return new SystemRun(plan, engine, planned);
   };
   return scenario({
     id,

@@ -144,7 +144,7 @@ describe.each([
     await page.locator(".pager .primary").click();
     await settled(page);
     expect(await page.locator(".rule").textContent()).toContain(rule);
-    expect(await page.locator(".exercise code").allTextContents()).toEqual(
+    expect(await page.locator("[aria-label^=Exercise] code").allTextContents()).toEqual(
       exercises.filter(({ lesson }) => lesson === id).map(({ name }) => `npx quorate exercise start ${name}`),
     );
     const next = lessons[lessons.findIndex((one) => one.id === id) + 1];

@@ -113,6 +113,12 @@ it("the front page leads to the manual, to a source file, to the studio and back
   expect([page.url(), ...missing]).toEqual([pageUrl("")]);
 });
 
+it.each(["rpc", "two-phase-commit"])("the lesson %s leads to the guide on databases", async (id) => {
+  const page = await open(pageUrl(`studio/#lesson/${id}/play`));
+  await page.getByRole("link", { name: "Try it on Postgres and Redis" }).click();
+  await page.getByRole("heading", { level: 1, name: "Testing with Postgres and Redis" }).waitFor();
+});
+
 it("the front page leads to the course, which follows the site's dark switch", async () => {
   const page = await open(pageUrl(""), { colorScheme: "light" });
   await page.getByRole("switch").first().click();

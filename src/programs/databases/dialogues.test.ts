@@ -2,9 +2,10 @@ import { expect, it } from "vitest";
 import type { Dialogue } from "../network/dialogue.ts";
 import { Random } from "../process/random.ts";
 import { PostgresDialogue } from "./postgres-dialogue.ts";
-import { messageOf, PostgresReader } from "./postgres-messages.ts";
+import { messageOf, postgresReader } from "./postgres-messages.ts";
 import { RedisDialogue } from "./redis-dialogue.ts";
 import { bytesOf, RedisReader } from "./redis-messages.ts";
+import { sqlText } from "./sql-text.ts";
 import { checkPlatform } from "./tools.ts";
 
 const told = (dialogue: Dialogue, side: 0 | 1, bytes: Buffer): string[] =>
@@ -34,6 +35,14 @@ it("pairs pipelined statements with their results, and skips the rest of a batch
   expect(dialogue.unfinished).toBeUndefined();
 });
 
+it.each([
+  ['SELECT "a", "b", "c" FROM "t"', 'SELECT "a", "b", "c" FROM "t"'],
+  [
+    `SELECT "public"."T"."a", "public"."T"."b" AS "x", "c" FROM "public"."T" WHERE "odd name" = '"k"' FOR UPDATE`,
+    `SELECT … FROM T WHERE "odd name" = '"k"' FOR UPDATE`,
+  ],
+])("tells %s as %s", (sql, text) => expect(sqlText(sql)).toBe(text));
+
 it("pairs Redis's replies past the handshake and published messages", () => {
   const dialogue = new RedisDialogue("#1");
   const asked = "AUTH secret\r\nSUBSCRIBE news\r\n*2\r\n$3\r\nget\r\n$3\r\na b\r\nHGETALL h\r\n";
@@ -51,7 +60,7 @@ const readers = {
   Postgres: {
     whole: [messageOf("", "\0\x03\0\0user\0a\0\0"), messageOf("Q", "SELECT 1\0"), messageOf("S", "")],
     reader:
-      (reader = new PostgresReader()) =>
+      (reader = postgresReader()) =>
       (piece: Buffer) =>
         reader.read(piece).map(({ bytes }) => bytes),
   },

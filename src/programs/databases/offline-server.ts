@@ -11,6 +11,7 @@ export class OfflineServer {
   readonly #supervisor: Supervisor;
   #nowUs = 0;
   #exit: Exit | undefined;
+  #isStuck = false;
 
   constructor(supervisor: Supervisor) {
     this.#supervisor = supervisor;
@@ -30,12 +31,19 @@ export class OfflineServer {
 
   waitUntil(isDone: () => boolean): void {
     const untilUs = this.#nowUs + waitUsMax;
-    while (this.#exit === undefined && !isDone()) {
-      this.#nowUs = this.#supervisor.nextUs;
-      if (this.#nowUs > untilUs) throw new Error("waits for over an hour");
+    while (this.#exit === undefined && !isDone() && !this.#isStuck) {
+      this.#isStuck = this.#supervisor.nextUs > untilUs;
+      if (!this.#isStuck) this.#nowUs = this.#supervisor.nextUs;
       this.#supervisor.tick();
     }
+    this.check();
+  }
+
+  /** Throws if the server has failed. */
+  check(): void {
+    if (this.#isStuck) throw new Error("waits for over an hour");
     if (this.#exit !== undefined && this.#exit.code !== 0) throw new Error("exits with an error");
+    this.#supervisor.check();
   }
 
   /** Shuts it down cleanly, so that no run begins with a recovery. */

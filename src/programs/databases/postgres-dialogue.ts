@@ -3,8 +3,9 @@ import { abridged } from "../../model/text/lists.ts";
 import { counted } from "../../model/text/numbers.ts";
 import type { Dialogue, Statement, Utterance } from "../network/dialogue.ts";
 import { shortened } from "../shortened.ts";
-import { type PostgresMessage, PostgresReader, stringsIn, valuesIn } from "./postgres-messages.ts";
-import { valueText } from "./value-text.ts";
+import { type PostgresMessage, postgresReader, stringsIn, valuesIn } from "./postgres-messages.ts";
+import { sqlText } from "./sql-text.ts";
+import { storedText } from "./stored-text.ts";
 
 /** A parsed query. The server names its columns once, for all its executions. */
 interface Query {
@@ -20,17 +21,10 @@ type Request =
 
 type Said = Omit<Utterance, "start" | "end">;
 
-const sqlLengthMax = 160;
 const [valuesMax, rowsMax, resultsMax] = [6, 2, 4];
 
 /** Drivers ask for the types when they connect. */
 const isHandshake = (sql: string): boolean => /^select .* from (?:pg_catalog\.)?pg_type\b/i.test(sql);
-
-const oneLine = (sql: string): string =>
-  sql
-    .replace(/^\s*--.*/gm, "")
-    .replace(/\s+/g, " ")
-    .trim();
 
 const errorText = (body: Buffer): string => {
   const field = (letter: string): string | undefined =>
@@ -52,7 +46,7 @@ const columnsIn = (body: Buffer): readonly string[] => {
 /** Tells each statement with its parameters, and its result. */
 export class PostgresDialogue implements Dialogue {
   readonly #name: string;
-  readonly #readers = [new PostgresReader(), new PostgresReader()] as const;
+  readonly #readers = [postgresReader(), postgresReader()] as const;
   readonly #counts: [number, number] = [0, 0];
   readonly #prepared = new Map<string, Query>();
   readonly #portals = new Map<string, { readonly query: Query; readonly values: readonly string[] }>();
@@ -87,9 +81,9 @@ export class PostgresDialogue implements Dialogue {
 
   #asked({ type, body }: PostgresMessage): readonly Said[] {
     const [first = "", second = ""] = /^[QPBED]$/.test(type) ? stringsIn(body, 2) : [];
-    if (type === "Q") return this.#run("query", { sql: oneLine(first) }, []);
+    if (type === "Q") return this.#run("query", { sql: sqlText(first) }, []);
     if (type === "P") {
-      this.#lastSql = oneLine(second);
+      this.#lastSql = sqlText(second);
       this.#prepared.set(first, { sql: this.#lastSql });
     }
     if (type === "B") this.#bind(first, this.#prepared.get(second) ?? { sql: `EXECUTE ${second}` }, body);
@@ -106,7 +100,7 @@ export class PostgresDialogue implements Dialogue {
   #bind(portal: string, query: Query, body: Buffer): void {
     const formatsAt = body.indexOf(0, body.indexOf(0) + 1) + 1;
     try {
-      const values = valuesIn(body, formatsAt + 2 + 2 * body.readUInt16BE(formatsAt)).map(valueText);
+      const values = valuesIn(body, formatsAt + 2 + 2 * body.readUInt16BE(formatsAt)).map(storedText);
       this.#portals.set(portal, { query, values });
     } catch {
       // The server will say what is wrong with the message.
@@ -119,7 +113,7 @@ export class PostgresDialogue implements Dialogue {
     const statement = isHandshake(sql) ? undefined : { head: `${this.#name} ${/\w*/.exec(sql)![0].toUpperCase()}` };
     this.#requests.push({ kind, query, statement });
     const details = values.length === 0 ? "" : ` [${abridged(values, valuesMax)}]`;
-    return statement ? [{ text: `${this.#name} ${shortened(sql, sqlLengthMax)}`, details, statement }] : [];
+    return statement ? [{ text: `${this.#name} ${sql}`, details, statement }] : [];
   }
 
   #answered({ type, body }: PostgresMessage): readonly Said[] {
@@ -130,7 +124,7 @@ export class PostgresDialogue implements Dialogue {
     if (type === "T" && query !== undefined) query.columns = columnsIn(body);
     if (/^[Tn]$/.test(type) && request?.kind === "describe") this.#requests.shift();
     if (type === "D" && this.#rowCount++ < rowsMax) {
-      const values = valuesIn(body, 0).map((value, at) => `${query?.columns?.[at] ?? at + 1}=${valueText(value)}`);
+      const values = valuesIn(body, 0).map((value, at) => `${query?.columns?.[at] ?? at + 1}=${storedText(value)}`);
       this.#rows.push(abridged(values, valuesMax));
     }
     if (type === "N" && errorText(body).startsWith("WARNING")) this.#results.push(errorText(body));
@@ -169,7 +163,7 @@ export class PostgresDialogue implements Dialogue {
     while (this.#requests[0]?.kind === "describe") this.#requests.shift();
     const [request] = this.#requests;
     if (request === undefined || request.kind === "sync")
-      return [{ text: `${this.#name} ${isParsing ? `${shortened(this.#lastSql, sqlLengthMax)} → ` : ""}${error}` }];
+      return [{ text: `${this.#name} ${isParsing ? `${this.#lastSql} → ` : ""}${error}` }];
     this.#results.push(error);
     return request.kind === "execute" || !error.startsWith("ERROR") ? this.#finish(false) : [];
   }

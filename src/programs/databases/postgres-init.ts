@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { closeSync, openSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import type { OfflineServer } from "./offline-server.ts";
-import { PostgresReader } from "./postgres-messages.ts";
+import { postgresReader } from "./postgres-messages.ts";
 import type { Link, Supervisor } from "./supervisor.ts";
 import { runTool } from "./tools.ts";
 
@@ -14,7 +14,7 @@ import { runTool } from "./tools.ts";
 const [awaiting, releasing] = [/^(?:startup|[QScf])$/, /^[ZG]$/];
 
 const serve = (socket: Socket, supervisor: Supervisor, server: OfflineServer, hash: Hash): Link => {
-  const [fromClient, fromServer] = [new PostgresReader(), new PostgresReader()];
+  const [fromClient, fromServer] = [postgresReader(), postgresReader()];
   let isWaiting = false;
   const link = supervisor.connect({
     write(bytes) {
@@ -40,7 +40,7 @@ const serve = (socket: Socket, supervisor: Supervisor, server: OfflineServer, ha
     try {
       pass(piece);
     } catch {
-      // psql reports the lost connection, and the server's log has the cause.
+      // psql ends on the lost connection, and then `server.check` has the cause.
       socket.destroy();
     }
   });

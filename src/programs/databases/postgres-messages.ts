@@ -1,6 +1,7 @@
 // The framing of Postgres's wire protocol, version 3: https://www.postgresql.org/docs/current/protocol-message-formats.html
 import { Buffer } from "node:buffer";
 import { greeting } from "../network/greeting.ts";
+import { Framer } from "./framer.ts";
 
 /** `startup` stands for all first messages, which have no letter. */
 export interface PostgresMessage {
@@ -27,32 +28,14 @@ const lengthOf = (bytes: Buffer): number => {
     : length;
 };
 
-/** Holds back the bytes of one direction until they make whole messages. */
-export class PostgresReader {
-  #pieces: Buffer[] = [];
-  #missingBytes = headBytes;
+const messageIn = (bytes: Buffer): PostgresMessage | number => {
+  const length = bytes.length < headBytes ? headBytes : lengthOf(bytes);
+  if (length > bytes.length) return length;
+  const type = typeOf(bytes);
+  return { type, body: bytes.subarray(type === "startup" ? 4 : headBytes, length), bytes: bytes.subarray(0, length) };
+};
 
-  read(piece: Buffer): readonly PostgresMessage[] {
-    this.#pieces.push(piece);
-    this.#missingBytes -= piece.length;
-    if (this.#missingBytes > 0) return [];
-    const messages: PostgresMessage[] = [];
-    for (let rest = Buffer.concat(this.#pieces); ; ) {
-      const length = rest.length < headBytes ? headBytes : lengthOf(rest);
-      if (length > rest.length) {
-        [this.#pieces, this.#missingBytes] = [[rest], length - rest.length];
-        return messages;
-      }
-      const type = typeOf(rest);
-      messages.push({
-        type,
-        body: rest.subarray(type === "startup" ? 4 : headBytes, length),
-        bytes: rest.subarray(0, length),
-      });
-      rest = rest.subarray(length);
-    }
-  }
-}
+export const postgresReader = (): Framer<PostgresMessage> => new Framer(messageIn);
 
 export const asksForTls = ({ type, body }: PostgresMessage): boolean =>
   type === "startup" && body.length === 4 && body.readUInt32BE() === tlsRequestCode;

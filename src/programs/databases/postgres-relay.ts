@@ -1,7 +1,7 @@
 import { Buffer } from "node:buffer";
 import { listed } from "../../model/text/lists.ts";
 import type { Client, Relay } from "./database.ts";
-import { asksForTls, endsRequest, messageOf, PostgresReader, valuesIn } from "./postgres-messages.ts";
+import { asksForTls, endsRequest, messageOf, postgresReader, valuesIn } from "./postgres-messages.ts";
 import type { Link, Supervisor } from "./supervisor.ts";
 
 interface Session {
@@ -32,7 +32,7 @@ export class PostgresRelay implements Relay {
 
   connect(client: Client): Link {
     const session: Session = { name: client.name, requests: 0, isNew: false };
-    const [fromClient, fromServer] = [new PostgresReader(), new PostgresReader()];
+    const [fromClient, fromServer] = [postgresReader(), postgresReader()];
     this.#sessions.add(session);
     const link = this.#supervisor.connect({
       write: (bytes) => {
@@ -78,7 +78,7 @@ export class PostgresRelay implements Relay {
   }
 
   #openMonitor(): Link {
-    const reader = new PostgresReader();
+    const reader = postgresReader();
     const link = this.#supervisor.connect({
       write: (bytes) => {
         for (const { type, body } of reader.read(bytes)) if (type === "D") this.#tellWait(String(valuesIn(body, 0)));

@@ -86,7 +86,7 @@ const prepare = async (
   const server = new OfflineServer(supervisor);
   const command = { program: psql, args: psqlArgs(options, init), folder: init === undefined ? folder : dirname(init) };
   const hash = await runPsql(command, supervisor, server).catch(({ message }: Error) => {
-    server.waitUntil(() => true);
+    server.check();
     throw usage(`${options.init ?? "psql"} fails:\n${message}`);
   });
   server.stop();

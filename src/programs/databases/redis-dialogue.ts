@@ -3,7 +3,7 @@ import { abridged } from "../../model/text/lists.ts";
 import type { Dialogue, Statement, Utterance } from "../network/dialogue.ts";
 import { shortened } from "../shortened.ts";
 import { nameOf, type RedisMessage, RedisReader, sizeOf, wordsOf } from "./redis-messages.ts";
-import { valueText } from "./value-text.ts";
+import { storedText } from "./stored-text.ts";
 
 type Said = Omit<Utterance, "start" | "end">;
 
@@ -19,7 +19,7 @@ const replyText = (reply: RedisMessage, cursor = { at: 0 }): string => {
   const { type, value } = token;
   if (type === "_" || (type === "*" && String(value) === "-1")) return "nil";
   if (type === "-" || type === "!") return shortened(String(value), 100);
-  if (!"*~>%".includes(type)) return valueText(value);
+  if (!"*~>%".includes(type)) return storedText(value);
   const values = Array.from({ length: sizeOf(token) }, () => replyText(reply, cursor));
   return `[${abridged(values, valuesMax)}]`;
 };
@@ -60,7 +60,7 @@ export class RedisDialogue implements Dialogue {
     this.#hasBegun ||= !handshake.test(name) && name !== "SELECT";
     if (!this.#hasBegun) return void this.#pending.push(undefined);
     const [, ...words] = wordsOf(command);
-    const shown = words.slice(0, wordsMax).map(valueText);
+    const shown = words.slice(0, wordsMax).map(storedText);
     const text = [this.#name, name, ...shown, ...(words.length > wordsMax ? ["…"] : [])].join(" ");
     // Such a command gets a confirmation for each channel, in place of a reply.
     if (subscribing.test(name)) {

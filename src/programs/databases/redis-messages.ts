@@ -1,6 +1,7 @@
 // The framing of Redis's wire protocol, RESP 2 and 3: https://redis.io/docs/latest/develop/reference/protocol-spec/
 import { Buffer } from "node:buffer";
 import { greeting } from "../network/greeting.ts";
+import { Framer } from "./framer.ts";
 
 /** A value, or the head of an aggregate. An inline command has its first letter as `type`. */
 export interface Token {
@@ -41,31 +42,21 @@ const tokenIn = (bytes: Buffer): Token | number => {
     : { type, value: bytes.subarray(lineEnd, end - endBytes), bytes: bytes.subarray(0, end) };
 };
 
-/** Holds back the bytes of one direction until they make whole messages. */
+/** Gathers the tokens of one direction into messages. */
 export class RedisReader {
-  #pieces: Buffer[] = [];
-  #missingBytes = 1;
+  readonly #framer = new Framer(tokenIn);
   #tokens: Token[] = [];
   #missingValues = 1;
 
   read(piece: Buffer): readonly RedisMessage[] {
-    this.#pieces.push(piece);
-    this.#missingBytes -= piece.length;
-    if (this.#missingBytes > 0) return [];
-    const messages: RedisMessage[] = [];
-    for (let rest = Buffer.concat(this.#pieces); ; ) {
-      const token = tokenIn(rest);
-      if (typeof token === "number") {
-        [this.#pieces, this.#missingBytes] = [[rest], token - rest.length];
-        return messages;
-      }
-      rest = rest.subarray(token.bytes.length);
-      this.#tokens.push(token);
+    return this.#framer.read(piece).flatMap((token) => {
+      const tokens = this.#tokens;
+      tokens.push(token);
       this.#missingValues += sizeOf(token) - 1;
-      if (this.#missingValues > 0) continue;
-      messages.push(this.#tokens);
+      if (this.#missingValues > 0) return [];
       [this.#tokens, this.#missingValues] = [[], 1];
-    }
+      return [tokens];
+    });
   }
 }
 

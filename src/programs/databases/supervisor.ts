@@ -184,6 +184,11 @@ export class Supervisor {
     return { write: (bytes) => ask("write", bytes), end: () => ask("end"), close: () => ask("close") };
   }
 
+  /** Throws if a command has failed. */
+  check(): void {
+    if (this.#failure !== undefined) throw new Error(this.#failure);
+  }
+
   close(): void {
     this.#end(supervisorEnded);
     fs.closeSync(this.#answers);
@@ -204,7 +209,7 @@ export class Supervisor {
 
   /** Throws if the server hangs or the supervisor has ended, and from then on at once. */
   #ask(command: (typeof commands)[number], number = 0, bytes: Buffer = nothing): void {
-    if (this.#failure !== undefined) throw new Error(this.#failure);
+    this.check();
     const { syncUsMax, nowUs, wallOffsetUs } = this.#surroundings;
     const head = Buffer.alloc(commandBytes);
     for (const [at, word] of [commands.indexOf(command), number, bytes.length, syncUsMax].entries())

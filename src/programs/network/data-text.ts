@@ -4,6 +4,8 @@ import { shortened } from "../shortened.ts";
 
 const headBytes = 400;
 
+export const isBinary = (decoded: string): boolean => /[^\P{Cc}\t\n\r]|\ufffd/u.test(decoded);
+
 /** The start of data, in quotes unless it looks like JSON. Undefined if it is binary. */
 export const dataText = (data: string, lengthMax?: number): string | undefined => {
   // A piece may begin or end inside a character.
@@ -11,7 +13,7 @@ export const dataText = (data: string, lengthMax?: number): string | undefined =
     .toString()
     .replace(/(?<=.)\ufffd$|^\ufffd{1,3}(?=.)/gs, "");
   // STOMP ends its frames of text with a NUL.
-  if (/[^\P{Cc}\t\n\r]|\ufffd/u.test(text.replace(/(?<=\n[^\0]*)\0(?=\n*(?:[A-Z]{3}|$))/g, ""))) return undefined;
+  if (isBinary(text.replace(/(?<=\n[^\0]*)\0(?=\n*(?:[A-Z]{3}|$))/g, ""))) return undefined;
   return /^[[{]/.test(text)
     ? shortened(text.replace(/\s+/g, " ").trimEnd(), lengthMax)
     : JSON.stringify(shortened(text, lengthMax));

@@ -69,13 +69,14 @@ export const drawFaults = (
   choices: Choices,
   budget: SystemFaults,
   counted: Occasions,
-  victims: readonly NodeId[],
+  victimsOf: (kind: FaultKind) => readonly NodeId[],
 ): readonly PlannedFault[] =>
   faultKinds.flatMap((kind, at) => {
     const counts = counted[triggerOf(kind)];
     const busiest = counts.indexOf(Math.max(...counts));
     // A connection of a victim can be hit at either end.
     const isAtEnds = triggerOf(kind) === "segments";
+    const victims = victimsOf(kind);
     const nodes = counts.flatMap((count, node) => (victims.includes(node) || (isAtEnds && count > 0) ? node : []));
     const number = firstKindNumber + at;
     if (!budget[kind] || nodes.length === 0 || !choices.chance("swarm", number, 0, kindShare)) return [];

@@ -17,8 +17,6 @@ const ofSimulator: ReadonlySet<FaultKind> = new Set(["partitions", "pauses", "cl
 
 /** These also hit what a program has left behind. */
 const ofDisks: ReadonlySet<FaultKind> = new Set(["powerLosses", "damagedDisks"]);
-/** A database server has a real disk, and real descriptors. */
-const ofSimulatedFiles: ReadonlySet<FaultKind> = new Set(["fullDisks", "damagedDisks", "descriptorLimits"]);
 const losingData: ReadonlySet<FaultKind> = new Set(["crashes", ...ofDisks]);
 
 /** How far from its timer an aimed delay ends. The larger offsets leave time for a reply or a disk. */
@@ -77,7 +75,6 @@ export class Faults {
   /** Call it in a step of the fault's host. */
   hit(fault: PlannedFault): void {
     const machine = this.#machines[fault.node]!;
-    if (machine.host.database !== undefined && ofSimulatedFiles.has(fault.kind)) return;
     if (machine.process !== null || (machine.hasFinished && ofDisks.has(fault.kind))) this.#hitMachine(fault, machine);
   }
 

@@ -2,7 +2,8 @@
 import type { EventId, TraceEvent } from "../../model/index.ts";
 import { storyFactsOf } from "../../tools/simulator/engine/story-facts.ts";
 
-const promptMsMax = 100;
+/** A reply within this time is told together with its request. */
+export const promptMsMax = 100;
 
 /** The start of a transaction that has no effect before its first statement. */
 const begin = /^(#\d+ )((?:begin|start transaction)\b[^;]*);? → ok$/i;

@@ -154,6 +154,10 @@ export class Machine implements MachineSite {
     this.#pendingStart = null;
   }
 
+  get starts(): number {
+    return this.#starts;
+  }
+
   get isStarting(): boolean {
     return this.#pendingStart !== null;
   }

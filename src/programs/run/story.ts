@@ -1,10 +1,8 @@
 import { promptReplyPath, storyPath, type Trace, type TraceEvent } from "../../model/index.ts";
 import { storyFactsOf } from "../../tools/simulator/engine/story-facts.ts";
 import { joinPieces } from "./join-pieces.ts";
-import { joinStatements } from "./join-statements.ts";
+import { joinStatements, promptMsMax } from "./join-statements.ts";
 import { logLineText } from "./log-line.ts";
-
-const promptMsMax = 100;
 
 const isTold = ({ kind, path }: TraceEvent): boolean => path === storyPath || kind === "fault" || kind === "pause";
 

@@ -21,7 +21,7 @@ import type { Exit, System } from "../system.ts";
 import { type Assertions, watchAssertions } from "./assertions.ts";
 import { Calls, testNode } from "./calls.ts";
 import { CrashLoops } from "./crash-loops.ts";
-import type { PlannedFault } from "./fault-plan.ts";
+import type { FaultKind, PlannedFault } from "./fault-plan.ts";
 import { Faults } from "./faults.ts";
 import type { Host } from "./hosts.ts";
 import { Machine, type RunSite } from "./machine.ts";
@@ -43,11 +43,16 @@ export interface SystemPlan extends Pick<System, "faults" | "timeoutMs" | "linea
 /** The name of the decisions that vary the network and the disks from run to run. Alternative 0 is the plainest. */
 export const settingDecision = "setting";
 
-/** The hosts that faults may hit. */
-export const victimsOf = ({ hosts, faults: { hosts: named } = {} }: SystemPlan): readonly NodeId[] =>
-  hosts.flatMap(({ name, group }, node) =>
-    node !== testNode && (named?.some((one) => one === name || one === group) ?? true) ? node : [],
-  );
+/** A database server has a real disk, and real descriptors. */
+const ofSimulatedFiles: readonly (FaultKind | undefined)[] = ["fullDisks", "damagedDisks", "descriptorLimits"];
+
+/** The hosts that faults may hit: those of one kind, or of any. */
+export const victimsOf = ({ hosts, faults }: SystemPlan, kind?: FaultKind): readonly NodeId[] =>
+  hosts.flatMap(({ name, group, database }, node) => {
+    const isNamed = faults?.hosts?.some((one) => one === name || one === group) ?? true;
+    const isSpared = node === testNode || (database !== undefined && ofSimulatedFiles.includes(kind));
+    return isNamed && !isSpared ? node : [];
+  });
 
 const startGapUs = 100_000;
 const timeoutMsDefault = 120_000;
@@ -79,8 +84,8 @@ export class SystemRun implements BoxRun {
   readonly #notTried: Set<string>;
   readonly #remarks = new Remarks();
   readonly #traffic: Traffic;
-  /** By the name of each database host that has started. */
-  readonly #databaseConnections = new Map<string, number>();
+  /** By node, through all starts of a database. */
+  readonly #connectionCounts = new Map<NodeId, number>();
   #remarkOnAssertions: (() => void) | undefined;
   #escape: string | undefined;
   #idle: string | undefined;
@@ -195,11 +200,9 @@ export class SystemRun implements BoxRun {
   }
 
   #launchDatabase(process: SimulatedProcess, database: Database): void {
-    const [{ name }, counts] = [process.machine, this.#databaseConnections];
-    const isFirstStart = !counts.has(name);
-    if (isFirstStart) counts.set(name, 0);
-    const nextName = (): string => `#${counts.set(name, counts.get(name)! + 1).get(name)}`;
-    new DatabaseProcess(process, database, isFirstStart, nextName);
+    const [{ node }, counts] = [process.machine, this.#connectionCounts];
+    const nextName = (): string => `#${counts.set(node, (counts.get(node) ?? 0) + 1).get(node)}`;
+    new DatabaseProcess(process, database, this.#machines[node]!.starts === 1, nextName);
   }
 
   #launch(process: SimulatedProcess): void {

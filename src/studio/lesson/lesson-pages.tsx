@@ -41,7 +41,7 @@ const load = async ({ simulator }: RunStore, linked: OfLesson): Promise<Componen
     clip: (session, fromUs, isStill) => simulator.ask("clip", { id, moduleUrl, session, fromUs, isStill }),
     demonstrate: (goal) => simulator.ask("demonstration", { id, moduleUrl, goal }),
   };
-  return <LessonView exercises={lesson.exercises} walk={new LessonWalk(lesson, next, address, engine)} />;
+  return <LessonView further={lesson} walk={new LessonWalk(lesson, next, address, engine)} />;
 };
 
 /** One lesson. */

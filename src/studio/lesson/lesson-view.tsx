@@ -1,7 +1,7 @@
 import { useSignal, useSignalEffect } from "@preact/signals";
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import type { ListedExercise } from "../../course/lab/syllabus/course-lesson.ts";
+import type { FurtherWork } from "../../course/lab/syllabus/course-lesson.ts";
 import type { Frame } from "../../tools/lesson-engine/index.ts";
 import { progress } from "../course/progress.ts";
 import { TermList } from "../course/term-list.tsx";
@@ -12,6 +12,7 @@ import { useWindowEvent } from "../page/use-window-event.ts";
 import { PlaygroundView } from "../playground/playground-view.tsx";
 import { CodePanel } from "./code-panel.tsx";
 import { ExerciseCards } from "./exercise-cards.tsx";
+import { GuideCard } from "./guide-card.tsx";
 import { LectureTools, Pager, Parts, Recap, type WalkProps } from "./lesson-controls.tsx";
 import type { LessonWalk } from "./lesson-walk.ts";
 import { StepView } from "./step-view.tsx";
@@ -108,8 +109,8 @@ const RulePage = ({ walk: { lesson } }: WalkProps): JSX.Element => (
 
 export const LessonView = ({
   walk,
-  exercises,
-}: WalkProps & { readonly exercises: readonly ListedExercise[] }): JSX.Element => {
+  further: { exercises, guide },
+}: WalkProps & { readonly further: FurtherWork }): JSX.Element => {
   const { lesson, playground } = walk;
   const [at, player, mode] = [walk.at.value, walk.player.value, walk.mode.value];
   const [frame, showsRule] = [player?.frame, walk.showsRule.value];
@@ -166,6 +167,7 @@ export const LessonView = ({
           </div>
           <Recap walk={walk}>
             <ExerciseCards exercises={exercises} />
+            {guide !== undefined && <GuideCard guide={guide} />}
           </Recap>
         </section>
       )}

@@ -5,6 +5,7 @@ import { FrontPage } from "../course/front-page.tsx";
 import { LessonPages } from "../lesson/lesson-pages.tsx";
 import { type Address, parseAddress } from "./address.ts";
 import { Button } from "./controls.tsx";
+import { frontPageUrl } from "./front-page-url.ts";
 import { Help } from "./help.tsx";
 import { onKey } from "./keys.ts";
 import { lazyPage } from "./lazy-page.tsx";
@@ -15,8 +16,7 @@ import { followSiteTheme } from "./site-theme.ts";
 
 /** Version of the code. The build writes it into the page. */
 const code = document.querySelector<HTMLMetaElement>('meta[name="code-version"]')?.content ?? "unknown";
-/** The address of the manual's front page, if the studio is a part of the project's site. */
-const frontPage = document.querySelector<HTMLMetaElement>('meta[name="front-page"]')?.content;
+const frontPage = frontPageUrl();
 const startWorker = (): Worker =>
   new Worker(new URL("../engine/worker.js", import.meta.url), { type: "module", name: code });
 

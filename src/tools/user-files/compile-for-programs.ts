@@ -144,8 +144,9 @@ const normalized = async (path: string, text: string): Promise<string> => {
 };
 
 const compileJavaScriptModule = async (path: string, text: string): Promise<ProgramFile> => {
+  // Without an export, esbuild would take a file that mentions `module` for CommonJS.
   const compile = async (comment: string): Promise<ProgramFile> =>
-    asModule(path, await normalized(path, text.replace(mapComment, "") + comment));
+    asModule(path, await normalized(path, `${text.replace(mapComment, "")}\n;export {};${comment}`));
   const builtMap = isUsersFile(path) ? builtMapOf(path) : undefined;
   const debuggerMap = builtMap && (await compile(inlineMapComment(JSON.stringify(builtMap)))).map;
   return { ...(await compile("")), debuggerMap };

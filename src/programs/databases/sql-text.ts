@@ -1,0 +1,21 @@
+import { shortened } from "../shortened.ts";
+
+const [asWrittenLengthMax, lengthMax] = [80, 160];
+
+/** A string, the default schema, or a plain name in quotes. */
+const quoting = /('[^']*')|"public"\.|"([a-z_]\w*)"/gi;
+const column = String.raw`[\w.]+(?: AS \w+)?`;
+const columnList = new RegExp(`\\b(SELECT|RETURNING) (?:${column}, ?){2,1664}${column}(?= FROM\\b|;?$)`, "gi");
+
+/**
+ * A statement on one line. In a long one, as ORMs write them, quotes and lists of columns would leave no room for the
+ * conditions. The result names the columns anyway.
+ */
+export const sqlText = (sql: string): string => {
+  const line = sql
+    .replace(/^[ \t]*--.*/gm, "")
+    .replace(/\s+/g, " ")
+    .trim();
+  if (line.length <= asWrittenLengthMax) return line;
+  return shortened(line.replace(quoting, "$1$2").replace(columnList, "$1 …"), lengthMax);
+};
