@@ -31,10 +31,14 @@ const ofQueues = (what: string, unit: string, measure: () => number): Measuremen
     ? { what, measured: null, unit, beside: "name the folder of the queues' packages with --queues" }
     : { what, measured: measure(), unit };
 
-const fresh = costsOf(join(folder, "postgres.system.mjs"), "fresh", runs);
+const postgresMs = (name: string): number => {
+  const costs = costsOf(join(folder, "postgres.system.mjs"), name, runs);
+  return costs.serversMs / costs.runs;
+};
 
 const measurements: readonly Measurement[] = [
-  { what: "a fresh Postgres with one query, its CPU time", measured: fresh.serversMs / fresh.runs, unit: "ms" },
+  { what: "a fresh Postgres, its CPU time", measured: postgresMs("fresh"), unit: "ms" },
+  { what: "the same, with one connection and query", measured: postgresMs("oneQuery"), unit: "ms" },
   { what: "a bank on Postgres, runs per CPU second", measured: rateOf("postgres.system.mjs", "bank"), unit: "" },
   ofQueues("BullMQ on Redis, runs per CPU second", "", () => rateOf("bullmq.system.mjs", "jobs")),
   ofQueues("a command whose system imports three queues, CPU time", "ms", startMs),

@@ -10,7 +10,10 @@ const query = async (sql) => {
 
 const db = { postgres: {} };
 
-export const fresh = system({ hosts: { db }, faults: {}, test: (sim) => sim.call("query", () => query("SELECT 1")) });
+const alone = (work) => system({ hosts: { db }, faults: {}, test: (sim) => sim.call("work", work) });
+
+export const fresh = alone(() => 1);
+export const oneQuery = alone(() => query("SELECT 1"));
 
 export const bank = system({
   hosts: { db, one: { run: "./bank.mjs" }, two: { run: "./bank.mjs" } },

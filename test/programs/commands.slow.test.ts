@@ -1,12 +1,11 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { system } from "quorate/programs";
 import { assertHolds, type VerdictError } from "quorate/testing";
-import { afterAll, describe, expect, it, onTestFinished } from "vitest";
-import { command, quorate, scratchFolder } from "../e2e/cli/command.ts";
+import { afterAll, describe, expect, it } from "vitest";
+import { quorate, scratchFolder } from "../e2e/cli/command.ts";
+import { servedTrace } from "./served-trace.ts";
 
 const cwd = scratchFolder();
 afterAll(() => rmSync(cwd, { recursive: true }));
@@ -122,18 +121,12 @@ it.each([
 });
 
 describe("the studio", () => {
-  const servedTrace = async (...args: readonly string[]): Promise<string> => {
-    const studio = spawn(process.execPath, [command, "studio", ...args, "--port", "0", "--json"], { cwd });
-    onTestFinished(() => void studio.kill());
-    const [printed] = await Promise.race([once(studio.stdout, "data"), once(studio, "exit")]);
-    return (await fetch(JSON.parse(String(printed)).url.replace("#", ""))).text();
-  };
-
   it("gets the trace of a replay, and the report does not promise that it can be changed", async () => {
     const { stdout } = run("run", broken);
     const [, name] = /See it in the browser:\nnpx quorate studio (\S+)/.exec(stdout)!;
-    expect(await servedTrace(name!, broken)).toMatch(/a count repeats.*is killed.*starts again/s);
+    expect(await servedTrace(cwd, name!, broken)).toMatch(/a count repeats.*is killed.*starts again/s);
   });
 
-  it("gets the counterexample of a file", async () => expect(await servedTrace(broken)).toContain("a count repeats"));
+  it("gets the counterexample of a file", async () =>
+    expect(await servedTrace(cwd, broken)).toContain("a count repeats"));
 });

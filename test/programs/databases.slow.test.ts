@@ -5,10 +5,13 @@ import { createRequire } from "node:module";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { assertHolds } from "quorate/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { quorate, startQuorate } from "../e2e/cli/command.ts";
 import { firstSeed, runsOf } from "../support/scale.ts";
 import { testFolder } from "./like-node.ts";
+import { servedTrace } from "./served-trace.ts";
 import { sharedWorker } from "./shared-worker.ts";
 
 const searchFiles = sharedWorker(1);
@@ -133,6 +136,11 @@ it("an asynchronous commit is lost in a crash, and a synchronous one is recovere
   expect(await search(withTable, test("on"))).toEqual(says(0));
 });
 
+it("shows the log of a server that is stuck in init", async () => {
+  const files = { "init.sql": "SELECT pg_sleep(7200);" };
+  expect(await search(withTable, call, { files })).toEqual(says(64, "waits for over an hour", "Its log ends with:"));
+});
+
 it("finds a command that the driver sends twice", async () => {
   const test = `const db = await redis();
     await db.ping();
@@ -178,6 +186,17 @@ it("a replay string works until init changes", () => {
   expect(quorate(replay, { cwd }).stdout).toContain("Test is violated");
   writeFileSync(join(cwd, "init.sql"), init);
   expect(quorate(replay, { cwd }).stderr.replace(/\s+/g, " ")).toContain("another Node, database server or init");
+});
+
+it("shards, the studio and assertHolds take a system with a database", async () => {
+  const cwd = project(withTable, add(""));
+  const options = ["system.mjs", "--runs", "20", "--shrink-steps", "1", "--json"];
+  for (const at of [1, 2])
+    writeFileSync(join(cwd, `${at}.json`), quorate(["run", ...options, "--shard", `${at}/2`], { cwd }).stdout);
+  expect(quorate(["merge", "1.json", "2.json"], { cwd }).status).toBe(1);
+  const error = await assertHolds(pathToFileURL(join(cwd, "system.mjs")), { runs: 4 }).catch((thrown) => thrown);
+  expect(error.message).toContain("SELECT n FROM t → n=0");
+  expect(await servedTrace(cwd, error.replay, "system.mjs")).toContain("SELECT n FROM t → n=0");
 });
 
 it("a server can't reach a real port", async () => {

@@ -98,7 +98,14 @@ export const findPostgres = async (options: PostgresOptions, folder: string): Pr
   const program = findTool(["postgres"], "postgresql");
   const [version = "?"] = /\d+[.a-z]*\d*/.exec(await runTool(program, ["--version"])) ?? [];
   const major = Number.parseInt(version, 10);
-  const settings: Settings = { ...defaults, ...options.settings, ...fixed, ...(major >= 18 && { io_method: "sync" }) };
+  const settings: Settings = {
+    ...defaults,
+    // Without it, each start fills a file with zeros.
+    ...(major >= 14 && { min_dynamic_shared_memory: "4MB" }),
+    ...options.settings,
+    ...fixed,
+    ...(major >= 18 && { io_method: "sync" }),
+  };
   const keepAlive = (name: string, ofLinux: number): number =>
     Number.parseInt(String(settings[`tcp_keepalives_${name}`]), 10) || ofLinux;
   return {

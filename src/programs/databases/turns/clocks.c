@@ -54,9 +54,11 @@ REPLACED ssize_t getrandom(void *bytes, size_t count, unsigned flags) {
   return (ssize_t)count;
 }
 
-// OpenSSL and libuuid mix further sources into their random bytes, such as the real id of the thread.
+// OpenSSL and libuuid mix further sources into their random bytes, such as the real id of the thread. To seed
+// OpenSSL would also take a third of the time of a start.
 REPLACED int RAND_bytes(unsigned char *bytes, int count) { return getrandom(bytes, count, 0) == count; }
 REPLACED int RAND_status(void) { return 1; }
+REPLACED int RAND_poll(void) { return 1; }
 REPLACED void uuid_generate_random(unsigned char uuid[16]) {
   RAND_bytes(uuid, 16);
   uuid[6] = (uuid[6] & 0x0f) | 0x40;

@@ -27,13 +27,14 @@ void remove_tree(int parent, const char *name) {
   unlinkat(parent, name, AT_REMOVEDIR);
 }
 
-// The copy gets the time 0, so any later write shows.
+// The copy gets the time 0, so any later write shows. O_TRUNC would make ext4 write the file to the real disk.
 static void copy_file(int from, int to, const char *name) {
   int source = openat(from, name, O_RDONLY | O_NOFOLLOW);
-  int target = openat(to, name, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW, 0600);
+  int target = openat(to, name, O_WRONLY | O_CREAT | O_NOFOLLOW, 0600);
   ssize_t copied = 1;
   while (copied > 0) copied = sendfile(target, source, NULL, 1 << 30);
-  require(copied == 0 && futimens(target, (struct timespec[2]){0}) == 0, name);
+  require(copied == 0 && ftruncate(target, lseek(target, 0, SEEK_CUR)) == 0, name);
+  require(futimens(target, (struct timespec[2]){0}) == 0, name);
   close(source);
   close(target);
 }
