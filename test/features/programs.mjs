@@ -39,7 +39,7 @@ export const programs = {
     ],
     refuses: [
       "test/programs/verdicts.slow.test.ts: crashes a host",
-      "test/programs/examples/examples.slow.test.ts: an unfenced lock loses",
+      "test/programs/verdicts.slow.test.ts: pauses a host",
     ],
   },
   "programs: what happened in the runs": {

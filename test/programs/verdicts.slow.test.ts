@@ -235,6 +235,15 @@ it("crashes a host after its last reply", async () => {
   expect(await search(program, test, "faults: { crashes: 1 }", "", 100)).toEqual(says(1, "is killed"));
 });
 
+it("pauses a host between its check of a lease and its reply", async () => {
+  const program = server(
+    "const from = Date.now(); setTimeout(() => response.end(String(Date.now() - from < 100)), 10);",
+  );
+  const test = `assert.notEqual((await sim.call("get", () => get())).value, "false", "the lease has expired");`;
+  const { status, text } = await search(program, test, "faults: { pauses: 3 }", "", 100);
+  expect([status, text]).toEqual([1, expect.stringMatching(/the lease has expired.*pauses/)]);
+});
+
 it("crashes a host after the last of many calls", async () => {
   const program = server("value++; response.end(String(value));");
   const test = `for (let count = 0; count < 100; count++) if ((await sim.call("add", () => get())).reason) return;

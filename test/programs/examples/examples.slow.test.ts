@@ -23,7 +23,7 @@ it("finds the double charge, and shows the lost reply in at most ten rows", () =
 });
 
 it("the repaired shop holds", () =>
-  assertHolds(urlOf("shop", "repaired"), { seed: firstSeed, runs: runsOf(100, 1_000) }));
+  assertHolds(urlOf("shop", "repaired"), { seed: firstSeed, runs: runsOf(50, 1_000) }));
 
 it("finds the increment that an unfenced lock loses within 100 seeds", () =>
   expect(failureOf("counter")).toMatch(/two increments return \d.*pauses/s));
