@@ -1,6 +1,15 @@
 import { spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { createRequire } from "node:module";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
@@ -66,8 +75,14 @@ it("Postgres follows the virtual clock, and the verdict names the faults that do
     await a.query("LISTEN news");
     await Promise.all([new Promise((done) => a.once("notification", done)), b.query("NOTIFY news")]);
     assert.equal((await a.query("SELECT $1::text AS big", ["x".repeat(600_000)])).rows[0].big.length, 600_000);
-    await a.query("CREATE DATABASE other"); ${call}`;
-  expect(await search(postgres, test)).toEqual(says(0, "full or damaged disks and descriptor limits on db"));
+    await b.end();
+    await a.query("CREATE DATABASE other TEMPLATE postgres");
+    await Promise.all([connect(), connect(), connect()]);
+    await a.query("SELECT count(clock_timestamp()) FROM generate_series(1, 100000)");
+    assert((await value(a, "SELECT now()")) <= Date.now()); ${call}`;
+  expect(await search("{ postgres: { settings: { max_connections: 4 } } }", test)).toEqual(
+    says(0, "full or damaged disks and descriptor limits on db"),
+  );
 });
 
 it("Redis follows the virtual clock, and takes any user, password and TLS", async () => {
@@ -76,18 +91,25 @@ it("Redis follows the virtual clock, and takes any user, password and TLS", asyn
     await b.set("k", "v", "PX", 1_000);
     await takes(2_000, () => a.blpop("list", 2));
     assert.equal(await a.get("k"), null);
-    assert.doesNotMatch(await a.info(), /used_memory/);
+    await a.set("text", "# Server\\r\\nname:db\\r\\n");
+    const [[, text], [, info]] = await a.multi().get("text").info().exec();
+    assert.deepEqual([text.length, /used_memory/.test(info + (await a.info("memory")))], [19, false]);
+    await b.bgsave();
+    await sleep(500);
+    await takes(0, async () => { for (let left = 10; left > 0; left--) await Promise.all([a.ping(), b.ping()]); });
     assert.deepEqual(await sim.stop("db"), { code: 0, signal: null }); ${call}`;
   expect(await search(redis, test)).toEqual(says(0));
 });
 
 it("init takes a dump with COPY and includes, and each run starts from its data", async () => {
   const files = {
-    "init.sql": "\ufeffCREATE TABLE t (name text);\r\nALTER TABLE t OWNER TO postgres;\r\n\\i rows.sql\r\n",
+    "init.sql":
+      "\ufeffCREATE TABLE t (name text, at timestamptz DEFAULT now());\r\nALTER TABLE t OWNER TO postgres;\r\n\\i rows.sql\r\n",
     "rows.sql": "COPY t (name) FROM stdin;\ncafé\ntea\n\\.\n",
   };
   const test = `const db = await connect("postgres://my-app:any@db/Shop");
     assert.equal(await value(db, "SELECT string_agg(name, ' ') FROM t"), "café tea");
+    assert(await value(db, "SELECT bool_and(now() - at BETWEEN '0' AND '5 s') FROM t"));
     await db.query("DROP TABLE t; CREATE TABLE u (); CHECKPOINT"); ${call}`;
   const host = '{ postgres: { user: "my-app", database: "Shop", init: "./init.sql" } }';
   expect(await search(host, test, { files })).toEqual(says(0));
@@ -153,7 +175,7 @@ const racing = {
   Postgres: [
     withTable,
     `await (await connect()).query('CREATE EXTENSION "uuid-ossp"');
-    const sql = "UPDATE t SET n = n + 1 RETURNING n, clock_timestamp(), random(), uuid_generate_v4(), pg_backend_pid(), (SELECT s::text FROM seeded s)";
+    const sql = "UPDATE t SET n = n + 1 RETURNING n, clock_timestamp(), random(), uuid_generate_v4(), uuid_generate_v1(), pg_backend_pid(), (SELECT s::text FROM seeded s)";
     await Promise.all([1, 2, 3].map(() => sim.call("add", async () => (await connect()).query(sql))));
     await sim.healed();
     await (await connect()).query(sql);`,
@@ -247,6 +269,7 @@ it.each([
   ['{ postgres: { databse: "x" } }', 'Did you mean "database"?'],
   ['{ postgres: {}, run: "./x.js" }', 'has no field "run"'],
   ['{ postgres: { settings: { Listen_Addresses: "*" } } }', "can't set Listen_Addresses"],
+  ['{ redis: { settings: { aclfile: "users.acl" } } }', "can't set aclfile"],
   ["{ redis: { settings: { port: 1 } } }", "can't set port"],
   ['{ postgres: { init: "./none.sql" } }', "there is no file"],
   ['{ postgres: { init: "./system.mjs" } }', "system.mjs:1: ERROR:  syntax error"],
@@ -278,19 +301,45 @@ const processesIn = (folder: string): string[] =>
     }
   });
 
+const temporaryFolder = (): string => {
+  const folder = mkdtempSync(join(tmpdir(), "quorate-test-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  chmodSync(folder, 0o1777);
+  return folder;
+};
+
+const databaseFolders = (folder: string) => readdirSync(folder).filter((name) => name.startsWith("quorate-database-"));
+
 it.each(["SIGINT", "SIGKILL"] as const)("nothing is left after %s, even of a server that computes", async (signal) => {
-  const TMPDIR = mkdtempSync(join(tmpdir(), "quorate-test-"));
-  onTestFinished(() => rmSync(TMPDIR, { recursive: true }));
-  chmodSync(TMPDIR, 0o1777);
+  const TMPDIR = temporaryFolder();
   const endless = "CREATE TABLE t (); CHECKPOINT; COPY t TO PROGRAM 'touch ../busy'; DO $$ BEGIN LOOP END LOOP; END $$";
   const cwd = project(postgres, `await (await connect()).query(${JSON.stringify(endless)});`);
   const { child, finished } = startQuorate(["run", join(cwd, "system.mjs"), "--workers", "1"], [], { TMPDIR });
-  const folders = () => readdirSync(TMPDIR).filter((name) => name.startsWith("quorate-database-"));
+  const folders = () => databaseFolders(TMPDIR);
   await expect.poll(() => folders().flatMap((name) => readdirSync(join(TMPDIR, name)))).toContain("busy");
   expect(processesIn(TMPDIR)).not.toEqual([]);
   child.kill(signal);
   await finished;
   await expect.poll(() => [...folders(), ...processesIn(TMPDIR)]).toEqual([]);
+});
+
+it("nothing is left after a SIGKILL during initdb, which runs to its end", async () => {
+  const TMPDIR = temporaryFolder();
+  const { child } = startQuorate(["run", join(project(postgres, call), "system.mjs"), "--workers", "1"], [], {
+    TMPDIR,
+  });
+  const segments = () =>
+    readFileSync("/proc/sysvipc/shm", "utf8")
+      .split("\n")
+      .map((line) => line.trim().split(/ +/));
+  const ours = new Set<string>();
+  const hasSegment = () => {
+    for (const pid of processesIn(TMPDIR)) ours.add(pid);
+    return segments().some(([, , , , creator]) => ours.has(creator!));
+  };
+  await expect.poll(hasSegment, { interval: 5 }).toBe(true);
+  child.kill("SIGKILL");
+  await expect.poll(() => [hasSegment(), ...databaseFolders(TMPDIR), ...processesIn(TMPDIR)]).toEqual([false]);
 });
 
 it("the gate for C rejects a warning, a wrong format and a fault that the linter finds", () => {

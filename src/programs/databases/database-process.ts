@@ -5,9 +5,12 @@ import type { Task } from "../process/task-queue.ts";
 import type { Exit } from "../system.ts";
 import type { Client, Relay } from "./database.ts";
 import { type Database, failureText } from "./prepare-database.ts";
+import type { Supervisor } from "./supervisor.ts";
 
 /** A server that takes this much real time for one event is taken to hang. */
 const secondsMax = 30;
+
+const leadUsMax = 1_000;
 
 /** The signals with which a test can end a server or make it reload. */
 const signals = ["SIGTERM", "SIGINT", "SIGQUIT", "SIGHUP"];
@@ -17,6 +20,7 @@ const clientOf = (
   { machine, loop }: SimulatedProcess,
   connection: Connection,
   name: string,
+  supervisor: Supervisor,
 ): Client & { flush(): void } => {
   const unsent: (Buffer | null)[] = [];
   const flush = (): void => {
@@ -30,7 +34,10 @@ const clientOf = (
   };
   const send = (bytes: Buffer | null): void => {
     unsent.push(bytes);
-    loop.poll(flush);
+    // A server that has read its clock very often is ahead, and replies at its own time.
+    const leadUs = supervisor.nowUs - loop.nowUs;
+    if (leadUs > leadUsMax) loop.after(leadUs, flush);
+    else loop.poll(flush);
   };
   return { name, write: send, end: () => send(null), flush };
 };
@@ -107,9 +114,9 @@ export class DatabaseProcess {
   }
 
   #accept(connection: Connection, name: string): void {
-    const { server } = this.#database;
+    const { server, supervisor } = this.#database;
     const { loop } = this.#process;
-    const client = clientOf(this.#process, connection, name);
+    const client = clientOf(this.#process, connection, name, supervisor);
     let hasEnded = false;
     const readAll = (): void => {
       for (let read = connection.read(); read !== null && connection.owner !== null; read = connection.read()) {

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import type { Dialogue } from "../network/dialogue.ts";
 import { Random } from "../process/random.ts";
+import { keepAliveOf } from "./postgres.ts";
 import { PostgresDialogue } from "./postgres-dialogue.ts";
 import { messageOf, postgresReader } from "./postgres-messages.ts";
 import { RedisDialogue } from "./redis-dialogue.ts";
@@ -42,6 +43,13 @@ it.each([
     `SELECT … FROM T WHERE "odd name" = '"k"' FOR UPDATE`,
   ],
 ])("tells %s as %s", (sql, text) => expect(sqlText(sql)).toBe(text));
+
+it("reads the units of Postgres's keepalive settings", () =>
+  expect(keepAliveOf({ TCP_keepalives_idle: "5min", tcp_keepalives_interval: 0, tcp_keepalives_count: 2 })).toEqual({
+    idleUs: 300e6,
+    intervalUs: 75e6,
+    count: 2,
+  }));
 
 it("pairs Redis's replies past the handshake and published messages", () => {
   const dialogue = new RedisDialogue("#1");

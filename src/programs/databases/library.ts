@@ -27,7 +27,9 @@ const libraryFolder = (): string => {
   try {
     return cacheFolder("libraries");
   } catch (thrown) {
-    throw missing(`there is no cache folder (${(thrown as Error).message}): set XDG_CACHE_HOME to a writable one.`);
+    throw missing(
+      `there is no cache folder (${(thrown as Error).message}): set XDG_CACHE_HOME to a private, writable one.`,
+    );
   }
 };
 

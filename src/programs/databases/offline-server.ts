@@ -2,8 +2,8 @@ import { epochMs } from "../../tools/simulator/engine/node-clock.ts";
 import type { Exit } from "../system.ts";
 import type { Supervisor } from "./supervisor.ts";
 
-/** The server's clock starts this long before that of any run. */
-const leadUs = 86_400e6;
+/** The server's clock starts this long before that of any run, so `init` sees nearly the same time. */
+const leadUs = 2e6;
 const waitUsMax = 3_600e6;
 
 /** One start of a server outside of any run, to prepare its data. Time passes only while somebody waits for it. */

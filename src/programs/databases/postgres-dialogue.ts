@@ -23,8 +23,8 @@ type Said = Omit<Utterance, "start" | "end">;
 
 const [valuesMax, rowsMax, resultsMax] = [6, 2, 4];
 
-/** Drivers ask for the types when they connect. */
-const isHandshake = (sql: string): boolean => /^select .* from (?:pg_catalog\.)?pg_type\b/i.test(sql);
+/** Drivers ask for the array types when they connect. */
+const isHandshake = (sql: string): boolean => /^select .*\btyparray from (?:pg_catalog\.)?pg_type\b/i.test(sql);
 
 const errorText = (body: Buffer): string => {
   const field = (letter: string): string | undefined =>

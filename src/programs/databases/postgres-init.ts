@@ -11,7 +11,7 @@ import type { Link, Supervisor } from "./supervisor.ts";
 import { runTool } from "./tools.ts";
 
 /** The messages of psql after which it waits, and those of the server after which it goes on. */
-const [awaiting, releasing] = [/^(?:startup|[QScf])$/, /^[ZG]$/];
+const [awaiting, releasing] = [/^(?:startup|[QSFcf])$/, /^[ZG]$/];
 
 const serve = (socket: Socket, supervisor: Supervisor, server: OfflineServer, hash: Hash): Link => {
   const [fromClient, fromServer] = [postgresReader(), postgresReader()];

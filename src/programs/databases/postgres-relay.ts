@@ -1,7 +1,14 @@
 import { Buffer } from "node:buffer";
 import { listed } from "../../model/text/lists.ts";
 import type { Client, Relay } from "./database.ts";
-import { asksForTls, endsRequest, messageOf, postgresReader, valuesIn } from "./postgres-messages.ts";
+import {
+  asksForTls,
+  endsRequest,
+  messageOf,
+  type PostgresMessage,
+  postgresReader,
+  valuesIn,
+} from "./postgres-messages.ts";
 import type { Link, Supervisor } from "./supervisor.ts";
 
 interface Session {
@@ -13,6 +20,10 @@ interface Session {
   isNew: boolean;
 }
 
+/** The server has a Unix socket, on which it ignores these. */
+const setsTcpTimer = ({ type, body }: PostgresMessage): boolean =>
+  /^(?:startup|Q|P)$/.test(type) && /tcp_(?:keepalives|user_timeout)/i.test(body.toString("latin1"));
+
 /**
  * Passes on whole messages, and stands in for TLS. If a statement neither ends nor commits, it asks the server who
  * blocks it. It does so in every run, since a run with a story must not differ from one without.
@@ -23,7 +34,6 @@ export class PostgresRelay implements Relay {
   readonly #sessions = new Set<Session>();
   /** By process id. A backend can outlive its connection, with its locks. */
   readonly #names = new Map<number, string>();
-  #monitor: Link | undefined;
 
   constructor(supervisor: Supervisor, remark: (text: string) => void) {
     this.#supervisor = supervisor;
@@ -53,6 +63,7 @@ export class PostgresRelay implements Relay {
     const write = (bytes: Buffer): void => {
       const passed = fromClient.read(bytes).flatMap((message) => {
         if (endsRequest(message)) Object.assign(session, { requests: session.requests + 1, isNew: true });
+        if (setsTcpTimer(message)) this.#remark(`${client.name} sets a timer of TCP, but only the host's settings can`);
         if (!asksForTls(message) && message.type !== "greeting") return message.bytes;
         client.write(message.type === "greeting" ? message.bytes : Buffer.from("S"));
         return [];
@@ -68,27 +79,21 @@ export class PostgresRelay implements Relay {
 
   settled(): void {
     if (this.#supervisor.isSyncing) return;
-    for (const session of this.#sessions) {
-      const { pid, requests, isNew } = session;
-      session.isNew = false;
-      if (!isNew || requests === 0 || pid === undefined) continue;
-      this.#monitor ??= this.#openMonitor();
-      this.#monitor.write(messageOf("Q", `SELECT ${pid}, pg_catalog.pg_blocking_pids(${pid})\0`));
-    }
+    const pids = [...this.#sessions].flatMap(({ pid, requests, isNew }) => (isNew && requests > 0 && pid) || []);
+    for (const session of this.#sessions) session.isNew = false;
+    if (pids.length > 0) this.#askWhoBlocks(pids);
   }
 
-  #openMonitor(): Link {
+  /** The connection ends in the same instant, so no client finds its slot taken, or its database in use. */
+  #askWhoBlocks(pids: readonly number[]): void {
     const reader = postgresReader();
-    const link = this.#supervisor.connect({
-      write: (bytes) => {
-        for (const { type, body } of reader.read(bytes)) if (type === "D") this.#tellWait(String(valuesIn(body, 0)));
-      },
-      end: () => {
-        this.#monitor = undefined;
-      },
-    });
-    link.write(messageOf("", "\0\x03\0\0user\0postgres\0application_name\0quorate\0\0"));
-    return link;
+    const write = (bytes: Buffer): void => {
+      for (const { type, body } of reader.read(bytes)) if (type === "D") this.#tellWait(String(valuesIn(body, 0)));
+    };
+    const sql = pids.map((pid) => `SELECT ${pid}, pg_catalog.pg_blocking_pids(${pid});`).join("");
+    const login = messageOf("", "\0\x03\0\0user\0postgres\0application_name\0quorate\0\0");
+    const messages = [login, messageOf("Q", `${sql}\0`), messageOf("X", "")];
+    this.#supervisor.connect({ write, end: () => undefined }).write(Buffer.concat(messages));
   }
 
   #tellWait(row: string): void {

@@ -7,7 +7,7 @@ import { OfflineServer } from "./offline-server.ts";
 import { PostgresDialogue } from "./postgres-dialogue.ts";
 import { runPsql } from "./postgres-init.ts";
 import { PostgresRelay } from "./postgres-relay.ts";
-import { accessRemedy, type Supervisor, serverUser } from "./supervisor.ts";
+import { accessRemedy, type Supervisor } from "./supervisor.ts";
 import { findTool, runTool } from "./tools.ts";
 
 const testedMajors = [15, 18];
@@ -46,6 +46,7 @@ const fixed: Settings = {
 export const fixedPostgresSettings: readonly string[] = [
   ...Object.keys(fixed),
   ...["io_method", "data_directory", "config_file", "hba_file", "ident_file", "external_pid_file", "ssl"],
+  ...["fsync", "tcp_user_timeout"],
 ];
 
 const initdbFlags = [
@@ -79,8 +80,7 @@ const prepare = async (
   const init = options.init === undefined ? undefined : resolve(folder, options.init);
   if (init !== undefined && !existsSync(init)) throw usage(`init is ${options.init}, but there is no file ${init}.`);
   const [initdb, psql] = ["initdb", "psql"].map((name) => findTool([name], "postgresql", program)) as [string, string];
-  const place = { ...serverUser, cwd: supervisor.folder, env: { TZ: "UTC" } };
-  await runTool(initdb, [...initdbFlags, "--pgdata=data"], place).catch(({ message }: Error) => {
+  await supervisor.runTool(initdb, [...initdbFlags, "--pgdata=data"]).catch(({ message }: Error) => {
     throw missing(`${initdb} fails (${message}): ${accessRemedy}.`);
   });
   const server = new OfflineServer(supervisor);
@@ -91,6 +91,23 @@ const prepare = async (
   });
   server.stop();
   return hash;
+};
+
+const secondsByUnit: { readonly [unit: string]: number } = { us: 1e-6, ms: 1e-3, min: 60, h: 3_600, d: 86_400 };
+
+/** The server refuses a malformed value when it starts. 0 stands for the default of Linux. */
+export const keepAliveOf = (settings: Settings): Server["keepAlive"] => {
+  const numberOf = (name: string, ofLinux: number): number => {
+    const [, value] =
+      Object.entries(settings).findLast(([key]) => key.toLowerCase() === `tcp_keepalives_${name}`) ?? [];
+    const [, number, unit = "s"] = /([\d.]+)\s*([a-z]+)?/.exec(String(value)) ?? [];
+    return Math.round(Number(number) * (secondsByUnit[unit] ?? 1)) || ofLinux;
+  };
+  return {
+    idleUs: numberOf("idle", 7_200) * 1e6,
+    intervalUs: numberOf("interval", 75) * 1e6,
+    count: numberOf("count", 9),
+  };
 };
 
 /** `folder` is that of the system's file. */
@@ -106,8 +123,6 @@ export const findPostgres = async (options: PostgresOptions, folder: string): Pr
     ...fixed,
     ...(major >= 18 && { io_method: "sync" }),
   };
-  const keepAlive = (name: string, ofLinux: number): number =>
-    Number.parseInt(String(settings[`tcp_keepalives_${name}`]), 10) || ofLinux;
   return {
     program,
     args: ["-D", ".", ...Object.entries(settings).map(([name, value]) => `--${name}=${value}`)],
@@ -117,11 +132,7 @@ export const findPostgres = async (options: PostgresOptions, folder: string): Pr
     port: 5432,
     // After SIGTERM, Postgres waits for all clients to leave.
     stopSignal: "SIGINT",
-    keepAlive: {
-      idleUs: keepAlive("idle", 7_200) * 1e6,
-      intervalUs: keepAlive("interval", 75) * 1e6,
-      count: keepAlive("count", 9),
-    },
+    keepAlive: keepAliveOf(settings),
     prepare: (supervisor) => prepare(program, options, folder, supervisor),
     relay: (supervisor, remark) => new PostgresRelay(supervisor, remark),
     dialogue: (name) => new PostgresDialogue(name),

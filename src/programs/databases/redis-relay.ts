@@ -8,8 +8,24 @@ import type { Link, Supervisor } from "./supervisor.ts";
 const stableInfo =
   /^(?:#|$|db\d+:|(?:redis|valkey|server)_(?:version|mode|name):|(?:role|loading|async_loading|maxmemory|maxmemory_policy|cluster_enabled|aof_enabled|connected_clients|blocked_clients|connected_slaves|uptime_in_seconds):)/;
 
+/**
+ * The first two lines of a section of INFO that describes the machine. A reply is known by these, since it can also come
+ * from a transaction or a script.
+ */
+const infoStart = new RegExp(
+  `^(?:txt:)?(?=# (?:${[
+    "Server\r\nredis_version:",
+    "Clients\r\nconnected_clients:",
+    "Memory\r\nused_memory:",
+    "Persistence\r\nloading:",
+    "Stats\r\ntotal_connections_received:",
+    "Replication\r\nrole:(?:master|slave)\r\n",
+    "CPU\r\nused_cpu_sys:",
+  ].join("|")}))`,
+);
+
 const withStableInfo = ({ type, value, bytes }: Token): Buffer => {
-  const [start] = /^(?:txt:)?(?=# [A-Z]\w+\r\n)/.exec(value.toString("latin1", 0, 40)) ?? [];
+  const [start] = infoStart.exec(value.toString("latin1", 0, 48)) ?? [];
   if (start === undefined) return bytes;
   const lines = value.toString("utf8", start.length).split("\r\n");
   return bulkOf(start + lines.filter((line) => stableInfo.test(line)).join("\r\n"), type);
@@ -27,16 +43,10 @@ const withDefaultUser = (command: RedisMessage, users: ReadonlySet<string>): Buf
 
 const connect = (supervisor: Supervisor, client: Client, users: Set<string>): Link => {
   const [fromClient, fromServer] = [new RedisReader(), new RedisReader()];
-  let infos = 0;
-  const reply = (token: Token): Buffer => {
-    const bytes = infos === 0 ? token.bytes : withStableInfo(token);
-    if (bytes !== token.bytes) infos--;
-    return bytes;
-  };
   const link = supervisor.connect({
     write(bytes) {
       const replies = fromServer.read(bytes).flat();
-      if (replies.length > 0) client.write(Buffer.concat(replies.map(reply)));
+      if (replies.length > 0) client.write(Buffer.concat(replies.map(withStableInfo)));
     },
     end: () => client.end(),
   });
@@ -46,7 +56,6 @@ const connect = (supervisor: Supervisor, client: Client, users: Set<string>): Li
       return [];
     }
     const name = nameOf(command);
-    if (name === "INFO") infos++;
     if (name === "ACL" && /^setuser$/i.test(String(wordsOf(command)[1]))) users.add(String(wordsOf(command)[2]));
     return name === "AUTH" || name === "HELLO" ? [withDefaultUser(command, users)] : command.map(({ bytes }) => bytes);
   };

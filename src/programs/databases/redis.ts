@@ -4,10 +4,10 @@ import type { Server, Settings } from "./database.ts";
 import { OfflineServer } from "./offline-server.ts";
 import { RedisDialogue } from "./redis-dialogue.ts";
 import { redisRelay } from "./redis-relay.ts";
-import type { Supervisor } from "./supervisor.ts";
+import { connectionsMax, type Supervisor } from "./supervisor.ts";
 import { findTool, runTool } from "./tools.ts";
 
-const tested = /^(?:redis [78]|valkey [89])\./;
+const tested = /^(?:redis [78]|valkey 9)\./;
 
 /** The simulation depends on these. */
 const fixed: Settings = { port: 0, unixsocket: "socket", "jemalloc-bg-thread": "no", "set-proc-title": "no" };
@@ -16,6 +16,7 @@ export const fixedRedisSettings: readonly string[] = [
   ...Object.keys(fixed),
   ...["bind", "tls-port", "dir", "daemonize", "supervised", "pidfile", "logfile", "syslog-enabled", "include"],
   ...["loadmodule", "io-threads", "replicaof", "slaveof", "cluster-enabled", "sentinel", "requirepass"],
+  ...["user", "aclfile"],
 ];
 
 /** Newer servers may read the processor's clock, which no library can replace. */
@@ -39,7 +40,7 @@ export const findRedis = async (options: RedisOptions): Promise<Server> => {
   const program = findTool(["redis-server", "valkey-server"], "redis-server");
   const [, name = "redis", number = "?"] = /(\w+) server v=(\S+)/i.exec(await runTool(program, ["--version"])) ?? [];
   const version = `${name.toLowerCase()} ${number}`;
-  const settings: Settings = { maxclients: 1_000, "tcp-keepalive": 300, ...options.settings, ...fixed };
+  const settings: Settings = { maxclients: connectionsMax, "tcp-keepalive": 300, ...options.settings, ...fixed };
   const idleUs = Number(settings["tcp-keepalive"]) * 1e6;
   return {
     program,

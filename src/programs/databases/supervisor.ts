@@ -13,13 +13,14 @@ import { lastLines, runTool } from "./tools.ts";
 const commands = ["keep", "restore", "start", "kill", "signal", "tick", "connect", "write", "end", "close"] as const;
 const answers = ["idle", "busy", "data", "ended", "exited"] as const;
 const [commandBytes, answerBytes] = [32, 12];
-const connectionsMax = 1_024;
+export const connectionsMax = 1_024;
+const sentBytesMax = 256 << 20;
 const busyAnswersPerSecond = 4;
 const logBytesMax = 4_000;
 const nothing = Buffer.alloc(0);
 
 /** Postgres refuses to run as root, and no server needs to. */
-export const serverUser: { readonly uid?: number; readonly gid?: number } =
+const serverUser: { readonly uid?: number; readonly gid?: number } =
   process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
 
 /** How to start a server. It runs in its data folder, and listens on the Unix socket `socket` in there. */
@@ -84,6 +85,8 @@ const openPipe = (path: string): { readonly read: number; readonly write: number
 export class Supervisor {
   /** Private. It has the folders `template` and `data`. */
   readonly folder: string;
+  /** The server's time. Each reading of its clock moves it on, so it may be ahead of the simulator's. */
+  nowUs = 0;
   /** When the server has work next, or Infinity. */
   nextUs: number = Number.POSITIVE_INFINITY;
   /** Whether a process of the server waits for its disk. */
@@ -139,6 +142,15 @@ export class Supervisor {
     const bytes = Buffer.alloc(logBytesMax);
     const from = Math.max(0, fs.fstatSync(this.#log).size - bytes.length);
     return lastLines(bytes.toString("utf8", 0, fs.readSync(this.#log, bytes, 0, bytes.length, from)));
+  }
+
+  /**
+   * Runs a tool of the server in the folder. A killed `initdb` would leave shared memory behind. So no signal for the
+   * command reaches the tool, and it holds the pipe whose end makes the supervisor remove the folder.
+   */
+  runTool(program: string, args: readonly string[]): Promise<string> {
+    const options = { ...serverUser, cwd: this.folder, env: { TZ: "UTC" }, detached: true };
+    return runTool(program, args, options, [this.#commands]);
   }
 
   /** Makes the data the template. */
@@ -228,7 +240,7 @@ export class Supervisor {
 
   #readAnswers(): void {
     const { secondsMax } = this.#surroundings;
-    let [from, to, busyCount] = [0, 0, 0];
+    let [from, to, busyCount, byteCount] = [0, 0, 0, 0];
     const take = (length: number): Buffer => {
       if (from + length > this.#buffer.length) {
         this.#buffer = Buffer.concat([this.#buffer.subarray(from, to)], Math.max(length, this.#buffer.length));
@@ -246,15 +258,19 @@ export class Supervisor {
       const head = take(answerBytes);
       const [kind, number] = [answers[head.readInt32LE(0)]!, head.readInt32LE(4)];
       const bytes = take(head.readInt32LE(8));
-      if (kind === "idle") return this.#noteIdle(number === 1, bytes.readDoubleLE());
+      if (kind === "idle") return this.#noteIdle(number === 1, bytes);
       activity.beat();
+      byteCount += bytes.length;
+      if (byteCount > sentBytesMax) throw new Error(`sends over ${sentBytesMax >> 20} MiB at once, which is the limit`);
       if (kind !== "busy") this.#news.push(this.#newsOf(kind, number, Buffer.from(bytes)));
       else if (++busyCount > secondsMax * busyAnswersPerSecond)
         throw new Error(`computes for over ${secondsMax} real seconds, or waits in a way that is not simulated`);
     }
   }
 
-  #noteIdle(isSyncing: boolean, nextUs: number): void {
+  #noteIdle(isSyncing: boolean, times: Buffer): void {
+    const nextUs = times.readDoubleLE(8);
+    this.nowUs = times.readDoubleLE();
     this.isSyncing = isSyncing;
     this.nextUs = nextUs < 0 ? Number.POSITIVE_INFINITY : nextUs;
   }

@@ -57,10 +57,11 @@ export const runTool = async (
   program: string,
   args: readonly string[],
   options: SpawnOptions = {},
+  inheritedFds: readonly number[] = [],
 ): Promise<string> => {
   const child = await startedProgram(program, args, {
     ...options,
-    stdio: ["ignore", "pipe", "pipe"],
+    stdio: ["ignore", "pipe", "pipe", ...inheritedFds],
     timeout: toolMsMax,
   });
   const beats = setInterval(() => activity.beat(), 250);

@@ -21,13 +21,6 @@ const attempt = <Result>(work: () => Result): Result | undefined => {
   }
 };
 
-/** Entries are code that will run, so no other user may have been able to write them. */
-const privateFolder = (name: string): string | undefined => {
-  const folder = cacheFolder(name);
-  const { uid, mode } = statSync(folder);
-  return uid === process.getuid!() && (mode & 0o077) === 0 ? folder : undefined;
-};
-
 /** Removes the oldest files, including the temporary files of a killed writer, until the others fit. */
 const trim = (folder: string, bytesMax: number): void => {
   const files = readdirSync(folder).flatMap((name) => {
@@ -50,7 +43,7 @@ export class DiskCache {
 
   /** Each further writer at the same time may exceed `bytesMax` by an eighth. */
   constructor(name: string, bytesMax: number) {
-    this.#folder = attempt(() => privateFolder(name));
+    this.#folder = attempt(() => cacheFolder(name));
     this.#bytesMax = bytesMax;
   }
 

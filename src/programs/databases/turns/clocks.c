@@ -65,6 +65,16 @@ REPLACED void uuid_generate_random(unsigned char uuid[16]) {
   uuid[8] = (uuid[8] & 0x3f) | 0x80;
 }
 
+// Version 1 counts units of 100 ns since 1582. Its other fields are random here.
+REPLACED void uuid_generate_time(unsigned char uuid[16]) {
+  struct timeval now;
+  gettimeofday(&now, NULL);
+  uint64_t units = (now.tv_sec * 1000000ULL + now.tv_usec) * 10 + 0x01b21dd213814000 + (1ULL << 60);
+  static const int shifts[] = {24, 16, 8, 0, 40, 32, 56, 48};
+  uuid_generate_random(uuid);
+  for (int at = 0; at < 8; at++) uuid[at] = units >> shifts[at];
+}
+
 static ssize_t read_random(void *cookie, char *bytes, size_t count) {
   (void)cookie;
   return getrandom(bytes, count, 0);

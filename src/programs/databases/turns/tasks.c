@@ -12,8 +12,12 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-// The connection that this process has accepted last. If it forks next, the child serves that connection.
-static int32_t accepted = -1;
+// The connection that this process has accepted last. If it forks and then closes that connection, the child serves it.
+static struct {
+  int32_t number;
+  int fd;
+  Task *heir;
+} accepted = {.fd = -1};
 
 static Task *new_task(pid_t pid) {
   Task *task = world->tasks;
@@ -34,8 +38,6 @@ static sigset_t block_signals(void) {
 pid_t fork_task(void) {
   Task *child = new_task(FIRST_PID + ++world->forks);
   child->parent_pid = self ? self->pid : 0;
-  if (accepted >= 0) world->owners[accepted] = child;
-  accepted = -1;
   sigset_t before = block_signals();
   pid_t real_parent = REAL(getpid)(), real_pid = REAL(fork)();
   require(real_pid >= 0, "fork");
@@ -46,6 +48,7 @@ pid_t fork_task(void) {
   } else {
     child->real_pid = real_pid;
   }
+  accepted.heir = real_pid == 0 ? NULL : child;
   pthread_sigmask(SIG_SETMASK, &before, NULL);
   return real_pid == 0 ? 0 : child->pid;
 }
@@ -119,12 +122,22 @@ REPLACED pid_t waitpid(pid_t pid, int *status, int options) {
 REPLACED int accept4(int fd, __SOCKADDR_ARG address, socklen_t *length, int flags) {
   int connection = REAL(accept4)(fd, address, length, flags);
   if (connection < 0 || !self) return connection;
-  bool is_whole = recv(connection, &accepted, sizeof accepted, MSG_DONTWAIT) == sizeof accepted;
-  require(is_whole && accepted >= 0 && accepted < CONNECTIONS_MAX, "a connection from outside of the simulation");
-  world->owners[accepted] = self;
+  int32_t number = -1;
+  bool is_whole = recv(connection, &number, sizeof number, MSG_DONTWAIT) == sizeof number;
+  require(is_whole && number >= 0 && number < CONNECTIONS_MAX, "a connection from outside of the simulation");
+  accepted = (__typeof__(accepted)){number, connection, NULL};
+  world->owners[number] = self;
   return connection;
 }
 REPLACED int accept(int fd, __SOCKADDR_ARG address, socklen_t *length) { return accept4(fd, address, length, 0); }
+
+REPLACED int close(int fd) {
+  if (self && fd >= 0 && fd == accepted.fd) {
+    if (accepted.heir) world->owners[accepted.number] = accepted.heir;
+    accepted.fd = -1;
+  }
+  return REAL(close)(fd);
+}
 
 // The server neither opens a real port, nor connects to anything.
 static int refuse(void) {

@@ -8,6 +8,7 @@
 #include <signal.h>
 #include <sys/epoll.h>
 #include <sys/eventfd.h>
+#include <sys/prctl.h>
 #include <sys/select.h>
 #include <sys/syscall.h>
 #include <unistd.h>
@@ -21,6 +22,8 @@ void end_turn(int64_t deadline_us) {
   sigset_t all, before;
   sigfillset(&all);
   pthread_sigmask(SIG_SETMASK, &all, &before);
+  // Postgres asks for another signal at the death of its parent, which would now be blocked.
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
   self->deadline_us = deadline_us;
   eventfd_write(turn_ended, 1);
   await_turn();
