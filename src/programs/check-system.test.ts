@@ -21,6 +21,7 @@ it.each([
   [{ hosts: { shop: { run: "a.ts", cwd: 1 } } }, /cwd of the host shop must be/],
   [{ hosts: { shop: { run: "a.ts", nodeOptions: "-r x" } } }, /nodeOptions of the host shop must be an array/],
   [{ hosts: { shop: { run: "a.ts", restart: "no" } } }, /"always", "on-failure" or "never"/],
+  [{ hosts: { db: { postgress: {} } } }, /Did you mean "postgres"/],
   [{ hosts: { store: { cluster: 10 } } }, /from 1 to 9/],
   [{ faults: { pauses: 101 } }, /from 0 to 100/],
   [{ timeoutMs: Number.POSITIVE_INFINITY }, /up to a billion/],

@@ -121,7 +121,11 @@ const check = (where: string, value: unknown, fields: { readonly [name: string]:
 
 const checkHost = (where: string, host: unknown): void => {
   const database = databases.find(({ kind }) => kind in Object(host));
-  if (database === undefined) return check(where, host, "cluster" in Object(host) ? clusterFields : programFields);
+  if ("run" in Object(host) && database === undefined) return check(where, host, programFields);
+  if ("cluster" in Object(host) && database === undefined) return check(where, host, clusterFields);
+  // Without a kind, the host may have misspelt any of them.
+  if (database === undefined)
+    return check(where, host, { ...programFields, ...clusterFields, postgres: anObject, redis: anObject });
   const { kind, fields, fixed } = database;
   check(where, host, { [kind]: anObject });
   const options: RedisOptions = Object(host)[kind];

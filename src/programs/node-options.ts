@@ -25,6 +25,8 @@ const unknownOption = (word: string): string => {
 const parseOptions = (host: string, words: readonly string[]): readonly NodeOption[] => {
   const [word, ...rest] = words;
   if (word === undefined) return [];
+  // Stacks always follow source maps.
+  if (word === "--enable-source-maps") return parseOptions(host, rest);
   const [, name = word, joined] = /^(--[^=]+)=(.*)$/s.exec(word) ?? [];
   const kind = kinds.get(name);
   if (kind === undefined) throw new UsageError(`nodeOptions of the host ${host} has ${unknownOption(word)}`);

@@ -108,7 +108,7 @@ it("init takes a dump with COPY and includes, and each run starts from its data"
     "rows.sql": "COPY t (name) FROM stdin;\ncafé\ntea\n\\.\n",
   };
   const test = `const db = await connect("postgres://my-app:any@db/Shop");
-    assert.equal(await value(db, "SELECT string_agg(name, ' ') FROM t"), "café tea");
+    assert.equal(await value(db, "SELECT upper(string_agg(name, ' ')) FROM t"), "CAFÉ TEA");
     assert(await value(db, "SELECT bool_and(now() - at BETWEEN '0' AND '5 s') FROM t"));
     await db.query("DROP TABLE t; CREATE TABLE u (); CHECKPOINT"); ${call}`;
   const host = '{ postgres: { user: "my-app", database: "Shop", init: "./init.sql" } }';
@@ -157,6 +157,13 @@ it("an asynchronous commit is lost in a crash, and a synchronous one is recovere
   expect(await search(withTable, test("off"))).toEqual(says(1, "SELECT n FROM t → n=0"));
   expect(await search(withTable, test("on"))).toEqual(says(0));
 });
+
+it.each([
+  ["PGDMP\x01", "convert it with pg_restore"],
+  ["ALTER SCHEMA public OWNER TO app;", "Make the dump with --no-owner"],
+])("refuses the dump %j, with the remedy", async (dump, remedy) =>
+  expect(await search(withTable, call, { files: { "init.sql": dump } })).toEqual(says(64, remedy)),
+);
 
 it("shows the log of a server that is stuck in init", async () => {
   const files = { "init.sql": "SELECT pg_sleep(7200);" };

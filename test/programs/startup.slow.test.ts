@@ -51,7 +51,7 @@ const searchService = (host: object, check = "", files: Files = {}) =>
 it.each([
   ["main.cjs", "--import ./slow.mjs --import=./quick.mjs -r ./early.cjs --env-file .env --env-file=more.env"],
   ["main.mjs", "--import both --require=both --require ./early.cjs --import ./slow.mjs --import node:os"],
-  ["main.cjs", "--env-file=more.env --env-file-if-exists .env -r ./early.cjs -r ./early.cjs"],
+  ["main.cjs", "--enable-source-maps --env-file=more.env --env-file-if-exists .env -r ./early.cjs -r ./early.cjs"],
   ["main.cjs", "--import ./exits.mjs --import ./quick.mjs"],
 ])("%s starts as on Node with %s", async (name, options) => {
   const [folder, nodeOptions, env] = [testFolder(), options.split(" "), { OWN: "env" }];

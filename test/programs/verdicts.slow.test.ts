@@ -244,6 +244,16 @@ it("pauses a host between its check of a lease and its reply", async () => {
   expect([status, text]).toEqual([1, expect.stringMatching(/the lease has expired.*pauses/)]);
 });
 
+it("after a pause, input can come before the timer that would have ended a lease", async () => {
+  const program = server(`if (request.url === "/inner") return void response.end();
+    let hasExpired = false;
+    const [from, timer] = [Date.now(), setTimeout(() => (hasExpired = true), 100)];
+    get("http://other/inner", () => (clearTimeout(timer), response.end(String(hasExpired || Date.now() - from < 200))));`);
+  const test = `assert.notEqual((await sim.call("get", () => get())).value, "false", "the timer is late");`;
+  const hosts = withSecondHost('{ pauses: 3, hosts: ["api"] }');
+  expect(await search(`import { get } from "node:http"; ${program}`, test, hosts, "", 200)).toEqual(says(1, "is late"));
+});
+
 it("crashes a host after the last of many calls", async () => {
   const program = server("value++; response.end(String(value));");
   const test = `for (let count = 0; count < 100; count++) if ((await sim.call("add", () => get())).reason) return;

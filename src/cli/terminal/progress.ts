@@ -97,5 +97,5 @@ export const campaignProgress = (
   );
   const done = runsMax === undefined ? `${grouped(runs)} runs` : `${grouped(runs)} of ${grouped(runsMax)} runs`;
   const eta = Number.isFinite(left) ? ` · ${duration(left)} left` : "";
-  return `${done} · ${grouped(rate)} runs/s${eta}`;
+  return `${done} · ${rate > 0 && rate < 9.5 ? rate.toFixed(1) : grouped(rate)} runs/s${eta}`;
 };

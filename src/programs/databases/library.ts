@@ -1,13 +1,12 @@
 // Compiles the library in `turns/` at first use.
-import { Buffer } from "node:buffer";
 import { createHash, randomUUID } from "node:crypto";
-import { chmodSync, closeSync, existsSync, openSync, readdirSync, readFileSync, readSync, renameSync } from "node:fs";
+import { chmodSync, existsSync, readdirSync, readFileSync, renameSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { missing } from "../../tools/errors/cli-error.ts";
 import { manifestUrl } from "../../tools/package/built-files.ts";
 import { cacheFolder } from "../cache-folder.ts";
-import { runTool } from "./tools.ts";
+import { runTool, startOf } from "./tools.ts";
 
 const flags = ["-std=gnu11", "-O2", "-shared", "-fPIC", "-pthread", "-fvisibility=hidden", "-U_FORTIFY_SOURCE"];
 
@@ -33,16 +32,9 @@ const libraryFolder = (): string => {
   }
 };
 
-const isScript = (program: string): boolean => {
-  const [start, fd] = [Buffer.alloc(2), openSync(program, "r")];
-  readSync(fd, start);
-  closeSync(fd);
-  return String(start) === "#!";
-};
-
 /** A server that started without the library would never answer, and never end. Without a supervisor, the library exits. */
 export const checkPreloading = async (program: string, library: string): Promise<void> => {
-  if (isScript(program))
+  if (startOf(program, 2) === "#!")
     throw missing(`${program} is a script: name the folder of the server itself in QUORATE_DATABASE_PATH.`);
   const options = { cwd: dirname(library), env: { LD_PRELOAD: `./${basename(library)}` } };
   const complaint = await runTool(program, ["--version"], options).then(() => "", String);

@@ -3,15 +3,32 @@
 import type { Buffer } from "node:buffer";
 import { createHash, type Hash } from "node:crypto";
 import { once } from "node:events";
-import { closeSync, openSync } from "node:fs";
+import { closeSync, openSync, statSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import type { OfflineServer } from "./offline-server.ts";
 import { postgresReader } from "./postgres-messages.ts";
 import type { Link, Supervisor } from "./supervisor.ts";
-import { runTool } from "./tools.ts";
+import { runTool, startOf } from "./tools.ts";
 
 /** The messages of psql after which it waits, and those of the server after which it goes on. */
 const [awaiting, releasing] = [/^(?:startup|[QSFcf])$/, /^[ZG]$/];
+
+const remedies = [
+  [/role ".*" does not exist/, "Make the dump with --no-owner --no-privileges."],
+  [/database ".*" already exists/, "Make the dump without --create."],
+  [
+    /unrecognized configuration parameter/,
+    "If a newer pg_dump made it, name the folder of that version's server in QUORATE_DATABASE_PATH.",
+  ],
+] as const;
+
+/** For the usual complaints of psql about a dump. */
+export const remediesFor = (complaint: string): readonly string[] =>
+  remedies.flatMap(([cause, remedy]) => (cause.test(complaint) ? remedy : []));
+
+/** Whether a dump is a folder, or has the custom format, tar or gzip. */
+export const isArchive = (path: string): boolean =>
+  statSync(path).isDirectory() || /^(?:PGDMP|toc\.dat\0|.\x8b)/s.test(startOf(path, 8));
 
 const serve = (socket: Socket, supervisor: Supervisor, server: OfflineServer, hash: Hash): Link => {
   const [fromClient, fromServer] = [postgresReader(), postgresReader()];

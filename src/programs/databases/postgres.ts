@@ -5,7 +5,7 @@ import type { PostgresOptions } from "../system.ts";
 import type { Server, Settings } from "./database.ts";
 import { OfflineServer } from "./offline-server.ts";
 import { PostgresDialogue } from "./postgres-dialogue.ts";
-import { runPsql } from "./postgres-init.ts";
+import { isArchive, remediesFor, runPsql } from "./postgres-init.ts";
 import { PostgresRelay } from "./postgres-relay.ts";
 import { accessRemedy, type Supervisor } from "./supervisor.ts";
 import { findTool, runTool } from "./tools.ts";
@@ -53,7 +53,9 @@ const initdbFlags = [
   "--username=postgres",
   "--auth=trust",
   "--encoding=UTF8",
-  "--no-locale",
+  // Any other locale would depend on the machine.
+  "--locale=C",
+  "--lc-ctype=C.UTF-8",
   "--no-sync",
   "--wal-segsize=1",
 ];
@@ -79,6 +81,8 @@ const prepare = async (
 ): Promise<string> => {
   const init = options.init === undefined ? undefined : resolve(folder, options.init);
   if (init !== undefined && !existsSync(init)) throw usage(`init is ${options.init}, but there is no file ${init}.`);
+  if (init !== undefined && isArchive(init))
+    throw usage(`init is ${options.init}, which is not plain SQL: convert it with pg_restore --no-owner -f FILE.`);
   const [initdb, psql] = ["initdb", "psql"].map((name) => findTool([name], "postgresql", program)) as [string, string];
   await supervisor.runTool(initdb, [...initdbFlags, "--pgdata=data"]).catch(({ message }: Error) => {
     throw missing(`${initdb} fails (${message}): ${accessRemedy}.`);
@@ -87,7 +91,7 @@ const prepare = async (
   const command = { program: psql, args: psqlArgs(options, init), folder: init === undefined ? folder : dirname(init) };
   const hash = await runPsql(command, supervisor, server).catch(({ message }: Error) => {
     server.check();
-    throw usage(`${options.init ?? "psql"} fails:\n${message}`);
+    throw usage(`${options.init ?? "psql"} fails:\n${[message, ...remediesFor(message)].join("\n")}`);
   });
   server.stop();
   return hash;

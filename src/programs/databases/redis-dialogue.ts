@@ -7,7 +7,7 @@ import { storedText } from "./stored-text.ts";
 
 type Said = Omit<Utterance, "start" | "end">;
 
-const [wordsMax, valuesMax] = [10, 6];
+const [wordsMax, valuesMax, hashLength] = [10, 6, 7];
 
 /** What drivers send when they connect. */
 const handshake = /^(?:HELLO|AUTH|CLIENT|INFO|COMMAND)$/;
@@ -61,6 +61,7 @@ export class RedisDialogue implements Dialogue {
     if (!this.#hasBegun) return void this.#pending.push(undefined);
     const [, ...words] = wordsOf(command);
     const shown = words.slice(0, wordsMax).map(storedText);
+    if (name.startsWith("EVALSHA") && words.length > 0) shown[0] = shown[0]!.slice(0, hashLength);
     const text = [this.#name, name, ...shown, ...(words.length > wordsMax ? ["…"] : [])].join(" ");
     // Such a command gets a confirmation for each channel, in place of a reply.
     if (subscribing.test(name)) {

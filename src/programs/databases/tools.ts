@@ -1,7 +1,8 @@
 // The programs of this machine that database hosts need.
+import { Buffer } from "node:buffer";
 import type { SpawnOptions } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readdirSync, realpathSync } from "node:fs";
+import { closeSync, existsSync, openSync, readdirSync, readSync, realpathSync } from "node:fs";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { text } from "node:stream/consumers";
 import { activity } from "../../model/index.ts";
@@ -69,6 +70,14 @@ export const runTool = async (
   const [stdout, stderr, [code]] = await ends.finally(() => clearInterval(beats));
   if (code === 0) return stdout;
   throw new Error(child.killed ? `it takes over ${toolMsMax / 60_000} minutes` : lastLines(stderr));
+};
+
+/** The first bytes of a file, with one character for each. */
+export const startOf = (path: string, length: number): string => {
+  const [start, fd] = [Buffer.alloc(length), openSync(path, "r")];
+  readSync(fd, start);
+  closeSync(fd);
+  return start.toString("latin1");
 };
 
 const linesMax = 8;

@@ -46,7 +46,7 @@ const refuseHooks = (label: string, owner: object, names: readonly string[]): vo
 
 /** `node:module`, without the means to change how modules are loaded. */
 const moduleModule = (commonJs: CommonJsModules, es: EsModules): object => {
-  const { builtinModules, isBuiltin, SourceMap } = builtin("module");
+  const { builtinModules, constants, isBuiltin, SourceMap } = builtin("module");
   const createRequire = (from: string | URL) =>
     commonJs.requireOf(String(from).startsWith("file:") ? fileURLToPath(from) : String(from), null);
   const Module = Object.assign(refusing("new Module"), builtinOf("module"));
@@ -57,6 +57,9 @@ const moduleModule = (commonJs: CommonJsModules, es: EsModules): object => {
   const own = {
     Module,
     builtinModules,
+    ...(constants !== undefined && { constants }),
+    globalPaths: [],
+    _pathCache: {},
     isBuiltin,
     SourceMap,
     createRequire,

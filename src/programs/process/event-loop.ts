@@ -18,6 +18,7 @@ export class EventLoop {
   #immediatesDueUs = 0;
   #localUs = 0;
   #pausedUntilUs = 0;
+  #isBeforePoll = false;
   /** What the kernel has reported during a pause. */
   readonly #input: (() => void)[] = [];
 
@@ -57,8 +58,12 @@ export class EventLoop {
     return this.#timers.timesUpTo(untilUs);
   }
 
-  /** The running callback, or batch of immediates, still ends. */
-  pauseUntil(untilUs: number): void {
+  /**
+   * The running callback, or batch of immediates, still ends. A process that is stopped while it waits runs its timers
+   * first afterwards. One that is stopped just before it polls reads its input first.
+   */
+  pauseUntil(untilUs: number, isBeforePoll: boolean): void {
+    this.#isBeforePoll = isBeforePoll;
     this.#pausedUntilUs = Math.max(this.#pausedUntilUs, untilUs);
   }
 
@@ -78,17 +83,16 @@ export class EventLoop {
     return Math.max(this.#pausedUntilUs, this.#input.length > 0 ? 0 : this.#timers.nextUs);
   }
 
-  /**
-   * Runs all that is due, in Node's order: the immediates of the callback that has just run come before any timer, and
-   * after a pause the timers come before the input.
-   */
+  /** Runs all that is due, in Node's order: the immediates of the callback that has just run come before any timer. */
   turn(run: (work: () => void) => void, isAlive: () => boolean): void {
     const mayRun = (): boolean => isAlive() && !this.isPaused;
     for (let turns = 0; mayRun(); turns++) {
       if (this.#immediates.length > 0 && !this.#runImmediates(run, turns)) return;
       const nowUs = this.#machineUs();
+      const skipsTimers = this.#isBeforePoll && !this.isPaused;
+      if (skipsTimers) this.#isBeforePoll = false;
       if (this.#immediates.length === 0 && this.nextUs > nowUs) return;
-      while (mayRun() && this.#timers.nextUs <= nowUs) run(this.#timers.take(nowUs)!);
+      while (!skipsTimers && mayRun() && this.#timers.nextUs <= nowUs) run(this.#timers.take(nowUs)!);
       while (mayRun() && this.#input.length > 0) this.#input.shift()!();
     }
   }

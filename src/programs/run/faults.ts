@@ -173,7 +173,7 @@ export class Faults {
     else if (kind === "powerLosses") machine.losePower(durationMs * 1_000);
     else if (kind === "partitions") this.#partition(fault, at, until);
     else if (kind === "pauses") {
-      machine.pause(durationMs * 1_000);
+      machine.pause(durationMs * 1_000, draw.below(2) === 1);
       this.#engine.inject({ kind: "pause", at, until, node });
     } else this.#engine.inject({ kind: "clock-step", at, node, byMs: draw.chance(0.5) ? -durationMs : durationMs });
   }

@@ -218,8 +218,8 @@ export class Machine implements MachineSite {
   }
 
   /** Stops the process, as SIGSTOP does. The kernel goes on. */
-  pause(durationUs: number): void {
-    this.process!.loop.pauseUntil(this.nowUs() + durationUs);
+  pause(durationUs: number, isBeforePoll: boolean): void {
+    this.process!.loop.pauseUntil(this.nowUs() + durationUs, isBeforePoll);
     // The process may have nothing left to do but to exit, which takes a step too.
     this.after(durationUs, () => undefined);
   }

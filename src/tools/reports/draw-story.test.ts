@@ -24,6 +24,21 @@ it("folds a crash loop after its first round, by the exit code and not by the te
   expect(storyOf(restarts("exits with 1", {}))).not.toContain("failed starts");
 });
 
+it("keeps what a host does after its pause, and marks the gap that follows", () => {
+  const build = new TraceBuilder(["test", "api"]);
+  build.add("pause", 1, { at: 0, name: "pause begin", data: { until: 20 } });
+  for (let at = 1; at < 80; at++) build.add("call", at < 20 ? 0 : 1, { at, path: storyPath, name: `step${at}()` });
+  const story = drawStory(build.trace(), [], { width: 80 }, 30);
+  expect(story).toMatch(/step4\(\)\n.*then 15 rows not shown\)\n.*step20\(\)/);
+});
+
+it("a long row of a loss keeps its cause", () => {
+  const story = storyOf((build) => {
+    build.add("note", 1, { path: storyPath, data: { isClose: true }, name: `lost, reset: ${"long ".repeat(40)}` });
+  });
+  expect(story).toContain("lost, reset: long");
+});
+
 it("keeps the first of a repeated message, and a response that differs", () => {
   const story = storyOf((build, at) => {
     const told = { path: storyPath, name: `GET /health → ${at === 5 ? 500 : 200}`, data: { request: "GET /health" } };

@@ -4,7 +4,7 @@ import { counted } from "../../model/text/numbers.ts";
 import { storyFactsOf } from "../simulator/engine/story-facts.ts";
 import { traceKinds } from "../trace/index.ts";
 import { type DiagramOptions, drawAnnotated } from "../trace/text/diagram.ts";
-import { oneLine } from "../trace/view/event-text.ts";
+import { oneLine, pauseEndMs } from "../trace/view/event-text.ts";
 import { repetitionsIn, rowsThatFit, tallyOf } from "../trace/view/fold-rows.ts";
 
 /** An event with a row, and what its host says before the next row of the story. */
@@ -113,6 +113,30 @@ const crashLoopsOf = (rows: readonly Row[]): readonly Row[] => {
   return [...repetitionsIn(rounds, ({ sort }) => sort).keys()].flatMap((round) => round.rows);
 };
 
+/** A pause shows its effect when its host goes on. */
+const rowsNear = (rows: readonly Row[], at: number): readonly Row[] => {
+  const { event: fault } = rows[at]!;
+  const isResumed = ({ event }: Row): boolean =>
+    event.at >= pauseEndMs(fault) && (event.node === fault.node || event.peer === fault.node);
+  return [
+    ...rows.slice(Math.max(0, at - rowsBeforeFault), at + 1 + rowsAfterFault),
+    ...(fault.kind === "pause" ? rows.filter(isResumed).slice(0, rowsAfterFault) : []),
+  ];
+};
+
+const noRoom = "for lack of room";
+
+/** By shown row: how many of the rows up to the next shown one have no room. */
+const gapsOf = (rows: readonly Row[], folds: ReadonlyMap<Row, string>): ReadonlyMap<Row | undefined, number> => {
+  const gaps = new Map<Row | undefined, number>();
+  let shown: Row | undefined;
+  for (const row of rows) {
+    if (!folds.has(row)) shown = row;
+    else if (folds.get(row) === noRoom) gaps.set(shown, (gaps.get(shown) ?? 0) + 1);
+  }
+  return gaps;
+};
+
 /** By row: why it is left out of a story that is too long. Marked rows always stay. */
 const foldsOf = (rows: readonly Row[], marked: ReadonlySet<EventId>, rowsMax: number): ReadonlyMap<Row, string> => {
   const folds = new Map<Row, string>();
@@ -121,11 +145,7 @@ const foldsOf = (rows: readonly Row[], marked: ReadonlySet<EventId>, rowsMax: nu
   const firstCall = rows.findIndex(({ event }) => event.kind === "call");
   for (const row of rows.slice(0, Math.max(0, firstCall))) fold(row, "before the first call");
   for (const row of rows) if (storyFactsOf(row.event).isBinary && row.remarks.length === 0) fold(row, "of binary data");
-  const nearFaults = new Set(
-    rows.flatMap(({ event }, at) =>
-      isFault(event) ? rows.slice(Math.max(0, at - rowsBeforeFault), at + 1 + rowsAfterFault) : [],
-    ),
-  );
+  const nearFaults = new Set(rows.flatMap(({ event }, at) => (isFault(event) ? rowsNear(rows, at) : [])));
   for (const row of routineOf(rows, rows[firstCall]?.event.node).filter((one) => !nearFaults.has(one)))
     fold(row, `of ${subjectOf(row.event)}`);
   for (const row of rows)
@@ -141,7 +161,7 @@ const foldsOf = (rows: readonly Row[], marked: ReadonlySet<EventId>, rowsMax: nu
     ...[...near, ...faults].slice(-rowsMax / 2),
   ]);
   const chosen = rowsThatFit(left, kept, rowsMax);
-  for (const row of left) if (!chosen.has(row)) fold(row, "from earlier");
+  for (const row of left) if (!chosen.has(row)) fold(row, noRoom);
   return folds;
 };
 
@@ -171,8 +191,11 @@ const withDiskCalls = ({ remarks, diskCalls }: Row): readonly string[] => {
   return [...kept.flatMap((remark, at) => [...textAfter(at), remark]), ...textAfter(kept.length)];
 };
 
-const remarksOf = (row: Row) =>
-  withDiskCalls(row).map((text) => ({ text: oneLine(text.slice(0, remarkLengthMax)), isKept: true }));
+const remarksOf = (row: Row, gap = 0) =>
+  [...withDiskCalls(row), ...(gap === 0 ? [] : [`(then ${counted(gap, "row")} not shown)`])].map((text) => ({
+    text: oneLine(text.slice(0, remarkLengthMax)),
+    isKept: true,
+  }));
 
 const stackText = (events: readonly TraceEvent[]): string => {
   const frames = events.flatMap((event) => storyFactsOf(event).stack ?? []);
@@ -192,6 +215,7 @@ export const drawStory = (
   const rows = rowsOf(told, marked);
   const folds = foldsOf(rows, marked, rowsMax);
   const shown = rows.filter((row) => !folds.has(row));
+  const gaps = gapsOf(rows, folds);
   // A statement appears once, where it takes effect.
   const sends = told.filter((event) => event.kind === "send" && storyFactsOf(event).statement === undefined);
   const drawn = [...shown.map(({ event }) => event), ...sends].sort((one, other) => one.id - other.id);
@@ -204,7 +228,7 @@ export const drawStory = (
       kinds: new Set(traceKinds),
       rowsMax: Number.POSITIVE_INFINITY,
     },
-    { lanes: [], changes: new Map(shown.map((row) => [row.event.id, remarksOf(row)])) },
+    { lanes: [], changes: new Map(shown.map((row) => [row.event.id, remarksOf(row, gaps.get(row))])) },
   );
   return stackText(told) + diagram + (folds.size === 0 ? "" : foldsText(folds));
 };

@@ -6,7 +6,7 @@ import type { EventId, NodeId, Trace, TraceKind } from "../../../model/index.ts"
 import { condense } from "../view/condense.ts";
 import { kindsDrawn } from "../view/diagram-kinds.ts";
 import { type ArrowRow, type BandRow, type DiagramRow, diagramRows, type SendsRow } from "../view/diagram-rows.ts";
-import { oneLine } from "../view/event-text.ts";
+import { oneLine, pauseEndMs } from "../view/event-text.ts";
 import { textWithLie } from "../view/lies.ts";
 import { LABEL_WIDTH } from "../view/message-text.ts";
 import { shorterLabels } from "../view/shorter-labels.ts";
@@ -223,7 +223,8 @@ const descriptionOf = (row: DiagramRow, layout: Layout): readonly string[] => {
   const text = textWithLie(row.event, view, Math.max(TEXT_LENGTH_WANTED, linesMax * textWidth));
   const wrapped = (form: string, count: number): readonly string[] =>
     wrap(prefixOf(row, layout) + glyphs.transliterate(form), textWidth, count, glyphs.ellipsis);
-  const forms = shorterLabels(text).filter((form) => isRepeated || form === text || form.includes("…"));
+  // A form such as "lost, …" says nothing.
+  const forms = shorterLabels(text).filter((form) => isRepeated || form === text || /(?<!^\w+, )…/.test(form));
   return wrapped(forms.find((form) => wrapped(form, linesMax + 1).length <= linesMax) ?? text, linesMax);
 };
 
@@ -265,6 +266,7 @@ class Lanes {
   readonly #layout: Layout;
   readonly #columns: ReadonlyMap<NodeId, number>;
   readonly #states = new Map<NodeId, "crashed" | "paused">();
+  readonly #pausedUntilMs = new Map<NodeId, number>();
 
   constructor(layout: Layout, columns: ReadonlyMap<NodeId, number>) {
     this.#layout = layout;
@@ -284,9 +286,10 @@ class Lanes {
     return [...this.#columns].some(([node, at]) => at === column && this.#states.get(node) === "crashed");
   }
 
-  draw(line: TextLine): void {
+  draw(line: TextLine, atMs: number): void {
     const { glyphs } = this.#layout;
     for (const [node, column] of this.#columns) {
+      if (this.#states.get(node) === "paused" && atMs > this.#pausedUntilMs.get(node)!) this.#states.delete(node);
       const state = this.#states.get(node);
       line.put(column, state === undefined ? glyphs.lane : glyphs[state], state === "crashed" ? "loss" : "faint");
     }
@@ -296,6 +299,7 @@ class Lanes {
   update(row: DiagramRow): void {
     const { kind, node, name } = row.event;
     if (node === undefined || kind === "drop" || kind === "fault") return;
+    if (kind === "pause") this.#pausedUntilMs.set(node, pauseEndMs(row.event));
     if (kind === "crash") this.#states.set(node, "crashed");
     else if (kind === "pause" && name?.endsWith(" end") !== true) this.#states.set(node, "paused");
     // A diagram that leaves out rows may lack the recovery of a node that takes a step again.
@@ -399,7 +403,7 @@ const rowLines = (row: DiagramRow, lanes: Lanes, layout: Layout): readonly TextL
   const isLoss = row.event.kind === "crash" || row.event.kind === "drop";
   return sideLines(row, layout, isLoss ? "loss" : "plain").map(({ text, tint, outdent }, index) => {
     const line = new TextLine();
-    if (outdent === 0) lanes.draw(line);
+    if (outdent === 0) lanes.draw(line, row.event.at);
     if (index === 0) {
       drawGutter(line, row, layout);
       drawRow(line, row, lanes, layout);

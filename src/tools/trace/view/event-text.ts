@@ -232,3 +232,6 @@ export const localText = (event: TraceEvent, view: TraceView): string =>
 
 /** The name of a message without its content. */
 export const nameIn = (label: string): string => /^[\w-]+(?=\()/.exec(label)?.[0] ?? label;
+
+/** When a pause ends, or NaN if its event doesn't say. */
+export const pauseEndMs = ({ data }: TraceEvent): number => Number(Object(data).until);
