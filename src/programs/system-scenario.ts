@@ -80,7 +80,7 @@ const notTriedOf = ({ hosts }: SystemPlan, used: readonly FaultKind[]): readonly
   return [
     ...(unused.length === 0 ? [] : [`faults without a budget: ${unused.join(", ")}`]),
     ...(servers === "" ? [] : [`lost writes, full or damaged disks and descriptor limits on ${servers}`]),
-    ...(servers === "" ? [] : ["races between statements that neither wait nor sync a commit"]),
+    ...(servers === "" ? [] : ["races in the middle of a query, pipeline or function that does not wait there"]),
   ];
 };
 

@@ -79,7 +79,7 @@ it("Postgres follows the virtual clock, and the verdict names the faults that do
     await a.query("CREATE DATABASE other TEMPLATE postgres");
     await Promise.all([connect(), connect(), connect()]);
     await a.query("SELECT count(clock_timestamp()) FROM generate_series(1, 100000)");
-    assert((await value(a, "SELECT now()")) <= Date.now()); ${call}`;
+    assert((await value(a, "SELECT now()")) <= Date.now() + 10); ${call}`;
   expect(await search("{ postgres: { settings: { max_connections: 4 } } }", test)).toEqual(
     says(0, "full or damaged disks and descriptor limits on db"),
   );
@@ -109,7 +109,7 @@ it("init takes a dump with COPY and includes, and each run starts from its data"
   };
   const test = `const db = await connect("postgres://my-app:any@db/Shop");
     assert.equal(await value(db, "SELECT upper(string_agg(name, ' ')) FROM t"), "CAFÉ TEA");
-    assert(await value(db, "SELECT bool_and(now() - at BETWEEN '0' AND '5 s') FROM t"));
+    assert(await value(db, "SELECT bool_and(now() - at BETWEEN '0' AND '12 s') FROM t"));
     await db.query("DROP TABLE t; CREATE TABLE u (); CHECKPOINT"); ${call}`;
   const host = '{ postgres: { user: "my-app", database: "Shop", init: "./init.sql" } }';
   expect(await search(host, test, { files })).toEqual(says(0));
@@ -166,8 +166,10 @@ it.each([
 );
 
 it("shows the log of a server that is stuck in init", async () => {
-  const files = { "init.sql": "SELECT pg_sleep(7200);" };
-  expect(await search(withTable, call, { files })).toEqual(says(64, "waits for over an hour", "Its log ends with:"));
+  const files = { "init.sql": "SELECT pg_sleep(20);" };
+  expect(await search(withTable, call, { files })).toEqual(
+    says(64, "needs over 10 virtual seconds", "Its log ends with:"),
+  );
 });
 
 it("finds a command that the driver sends twice", async () => {
@@ -265,6 +267,18 @@ it.each([
   expect(
     quorate(["run", "system.mjs"], { cwd, env: { QUORATE_DATABASE_PATH: cwd } }).stderr.replace(/\s+/g, " "),
   ).toContain(text);
+});
+
+it("is undecided if the real disk is full", async () => {
+  const test = `await sim.call("copy", async () => (await connect()).query("COPY (SELECT 1) TO '/dev/full'"));`;
+  expect(await search(postgres, test)).toEqual(says(2, "has filled the real disk"));
+});
+
+it("two hosts get different random values from one init", async () => {
+  const files = { "init.sql": "CREATE TABLE t AS SELECT gen_random_uuid();" };
+  const test = `const ids = ["db", "other"].map(async (host) => value(await connect("postgres://postgres@" + host), "TABLE t"));
+    assert.notEqual(...(await Promise.all(ids))); ${call}`;
+  expect(await search(`${withTable}, other: ${withTable}`, test, { files, runs: 1 })).toEqual(says(0));
 });
 
 it("is undecided if a result shows the real machine", async () => {

@@ -5,12 +5,9 @@ import type { Task } from "../process/task-queue.ts";
 import type { Exit } from "../system.ts";
 import type { Client, Relay } from "./database.ts";
 import { type Database, failureText } from "./prepare-database.ts";
-import type { Supervisor } from "./supervisor.ts";
 
 /** A server that takes this much real time for one event is taken to hang. */
 const secondsMax = 30;
-
-const leadUsMax = 1_000;
 
 /** The signals with which a test can end a server or make it reload. */
 const signals = ["SIGTERM", "SIGINT", "SIGQUIT", "SIGHUP"];
@@ -20,7 +17,6 @@ const clientOf = (
   { machine, loop }: SimulatedProcess,
   connection: Connection,
   name: string,
-  supervisor: Supervisor,
 ): Client & { flush(): void } => {
   const unsent: (Buffer | null)[] = [];
   const flush = (): void => {
@@ -34,10 +30,7 @@ const clientOf = (
   };
   const send = (bytes: Buffer | null): void => {
     unsent.push(bytes);
-    // A server that has read its clock very often is ahead, and replies at its own time.
-    const leadUs = supervisor.nowUs - loop.nowUs;
-    if (leadUs > leadUsMax) loop.after(leadUs, flush);
-    else loop.poll(flush);
+    loop.poll(flush);
   };
   return { name, write: send, end: () => send(null), flush };
 };
@@ -114,9 +107,9 @@ export class DatabaseProcess {
   }
 
   #accept(connection: Connection, name: string): void {
-    const { server, supervisor } = this.#database;
+    const { server } = this.#database;
     const { loop } = this.#process;
-    const client = clientOf(this.#process, connection, name, supervisor);
+    const client = clientOf(this.#process, connection, name);
     let hasEnded = false;
     const readAll = (): void => {
       for (let read = connection.read(); read !== null && connection.owner !== null; read = connection.read()) {

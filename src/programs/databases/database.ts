@@ -1,4 +1,5 @@
 // What the simulator needs to know of a kind of server.
+import type { Buffer } from "node:buffer";
 import type { Dialogue } from "../network/dialogue.ts";
 import type { Launch, Link, Peer, Supervisor } from "./supervisor.ts";
 
@@ -9,6 +10,12 @@ export interface Client extends Peer {
   /** Its name in the story, such as `#2`. */
   readonly name: string;
 }
+
+/** Throws if an error of the server is due to this machine, and not to the programs. */
+export const checkRoom = (error: Buffer): void => {
+  if (/No space left on device|Disk quota exceeded/.test(String(error)))
+    throw new Error("has filled the real disk: set TMPDIR to a folder with more room");
+};
 
 /** Connects the clients to one start of a server. */
 export interface Relay {
@@ -28,7 +35,7 @@ export interface Server extends Launch {
   /** When the server probes an idle connection, if it does. */
   readonly keepAlive: { readonly idleUs: number; readonly intervalUs: number; readonly count: number } | null;
   /** Fills the data folder, and returns a hash of the user's part in it. */
-  prepare(supervisor: Supervisor): Promise<string>;
+  prepare(supervisor: Supervisor, seed: number): Promise<string>;
   relay(supervisor: Supervisor, remark: (text: string) => void): Relay;
   dialogue(name: string): Dialogue;
 }

@@ -3,8 +3,7 @@ import type { Exit } from "../system.ts";
 import type { Supervisor } from "./supervisor.ts";
 
 /** The server's clock starts this long before that of any run, so `init` sees nearly the same time. */
-const leadUs = 2e6;
-const waitUsMax = 3_600e6;
+const leadUs = 10e6;
 
 /** One start of a server outside of any run, to prepare its data. Time passes only while somebody waits for it. */
 export class OfflineServer {
@@ -13,10 +12,10 @@ export class OfflineServer {
   #exit: Exit | undefined;
   #isStuck = false;
 
-  constructor(supervisor: Supervisor) {
+  constructor(supervisor: Supervisor, seed: number) {
     this.#supervisor = supervisor;
     supervisor.start({
-      seed: 0,
+      seed,
       syncUsMax: 1,
       secondsMax: 600,
       nowUs: () => this.#nowUs,
@@ -30,9 +29,8 @@ export class OfflineServer {
   }
 
   waitUntil(isDone: () => boolean): void {
-    const untilUs = this.#nowUs + waitUsMax;
     while (this.#exit === undefined && !isDone() && !this.#isStuck) {
-      this.#isStuck = this.#supervisor.nextUs > untilUs;
+      this.#isStuck = this.#supervisor.nextUs > leadUs;
       if (!this.#isStuck) this.#nowUs = this.#supervisor.nextUs;
       this.#supervisor.tick();
     }
@@ -41,7 +39,10 @@ export class OfflineServer {
 
   /** Throws if the server has failed. */
   check(): void {
-    if (this.#isStuck) throw new Error("waits for over an hour");
+    if (this.#isStuck)
+      throw new Error(
+        `needs over ${leadUs / 1e6} virtual seconds for init: remove its waits, or load its rows with COPY`,
+      );
     if (this.#exit !== undefined && this.#exit.code !== 0) throw new Error("exits with an error");
     this.#supervisor.check();
   }

@@ -1,6 +1,6 @@
 import { Buffer } from "node:buffer";
 import { listed } from "../../model/text/lists.ts";
-import type { Client, Relay } from "./database.ts";
+import { type Client, checkRoom, type Relay } from "./database.ts";
 import {
   asksForTls,
   endsRequest,
@@ -48,6 +48,7 @@ export class PostgresRelay implements Relay {
       write: (bytes) => {
         const messages = fromServer.read(bytes);
         for (const { type, body } of messages) {
+          if (type === "E") checkRoom(body);
           if (type === "Z") session.requests = Math.max(0, session.requests - 1);
           if (type !== "K") continue;
           session.pid = body.readInt32BE();
@@ -84,14 +85,14 @@ export class PostgresRelay implements Relay {
     if (pids.length > 0) this.#askWhoBlocks(pids);
   }
 
-  /** The connection ends in the same instant, so no client finds its slot taken, or its database in use. */
+  /** The connection ends in the same instant, so no client finds its slot taken. It avoids the user's databases. */
   #askWhoBlocks(pids: readonly number[]): void {
     const reader = postgresReader();
     const write = (bytes: Buffer): void => {
       for (const { type, body } of reader.read(bytes)) if (type === "D") this.#tellWait(String(valuesIn(body, 0)));
     };
     const sql = pids.map((pid) => `SELECT ${pid}, pg_catalog.pg_blocking_pids(${pid});`).join("");
-    const login = messageOf("", "\0\x03\0\0user\0postgres\0application_name\0quorate\0\0");
+    const login = messageOf("", "\0\x03\0\0user\0postgres\0database\0template1\0application_name\0quorate\0\0");
     const messages = [login, messageOf("Q", `${sql}\0`), messageOf("X", "")];
     this.#supervisor.connect({ write, end: () => undefined }).write(Buffer.concat(messages));
   }

@@ -36,6 +36,7 @@ const fixed: Settings = {
   shared_memory_type: "mmap",
   dynamic_shared_memory_type: "mmap",
   huge_pages: "off",
+  fsync: "on",
   wal_sync_method: "fdatasync",
   recovery_init_sync_method: "syncfs",
   logging_collector: "off",
@@ -46,7 +47,7 @@ const fixed: Settings = {
 export const fixedPostgresSettings: readonly string[] = [
   ...Object.keys(fixed),
   ...["io_method", "data_directory", "config_file", "hba_file", "ident_file", "external_pid_file", "ssl"],
-  ...["fsync", "tcp_user_timeout"],
+  "tcp_user_timeout",
 ];
 
 const initdbFlags = [
@@ -78,6 +79,7 @@ const prepare = async (
   options: PostgresOptions,
   folder: string,
   supervisor: Supervisor,
+  seed: number,
 ): Promise<string> => {
   const init = options.init === undefined ? undefined : resolve(folder, options.init);
   if (init !== undefined && !existsSync(init)) throw usage(`init is ${options.init}, but there is no file ${init}.`);
@@ -87,7 +89,7 @@ const prepare = async (
   await supervisor.runTool(initdb, [...initdbFlags, "--pgdata=data"]).catch(({ message }: Error) => {
     throw missing(`${initdb} fails (${message}): ${accessRemedy}.`);
   });
-  const server = new OfflineServer(supervisor);
+  const server = new OfflineServer(supervisor, seed);
   const command = { program: psql, args: psqlArgs(options, init), folder: init === undefined ? folder : dirname(init) };
   const hash = await runPsql(command, supervisor, server).catch(({ message }: Error) => {
     server.check();
@@ -137,7 +139,7 @@ export const findPostgres = async (options: PostgresOptions, folder: string): Pr
     // After SIGTERM, Postgres waits for all clients to leave.
     stopSignal: "SIGINT",
     keepAlive: keepAliveOf(settings),
-    prepare: (supervisor) => prepare(program, options, folder, supervisor),
+    prepare: (supervisor, seed) => prepare(program, options, folder, supervisor, seed),
     relay: (supervisor, remark) => new PostgresRelay(supervisor, remark),
     dialogue: (name) => new PostgresDialogue(name),
   };

@@ -33,7 +33,8 @@ const prepareDatabase = async (name: string, host: DatabaseHost, folder: string)
   try {
     // Once this returns, the supervisor has made the data folder.
     supervisor.kill();
-    const hash = createHash("sha256").update(await server.prepare(supervisor));
+    const seed = createHash("sha256").update(name).digest().readUInt32BE();
+    const hash = createHash("sha256").update(await server.prepare(supervisor, seed));
     supervisor.keep();
     return { server, supervisor, id: `${server.version.replace(/[^\w.]/g, "")}-${hash.digest("hex").slice(0, 4)}` };
   } catch (thrown) {

@@ -1,6 +1,6 @@
 // Passes on whole messages. It stands in for TLS, lets any password in, and keeps the real machine out of INFO.
 import { Buffer } from "node:buffer";
-import type { Client, Relay } from "./database.ts";
+import { type Client, checkRoom, type Relay } from "./database.ts";
 import { bulkOf, bytesOf, nameOf, type RedisMessage, RedisReader, type Token, wordsOf } from "./redis-messages.ts";
 import type { Link, Supervisor } from "./supervisor.ts";
 
@@ -46,6 +46,7 @@ const connect = (supervisor: Supervisor, client: Client, users: Set<string>): Li
   const link = supervisor.connect({
     write(bytes) {
       const replies = fromServer.read(bytes).flat();
+      for (const { type, value } of replies) if (type === "-") checkRoom(value);
       if (replies.length > 0) client.write(Buffer.concat(replies.map(withStableInfo)));
     },
     end: () => client.end(),

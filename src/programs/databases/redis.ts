@@ -20,8 +20,8 @@ export const fixedRedisSettings: readonly string[] = [
 ];
 
 /** Newer servers may read the processor's clock, which no library can replace. */
-const prepare = async (supervisor: Supervisor): Promise<string> => {
-  const server = new OfflineServer(supervisor);
+const prepare = async (supervisor: Supervisor, seed: number): Promise<string> => {
+  const server = new OfflineServer(supervisor, seed);
   let info = "";
   const write = (bytes: Buffer): void => {
     info += bytes;

@@ -85,8 +85,6 @@ const openPipe = (path: string): { readonly read: number; readonly write: number
 export class Supervisor {
   /** Private. It has the folders `template` and `data`. */
   readonly folder: string;
-  /** The server's time. Each reading of its clock moves it on, so it may be ahead of the simulator's. */
-  nowUs = 0;
   /** When the server has work next, or Infinity. */
   nextUs: number = Number.POSITIVE_INFINITY;
   /** Whether a process of the server waits for its disk. */
@@ -258,7 +256,7 @@ export class Supervisor {
       const head = take(answerBytes);
       const [kind, number] = [answers[head.readInt32LE(0)]!, head.readInt32LE(4)];
       const bytes = take(head.readInt32LE(8));
-      if (kind === "idle") return this.#noteIdle(number === 1, bytes);
+      if (kind === "idle") return this.#noteIdle(number === 1, bytes.readDoubleLE());
       activity.beat();
       byteCount += bytes.length;
       if (byteCount > sentBytesMax) throw new Error(`sends over ${sentBytesMax >> 20} MiB at once, which is the limit`);
@@ -268,9 +266,7 @@ export class Supervisor {
     }
   }
 
-  #noteIdle(isSyncing: boolean, times: Buffer): void {
-    const nextUs = times.readDoubleLE(8);
-    this.nowUs = times.readDoubleLE();
+  #noteIdle(isSyncing: boolean, nextUs: number): void {
     this.isSyncing = isSyncing;
     this.nextUs = nextUs < 0 ? Number.POSITIVE_INFINITY : nextUs;
   }

@@ -15,11 +15,14 @@ uint64_t draw(void) {
   return bits ^ bits >> 31;
 }
 
-// A reading takes a microsecond, so that a busy wait ends. One of a coarse clock doesn't, because jemalloc reads it at
-// times that depend on addresses.
+enum { LEAD_US_MAX = 10000 };
+
+// A reading takes a microsecond, so that a short busy wait ends. The lead is bounded, or one task could make the timers
+// of others fire early. A coarse clock takes no time, because jemalloc reads it at times that depend on addresses.
 REPLACED int clock_gettime(clockid_t clock, struct timespec *time) {
   if (!self) return REAL(clock_gettime)(clock, time);
-  if (clock != CLOCK_MONOTONIC_COARSE && clock != CLOCK_REALTIME_COARSE) world->now_us++;
+  bool is_coarse = clock == CLOCK_MONOTONIC_COARSE || clock == CLOCK_REALTIME_COARSE;
+  if (!is_coarse && world->now_us < world->told_us + LEAD_US_MAX) world->now_us++;
   int64_t us = world->now_us + (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ? world->wall_offset_us : 0);
   *time = (struct timespec){us / 1000000, us % 1000000 * 1000};
   return 0;

@@ -185,8 +185,7 @@ static void settle(void) {
     if (due_us(task) < next_us) next_us = due_us(task);
     is_syncing |= task->is_syncing;
   }
-  double times_us[] = {(double)world->now_us, next_us == NEVER ? -1 : (double)next_us};
-  answer(IDLE, is_syncing, times_us, sizeof times_us);
+  answer(IDLE, is_syncing, &(double){next_us == NEVER ? -1 : (double)next_us}, sizeof(double));
 }
 
 static void open_connection(int32_t number) {
@@ -196,6 +195,7 @@ static void open_connection(int32_t number) {
   world->owners[number] = NULL;
   if (number >= connections_used) connections_used = number + 1;
   if (connect(fd, (struct sockaddr *)&address, sizeof address) == 0 && write(fd, &number, sizeof number) > 0) return;
+  require(errno != EAGAIN, "too many connections wait to be accepted");
   close_connection(&connections[number]);
   answer(ENDED, number, NULL, 0);
 }
@@ -228,7 +228,8 @@ static void serve_connection(const Command *command) {
 // Returns true in the new server.
 static bool serve(const Command *command) {
   if (command->kind <= KILL) kill_server();
-  if (world->now_us < (int64_t)command->now_us) world->now_us = (int64_t)command->now_us;
+  world->told_us = (int64_t)command->now_us;
+  if (world->now_us < world->told_us) world->now_us = world->told_us;
   world->wall_offset_us = (int64_t)command->wall_offset_us;
   world->sync_us_max = command->sync_us_max;
   if (command->kind == KEEP) require(rename("data", "template") == 0, "rename");

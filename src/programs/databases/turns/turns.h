@@ -33,6 +33,7 @@ typedef struct {
 } Task;
 
 typedef struct {
+  int64_t told_us;  // the simulator's time
   int64_t now_us, wall_offset_us, sync_us_max;
   uint64_t random;
   int forks, tasks_used;
