@@ -48,6 +48,22 @@ const searchService = (host: object, check = "", files: Files = {}) =>
     2,
   );
 
+it("a package falls back to JavaScript in place of its optional addon, and the verdict says so", async () => {
+  const { status, text } = await searchService(
+    { run: "app/packs.cjs" },
+    'assert.equal(sim.output("api"), "plain\\n");',
+    {
+      "app/packs.cjs": 'console.log(require("packer"));',
+      "app/node_modules/packer/package.json": '{ "optionalDependencies": { "fast": "1" } }',
+      "app/node_modules/packer/index.js":
+        'try { module.exports = require("fast"); } catch { module.exports = "plain"; }',
+      "app/node_modules/fast/binding.gyp": "{}",
+      "app/node_modules/fast/index.js": 'require("node:child_process").execSync("true");',
+    },
+  );
+  expect([status, text]).toEqual([0, expect.stringContaining("the optional native addon fast")]);
+});
+
 it.each([
   ["main.cjs", "--import ./slow.mjs --import=./quick.mjs -r ./early.cjs --env-file .env --env-file=more.env"],
   ["main.mjs", "--import both --require=both --require ./early.cjs --import ./slow.mjs --import node:os"],

@@ -42,6 +42,10 @@ it.each([
     `SELECT "public"."T"."a", "public"."T"."b" AS "x", "c" FROM "public"."T" WHERE "odd name" = '"k"' FOR UPDATE`,
     `SELECT … FROM T WHERE "odd name" = '"k"' FOR UPDATE`,
   ],
+  [
+    `UPDATE t SET ${"a = a + 1, ".repeat(9)}b = 2 WHERE version = 7`,
+    "UPDATE t SET a = a + 1, a = a + 1, a … WHERE version = 7",
+  ],
 ])("tells %s as %s", (sql, text) => expect(sqlText(sql)).toBe(text));
 
 it("reads the units of Postgres's keepalive settings", () =>

@@ -15,7 +15,8 @@ const [awaiting, releasing] = [/^(?:startup|[QSFcf])$/, /^[ZG]$/];
 
 const remedies = [
   [/role ".*" does not exist/, "Make the dump with --no-owner --no-privileges."],
-  [/database ".*" already exists/, "Make the dump without --create."],
+  [/role ".*" already exists/, "Use pg_dump of one database, without its roles."],
+  [/database ".*" already exists|currently open database/, "Make the dump without --create."],
   [
     /unrecognized configuration parameter/,
     "If a newer pg_dump made it, name the folder of that version's server in QUORATE_DATABASE_PATH.",

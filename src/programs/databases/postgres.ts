@@ -84,7 +84,9 @@ const prepare = async (
   const init = options.init === undefined ? undefined : resolve(folder, options.init);
   if (init !== undefined && !existsSync(init)) throw usage(`init is ${options.init}, but there is no file ${init}.`);
   if (init !== undefined && isArchive(init))
-    throw usage(`init is ${options.init}, which is not plain SQL: convert it with pg_restore --no-owner -f FILE.`);
+    throw usage(
+      `init is ${options.init}, which is not plain SQL: convert it with pg_restore --no-owner -f FILE, or gunzip.`,
+    );
   const [initdb, psql] = ["initdb", "psql"].map((name) => findTool([name], "postgresql", program)) as [string, string];
   await supervisor.runTool(initdb, [...initdbFlags, "--pgdata=data"]).catch(({ message }: Error) => {
     throw missing(`${initdb} fails (${message}): ${accessRemedy}.`);

@@ -1,6 +1,6 @@
 import { shortened } from "../shortened.ts";
 
-const [asWrittenLengthMax, lengthMax] = [80, 160];
+const [asWrittenLengthMax, headLength, lengthMax] = [80, 36, 160];
 
 /** A string, the default schema, or a plain name in quotes. */
 const quoting = /('[^']*')|"public"\.|"([a-z_]\w*)"/gi;
@@ -17,5 +17,8 @@ export const sqlText = (sql: string): string => {
     .replace(/\s+/g, " ")
     .trim();
   if (line.length <= asWrittenLengthMax) return line;
-  return shortened(line.replace(quoting, "$1$2").replace(columnList, "$1 …"), lengthMax);
+  const plain = line.replace(quoting, "$1$2").replace(columnList, "$1 …");
+  const whereAt = plain.search(/ WHERE /i);
+  const isLate = whereAt > asWrittenLengthMax;
+  return shortened(isLate ? `${plain.slice(0, headLength).trimEnd()} …${plain.slice(whereAt)}` : plain, lengthMax);
 };

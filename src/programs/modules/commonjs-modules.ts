@@ -5,6 +5,7 @@ import { refuse, wrongType } from "../node/patch.ts";
 import { outside, running } from "../process/simulated-process.ts";
 import { type CompiledFile, resolvedRequire, searchFolders } from "./compiled-files.ts";
 import { resolveOnHost } from "./host-files.ts";
+import { isOptionalAddon } from "./optional-addons.ts";
 
 interface CommonJsModule {
   readonly id: string;
@@ -32,7 +33,10 @@ export const noHooks = "hooks can't change how modules are loaded; run the progr
 const find = (specifier: unknown, importer: string): string => {
   if (typeof specifier !== "string") throw wrongType("id", "string");
   try {
-    return outside(() => resolvedRequire(specifier, importer));
+    const path = outside(() => resolvedRequire(specifier, importer));
+    if (!outside(() => isOptionalAddon(specifier, importer, path))) return path;
+    running().machine.leaveOut(`the optional native addon ${specifier}`);
+    throw Object.assign(new Error(`Cannot find module '${specifier}'`), { code: "MODULE_NOT_FOUND" });
   } catch (error) {
     const path = resolveOnHost(specifier, importer, ["", ".js", ".json", "/index.js", "/index.json"]);
     if (path === undefined) throw error;

@@ -1,6 +1,6 @@
 // Values and errors of programs, in few words.
 import { basename } from "node:path";
-import { inspect } from "node:util";
+import { inspect, stripVTControlCharacters } from "node:util";
 import type { CallOutcome } from "../../tools/simulator/campaign/box-summary.ts";
 import { placeOf } from "../modules/stack-traces.ts";
 import { shortened } from "../shortened.ts";
@@ -32,7 +32,7 @@ const messageOf = (error: unknown): string => {
 export const errorText = (error: unknown): string => {
   const { cause } = Object(error);
   const text = cause === undefined ? messageOf(error) : `${messageOf(error)}: ${messageOf(cause)}`;
-  return shortened(text.replace(/\s+/g, " ").trim(), errorLengthMax);
+  return shortened(stripVTControlCharacters(text).replace(/\s+/g, " ").trim(), errorLengthMax);
 };
 
 /** The code of a failed system call says as much as its message, which also has an address. */

@@ -78,7 +78,9 @@ const sortOf = (event: TraceEvent): string => {
   const { head, request = "", statement } = storyFactsOf(event);
   // A poll is routine only while its result stays the same. Its parameters may hold the time.
   if (statement !== undefined)
-    return withoutConnection(statement) + (/ → .*/.exec(name.slice(statement.length))?.[0] ?? "");
+    return (
+      withoutConnection(statement).replace(/\d{10,}/g, "") + (/ → .*/.exec(name.slice(statement.length))?.[0] ?? "")
+    );
   // What precedes the request says which piece it is, or that the message is unfinished.
   return head === undefined ? name : name.slice(0, name.indexOf(request)) + head;
 };
