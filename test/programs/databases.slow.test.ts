@@ -79,7 +79,7 @@ it("Postgres follows the virtual clock, and the verdict names the faults that do
     await a.query("CREATE DATABASE other TEMPLATE postgres");
     await Promise.all([connect(), connect(), connect()]);
     await a.query("SELECT count(clock_timestamp()) FROM generate_series(1, 100000)");
-    assert((await value(a, "SELECT now()")) <= Date.now() + 10); ${call}`;
+    assert((await value(a, "SELECT now()")) <= Date.now()); ${call}`;
   expect(await search("{ postgres: { settings: { max_connections: 4 } } }", test)).toEqual(
     says(0, "full or damaged disks and descriptor limits on db"),
   );
@@ -269,9 +269,40 @@ it.each([
   ).toContain(text);
 });
 
+it("is undecided if something else kills a process of the server", async () => {
+  const test = `await sim.call("kill", async () => (await connect()).query("COPY (SELECT 1) TO PROGRAM 'kill -KILL $PPID'").catch(() => {}));
+    await sleep(1_000);`;
+  expect(await search(postgres, test)).toEqual(says(2, "has crashed or was killed"));
+});
+
 it("is undecided if the real disk is full", async () => {
   const test = `await sim.call("copy", async () => (await connect()).query("COPY (SELECT 1) TO '/dev/full'"));`;
   expect(await search(postgres, test)).toEqual(says(2, "has filled the real disk"));
+  const quoted = `await assert.rejects((await connect()).query("SELECT 'No space left on device'::int")); ${call}`;
+  expect(await search(postgres, quoted)).toEqual(says(0));
+});
+
+it("is undecided if Redis can't save", async () => {
+  const host = '{ redis: { settings: { "enable-protected-configs": "yes" } } }';
+  const test = `const db = await redis();
+    await db.config("SET", "dir", "/proc");
+    await db.bgsave();
+    await sleep(500);
+    await sim.call("set", () => db.set("k", "v"));`;
+  expect(await search(host, test)).toEqual(says(2, "has filled the real disk"));
+});
+
+it.each(['sim.output("db")', 'sim.onDisk("db", () => 1)', 'await sim.stop("db"); await sim.start("db", { args: [] })'])(
+  "refuses %s, which would not reach the server",
+  async (test) => expect(await search(redis, test)).toEqual(says(2, "doesn't work for the database host db")),
+);
+
+it("shows how long a statement waits for the lock of a commit", async () => {
+  const test = `const [a, b] = [await connect(), await connect()];
+    await a.query("SET commit_delay = 50000; SET commit_siblings = 0; BEGIN; UPDATE t SET n = 1");
+    await sim.call("both", () => Promise.all([a.query("COMMIT"), sleep(20).then(() => b.query("UPDATE t SET n = 2"))]));
+    assert.fail();`;
+  expect(await search(withTable, test, { runs: 1 })).toEqual(says(1, "SET n = 2 → 1 row (after"));
 });
 
 it("two hosts get different random values from one init", async () => {

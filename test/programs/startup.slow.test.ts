@@ -48,20 +48,23 @@ const searchService = (host: object, check = "", files: Files = {}) =>
     2,
   );
 
+const searchWithAddon = (packer: string) =>
+  searchService({ run: "app/packs.cjs" }, 'assert.equal(sim.output("api"), "plain\\n");', {
+    "app/packs.cjs": 'console.log(require("packer"));',
+    "app/node_modules/packer/package.json": '\ufeff{ "optionalDependencies": { "fast": "1" } }',
+    "app/node_modules/packer/index.js": packer,
+    "app/node_modules/fast/binding.gyp": "{}",
+    "app/node_modules/fast/index.js": 'require("node:child_process").execSync("true");',
+  });
+
 it("a package falls back to JavaScript in place of its optional addon, and the verdict says so", async () => {
-  const { status, text } = await searchService(
-    { run: "app/packs.cjs" },
-    'assert.equal(sim.output("api"), "plain\\n");',
-    {
-      "app/packs.cjs": 'console.log(require("packer"));',
-      "app/node_modules/packer/package.json": '{ "optionalDependencies": { "fast": "1" } }',
-      "app/node_modules/packer/index.js":
-        'try { module.exports = require("fast"); } catch { module.exports = "plain"; }',
-      "app/node_modules/fast/binding.gyp": "{}",
-      "app/node_modules/fast/index.js": 'require("node:child_process").execSync("true");',
-    },
-  );
+  const { status, text } = await searchWithAddon('try { require("fast"); } catch { module.exports = "plain"; }');
   expect([status, text]).toEqual([0, expect.stringContaining("the optional native addon fast")]);
+});
+
+it("is undecided if a package can't do without its optional addon", async () => {
+  const { status, text } = await searchWithAddon('require("fast");');
+  expect([status, text]).toEqual([2, expect.stringContaining("'fast': it is a native addon")]);
 });
 
 it.each([

@@ -5,6 +5,7 @@ import type { Task } from "../process/task-queue.ts";
 import type { Exit } from "../system.ts";
 import type { Client, Relay } from "./database.ts";
 import { type Database, failureText } from "./prepare-database.ts";
+import type { Supervisor } from "./supervisor.ts";
 
 /** A server that takes this much real time for one event is taken to hang. */
 const secondsMax = 30;
@@ -12,25 +13,41 @@ const secondsMax = 30;
 /** The signals with which a test can end a server or make it reload. */
 const signals = ["SIGTERM", "SIGINT", "SIGQUIT", "SIGHUP"];
 
+/**
+ * Data must not arrive before the simulator has reached the server's time, or a client could get a reply from the future.
+ * The network's delay covers this much of the lead. A step of its own for each reply would dilute the moments of faults.
+ */
+const coveredLeadUs = 500;
+
+const whenDue = ({ loop }: SimulatedProcess, { nowUs }: Supervisor, work: () => void): void => {
+  const waitUs = nowUs - coveredLeadUs - loop.nowUs;
+  if (waitUs <= 0) loop.poll(work);
+  else loop.after(waitUs, () => outside(work));
+};
+
 /** The simulated connection, as the server sees it. It takes any amount of data, so the server never waits for room. */
 const clientOf = (
-  { machine, loop }: SimulatedProcess,
+  process: SimulatedProcess,
+  supervisor: Supervisor,
   connection: Connection,
   name: string,
 ): Client & { flush(): void } => {
-  const unsent: (Buffer | null)[] = [];
+  const [early, unsent]: [(Buffer | null)[], (Buffer | null)[]] = [[], []];
   const flush = (): void => {
     while (connection.owner !== null && connection.flush() !== "pending" && unsent.length > 0) {
       const bytes = unsent.shift()!;
-      machine.moment();
+      process.machine.moment();
       if (connection.owner === null) return;
       if (bytes === null) connection.close();
       else connection.write(bytes);
     }
   };
   const send = (bytes: Buffer | null): void => {
-    unsent.push(bytes);
-    loop.poll(flush);
+    early.push(bytes);
+    whenDue(process, supervisor, () => {
+      unsent.push(early.shift()!);
+      flush();
+    });
   };
   return { name, write: send, end: () => send(null), flush };
 };
@@ -103,13 +120,13 @@ export class DatabaseProcess {
 
   #exited(exit: Exit): void {
     if (exit.code !== 0) this.#fail(exit.code === null ? `is ended by ${exit.signal}` : `exits with ${exit.code}`);
-    this.#process.end(exit);
+    whenDue(this.#process, this.#database.supervisor, () => this.#process.end(exit));
   }
 
   #accept(connection: Connection, name: string): void {
-    const { server } = this.#database;
+    const { server, supervisor } = this.#database;
     const { loop } = this.#process;
-    const client = clientOf(this.#process, connection, name);
+    const client = clientOf(this.#process, supervisor, connection, name);
     let hasEnded = false;
     const readAll = (): void => {
       for (let read = connection.read(); read !== null && connection.owner !== null; read = connection.read()) {

@@ -1,5 +1,4 @@
 // What the simulator needs to know of a kind of server.
-import type { Buffer } from "node:buffer";
 import type { Dialogue } from "../network/dialogue.ts";
 import type { Launch, Link, Peer, Supervisor } from "./supervisor.ts";
 
@@ -11,11 +10,8 @@ export interface Client extends Peer {
   readonly name: string;
 }
 
-/** Throws if an error of the server is due to this machine, and not to the programs. */
-export const checkRoom = (error: Buffer): void => {
-  if (/No space left on device|Disk quota exceeded/.test(String(error)))
-    throw new Error("has filled the real disk: set TMPDIR to a folder with more room");
-};
+/** No fault hits a server's disk, so a full one is due to this machine, and not to the programs. */
+export const fullDisk = "has filled the real disk: set TMPDIR to a folder with more room";
 
 /** Connects the clients to one start of a server. */
 export interface Relay {

@@ -68,6 +68,11 @@ it("pairs Redis's replies past the handshake and published messages", () => {
   ]);
 });
 
+it("shows the arguments of a script, and only the first of its keys", () =>
+  expect(told(new RedisDialogue("#1"), 0, Buffer.from("EVALSHA 0123456789 3 a b c job 7\r\n"))).toEqual([
+    "#1 EVALSHA 0123456 3 a … job 7",
+  ]));
+
 const readers = {
   Postgres: {
     whole: [messageOf("", "\0\x03\0\0user\0a\0\0"), messageOf("Q", "SELECT 1\0"), messageOf("S", "")],

@@ -1,6 +1,6 @@
 import { Buffer } from "node:buffer";
 import { listed } from "../../model/text/lists.ts";
-import { type Client, checkRoom, type Relay } from "./database.ts";
+import { type Client, fullDisk, type Relay } from "./database.ts";
 import {
   asksForTls,
   endsRequest,
@@ -19,6 +19,9 @@ interface Session {
   /** It has sent something since the server was last asked whether it waits. */
   isNew: boolean;
 }
+
+/** The code decides, since a message may quote a program's text. A full quota has only the code of an internal error. */
+const lacksRoom = /\0C(?:53100\0|XX000\0.*Disk quota exceeded)/s;
 
 /** The server has a Unix socket, on which it ignores these. */
 const setsTcpTimer = ({ type, body }: PostgresMessage): boolean =>
@@ -48,7 +51,7 @@ export class PostgresRelay implements Relay {
       write: (bytes) => {
         const messages = fromServer.read(bytes);
         for (const { type, body } of messages) {
-          if (type === "E") checkRoom(body);
+          if (type === "E" && lacksRoom.test(String(body))) throw new Error(fullDisk);
           if (type === "Z") session.requests = Math.max(0, session.requests - 1);
           if (type !== "K") continue;
           session.pid = body.readInt32BE();

@@ -24,6 +24,16 @@ const replyText = (reply: RedisMessage, cursor = { at: 0 }): string => {
   return `[${abridged(values, valuesMax)}]`;
 };
 
+/** A script gets the same keys at each call, so only its first key appears. Its arguments tell more. */
+const argumentTexts = (name: string, words: readonly Buffer[]): readonly string[] => {
+  const keyCount = /^(?:EVAL|FCALL)/.test(name) ? Number(words[1]) : 0;
+  const kept = keyCount > 1 ? [...words.slice(0, 3), ...words.slice(2 + keyCount)] : words;
+  const texts = kept.slice(0, wordsMax).map(storedText);
+  if (name.startsWith("EVALSHA") && texts.length > 0) texts[0] = texts[0]!.slice(0, hashLength);
+  if (keyCount > 1) texts.splice(3, 0, "…");
+  return kept.length > wordsMax ? [...texts, "…"] : texts;
+};
+
 /** Tells each command with its reply. */
 export class RedisDialogue implements Dialogue {
   readonly #name: string;
@@ -59,10 +69,7 @@ export class RedisDialogue implements Dialogue {
     if (name === "") return undefined;
     this.#hasBegun ||= !handshake.test(name) && name !== "SELECT";
     if (!this.#hasBegun) return void this.#pending.push(undefined);
-    const [, ...words] = wordsOf(command);
-    const shown = words.slice(0, wordsMax).map(storedText);
-    if (name.startsWith("EVALSHA") && words.length > 0) shown[0] = shown[0]!.slice(0, hashLength);
-    const text = [this.#name, name, ...shown, ...(words.length > wordsMax ? ["…"] : [])].join(" ");
+    const text = [this.#name, name, ...argumentTexts(name, wordsOf(command).slice(1))].join(" ");
     // Such a command gets a confirmation for each channel, in place of a reply.
     if (subscribing.test(name)) {
       this.#hasSubscribed = true;

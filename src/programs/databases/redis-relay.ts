@@ -1,6 +1,6 @@
 // Passes on whole messages. It stands in for TLS, lets any password in, and keeps the real machine out of INFO.
 import { Buffer } from "node:buffer";
-import { type Client, checkRoom, type Relay } from "./database.ts";
+import { type Client, fullDisk, type Relay } from "./database.ts";
 import { bulkOf, bytesOf, nameOf, type RedisMessage, RedisReader, type Token, wordsOf } from "./redis-messages.ts";
 import type { Link, Supervisor } from "./supervisor.ts";
 
@@ -24,6 +24,8 @@ const infoStart = new RegExp(
   ].join("|")}))`,
 );
 
+const cannotSave = /\bMISCONF (?:Errors writing|\w+ is configured to save)/;
+
 const withStableInfo = ({ type, value, bytes }: Token): Buffer => {
   const [start] = infoStart.exec(value.toString("latin1", 0, 48)) ?? [];
   if (start === undefined) return bytes;
@@ -46,7 +48,7 @@ const connect = (supervisor: Supervisor, client: Client, users: Set<string>): Li
   const link = supervisor.connect({
     write(bytes) {
       const replies = fromServer.read(bytes).flat();
-      for (const { type, value } of replies) if (type === "-") checkRoom(value);
+      if (replies.some(({ type, value }) => type === "-" && cannotSave.test(String(value)))) throw new Error(fullDisk);
       if (replies.length > 0) client.write(Buffer.concat(replies.map(withStableInfo)));
     },
     end: () => client.end(),

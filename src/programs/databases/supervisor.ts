@@ -87,6 +87,8 @@ export class Supervisor {
   readonly folder: string;
   /** When the server has work next, or Infinity. */
   nextUs: number = Number.POSITIVE_INFINITY;
+  /** The server's time. It is a little ahead of the simulator's, since each reading of the clock advances it. */
+  nowUs = 0;
   /** Whether a process of the server waits for its disk. */
   isSyncing = false;
   readonly #commands: number;
@@ -256,7 +258,7 @@ export class Supervisor {
       const head = take(answerBytes);
       const [kind, number] = [answers[head.readInt32LE(0)]!, head.readInt32LE(4)];
       const bytes = take(head.readInt32LE(8));
-      if (kind === "idle") return this.#noteIdle(number === 1, bytes.readDoubleLE());
+      if (kind === "idle") return this.#noteIdle(number === 1, bytes.readDoubleLE(0), bytes.readDoubleLE(8));
       activity.beat();
       byteCount += bytes.length;
       if (byteCount > sentBytesMax) throw new Error(`sends over ${sentBytesMax >> 20} MiB at once, which is the limit`);
@@ -266,7 +268,8 @@ export class Supervisor {
     }
   }
 
-  #noteIdle(isSyncing: boolean, nextUs: number): void {
+  #noteIdle(isSyncing: boolean, nextUs: number, nowUs: number): void {
+    this.nowUs = nowUs;
     this.isSyncing = isSyncing;
     this.nextUs = nextUs < 0 ? Number.POSITIVE_INFINITY : nextUs;
   }

@@ -5,7 +5,7 @@ import { refuse, wrongType } from "../node/patch.ts";
 import { outside, running } from "../process/simulated-process.ts";
 import { type CompiledFile, resolvedRequire, searchFolders } from "./compiled-files.ts";
 import { resolveOnHost } from "./host-files.ts";
-import { isOptionalAddon } from "./optional-addons.ts";
+import { isOptionalAddon, missingAddon } from "./optional-addons.ts";
 
 interface CommonJsModule {
   readonly id: string;
@@ -36,7 +36,7 @@ const find = (specifier: unknown, importer: string): string => {
     const path = outside(() => resolvedRequire(specifier, importer));
     if (!outside(() => isOptionalAddon(specifier, importer, path))) return path;
     running().machine.leaveOut(`the optional native addon ${specifier}`);
-    throw Object.assign(new Error(`Cannot find module '${specifier}'`), { code: "MODULE_NOT_FOUND" });
+    throw missingAddon(specifier);
   } catch (error) {
     const path = resolveOnHost(specifier, importer, ["", ".js", ".json", "/index.js", "/index.json"]);
     if (path === undefined) throw error;

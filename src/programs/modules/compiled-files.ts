@@ -51,7 +51,10 @@ const debuggerComments = (path: string, { map, debuggerMap = map }: ProgramFile)
   debuggerMap === undefined ? "" : `\n//# sourceURL=${pathToFileURL(path)}${inlineMapComment(debuggerMap)}`;
 
 /** The compiler has replaced every `import()` that it could see. */
-const importModuleDynamically = refusing("import() in eval or new Function", "write the import() as plain code");
+const importModuleDynamically = refusing(
+  "import() in eval or new Function",
+  "write the import() as plain code. If a package loads your files by a pattern, import them and pass it their exports",
+);
 
 const functionOf = (path: string, file: ProgramFile): CompiledFile => {
   const filename = scriptNameOf(path, file.map);

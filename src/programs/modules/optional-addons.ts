@@ -1,18 +1,22 @@
 // npm installs optional native addons unasked, such as the one of BullMQ's msgpackr. Their users fall back to JavaScript.
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { installedPackageOf, manifestOf } from "../../tools/user-files/package-sources.ts";
 import { remembered } from "./remembered.ts";
 
-const installedFolderOf = (path: string): string | undefined => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path)?.[0];
-
-const optionalsOf = remembered((folder: string): readonly string[] => {
-  const manifest = join(folder, "package.json");
-  return existsSync(manifest) ? Object.keys(JSON.parse(readFileSync(manifest, "utf8")).optionalDependencies ?? {}) : [];
-});
+const optionalsOf = remembered((folder: string) => Object.keys(manifestOf(folder)["optionalDependencies"] ?? {}));
 
 /** Whether the package of `importer` can do without the addon `specifier`, which is at `path`. Call it outside of a process. */
 export const isOptionalAddon = (specifier: string, importer: string, path: string): boolean => {
-  const [user, addon] = /^[./]/.test(specifier) ? [] : [installedFolderOf(importer), installedFolderOf(path)];
+  const [user, addon] = /^[./]/.test(specifier) ? [] : [installedPackageOf(importer), installedPackageOf(path)];
   if (user === undefined || addon === undefined) return false;
   return optionalsOf(user).includes(specifier) && existsSync(join(addon, "binding.gyp"));
 };
+
+const reason = "it is a native addon, which is not simulated";
+
+export const missingAddon = (specifier: string): Error =>
+  Object.assign(new Error(`Cannot find module '${specifier}': ${reason}`), { code: "MODULE_NOT_FOUND" });
+
+/** Whether a program has failed for lack of such an addon. Packages often quote the error in one of their own. */
+export const tellsOfMissingAddon = (errorText: string): boolean => errorText.includes(reason);

@@ -8,7 +8,7 @@ export const noTls = "TLS is left out, and HTTPS runs without its encryption";
 
 /** Makes a plain socket pass for an encrypted one. */
 const asSecure = (socket: Socket): Socket => {
-  running().machine.leaveOut("the encryption and the certificates of HTTPS");
+  running().machine.leaveOut("the encryption and the certificates of TLS");
   const refused = [
     "getPeerCertificate",
     "getPeerX509Certificate",

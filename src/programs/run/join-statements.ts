@@ -5,6 +5,9 @@ import { storyFactsOf } from "../../tools/simulator/engine/story-facts.ts";
 /** A reply within this time is told together with its request. */
 export const promptMsMax = 100;
 
+/** A statement that doesn't wait takes less. */
+const slowMsMin = 0.2;
+
 /** The start of a transaction that has no effect before its first statement. */
 const begin = /^(#\d+ )((?:begin|start transaction)\b[^;]*);? → ok$/i;
 
@@ -24,21 +27,25 @@ const changed = (events: readonly TraceEvent[], changes: Changes): readonly Trac
 const withResults = (events: readonly TraceEvent[]): readonly TraceEvent[] => {
   /** By their send. */
   const arrivals = new Map<EventId | undefined, TraceEvent>();
-  /** By the send of a result: how long its statement took, if another one arrived meanwhile. */
+  /** By the send of a result: how long its statement took, if it overlapped with another one. */
   const overlapsMs = new Map<EventId | undefined, number>();
   const changes: Changes = new Map();
-  let latest: TraceEvent | undefined;
+  let [latestArrivalMs, latestResultMs] = [0, 0];
   for (const event of events) {
     const { id, kind, cause, at, name = "" } = event;
     const { statement, resultOf, request = "" } = storyFactsOf(event);
     forgetHit(arrivals, event);
     if (kind === "deliver" && statement !== undefined) {
       arrivals.set(cause, event);
-      latest = event;
+      latestArrivalMs = at;
     }
     const asked = resultOf === undefined ? undefined : arrivals.get(resultOf);
     if (asked === undefined || at - asked.at > promptMsMax) continue;
-    if (kind === "send" && latest!.at > asked.at) overlapsMs.set(id, at - asked.at);
+    if (kind === "send") {
+      const overlaps = Math.max(latestArrivalMs, latestResultMs) > asked.at;
+      if (overlaps && at - asked.at >= slowMsMin) overlapsMs.set(id, at - asked.at);
+      latestResultMs = at;
+    }
     if (kind !== "deliver") continue;
     const late = overlapsMs.has(cause) ? ` (after ${overlapsMs.get(cause)!.toFixed(1)} ms)` : "";
     const joined = { name: asked.name + name.slice(request.length) + late };

@@ -66,6 +66,12 @@ const exited = (site: TestSite, machine: Machine): Promise<Exit> =>
     else site.exitWaiters.set(node, [...(site.exitWaiters.get(node) ?? []), done]);
   });
 
+/** A server's files, output and command line are real, and not those of its simulated host. */
+const programOn = ({ misused }: TestSite, machine: Machine, what: string): Machine =>
+  machine.host.database === undefined
+    ? machine
+    : misused(new Error(`${what} doesn't work for the database host ${machine.name}: use its driver, or its settings`));
+
 const neverStarted = ({ name }: Machine): Error => new Error(`${name} has not been started: call sim.start first`);
 
 const sendSignal = (site: TestSite, machine: Machine, signal: string): void => {
@@ -83,6 +89,7 @@ const start = (site: TestSite, machine: Machine, changes: Parameters<Simulator["
   } catch (thrown) {
     site.misused(new Error((thrown as Error).message));
   }
+  if (Object.keys(changes ?? {}).length > 0) programOn(site, machine, "sim.start with args or env");
   if (machine.process !== null) site.misused(new Error(`${machine.name} is running already: call sim.stop first`));
   machine.isHeldDown = false;
   machine.exit = null;
@@ -191,7 +198,7 @@ export const simulatorOf = (site: TestSite): Simulator => {
     },
     signal: (host, signal) => sendSignal(site, machineOf(site, host), signal),
     exited: (host) => exited(site, lookAt(host)),
-    output: (host) => lookAt(host).output,
-    onDisk: (host, work) => onDisk(site, lookAt(host), work),
+    output: (host) => programOn(site, lookAt(host), "sim.output").output,
+    onDisk: (host, work) => onDisk(site, programOn(site, lookAt(host), "sim.onDisk"), work),
   };
 };

@@ -9,6 +9,7 @@ import { DatabaseProcess } from "../databases/database-process.ts";
 import { type Database, failureText } from "../databases/prepare-database.ts";
 import { modules } from "../modules/module-set.ts";
 import type { Namespace } from "../modules/namespaces.ts";
+import { tellsOfMissingAddon } from "../modules/optional-addons.ts";
 import { Addresses } from "../network/addresses.ts";
 import type { Segment } from "../network/connection.ts";
 import type { Network } from "../network/tcp-stack.ts";
@@ -310,6 +311,7 @@ export class SystemRun implements BoxRun {
   #threw(node: NodeId, error: unknown, how = "fails"): void {
     const { name, host } = this.#machines[node]!;
     const text = withPlace(errorText(error), error);
+    if (tellsOfMissingAddon(text)) return this.#undecided(`${name} ${how}: ${text}`);
     if (node === testNode && !this.isOver) this.testError = text;
     const stack = framesOf(error);
     if (node === testNode) this.#violate("test", node, `the test ${how}: ${text}`, { stack });

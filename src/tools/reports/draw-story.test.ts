@@ -32,6 +32,23 @@ it("keeps what a host does after its pause, and marks the gap that follows", () 
   expect(story).toMatch(/step4\(\)\n.*then 15 rows not shown\)\n.*step20\(\)/);
 });
 
+it("folds a poll and a heartbeat that hold the time, but no write with other parameters", () => {
+  const shownOf = (statementAt: (at: number) => string, rest: (at: number) => string) =>
+    storyOf((build, at) => {
+      const told = { path: storyPath, name: statementAt(at) + rest(at), data: { statement: statementAt(at) } };
+      build.add("deliver", 2, { ...told, peer: 1, cause: build.add("send", 1, { ...told, peer: 2 }) });
+    }).match(/#1 /g)!.length;
+  const update = () => "#1 UPDATE t SET n = $1";
+  expect([
+    shownOf(
+      (at) => `#1 GET 08:00:${10 + at}`,
+      () => " → nil",
+    ),
+    shownOf(update, (at) => ` [08:00:${10 + at}.5] → 1 row`),
+    shownOf(update, (at) => ` [${at}] → 1 row`),
+  ]).toEqual([1, 1, 10]);
+});
+
 it("a long row of a loss keeps its cause", () => {
   const story = storyOf((build) => {
     build.add("note", 1, { path: storyPath, data: { isClose: true }, name: `lost, reset: ${"long ".repeat(40)}` });

@@ -73,14 +73,21 @@ const isFault = (event: TraceEvent): boolean =>
 
 const withoutConnection = (text: string): string => text.replace(/^#\d+ /, "");
 
+const times = /\d{10,}|\d\d:\d\d:\d\d(?:\.\d+)?/g;
+const changesRows = /\b(?:INSERT|UPDATE|DELETE)\b.* → [1-9]\d* rows?(?: \(|$)/i;
+
+/** A poll is routine only while its result stays the same, and a write only while its parameters do. Both may hold the time. */
+const sortOfStatement = (statement: string, name: string): string => {
+  const told = changesRows.test(name) ? name : statement + (/ → .*/.exec(name.slice(statement.length))?.[0] ?? "");
+  return withoutConnection(told)
+    .replace(times, "")
+    .replace(/ \(after .*/, "");
+};
+
 const sortOf = (event: TraceEvent): string => {
   const { name = "" } = event;
   const { head, request = "", statement } = storyFactsOf(event);
-  // A poll is routine only while its result stays the same. Its parameters may hold the time.
-  if (statement !== undefined)
-    return (
-      withoutConnection(statement).replace(/\d{10,}/g, "") + (/ → .*/.exec(name.slice(statement.length))?.[0] ?? "")
-    );
+  if (statement !== undefined) return sortOfStatement(statement, name);
   // What precedes the request says which piece it is, or that the message is unfinished.
   return head === undefined ? name : name.slice(0, name.indexOf(request)) + head;
 };

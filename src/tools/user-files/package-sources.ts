@@ -17,7 +17,7 @@ const codeIn = (folder: string): readonly string[] =>
     return entry.isFile() && isCode(entry.name) ? join(folder, entry.name) : [];
   });
 
-const manifestOf = (folder: string): { readonly [field: string]: object | undefined } => {
+export const manifestOf = (folder: string): { readonly [field: string]: object | undefined } => {
   try {
     return Object(JSON.parse(readSource(folder, join(folder, "package.json")).text));
   } catch {

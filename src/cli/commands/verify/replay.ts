@@ -152,7 +152,7 @@ changes from shrinking, and the version of the code: a hash of the built files
 that determine the course of a run (protocols, scenarios, simulator, checks).
 With other code the run may differ, so it is refused without --anyway. For your
 own file the string contains a hash of the file and of its relative imports;
-packages that it imports are not included.
+packages that it imports are included only for a system of Node programs.
 `;
 
 export const declareReplay = (command: Command, finish: Finish): void => {

@@ -185,7 +185,8 @@ static void settle(void) {
     if (due_us(task) < next_us) next_us = due_us(task);
     is_syncing |= task->is_syncing;
   }
-  answer(IDLE, is_syncing, &(double){next_us == NEVER ? -1 : (double)next_us}, sizeof(double));
+  double times_us[] = {next_us == NEVER ? -1 : (double)next_us, (double)world->now_us};
+  answer(IDLE, is_syncing, times_us, sizeof times_us);
 }
 
 static void open_connection(int32_t number) {

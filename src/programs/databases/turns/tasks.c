@@ -92,6 +92,7 @@ int signal_process(pid_t pid, int number) {
   EACH_TASK {
     if (task->pid != pid || task->is_thread) continue;
     if (task->has_exited || number == 0) return 0;
+    task->signals |= 1ULL << (number & 63);
     if (task != self) task->is_due = task->has_signal = true;
     return REAL(kill)(task->real_pid, number);
   }
@@ -108,7 +109,11 @@ REPLACED pid_t waitpid(pid_t pid, int *status, int options) {
       if (task->parent_pid != self->pid || (pid > 0 && pid != task->pid)) continue;
       has_child = true;
       if (!task->has_exited) continue;
-      REAL(waitpid)(task->real_pid, status, 0);
+      int how = 0;
+      REAL(waitpid)(task->real_pid, &how, 0);
+      // The server would recover, and its clients would see a fault that no run has injected.
+      require(!WIFSIGNALED(how) || task->signals >> (WTERMSIG(how) & 63) & 1, "a process has crashed or was killed");
+      if (status) *status = how;
       pid = task->pid;
       task->pid = 0;
       return pid;

@@ -27,6 +27,7 @@ typedef struct {
   pid_t parent_pid;
   pid_t real_pid;
   bool is_thread, has_exited, is_due, has_signal, is_syncing;
+  uint64_t signals;     // a bit for each signal that the server has sent to it
   const void *awaited;  // a semaphore or a condition variable
   int64_t deadline_us, alarm_us;
   atomic_int has_turn;
