@@ -62,9 +62,13 @@ it("a package falls back to JavaScript in place of its optional addon, and the v
   expect([status, text]).toEqual([0, expect.stringContaining("the optional native addon fast")]);
 });
 
-it("is undecided if a package can't do without its optional addon", async () => {
-  const { status, text } = await searchWithAddon('require("fast");');
-  expect([status, text]).toEqual([2, expect.stringContaining("'fast': it is a native addon")]);
+it.each([
+  'require("fast");',
+  'try { require("fast"); } catch (error) { throw new Error("Try again. ".repeat(50) + error.message); }',
+  'try { require("fast"); } catch (cause) { throw new Error("no packer", { cause: new Error("no build", { cause }) }); }',
+])("is undecided if a package can't do without its optional addon: %s", async (packer) => {
+  const { status, text } = await searchWithAddon(packer);
+  expect([status, text]).toEqual([2, expect.stringContaining("for lack of a native addon")]);
 });
 
 it.each([

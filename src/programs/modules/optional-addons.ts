@@ -4,19 +4,25 @@ import { join } from "node:path";
 import { installedPackageOf, manifestOf } from "../../tools/user-files/package-sources.ts";
 import { remembered } from "./remembered.ts";
 
-const optionalsOf = remembered((folder: string) => Object.keys(manifestOf(folder)["optionalDependencies"] ?? {}));
-
 /** Whether the package of `importer` can do without the addon `specifier`, which is at `path`. Call it outside of a process. */
-export const isOptionalAddon = (specifier: string, importer: string, path: string): boolean => {
-  const [user, addon] = /^[./]/.test(specifier) ? [] : [installedPackageOf(importer), installedPackageOf(path)];
-  if (user === undefined || addon === undefined) return false;
-  return optionalsOf(user).includes(specifier) && existsSync(join(addon, "binding.gyp"));
-};
+export const isOptionalAddon: (specifier: string, importer: string, path: string) => boolean = remembered(
+  (specifier, importer, path) => {
+    const [user, addon] = /^[./]/.test(specifier) ? [] : [installedPackageOf(importer), installedPackageOf(path)];
+    if (user === undefined || addon === undefined) return false;
+    return (
+      Object.hasOwn(manifestOf(user)["optionalDependencies"] ?? {}, specifier) && existsSync(join(addon, "binding.gyp"))
+    );
+  },
+);
 
 const reason = "it is a native addon, which is not simulated";
 
 export const missingAddon = (specifier: string): Error =>
   Object.assign(new Error(`Cannot find module '${specifier}': ${reason}`), { code: "MODULE_NOT_FOUND" });
 
-/** Whether a program has failed for lack of such an addon. Packages often quote the error in one of their own. */
-export const tellsOfMissingAddon = (errorText: string): boolean => errorText.includes(reason);
+/** Whether a program has failed for lack of such an addon. Packages often quote the error in one of their own, or give it as a cause. */
+export const tellsOfMissingAddon = (error: unknown, causesMax = 8): boolean => {
+  const { message = error, cause } = Object(error);
+  if (typeof message === "string" && message.includes(reason)) return true;
+  return cause !== undefined && causesMax > 0 && tellsOfMissingAddon(cause, causesMax - 1);
+};

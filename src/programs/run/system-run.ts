@@ -311,7 +311,7 @@ export class SystemRun implements BoxRun {
   #threw(node: NodeId, error: unknown, how = "fails"): void {
     const { name, host } = this.#machines[node]!;
     const text = withPlace(errorText(error), error);
-    if (tellsOfMissingAddon(text)) return this.#undecided(`${name} ${how}: ${text}`);
+    if (tellsOfMissingAddon(error)) return this.#undecided(`${name} ${how} for lack of a native addon: ${text}`);
     if (node === testNode && !this.isOver) this.testError = text;
     const stack = framesOf(error);
     if (node === testNode) this.#violate("test", node, `the test ${how}: ${text}`, { stack });
