@@ -15,12 +15,10 @@ const signals = ["SIGTERM", "SIGINT", "SIGQUIT", "SIGHUP"];
 
 /**
  * Data must not arrive before the simulator has reached the server's time, or a client could get a reply from the future.
- * The network's delay covers this much of the lead. A step of its own for each reply would dilute the moments of faults.
+ * The network's delay covers a small lead. A step of its own for each reply would dilute the moments of faults.
  */
-const coveredLeadUs = 500;
-
-const whenDue = ({ loop }: SimulatedProcess, { nowUs }: Supervisor, work: () => void): void => {
-  const waitUs = nowUs - coveredLeadUs - loop.nowUs;
+const whenDue = ({ loop, machine }: SimulatedProcess, { nowUs }: Supervisor, work: () => void): void => {
+  const waitUs = nowUs - machine.delayUsMin - loop.nowUs;
   if (waitUs <= 0) loop.poll(work);
   else loop.after(waitUs, () => outside(work));
 };

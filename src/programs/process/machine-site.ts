@@ -15,6 +15,8 @@ export interface MachineSite {
   readonly descriptorsMax: number;
   /** The longest time that a sync of its disk takes. */
   readonly syncUsMax: number;
+  /** The least time that the network takes for a segment. */
+  readonly delayUsMin: number;
   /** Whether the run has a story. */
   readonly isTracing: boolean;
   nowUs(): number;

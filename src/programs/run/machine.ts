@@ -46,6 +46,7 @@ export class Machine implements MachineSite {
   readonly tcp: TcpStack;
   readonly random: Random;
   readonly syncUsMax: number;
+  readonly delayUsMin: number;
   readonly isTracing: boolean;
   descriptorsMax: number = descriptorsMaxUsual;
   /** Null while no program runs. */
@@ -77,6 +78,7 @@ export class Machine implements MachineSite {
     this.node = node;
     this.addresses = addresses;
     this.syncUsMax = run.syncUsMax;
+    this.delayUsMin = engine.delayUsMin;
     this.isTracing = engine.isTracing;
     this.#seed = engine.choices.below("entropy", node, 0, 2 ** 32);
     this.random = new Random(this.#seed);

@@ -16,6 +16,8 @@ import type { World } from "./world.ts";
 export interface BoxEngine {
   readonly choices: Choices;
   readonly isTracing: boolean;
+  /** The least time that the network takes for a message. */
+  readonly delayUsMin: number;
   /** Virtual time. */
   nowUs(): number;
   clockMs(node: NodeId, which: ClockKind): number;

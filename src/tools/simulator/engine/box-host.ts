@@ -27,6 +27,7 @@ const engineOf = (world: World, outputs: OutputRouter, inject: (fault: Fault) =>
   return {
     choices: input.choices,
     isTracing: reporter.isTracing,
+    delayUsMin: Math.floor(input.dials.delayMsMin * 1_000),
     nowUs: () => agenda.now,
     clockMs: (node, which) => nodes[node]!.clock.read(which, agenda.now),
     send: (from, to, body) => outputs.route(nodes[from]!, messageOf(from, to, { channel: 0, keys: null, body })),
