@@ -119,20 +119,22 @@ const check = (where: string, value: unknown, fields: { readonly [name: string]:
       throw new UsageError(`${name} of ${where} must be ${words}, not ${describe(value[name])}`);
 };
 
-const checkHost = (where: string, host: unknown): void => {
-  const database = databases.find(({ kind }) => kind in Object(host));
-  if ("run" in Object(host) && database === undefined) return check(where, host, programFields);
-  if ("cluster" in Object(host) && database === undefined) return check(where, host, clusterFields);
-  // Without a kind, the host may have misspelt any of them.
-  if (database === undefined)
-    return check(where, host, { ...programFields, ...clusterFields, postgres: anObject, redis: anObject });
-  const { kind, fields, fixed } = database;
+const checkDatabase = (where: string, host: unknown, { kind, fields, fixed }: (typeof databases)[number]): void => {
   check(where, host, { [kind]: anObject });
   const options: RedisOptions = Object(host)[kind];
   check(`${kind} of ${where}`, options, fields);
   const plain = (name: string): string => name.toLowerCase().replaceAll("-", "_");
   const taken = Object.keys(options.settings ?? {}).find((name) => fixed.map(plain).includes(plain(name)));
   if (taken !== undefined) throw new UsageError(`${where} can't set ${taken}, which the simulation decides: remove it`);
+};
+
+const checkHost = (where: string, host: unknown): void => {
+  const database = databases.find(({ kind }) => kind in Object(host));
+  if (database !== undefined) return checkDatabase(where, host, database);
+  if ("run" in Object(host)) return check(where, host, programFields);
+  if ("cluster" in Object(host)) return check(where, host, clusterFields);
+  // Without a kind, the host may have misspelt any of them.
+  check(where, host, { ...programFields, ...clusterFields, postgres: anObject, redis: anObject });
 };
 
 /** Checks the second argument of `sim.start`. */

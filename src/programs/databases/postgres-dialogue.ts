@@ -1,7 +1,7 @@
 import type { Buffer } from "node:buffer";
 import { abridged } from "../../model/text/lists.ts";
 import { counted } from "../../model/text/numbers.ts";
-import type { Dialogue, Statement, Utterance } from "../network/dialogue.ts";
+import type { Dialogue, Statement, Utterance, Words } from "../network/dialogue.ts";
 import { shortened } from "../shortened.ts";
 import { type PostgresMessage, postgresReader, stringsIn, valuesIn } from "./postgres-messages.ts";
 import { sqlText } from "./sql-text.ts";
@@ -18,8 +18,6 @@ type Request =
   | { readonly kind: "describe"; readonly query: Query | undefined }
   | { readonly kind: "sync" }
   | { readonly kind: "query" | "execute"; readonly query: Query; readonly statement: Statement | undefined };
-
-type Said = Omit<Utterance, "start" | "end">;
 
 const [valuesMax, rowsMax, resultsMax] = [6, 2, 4];
 
@@ -79,7 +77,7 @@ export class PostgresDialogue implements Dialogue {
     });
   }
 
-  #asked({ type, body }: PostgresMessage): readonly Said[] {
+  #asked({ type, body }: PostgresMessage): readonly Words[] {
     const [first = "", second = ""] = /^[QPBED]$/.test(type) ? stringsIn(body, 2) : [];
     if (type === "Q") return this.#run("query", { sql: sqlText(first) }, []);
     if (type === "P") {
@@ -108,7 +106,7 @@ export class PostgresDialogue implements Dialogue {
     }
   }
 
-  #run(kind: "query" | "execute", query: Query, values: readonly string[]): readonly Said[] {
+  #run(kind: "query" | "execute", query: Query, values: readonly string[]): readonly Words[] {
     const { sql } = query;
     const statement = isHandshake(sql) ? undefined : { head: `${this.#name} ${/\w*/.exec(sql)![0].toUpperCase()}` };
     this.#requests.push({ kind, query, statement });
@@ -116,7 +114,7 @@ export class PostgresDialogue implements Dialogue {
     return statement ? [{ text: `${this.#name} ${sql}`, details, statement }] : [];
   }
 
-  #answered({ type, body }: PostgresMessage): readonly Said[] {
+  #answered({ type, body }: PostgresMessage): readonly Words[] {
     const [request] = this.#requests;
     const query = request?.kind === "sync" ? undefined : request?.query;
     if (type === "A")
@@ -147,7 +145,7 @@ export class PostgresDialogue implements Dialogue {
   }
 
   /** Ends the first request, or with `isReady` all up to the end of their batch. After an error, the rest is skipped. */
-  #finish(isReady: boolean): readonly Said[] {
+  #finish(isReady: boolean): readonly Words[] {
     const count = isReady ? this.#requests.findIndex(({ kind }) => kind === "sync" || kind === "query") + 1 : 1;
     return this.#requests.splice(0, count).flatMap((request) => {
       if (!("statement" in request)) return [];
@@ -157,7 +155,7 @@ export class PostgresDialogue implements Dialogue {
     });
   }
 
-  #fail(error: string): readonly Said[] {
+  #fail(error: string): readonly Words[] {
     [this.#rows, this.#rowCount] = [[], 0];
     const isParsing = this.#requests[0]?.kind === "describe";
     while (this.#requests[0]?.kind === "describe") this.#requests.shift();

@@ -1,11 +1,9 @@
 import type { Buffer } from "node:buffer";
 import { abridged } from "../../model/text/lists.ts";
-import type { Dialogue, Statement, Utterance } from "../network/dialogue.ts";
+import type { Dialogue, Statement, Utterance, Words } from "../network/dialogue.ts";
 import { shortened } from "../shortened.ts";
 import { nameOf, type RedisMessage, RedisReader, sizeOf, wordsOf } from "./redis-messages.ts";
 import { storedText } from "./stored-text.ts";
-
-type Said = Omit<Utterance, "start" | "end">;
 
 const [wordsMax, valuesMax, hashLength] = [10, 6, 7];
 
@@ -64,7 +62,7 @@ export class RedisDialogue implements Dialogue {
     });
   }
 
-  #asked(command: RedisMessage): Said | undefined {
+  #asked(command: RedisMessage): Words | undefined {
     const name = nameOf(command);
     if (name === "") return undefined;
     this.#hasBegun ||= !handshake.test(name) && name !== "SELECT";
@@ -80,7 +78,7 @@ export class RedisDialogue implements Dialogue {
     return { text, statement };
   }
 
-  #answered(reply: RedisMessage): Said | undefined {
+  #answered(reply: RedisMessage): Words | undefined {
     const first = String(reply[1]?.value ?? "").toUpperCase();
     const isNews = this.#hasSubscribed && (subscribing.test(first) || /^[PS]?MESSAGE$/.test(first));
     if (isNews && subscribing.test(first)) return undefined;

@@ -1,15 +1,18 @@
 import type { Buffer } from "node:buffer";
 
 /** A statement, a result, or something that a server says unasked. */
-export interface Utterance {
+export interface Words {
   readonly text: string;
   /** For a statement: its parameters, after a space. */
   readonly details?: string;
+  /** The statement that it is, or that it answers. */
+  readonly statement?: Statement;
+}
+
+export interface Utterance extends Words {
   /** The number of bytes in its direction, up to its start and up to its end. */
   readonly start: number;
   readonly end: number;
-  /** The statement that it is, or that it answers. */
-  readonly statement?: Statement;
 }
 
 /** Identifies a statement. */

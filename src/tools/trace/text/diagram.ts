@@ -265,7 +265,7 @@ const sideLines = (row: DiagramRow, layout: Layout, tint: Tint): readonly SideLi
 class Lanes {
   readonly #layout: Layout;
   readonly #columns: ReadonlyMap<NodeId, number>;
-  readonly #states = new Map<NodeId, "crashed" | "paused">();
+  readonly #crashed = new Set<NodeId>();
   readonly #pausedUntilMs = new Map<NodeId, number>();
 
   constructor(layout: Layout, columns: ReadonlyMap<NodeId, number>) {
@@ -283,15 +283,14 @@ class Lanes {
   }
 
   isCrashed(column: number): boolean {
-    return [...this.#columns].some(([node, at]) => at === column && this.#states.get(node) === "crashed");
+    return [...this.#columns].some(([node, at]) => at === column && this.#crashed.has(node));
   }
 
   draw(line: TextLine, atMs: number): void {
     const { glyphs } = this.#layout;
     for (const [node, column] of this.#columns) {
-      if (this.#states.get(node) === "paused" && atMs > this.#pausedUntilMs.get(node)!) this.#states.delete(node);
-      const state = this.#states.get(node);
-      line.put(column, state === undefined ? glyphs.lane : glyphs[state], state === "crashed" ? "loss" : "faint");
+      if (this.#crashed.has(node)) line.put(column, glyphs.crashed, "loss");
+      else line.put(column, atMs <= (this.#pausedUntilMs.get(node) ?? -1) ? glyphs.paused : glyphs.lane, "faint");
     }
   }
 
@@ -299,12 +298,12 @@ class Lanes {
   update(row: DiagramRow): void {
     const { kind, node, name } = row.event;
     if (node === undefined || kind === "drop" || kind === "fault") return;
-    if (kind === "pause") this.#pausedUntilMs.set(node, pauseEndMs(row.event));
-    if (kind === "crash") this.#states.set(node, "crashed");
-    else if (kind === "pause" && name?.endsWith(" end") !== true) this.#states.set(node, "paused");
+    const isPause = kind === "pause" && name?.endsWith(" end") !== true;
+    if (isPause) this.#pausedUntilMs.set(node, pauseEndMs(row.event));
+    else this.#pausedUntilMs.delete(node);
+    if (kind === "crash") this.#crashed.add(node);
     // A diagram that leaves out rows may lack the recovery of a node that takes a step again.
-    else if (["recover", "deliver", "timer", "call"].includes(kind) || this.#states.get(node) === "paused")
-      this.#states.delete(node);
+    else if (isPause || ["recover", "deliver", "timer", "call"].includes(kind)) this.#crashed.delete(node);
   }
 }
 
