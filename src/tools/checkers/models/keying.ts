@@ -34,6 +34,12 @@ export const keyingOf = ({ operations }: RecordedHistory): Keying => {
 export const recordedKey = ({ key = null, argument }: RecordedOperation, keying: Keying): unknown =>
   keying === "pairs" ? (argument as readonly unknown[])[0] : key;
 
+/** An operation as the history of its key alone would have it. */
+export const withoutKey = (operation: RecordedOperation, keying: Keying): RecordedOperation => {
+  const plain = (value: unknown): unknown => (keying === "pairs" && isPair(value) ? value[1] : value);
+  return { ...operation, key: undefined, argument: plain(operation.argument), result: plain(operation.result) };
+};
+
 interface KeyedInput {
   readonly key: Key;
   readonly input: unknown;
@@ -127,9 +133,8 @@ export const historiesByKey = (
   nameOf: (key: unknown) => Key,
 ): ReadonlyMap<Key, RecordedHistory> => {
   const parts = new Map<Key, RecordedOperation[]>();
-  const withoutKey = (value: unknown): unknown => (keying === "pairs" && isPair(value) ? value[1] : value);
   for (const operation of history.operations) {
-    const { argument, result, invokeOffset } = operation;
+    const { result, invokeOffset } = operation;
     const key = recordedKey(operation, keying);
     if (key === null) throw history.source.expected("a key, as other operations have", invokeOffset);
     const name = nameOf(key);
@@ -139,7 +144,7 @@ export const historiesByKey = (
     }
     const part = parts.get(name) ?? [];
     if (part.length === 0) parts.set(name, part);
-    part.push({ ...operation, key: undefined, argument: withoutKey(argument), result: withoutKey(result) });
+    part.push(withoutKey(operation, keying));
   }
   return new Map([...parts].map(([key, operations]) => [key, { ...history, operations }]));
 };

@@ -56,6 +56,12 @@ it.each<[string, Lines, Lines, Lines]>([
   expect(verdictOf([before, update, after], { model })).toBe("holds");
 });
 
+it.each([null, "ok", true, 1])("an add whose answer is the pair of its key and %s observes nothing", (answer) => {
+  const lines = [call(1, "read", ["a", null], ["a", 0]), call(0, "add", ["a", 1], ["a", answer])];
+  expect(checked(lines, { model: "counter" }).reason).toMatch(/no answer shows the state after an update/);
+  expect(verdictOf([...lines, call(1, "read", ["a", null], ["a", 1])], { model: "counter" })).toBe("holds");
+});
+
 it("a read checks a write that overlaps it, or a later one whose value it returns", () => {
   const [invoked, returned] = call(1, "read", null);
   expect(verdictOf([invoked!, call(0, "write", 1), returned!])).toBe("holds");

@@ -7,7 +7,7 @@ import { isQuery, isTake, mayOnlyAcknowledge, standardName } from "../formats/fu
 import { KeyNames } from "../formats/key-names.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
-import { isTransaction, keyingOf, recordedKey } from "../models/keying.ts";
+import { isTransaction, keyingOf, recordedKey, withoutKey } from "../models/keying.ts";
 import { RecordedCall } from "../models/recorded-call.ts";
 import type { Key } from "../specifications/key-value.ts";
 import { type Check, isAnswered } from "./other-readings.ts";
@@ -119,8 +119,12 @@ const isAnyObserved = (
  */
 const whyNoEffect = (history: RecordedHistory, roles: Roles, check: Check): string | undefined => {
   const { operations } = history;
-  const observations = operations.filter((one) => isAnswered(one) && !isBlind(one, roles));
-  const updates = operations.filter((one) => roles.isUpdate(one) && !(one.outcome === "ok" && takesNothing(one)));
+  const hasPairs = keyingOf(history) === "pairs";
+  const plain = (one: RecordedOperation): RecordedOperation => (hasPairs ? withoutKey(one, "pairs") : one);
+  const observations = operations.filter((one) => isAnswered(one) && !isBlind(plain(one), roles));
+  const updates = operations.filter(
+    (one) => roles.isUpdate(one) && !(one.outcome === "ok" && takesNothing(plain(one))),
+  );
   const acknowledged = updates.filter((one) => one.outcome === "ok" && one.isAbsent !== true && !isUncertain(one));
   if (updates.length === 0 || isAnyObserved(history, acknowledged, observations)) return undefined;
   const reason =
