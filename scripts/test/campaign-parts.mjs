@@ -7,6 +7,7 @@ const parts = {
   "protocol-tests": isIn(/^src\/(course\/(textbook|service-scenarios)|service\/(consensus|replication|store))\//),
   "tool-tests": isPure,
   "process-tests": isIn(/^test\/e2e\/cli\/processes\./),
+  "lab-process-tests": isIn(/^test\/e2e\/cli\/processes-of-lab\./),
   "cli-tests": isIn(/^(src\/(cli|tools|programs)|test\/e2e\/cli)\//),
   "course-tests": isIn(/^test\/(course|exercises|conformance|determinism)\//),
   "repository-tests": isIn(/^test\/repository\//),
